@@ -6,7 +6,7 @@ const left = /^\.nojekyll$|^_headers$|^nginx\.conf$|^offline|^sitemap|^_astro\/c
 
 /**
  * @param {Map<string, () => Buffer>} files  of the site
- * @returns {string} JSON: see SiteList in src/offline/kept-site.ts
+ * @returns {string} JSON: see SiteManifest in src/offline/site-cache.ts
  */
 export function listForOffline(files) {
   const build = createHash('sha256');

@@ -1,6 +1,6 @@
 /*
  * Answers for the site where there is no network. It is there only after a reader has asked to keep
- * the course, and it keeps nothing itself: see src/offline/kept-site.ts.
+ * the course, and it keeps nothing itself: see src/offline/site-cache.ts.
  */
 const scope = new URL('./', location.href).href;
 

@@ -109,7 +109,7 @@ export function compareLabs(a: string, b: string): number {
 }
 
 /** Reference and interactive pages, which are left out of the print version. */
-export const unprinted: readonly string[] = [
+export const excludedFromPrint: readonly string[] = [
   ...components,
   'reference/troubleshooting',
   ...operations,
@@ -127,13 +127,13 @@ export const unprinted: readonly string[] = [
 export const isEssential = (slug: string): boolean => slug.split('/')[0] === 'essentials';
 
 /** Whether a page was added by the team that hosts the course. */
-export const isOwn = (slug: string): boolean => slug.startsWith('team/');
+export const isFromTeam = (slug: string): boolean => slug.startsWith('team/');
 
 /**
  * Sorts pages as Starlight's sidebar does: by `sidebar.order`, then by name. A folder takes the
  * lowest order of its pages.
  */
-export function inOrder<T extends { readonly id: string }>(
+export function sortPages<T extends { readonly id: string }>(
   pages: readonly T[],
   orderOf: (page: T) => number | undefined,
 ): T[] {
@@ -157,28 +157,31 @@ export function inOrder<T extends { readonly id: string }>(
 }
 
 /** Inserts the team's section after the chapters, just before Practice. */
-export function withOwn<T extends { readonly label: string }>(course: readonly T[], own: T): T[] {
+export function withTeamSection<T extends { readonly label: string }>(
+  course: readonly T[],
+  team: T,
+): T[] {
   const at = course.findIndex(({ label }) => label === 'Practice');
-  return course.toSpliced(at, 0, own);
+  return course.toSpliced(at, 0, team);
 }
 
 /**
  * Builds Starlight's sidebar config from the pages that exist. Starlight expands the section that
  * contains the current page.
  *
- * @param own the label and directory of the team's pages, if there are any
+ * @param team the label and directory of the team's pages, if there are any
  */
 export function sidebarOf(
   isWritten: (slug: string) => boolean,
-  own?: { readonly label: string; readonly directory: string },
+  team?: { readonly label: string; readonly directory: string },
 ) {
   const section = (label: string, items: SidebarItem[]) => ({ label, items, collapsed: true });
   const course = parts
     .map(({ label, pages }) => section(label, pages.filter(isWritten)))
     .filter(({ items }) => items.length > 0);
-  if (own === undefined) return course;
-  const { label, directory } = own;
-  return withOwn(course, section(label, [{ autogenerate: { directory } }]));
+  if (team === undefined) return course;
+  const { label, directory } = team;
+  return withTeamSection(course, section(label, [{ autogenerate: { directory } }]));
 }
 
 type SidebarItem = string | { autogenerate: { directory: string } };

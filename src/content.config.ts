@@ -5,8 +5,8 @@ import { z } from 'astro/zod';
 import { docsSchema, i18nSchema } from '@astrojs/starlight/schema';
 import { imports } from '../package.json';
 import { teamFolder, teamPages } from '../scripts/team/team.mjs';
-import { findTextFault } from './own-text.ts';
-import { nameOf } from './page-name.ts';
+import { findPageError } from './check-team-page.ts';
+import { slugOf } from './page-slug.ts';
 
 /** The frontmatter fields that the course adds to Starlight's. */
 const chapter = z.object({
@@ -32,15 +32,15 @@ const courseFiles = Object.keys(imports).filter((name) => name.endsWith('.astro'
 const PAGE = '**/[^_]*.{md,mdx}';
 
 /** Throws for mistakes in a team's page, because later build errors wouldn't name the file. */
-function checkOwn(entry: string, lab: unknown): void {
-  const fault = findTextFault(readFileSync(entry), courseFiles) || findLabFault(lab);
+function checkTeamPage(entry: string, lab: unknown): void {
+  const fault = findPageError(readFileSync(entry), courseFiles) || findLabFault(lab);
   if (fault !== '') throw new Error(`${entry}: ${fault}`);
 }
 
 function findLabFault(lab: unknown): string {
   if (typeof lab !== 'string') return '';
-  const [first = '', own = ''] = lab.split('/');
-  const folder = first === 'team' ? `${teamFolder}/labs/${own}` : `labs/lessons/${first}`;
+  const [first = '', name = ''] = lab.split('/');
+  const folder = first === 'team' ? `${teamFolder}/labs/${name}` : `labs/lessons/${first}`;
   // Older team labs have words.ts instead.
   if (['steps.ts', 'words.ts'].some((file) => existsSync(`${folder}/${file}`))) return '';
   return `It uses the lab '${lab}', but ${folder}/steps.ts does not exist.`;
@@ -52,8 +52,8 @@ export const collections = {
       base: '.',
       pattern: [`content/${PAGE}`, `${teamPages}/${PAGE}`],
       generateId: ({ entry, data }) => {
-        if (entry.startsWith(teamPages)) checkOwn(entry, data['lab']);
-        return nameOf(entry);
+        if (entry.startsWith(teamPages)) checkTeamPage(entry, data['lab']);
+        return slugOf(entry);
       },
     }),
     schema: docsSchema({ extend: chapter }),

@@ -1,7 +1,7 @@
 import { defineRouteMiddleware } from '@astrojs/starlight/route-data';
 import type { StarlightRouteData } from '@astrojs/starlight/route-data';
 import { getCollection } from 'astro:content';
-import { isOwn } from './chapters.ts';
+import { isFromTeam } from './chapters.ts';
 import { incidentOfLab } from './incidents/lab-name.ts';
 import { linkTo } from './link-to.ts';
 import { outlineLabs } from './progress/chapter-labs.ts';
@@ -39,7 +39,7 @@ function adaptToIncident({ entry }: StarlightRouteData, links: readonly SidebarL
   const incident = incidentOfLab(entry.data.lab);
   if (incident === undefined) return;
   for (const link of links) link.isCurrent = link.href === linkTo('/incidents/');
-  entry.filePath = isOwn(incident)
+  entry.filePath = isFromTeam(incident)
     ? `${incident.replace('/', '/incidents/')}.ts`
     : `labs/incidents/catalogue/${incident}.ts`;
 }

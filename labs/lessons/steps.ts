@@ -49,7 +49,7 @@ export interface StepText {
   readonly done: string;
   /** In Essentials: a checklist, ticked off in order. */
   readonly tasks?: readonly ChecklistTask[];
-  /** In Essentials: what the diagram doesn't show yet. See src/diagram/introduced.ts. */
+  /** In Essentials: what the diagram doesn't show yet. See src/diagram/hide-components.ts. */
   readonly hides?: readonly string[];
   /** In Essentials: the page stops one of these in secret, and the last task is to name it. */
   readonly suspects?: readonly Suspect[];

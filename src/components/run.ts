@@ -18,22 +18,22 @@ export class Run extends HTMLElement {
   private async copy(): Promise<void> {
     try {
       await navigator.clipboard.writeText(this.command);
-      this.say('Copied');
+      this.flash('Copied');
     } catch {
       // If clipboard access is blocked, select the command so that the reader can copy it.
       getSelection()?.selectAllChildren(this.querySelector('code') ?? this);
-      this.say('Selected: copy it with your keyboard');
+      this.flash('Selected: copy it with your keyboard');
     }
   }
 
   private run(): void {
     const { fault } = this.dataset;
     const detail =
-      fault === undefined ? this.typing : { fault: JSON.parse(fault), said: this.done };
+      fault === undefined ? this.typing : { fault: JSON.parse(fault), message: this.done };
     this.dispatchEvent(new CustomEvent('quorate:run', { detail, bubbles: true }));
     // On a phone, the panel under the command reports instead.
     if (this.querySelector('.run-panel') !== null) return;
-    this.say('Sent to the lab');
+    this.flash('Sent to the lab');
   }
 
   private get typing(): { command: string; machine?: string; trace?: true } {
@@ -50,7 +50,7 @@ export class Run extends HTMLElement {
     return this.dataset['command'] ?? '';
   }
 
-  say(text: string): void {
+  flash(text: string): void {
     const status = this.querySelector(':scope > [role=status]');
     if (status !== null) status.textContent = text;
     this.dataset['said'] = text;

@@ -35,11 +35,11 @@ export function drawHostCard(
   host: MachineSnapshot,
   area: Rect,
   caption: Caption,
-  look: Appearance,
+  appearance: Appearance,
 ): Box[] {
   const { name } = caption;
   const { zone } = host;
-  if (zone === undefined) return [drawCard(area, caption, look)];
+  if (zone === undefined) return [drawCard(area, caption, appearance)];
   const x = name.x + textWidth(host.name, 'title') + 5;
   const width = Math.min(textWidth(zone, 'name') + 8, right(name) - x);
   const tag = drawBox('plain', rect(x, name.y + (caption.status ? 1 : 2), width, 15), {
@@ -54,5 +54,5 @@ export function drawHostCard(
     x: right(tag) + 5,
     width: right(name) - right(tag) - 5,
   };
-  return [drawCard(area, { name, status }, look), { ...tag, id: `${tag.id}#${host.name}` }];
+  return [drawCard(area, { name, status }, appearance), { ...tag, id: `${tag.id}#${host.name}` }];
 }

@@ -36,7 +36,7 @@ export function drawPods(
   area: Rect,
   options: Options,
 ): DrawnPods[] {
-  const { reserved = 0, restyle = ({ look }) => look } = options;
+  const { reserved = 0, restyle = ({ appearance }) => appearance } = options;
   const slots = podSlots(area, pods.length + reserved, options);
   return fitPods(index, pods, slots.length - reserved).map((group, at) => {
     const box = drawBox('pod', slots[at]!, restyle(group));

@@ -33,12 +33,12 @@ export function subjectsOf(target: Target | undefined): string[] {
   }
 }
 
-export function isAmong(subjects: readonly string[], wanted: readonly string[]): boolean {
+export function matchesAny(subjects: readonly string[], wanted: readonly string[]): boolean {
   return subjects.some((subject) => wanted.includes(subject));
 }
 
 export function isHighlighted({ host, target }: Box, highlight: readonly string[]): boolean {
-  return isAmong([...subjectsOf(target), ...(host ? [host] : [])], highlight);
+  return matchesAny([...subjectsOf(target), ...(host ? [host] : [])], highlight);
 }
 
 /** The object that must be drawn for a target to appear, if any. */

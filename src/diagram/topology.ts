@@ -54,14 +54,16 @@ function withoutStatus(index: ClusterIndex, box: Box): Box {
     return { ...box, tone: 'normal', texts: texts.slice(0, 1), label: texts[0]!.text };
   }
   if (kind === 'pod') {
-    const look = { name: ['pods not shown', 'pods'], details: [], tone: 'inactive' } as const;
-    return { ...drawBox(kind, box, look), id: box.id };
+    const appearance = { name: ['pods not shown', 'pods'], details: [], tone: 'inactive' } as const;
+    return { ...drawBox(kind, box, appearance), id: box.id };
   }
   if (target?.type !== 'component' || target.name === 'kubectl') return box;
-  const look = componentAppearance(index, index.component(target.host, target.name));
+  const appearance = componentAppearance(index, index.component(target.host, target.name));
   // A single load balancer is one box, which also stands for its host.
-  const name = box.host ? [`Load balancer (HAProxy on ${box.host})`, 'Load balancer'] : look.name;
-  return drawBox(kind, box, { ...look, name, details: [], tone: 'normal', icon: undefined });
+  const name = box.host
+    ? [`Load balancer (HAProxy on ${box.host})`, 'Load balancer']
+    : appearance.name;
+  return drawBox(kind, box, { ...appearance, name, details: [], tone: 'normal', icon: undefined });
 }
 
 function clusterOf(hosts: readonly MachineSnapshot[]): ClusterState {

@@ -1,6 +1,6 @@
 import { scenesOf, startSceneOf } from '../../labs/host/scene.ts';
 import type { Scene } from '../../labs/host/protocol/protocol.ts';
-import { keepScenes, readScenes } from './kept-scenes.ts';
+import { cacheScenes, readScenes } from './scene-cache.ts';
 
 /** Each lesson runs once, and all of its figures share the result. */
 const runs = new Map<string, Promise<ReadonlyMap<string, Scene>>>();
@@ -22,14 +22,14 @@ export async function sceneAfter(lesson: string, step: string): Promise<Scene> {
 export async function sceneAtStart(lab: string): Promise<Scene> {
   const key = `${lab}/start`;
   const scene = readScenes(key)?.get('start') ?? (await startSceneOf(lab));
-  keepScenes(key, new Map([['start', scene]]));
+  cacheScenes(key, new Map([['start', scene]]));
   return scene;
 }
 
 async function makeScenes(lesson: string): Promise<ReadonlyMap<string, Scene>> {
-  const kept = readScenes(lesson);
-  if (kept) return kept;
+  const cached = readScenes(lesson);
+  if (cached) return cached;
   const scenes = await scenesOf(lesson);
-  keepScenes(lesson, scenes);
+  cacheScenes(lesson, scenes);
   return scenes;
 }

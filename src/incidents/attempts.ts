@@ -9,7 +9,7 @@ import { readResults } from './results.ts';
 const PREFIX = 'quorate:incident-attempts:1:';
 export const HINT_COUNT = 3;
 
-export interface Help {
+export interface HelpUsed {
   /** How many of the written hints are shown. */
   readonly hints: number;
   readonly isDiagramLive: boolean;
@@ -26,7 +26,7 @@ function readAttempts(incident: string): Attempts {
   return { current, help: Object(help) };
 }
 
-export function readHelp(incident: string, attempt: string): Help {
+export function readHelp(incident: string, attempt: string): HelpUsed {
   const { hints, isDiagramLive, isSolutionShown } = Object(readAttempts(incident).help[attempt]);
   return {
     hints: Number.isInteger(hints) ? Math.max(0, Math.min(HINT_COUNT, hints)) : 0,
@@ -35,7 +35,7 @@ export function readHelp(incident: string, attempt: string): Help {
   };
 }
 
-export function mergeHelp(known: Help, more: Partial<Help>): Help {
+export function mergeHelp(known: HelpUsed, more: Partial<HelpUsed>): HelpUsed {
   return {
     hints: Math.min(HINT_COUNT, Math.max(known.hints, more.hints ?? 0)),
     isDiagramLive: known.isDiagramLive || more.isDiagramLive === true,
@@ -44,7 +44,7 @@ export function mergeHelp(known: Help, more: Partial<Help>): Help {
 }
 
 /** Adds to what's stored, which another tab may have changed, and returns the sum. */
-export function addHelp(incident: string, attempt: string, more: Help): Help {
+export function addHelp(incident: string, attempt: string, more: HelpUsed): HelpUsed {
   const attempts = readAttempts(incident);
   const help = mergeHelp(readHelp(incident, attempt), more);
   writeStored(PREFIX + incident, { ...attempts, help: { ...attempts.help, [attempt]: help } });
@@ -52,7 +52,7 @@ export function addHelp(incident: string, attempt: string, more: Help): Help {
 }
 
 /** The number of hints in a result. The live diagram counts as one. */
-export function countHints({ hints, isDiagramLive }: Help): number {
+export function countHints({ hints, isDiagramLive }: HelpUsed): number {
   return Math.min(HINT_COUNT, hints + Number(isDiagramLive));
 }
 

@@ -9,7 +9,7 @@ import type {
 } from '../../labs/host/protocol/incident.ts';
 import type { Scene } from '../../labs/host/protocol/protocol.ts';
 import { requestPersistence } from '../lab/browser-storage/persistence.ts';
-import { addHelp, countHints, mergeHelp, readHelp, type Help } from './attempts.ts';
+import { addHelp, countHints, mergeHelp, readHelp, type HelpUsed } from './attempts.ts';
 import { addResults, readResults, type IncidentResult } from './results.ts';
 
 const SECOND_US = 1_000_000;
@@ -22,7 +22,7 @@ export class IncidentPlay {
   readonly pagedScene = signal<Scene | undefined>(undefined);
   readonly status = signal<IncidentStatus | undefined>(undefined);
   readonly timeline = signal<readonly TimelineEntry[]>([]);
-  readonly help: Signal<Help>;
+  readonly help: Signal<HelpUsed>;
   /** The attempt's first passed check. It outlives a rewind. */
   readonly result: Signal<IncidentResult | undefined>;
   /** Whether the page may name the cause. */
@@ -49,13 +49,13 @@ export class IncidentPlay {
       this.timeline.value = reply.timeline;
     } else {
       const { hintsShown, isSolutionShown, resolvedUs } = reply.status;
-      this.takeHelp({ hints: hintsShown, isSolutionShown });
+      this.recordHelp({ hints: hintsShown, isSolutionShown });
       if (resolvedUs !== undefined) this.#resolve(resolvedUs);
       this.status.value = reply.status;
     }
   }
 
-  takeHelp(more: Partial<Help>): void {
+  recordHelp(more: Partial<HelpUsed>): void {
     const known = this.help.peek();
     const help = mergeHelp(known, more);
     if (JSON.stringify(help) === JSON.stringify(known)) return;

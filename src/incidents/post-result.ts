@@ -1,6 +1,6 @@
 import { effect, untracked } from '@preact/signals';
 import type { Verdict } from '../../labs/host/protocol/incident.ts';
-import { embedder } from '../lab/embed/embedding.ts';
+import { embedderOrigin } from '../lab/embed/embedding.ts';
 import type { LabSession } from '../lab/session/lab-session.ts';
 import { countHints } from './attempts.ts';
 import type { IncidentPlay } from './incident-play.ts';
@@ -19,7 +19,7 @@ interface IncidentMessage {
 
 /** Posts `started` once the lab is ready, then the verdict of each check. */
 export function postResult(session: LabSession, play: IncidentPlay): void {
-  const origin = embedder();
+  const origin = embedderOrigin();
   if (origin === undefined || window.parent === window) return;
   const post = (state: IncidentMessage['state']): void => {
     const help = play.help.value;

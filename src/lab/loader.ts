@@ -7,21 +7,21 @@ import { showBarProgress } from './chapter/lab-bar.ts';
 import { handleRunRequest, type RunRequest } from './chapter/run-request.ts';
 import type { LabSession } from './session/lab-session.ts';
 import { readProgress } from './browser-storage/progress.ts';
-import { closeSheet, isNarrow, isSheetOpen, openSheet, whenBeside } from './sheet/sheet.ts';
+import { closeSheet, isNarrow, isSheetOpen, openSheet, whenBesideText } from './sheet/sheet.ts';
 import { embedding } from './embed/embedding.ts';
-import { addressedLab } from './records/lab-link.ts';
-import { addressedStep } from './steps/step-address.ts';
+import { sharedLabFromUrl } from './records/lab-link.ts';
+import { stepFromUrl } from './steps/step-url.ts';
 import { readText } from './browser-storage/stored.ts';
-import { fetchAhead, openEarly, workerHost } from './session/worker-host.ts';
+import { prefetchWorker, openEarly, workerHost } from './session/worker-host.ts';
 
 /** Loads the lab's UI and renders it in `root`. */
-export type Opener = (root: HTMLElement, host: LabHost) => Promise<LabSession>;
+export type LabOpener = (root: HTMLElement, host: LabHost) => Promise<LabSession>;
 
 /**
  * Opens the lab in `root` on demand. On a wide screen it also opens automatically, which would be
  * too expensive on a phone.
  */
-export function prepareLab(root: HTMLElement, opener: Opener): void {
+export function prepareLab(root: HTMLElement, opener: LabOpener): void {
   let opening: Promise<LabSession> | undefined;
   const open = (): Promise<LabSession> => {
     if (opening !== undefined) return opening;
@@ -35,8 +35,8 @@ export function prepareLab(root: HTMLElement, opener: Opener): void {
   };
   const openQuietly = (): void => void open().catch(() => undefined);
 
-  for (const way of document.querySelectorAll('[data-lab-open], a[href="#lab"]')) {
-    way.addEventListener('click', (event) => {
+  for (const trigger of document.querySelectorAll('[data-lab-open], a[href="#lab"]')) {
+    trigger.addEventListener('click', (event) => {
       if (openSheet()) event.preventDefault();
       openQuietly();
     });
@@ -62,34 +62,34 @@ export function prepareLab(root: HTMLElement, opener: Opener): void {
   }
   markInView(root);
   if (isNarrow() && !isAddressed(root)) showSavedProgress(root);
-  whenBeside(() => {
+  whenBesideText(() => {
     // Booting takes longest, so start before the first paint. A frame may be scrolled out of view.
     if (window === top && !document.hidden) openQuietly();
-    else whenSeen(root, openQuietly);
+    else whenVisible(root, openQuietly);
   });
   if (isAddressed(root)) openSheet();
-  if (embedding() === 'lab') whenSeen(root, openQuietly);
+  if (embedding() === 'lab') whenVisible(root, openQuietly);
   else if (isSheetOpen()) openQuietly();
 }
 
 /** Starts the lab's worker and loads its UI in parallel. */
-export async function openNow(root: HTMLElement, opener: Opener): Promise<LabSession> {
+export async function openNow(root: HTMLElement, opener: LabOpener): Promise<LabSession> {
   root.dataset['lab'] = 'opening';
   const { lesson = '', live } = root.dataset;
   const profile = root.dataset['profile'] as ProfileName;
   const passed = live === undefined ? readProgress(lesson) : [];
   // A saved lab can't open early, because record-keeper.ts has to build its `open` request.
-  const isKept = live === undefined;
+  const isPersisted = live === undefined;
   const isStored = readText(`quorate:record:${lesson}`) !== undefined;
-  const comesBack = isKept && (isStored || isAddressed(root));
-  const host = comesBack
+  const isResuming = isPersisted && (isStored || isAddressed(root));
+  const host = isResuming
     ? workerHost(profile)
     : openEarly(profile, { type: 'open', lesson, passed });
   try {
     return await opener(root, host);
   } catch (error) {
     root.dataset['lab'] = 'unloaded';
-    if (!comesBack) host(() => undefined).close();
+    if (!isResuming) host(() => undefined).close();
     throw error;
   }
 }
@@ -106,15 +106,15 @@ function showSavedProgress({ dataset }: HTMLElement): void {
 
 /** Whether the URL names a step, a shared lab or a problem to reproduce. */
 function isAddressed(root: HTMLElement): boolean {
-  return (root.dataset['problem'] ?? addressedStep() ?? addressedLab()) !== undefined;
+  return (root.dataset['problem'] ?? stepFromUrl() ?? sharedLabFromUrl()) !== undefined;
 }
 
 /** Calls `act` once `root` is visible and the browser is idle. */
-export function whenSeen(root: HTMLElement, act: () => void): void {
+export function whenVisible(root: HTMLElement, act: () => void): void {
   const observer = new IntersectionObserver((entries) => {
     if (!entries.some((entry) => entry.isIntersecting)) return;
     observer.disconnect();
-    void fetchAhead(root.dataset['profile'] as ProfileName);
+    void prefetchWorker(root.dataset['profile'] as ProfileName);
     if ('requestIdleCallback' in window) requestIdleCallback(act, { timeout: 1_000 });
     else setTimeout(act, 50);
   });

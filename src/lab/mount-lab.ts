@@ -3,7 +3,7 @@ import { h, render, type ComponentChild } from 'preact';
 import type { LabHost } from '../../labs/host/protocol/protocol.ts';
 import type { LessonText } from '../../labs/lessons/steps.ts';
 import { followBarProgress } from './chapter/lab-bar.ts';
-import { reportActivityOf } from './chapter/report-activity.ts';
+import { reportSessionActivity } from './chapter/report-activity.ts';
 import { markRunBlocks } from './chapter/run-marks.ts';
 import { syncSteps } from './chapter/step-sync.ts';
 import { findChapterCommands, followTypedCommands } from './chapter/typed-commands.ts';
@@ -11,12 +11,12 @@ import { embedding } from './embed/embedding.ts';
 import { followVisibility } from './session/follow-visibility.ts';
 import { LabSession } from './session/lab-session.ts';
 import { Relay } from './session/relay.ts';
-import { addressedLab } from './records/lab-link.ts';
+import { sharedLabFromUrl } from './records/lab-link.ts';
 import { confirmOwnLab } from './records/make-own-lab.ts';
-import { addressedProblem } from './steps/problem-address.ts';
+import { problemFromUrl } from './steps/problem-url.ts';
 import { reportUnsavedLab } from './records/report-unsaved-lab.ts';
-import { addressedStep, followAddress } from './steps/step-address.ts';
-import { keepInView } from './sheet/visual-viewport.ts';
+import { stepFromUrl, reloadOnHashChange } from './steps/step-url.ts';
+import { trackVisualViewport } from './sheet/visual-viewport.ts';
 import { redirectTyping } from './terminal/redirect-typing.ts';
 import Workspace, { type WorkspaceProps } from './workspace/Workspace.tsx';
 
@@ -29,18 +29,18 @@ export function mountLab(
 ): LabSession {
   const { nextHref, nextLabel } = root.dataset;
   const relay = new Relay(host);
-  const step = words.steps.find(({ id }) => id === addressedStep())?.id;
-  const link = addressedLab();
-  const problem = addressedProblem(root);
+  const step = words.steps.find(({ id }) => id === stepFromUrl())?.id;
+  const link = sharedLabFromUrl();
+  const problem = problemFromUrl(root);
   const addressed = {
     ...(step !== undefined && { step }),
     ...(link !== undefined && { link }),
     ...(problem && { problem }),
   };
   // Placeholders would hide the problem that the reader came to see.
-  const own = problem && { title: problem.title, teachesPullFailure: true as const };
-  const session = new LabSession({ ...words, ...own }, { host: relay.host, addressed });
-  followAddress();
+  const overrides = problem && { title: problem.title, teachesPullFailure: true as const };
+  const session = new LabSession({ ...words, ...overrides }, { host: relay.host, addressed });
+  reloadOnHashChange();
   followVisibility(session);
   reportUnsavedLab(session);
   if (link === undefined) session.open();
@@ -49,19 +49,19 @@ export function mountLab(
   if (embedding() !== undefined) {
     void import('./embed/post-progress.ts').then(({ postProgress }) => postProgress(session));
   }
-  addEventListener('pagehide', () => session.keeper?.leave());
+  addEventListener('pagehide', () => session.recordStore?.leave());
   const next =
     nextHref === undefined || nextLabel === undefined
       ? undefined
       : { href: nextHref, label: nextLabel };
   const stage = root.querySelector<HTMLElement>('.q-stage')!;
   render(createView({ session, relay, next }), stage);
-  keepInView(stage);
+  trackVisualViewport(stage);
   redirectTyping(root);
   syncSteps(session);
-  reportActivityOf(session);
+  reportSessionActivity(session);
   followBarProgress(session);
-  session.keeper?.inputs.subscribe(markRunBlocks);
+  session.recordStore?.inputs.subscribe(markRunBlocks);
   followTypedCommands(session, findChapterCommands());
   root.dataset['lab'] = 'open';
   return session;

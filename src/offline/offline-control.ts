@@ -1,6 +1,6 @@
 /* Saves, refreshes and removes the offline copy, and reports on it in the footer. */
-import { readKept, type Kept } from './kept-mark.ts';
-import { dropSite, fetchList, keepSite } from './kept-site.ts';
+import { readOfflineCopy, type OfflineCopy } from './offline-copy.ts';
+import { removeSite, fetchManifest, saveSite } from './site-cache.ts';
 
 export class OfflineControl {
   readonly #labels: DOMStringMap;
@@ -14,56 +14,56 @@ export class OfflineControl {
   }
 
   toggle(): Promise<void> {
-    return readKept() === undefined ? this.#keep() : this.#drop();
+    return readOfflineCopy() === undefined ? this.#save() : this.#drop();
   }
 
-  async #keep(): Promise<void> {
+  async #save(): Promise<void> {
     this.#button.disabled = true;
     try {
-      const list = await fetchList();
+      const list = await fetchManifest();
       const megabytes = Math.ceil(list.bytes / 1_000_000);
-      const kept = await keepSite(list, (share) => {
-        this.#say(`Saved ${Math.floor(share * megabytes)} of ${megabytes} MB…`);
+      const copy = await saveSite(list, (share) => {
+        this.#showStatus(`Saved ${Math.floor(share * megabytes)} of ${megabytes} MB…`);
       });
-      this.#show(kept);
+      this.#show(copy);
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
-      this.#say(`Couldn’t save the course. ${why}`);
+      this.#showStatus(`Couldn’t save the course. ${why}`);
     }
     this.#button.disabled = false;
   }
 
   async #drop(): Promise<void> {
-    await dropSite();
+    await removeSite();
     this.#button.textContent = this.#labels['keep']!;
-    this.#say('Offline copy removed. Your lab progress is still here.');
+    this.#showStatus('Offline copy removed. Your lab progress is still here.');
   }
 
   /** Updates the offline copy if the site has a newer build. */
   async renew(): Promise<void> {
-    const kept = readKept();
-    if (kept === undefined) return;
-    this.#show(kept);
+    const copy = readOfflineCopy();
+    if (copy === undefined) return;
+    this.#show(copy);
     try {
-      const list = await fetchList();
-      if (list.build !== kept.build) this.#show(await keepSite(list, () => undefined));
+      const list = await fetchManifest();
+      if (list.build !== copy.build) this.#show(await saveSite(list, () => undefined));
     } catch {
-      this.#say(`You’re offline. This copy was saved on ${formatDay(kept)}.`);
+      this.#showStatus(`You’re offline. This copy was saved on ${formatDay(copy)}.`);
       // On the 404 page, explain that the page may only be missing from the offline copy.
       document.querySelector('.without-network')?.removeAttribute('hidden');
     }
   }
 
-  #show(kept: Kept): void {
+  #show(copy: OfflineCopy): void {
     this.#button.textContent = this.#labels['drop']!;
-    this.#say(`Saved for offline use on ${formatDay(kept)}.`);
+    this.#showStatus(`Saved for offline use on ${formatDay(copy)}.`);
   }
 
-  #say(words: string): void {
-    this.#status.textContent = words;
+  #showStatus(text: string): void {
+    this.#status.textContent = text;
   }
 }
 
-function formatDay({ since }: Kept): string {
+function formatDay({ since }: OfflineCopy): string {
   return new Date(since).toLocaleDateString('en-GB', { dateStyle: 'long' });
 }

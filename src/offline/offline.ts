@@ -1,5 +1,5 @@
 /* The footer's offline button. What it does loads on demand, to keep text pages small. */
-import { readKept } from './kept-mark.ts';
+import { readOfflineCopy } from './offline-copy.ts';
 import type { OfflineControl } from './offline-control.ts';
 
 class Offline extends HTMLElement {
@@ -8,7 +8,7 @@ class Offline extends HTMLElement {
     if (!('serviceWorker' in navigator) || !('caches' in window)) return;
     this.hidden = false;
     this.querySelector('button')!.addEventListener('click', () => this.#run('toggle'));
-    if (readKept() !== undefined) this.#run('renew');
+    if (readOfflineCopy() !== undefined) this.#run('renew');
   }
 
   #run(action: keyof OfflineControl): void {

@@ -6,11 +6,11 @@ import { getEntry } from 'astro:content';
 import { name } from 'virtual:own-settings';
 import type { APIRoute } from 'astro';
 import { linkTo } from '../link-to.ts';
-import { readParts } from '../written-parts.ts';
+import { readSections } from '../sections.ts';
 
 export const GET: APIRoute = async ({ site }) => {
   const addressOf = (slug: string): string => `${site?.origin ?? ''}${linkTo(`/${slug}/`)}`;
-  const lists = (await readParts()).map(({ label, pages }) => {
+  const lists = (await readSections()).map(({ label, pages }) => {
     const links = pages.map(({ id, data: { title, description } }) => {
       return `- [${title}](${addressOf(id)})${description ? `: ${description}` : ''}`;
     });

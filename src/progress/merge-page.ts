@@ -3,21 +3,21 @@ import type { PageProgress } from './progress-data.ts';
 
 /** Combines two versions of a page's answers so that its scores are at least those of either. */
 export function mergePage(
-  own: PageProgress,
+  local: PageProgress,
   imported: PageProgress,
   questions: readonly QuizQuestion[],
 ): PageProgress {
-  const answers = new Map(Object.entries(own.answers));
+  const answers = new Map(Object.entries(local.answers));
   for (const [name, theirs] of Object.entries(imported.answers)) {
     const ours = answers.get(name);
     const question = questions.find((one) => one.name === name);
     answers.set(name, ours === undefined ? theirs : mergeAnswers(ours, theirs, question));
   }
-  const seen = new Set([own, imported].flatMap(listSeen));
+  const seen = new Set([local, imported].flatMap(listSeen));
   return {
     answers: Object.fromEntries(answers),
-    pending: union(own.pending, imported.pending).filter((name) => !seen.has(name)),
-    revealed: union(own.revealed, imported.revealed),
+    pending: union(local.pending, imported.pending).filter((name) => !seen.has(name)),
+    revealed: union(local.revealed, imported.revealed),
   };
 }
 
@@ -33,12 +33,12 @@ function mergeAnswers(
 ): readonly string[] {
   if (question === undefined) return ours;
   const { options, right } = question;
-  const own = ours.filter((text) => options.includes(text));
+  const local = ours.filter((text) => options.includes(text));
   const imported = theirs.filter((text) => options.includes(text));
   if (imported.length === 0) return ours;
-  if (own.length === 0) return imported;
+  if (local.length === 0) return imported;
   const better = (at: number): string =>
-    imported.at(at) === options[right] ? options[right]! : own.at(at)!;
+    imported.at(at) === options[right] ? options[right]! : local.at(at)!;
   return union([better(0)], [better(-1)]);
 }
 

@@ -1,9 +1,9 @@
 import { FILE_MAX_BYTES } from './progress-file.ts';
-import type { Exported, Imported } from './progress-store.ts';
+import type { ExportResult, ImportResult } from './progress-store.ts';
 
 const LISTED_MAX = 5;
 
-export function describeImport({ steps, answers, results, skipped }: Imported): string {
+export function describeImport({ steps, answers, results, skipped }: ImportResult): string {
   const counts = [
     [steps, 'lab step'],
     [answers, 'answer'],
@@ -17,7 +17,7 @@ export function describeImport({ steps, answers, results, skipped }: Imported): 
   return added.length > 0 ? summary : `${summary} This browser already has everything in the file.`;
 }
 
-export function describeExport({ skipped }: Exported, file: File): string {
+export function describeExport({ skipped }: ExportResult, file: File): string {
   const sentences = [`Exported ${file.name}.`];
   if (skipped.length > 0) sentences.push(describeSkipped(skipped));
   if (file.size > FILE_MAX_BYTES) sentences.push('The file is over the 1 MB limit for importing.');

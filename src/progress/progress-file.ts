@@ -23,7 +23,7 @@ const FOREIGN = 'This isn’t a Quorate progress file. Choose one saved with “
 const LAB_FILE =
   'This is a saved lab, not a progress file. Go to its chapter and click More (⋯) in the lab,' +
   ' then “Open a file”.';
-const AGAIN = 'Export it again.';
+const RETRY = 'Export it again.';
 
 export function formatProgressFile(progress: Progress, exported: string): string {
   const checksum = checksumOf(progress);
@@ -48,13 +48,13 @@ export async function readProgressFile(file: Blob): Promise<Progress> {
     throw new ProgressError('The file contains binary data. A progress file is JSON text.');
   }
   if (decoded === 'unknown-encoding') {
-    throw new ProgressError(`The file isn’t valid UTF-8 or UTF-16 text. ${AGAIN}`);
+    throw new ProgressError(`The file isn’t valid UTF-8 or UTF-16 text. ${RETRY}`);
   }
   return checkFile(parseJson(decoded.text.trim()));
 }
 
 function parseJson(text: string): unknown {
-  if (text === '') throw new ProgressError(`The file is empty. ${AGAIN}`);
+  if (text === '') throw new ProgressError(`The file is empty. ${RETRY}`);
   if (/^https?:\S*#lab=/.test(text)) throw new ProgressError(LAB_FILE);
   try {
     return JSON.parse(text);
@@ -69,15 +69,15 @@ function explainSyntaxError(text: string): string {
   if (!isOurs) return FOREIGN;
   const syntax = text.replace(/"(?:[^"\\\n]|\\.)*(?:"|\\?$)/gm, '');
   if (/[“”„‘’«»]/.test(syntax)) {
-    return `The file has curly “smart” quotes where JSON needs straight ones. ${AGAIN}`;
+    return `The file has curly “smart” quotes where JSON needs straight ones. ${RETRY}`;
   }
   if (/[^\S \t\n]/.test(syntax)) {
-    return `The file has non-breaking or other special spaces, which JSON doesn’t allow. ${AGAIN}`;
+    return `The file has non-breaking or other special spaces, which JSON doesn’t allow. ${RETRY}`;
   }
   if (syntax.split('{').length > syntax.split('}').length) {
-    return `The file is truncated: its end is missing. ${AGAIN}`;
+    return `The file is truncated: its end is missing. ${RETRY}`;
   }
-  return `The file is damaged: it isn’t valid JSON. ${AGAIN}`;
+  return `The file is damaged: it isn’t valid JSON. ${RETRY}`;
 }
 
 function checkFile(file: unknown): Progress {
@@ -139,7 +139,7 @@ export function withKnownFields(result: IncidentResult): IncidentResult {
 }
 
 function damaged(why: string): ProgressError {
-  return new ProgressError(`The file is damaged: ${why}. ${AGAIN}`);
+  return new ProgressError(`The file is damaged: ${why}. ${RETRY}`);
 }
 
 /**

@@ -29,23 +29,23 @@ const PAGE_FIELDS = ['answers', 'pending', 'revealed'] as const;
 const PROGRESS_KEY =
   /^quorate:(progress|lab-edition|incidents|answers|\w+-predictions):(\d+):(.*)$/s;
 
-export interface Exported {
+export interface ExportResult {
   readonly progress: Progress;
   /** Labs, pages and incidents whose stored value is damaged or in a newer format. */
   readonly skipped: readonly string[];
 }
 
-export interface Imported {
+export interface ImportResult {
   readonly steps: number;
   /** Questions and predictions that were added or changed. */
   readonly answers: number;
   readonly results: number;
-  /** As in `Exported`. Their stored values are left as they were. */
+  /** As in `ExportResult`. Their stored values are left as they were. */
   readonly skipped: readonly string[];
 }
 
 /** `base` is the site's base path without a trailing slash. */
-export function exportProgress(base: string): Exported {
+export function exportProgress(base: string): ExportResult {
   const labs = new Map<string, readonly string[]>();
   const pages = new Map<string, PageProgress>();
   const incidents = new Map<string, readonly IncidentResult[]>();
@@ -82,39 +82,39 @@ export function importProgress(
   progress: Progress,
   base: string,
   chapters: readonly ChapterOutline[],
-): Imported {
+): ImportResult {
   const changes = new Map<string, unknown>();
   const added = { steps: 0, answers: 0, results: 0, skipped: [] as string[] };
-  const extend = <T>(name: string, key: string, own: T[] | undefined, more: T[]): number => {
-    if (own === undefined) added.skipped.push(name);
-    if (own === undefined || more.length === 0) return 0;
-    changes.set(key, [...own, ...more]);
+  const extend = <T>(name: string, key: string, local: T[] | undefined, more: T[]): number => {
+    if (local === undefined) added.skipped.push(name);
+    if (local === undefined || more.length === 0) return 0;
+    changes.set(key, [...local, ...more]);
     return more.length;
   };
   for (const [lab, steps] of Object.entries(progress.labs)) {
-    const own = read(STEPS_PREFIX + lab, isStrings, []);
-    const more = listNew(own, steps, (id) => id);
-    added.steps += extend(lab, STEPS_PREFIX + lab, own, more);
-    const edition = own && steps.length > 0 ? mergeEdition(lab, own, progress) : undefined;
+    const local = read(STEPS_PREFIX + lab, isStrings, []);
+    const more = listNew(local, steps, (id) => id);
+    added.steps += extend(lab, STEPS_PREFIX + lab, local, more);
+    const edition = local && steps.length > 0 ? mergeEdition(lab, local, progress) : undefined;
     if (edition !== undefined) changes.set(EDITION_PREFIX + lab, edition);
   }
   for (const [incident, results] of Object.entries(progress.incidents)) {
-    const own = read(RESULTS_PREFIX + incident, isResults, []);
-    const more = listNew(own, results, ({ attempt }) => attempt);
-    added.results += extend(incident, RESULTS_PREFIX + incident, own, more);
+    const local = read(RESULTS_PREFIX + incident, isResults, []);
+    const more = listNew(local, results, ({ attempt }) => attempt);
+    added.results += extend(incident, RESULTS_PREFIX + incident, local, more);
   }
   for (const [page, imported] of Object.entries(progress.pages)) {
     const path = base + page.slice(0, -1);
-    const own = readPage(path);
-    if (own === undefined) {
+    const local = readPage(path);
+    if (local === undefined) {
       added.skipped.push(page);
       continue;
     }
     const questions = chapters.find((chapter) => chapter.page === page)?.questions ?? [];
-    const merged = mergePage(own, imported, questions);
-    added.answers += countChanged(own, merged);
+    const merged = mergePage(local, imported, questions);
+    added.answers += countChanged(local, merged);
     for (const field of PAGE_FIELDS) {
-      if (!isSame(own[field], merged[field]))
+      if (!isSame(local[field], merged[field]))
         changes.set(PAGE_PREFIXES[field] + path, merged[field]);
     }
   }
@@ -125,18 +125,18 @@ export function importProgress(
 /** Takes the earlier edition, so a lab finished on either side stays so. Undefined if unchanged. */
 function mergeEdition(
   lab: string,
-  ownSteps: readonly string[],
+  localSteps: readonly string[],
   { editions = {} }: Progress,
 ): number | undefined {
-  const own = read(EDITION_PREFIX + lab, isEdition, 1);
-  if (own === undefined) return undefined;
+  const local = read(EDITION_PREFIX + lab, isEdition, 1);
+  if (local === undefined) return undefined;
   const imported = Object.hasOwn(editions, lab) ? editions[lab]! : 1;
-  const merged = ownSteps.length === 0 ? imported : Math.min(own, imported);
-  return merged === own ? undefined : merged;
+  const merged = localSteps.length === 0 ? imported : Math.min(local, imported);
+  return merged === local ? undefined : merged;
 }
 
-function listNew<T>(own: readonly T[] = [], items: readonly T[], idOf: (item: T) => string): T[] {
-  const known = new Set(own.map(idOf));
+function listNew<T>(local: readonly T[] = [], items: readonly T[], idOf: (item: T) => string): T[] {
+  const known = new Set(local.map(idOf));
   return items.filter((item) => !known.has(idOf(item)) && known.add(idOf(item)));
 }
 

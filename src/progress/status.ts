@@ -33,9 +33,9 @@ export function countSteps(labs: readonly LabOutline[], kind: 'guided' | 'unguid
 /** Describes the attempt that needed the least help. Empty if there is no result. */
 export function describeResults(results: readonly IncidentResult[]): string {
   if (results.length === 0) return '';
-  const own = results.filter(({ isSolutionShown }) => !isSolutionShown);
-  if (own.length === 0) return 'Resolved with the solution';
-  const hints = own.reduce((fewest, result) => Math.min(fewest, result.hints), Infinity);
+  const unaided = results.filter(({ isSolutionShown }) => !isSolutionShown);
+  if (unaided.length === 0) return 'Resolved with the solution';
+  const hints = unaided.reduce((fewest, result) => Math.min(fewest, result.hints), Infinity);
   if (hints === 0) return 'Resolved without hints';
   return `Resolved with ${hints} ${hints === 1 ? 'hint' : 'hints'}`;
 }

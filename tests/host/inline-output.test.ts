@@ -34,7 +34,7 @@ it('shows only its own output for the first command after a reload', async () =>
   const first = openLab();
   await run(first, 'echo one');
   await run(first, 'echo two');
-  first.keeper!.leave();
+  first.recordStore!.leave();
   first.close();
   const second = openLab();
   expect(await run(second, 'echo three')).toEqual(['three', 'Finished']);

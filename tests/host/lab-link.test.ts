@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RecordedInput } from '../../labs/host/protocol/protocol.ts';
-import { ADDRESS_MAX, readLink, readMark, writeLink } from '../../src/lab/records/lab-link.ts';
+import { URL_LENGTH_MAX, readLink, readMark, writeLink } from '../../src/lab/records/lab-link.ts';
 import type { LabRecord } from '../../src/lab/records/record-format.ts';
 
 const PAGE = 'https://learn.example/quorum/';
@@ -38,7 +38,7 @@ describe('a link to a lab', () => {
   it('is short, and decodes to the same record', async () => {
     const link = await writeLink(PAGE, 'quorum', record);
     expect(link).toMatch(/^https:\/\/learn\.example\/quorum\/#lab=[\w-]+$/);
-    expect(link.length).toBeLessThan(ADDRESS_MAX / 16);
+    expect(link.length).toBeLessThan(URL_LENGTH_MAX / 16);
     expect(await readLink('quorum', readMark(link)!)).toEqual(record);
   });
 

@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { LabReply, LabRequest } from '../../labs/host/protocol/protocol.ts';
 import { words } from '../../labs/lessons/balancer/steps.ts';
-import { clickOrderOf, PATIENCE_MS } from '../../src/lab/chapter/click-order.ts';
+import { clickOrderOf, COMMAND_WAIT_MS } from '../../src/lab/chapter/click-order.ts';
 import { followTypedCommands } from '../../src/lab/chapter/typed-commands.ts';
 import { LabSession } from '../../src/lab/session/lab-session.ts';
 
@@ -10,7 +10,7 @@ function openReady() {
   const asked: LabRequest[] = [];
   let reply: (reply: LabReply) => void = () => undefined;
   const session = new LabSession(words, {
-    isKept: false,
+    isPersisted: false,
     host: (hear) => {
       reply = hear;
       return { send: (request) => void asked.push(request), close: () => undefined };
@@ -26,9 +26,9 @@ function openReady() {
 it('does not break a machine that only the other cluster of a chapter has', () => {
   const { session, asked } = openReady();
   session.fault({ kind: 'power-off', machine: 'lb-1' }, 'Done.');
-  expect(session.said.value).toContain('This cluster has no `lb-1`');
+  expect(session.statusMessage.value).toContain('This cluster has no `lb-1`');
   session.fault({ kind: 'power-off', machine: 'lb' }, 'Done.');
-  expect(session.said.value).toBe('Done.');
+  expect(session.statusMessage.value).toBe('Done.');
   expect(asked.filter(({ type }) => type === 'fault')).toHaveLength(1);
   session.close();
 });
@@ -38,9 +38,9 @@ it('reports a queued command until it is typed, and then leaves the line to the 
   const prompt = '\x1b[?2004hroot@workstation:~# ';
   session.runCommand('date');
   session.type('workstation', '\r');
-  expect(session.said.value).toContain('Waiting for the prompt');
+  expect(session.statusMessage.value).toContain('Waiting for the prompt');
   reply({ type: 'output', terminal: 'workstation', text: prompt });
-  expect(session.said.value).toBe('');
+  expect(session.statusMessage.value).toBe('');
   session.close();
 });
 
@@ -94,7 +94,7 @@ describe('input while the lab is restoring', () => {
       session.open();
     } else {
       session.startOver();
-      expect(session.said.value).toContain('didn’t run');
+      expect(session.statusMessage.value).toContain('didn’t run');
     }
     reply({ type: 'boot', state: 'ready' });
     expect(onDropped).toHaveBeenCalledOnce();
@@ -167,7 +167,7 @@ describe('a chapter’s buttons', () => {
     doIt();
     finish();
     expect(sent()).toEqual(['date', 'watch date']);
-    vi.advanceTimersByTime(PATIENCE_MS);
+    vi.advanceTimersByTime(COMMAND_WAIT_MS);
     expect(sent()).toEqual(['date', 'watch date', 'fault']);
   });
 
@@ -195,7 +195,7 @@ describe('a chapter’s buttons', () => {
     session.startOver();
     reply({ type: 'opened', lesson: '', seed: '', terminals: ['lb'], firstTerminal: 'lb' });
     reply({ type: 'boot', state: 'ready' });
-    vi.advanceTimersByTime(PATIENCE_MS);
+    vi.advanceTimersByTime(COMMAND_WAIT_MS);
     expect(sent()).toEqual(['date', 'watch date']);
   });
 });

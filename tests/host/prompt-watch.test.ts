@@ -1,12 +1,12 @@
 import { expect, it, vi } from 'vitest';
-import { PromptWatch } from '../../src/lab/terminal/prompt-watch.ts';
+import { PromptWatcher } from '../../src/lab/terminal/prompt-watcher.ts';
 
 const PROMPT = '\x1b[?2004hroot@workstation:~# ';
 const ENTERED = '\r\n\x1b[?2004l\r';
 
 it('types a command at a prompt, and reports when a queued one is typed', () => {
   const typed: string[] = [];
-  const watch = new PromptWatch((text) => typed.push(text));
+  const watch = new PromptWatcher((text) => typed.push(text));
   const [first, second] = [vi.fn<() => void>(), vi.fn<() => void>()];
   watch.handleOutput(PROMPT);
   expect(watch.run('sleep 5', first)).toBe(true);
@@ -25,14 +25,14 @@ it.each([
   ['has news from the background below it', `${PROMPT}menu   1      0s\r\n`],
 ])('types at a prompt that %s', (_, output) => {
   const typed: string[] = [];
-  const watch = new PromptWatch((text) => typed.push(text));
+  const watch = new PromptWatcher((text) => typed.push(text));
   watch.handleOutput(`${PROMPT}date${ENTERED}${output}`);
   expect(watch.run('date', () => undefined)).toBe(true);
   expect(typed.map((text) => text.slice(2))).toEqual(['date\r']);
 });
 
 it('waits at a bash continuation prompt', () => {
-  const watch = new PromptWatch(() => undefined);
+  const watch = new PromptWatcher(() => undefined);
   watch.handleOutput(`${PROMPT}for n in 1 2; do${ENTERED}\x1b[?2004h> `);
   expect(watch.run('date', () => undefined)).toBe(false);
 });

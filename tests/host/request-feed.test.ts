@@ -7,13 +7,13 @@ afterEach(() => vi.useRealTimers());
 
 test('a backlog of replies updates the request list once', () => {
   vi.useFakeTimers();
-  const onWire: LabSession['onWire'] = new Set();
-  const feed = new RequestFeed({ onWire } as LabSession);
+  const onRequestLog: LabSession['onRequestLog'] = new Set();
+  const feed = new RequestFeed({ onRequestLog } as LabSession);
   const updates: number[][] = [];
   feed.rows.subscribe((rows) => updates.push(rows.map(({ id }) => id)));
   for (const id of [1, 2, 3]) {
     const rows = [{ id, inputs: [] } as Partial<RequestRow> as RequestRow];
-    for (const onReply of onWire) onReply({ type: 'wire', rows, inputs: [] });
+    for (const onReply of onRequestLog) onReply({ type: 'wire', rows, inputs: [] });
   }
   vi.runAllTimers();
   expect(updates).toEqual([[], [1, 2, 3]]);

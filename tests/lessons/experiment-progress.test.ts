@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
-import { ExperimentProgress, isAsDeclared } from '../../src/components/quiz/experiment-progress.ts';
+import {
+  ExperimentProgress,
+  isExpectedOutcome,
+} from '../../src/components/quiz/experiment-progress.ts';
 
 const experiment = ['Power off cp-2', "ssh cp-1 'date'; sleep 20; kubectl get nodes"];
 
@@ -34,5 +37,5 @@ test.each([
   [1, 'error: context "kim" does not exist', 'Forbidden', false],
   [0, 'No resources found', 'Forbidden', false],
 ])('exit code %i with %j, where fails is %j: %s', (code, output, fails, isExpected) => {
-  expect(isAsDeclared({ code, output }, fails)).toBe(isExpected);
+  expect(isExpectedOutcome({ code, output }, fails)).toBe(isExpected);
 });

@@ -19,7 +19,7 @@ import { PRECISION_MAX } from '../../labs/shell/number-format.ts';
 import { OPEN_FILES_MAX } from '../../labs/shell/open.ts';
 import { INPUTS_KEPT } from '../../labs/host/protocol/protocol.ts';
 import { BRANCHES_KEPT } from '../../src/lab/timeline/branches.ts';
-import { ADDRESS_MAX } from '../../src/lab/records/lab-link.ts';
+import { URL_LENGTH_MAX } from '../../src/lab/records/lab-link.ts';
 
 const page = readFileSync(new URL('../../content/limits.mdx', import.meta.url), 'utf8');
 
@@ -53,7 +53,7 @@ const limits = {
   'One container log': LOG_MAX,
   'Journal, per host': JOURNAL_CAPACITY,
   'Saved inputs': INPUTS_KEPT,
-  'Characters in a link': ADDRESS_MAX,
+  'Characters in a link': URL_LENGTH_MAX,
   'Earlier runs': BRANCHES_KEPT,
 };
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { findTextFault } from '../../src/own-text.ts';
+import { findPageError } from '../../src/check-team-page.ts';
 
 const names = ['#course/Run.astro', '#course/Quiz.astro'];
-const fault = (text: string): string => findTextFault(new TextEncoder().encode(text), names);
+const fault = (text: string): string => findPageError(new TextEncoder().encode(text), names);
 
 test('typographic quotes in a page’s code are reported with their line', () => {
   const page = "---\ntitle: “Us”\n---\n\nimport Run from '#course/Run.astro';\n\n";
@@ -14,10 +14,10 @@ test('typographic quotes in a page’s code are reported with their line', () =>
 
 test('a page that is not UTF-8 is rejected', () => {
   expect(fault('\u{feff}Lübeck')).toBe('');
-  expect(findTextFault(new Uint8Array([0x4c, 0xfc, 0x62]), names)).toMatch(
+  expect(findPageError(new Uint8Array([0x4c, 0xfc, 0x62]), names)).toMatch(
     /^This file is not in UTF-8/,
   );
-  expect(findTextFault(new Uint8Array([0xff, 0xfe, 0x4c, 0]), names)).toMatch(
+  expect(findPageError(new Uint8Array([0xff, 0xfe, 0x4c, 0]), names)).toMatch(
     /^This file is not in UTF-8/,
   );
 });

@@ -1,6 +1,12 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { inOrder, parts, sidebarOf, unprinted, withOwn } from '../../src/chapters.ts';
+import {
+  sortPages,
+  parts,
+  sidebarOf,
+  excludedFromPrint,
+  withTeamSection,
+} from '../../src/chapters.ts';
 
 /** Pages that don't belong in the chapter list. */
 const outside = ['index', '404'];
@@ -19,11 +25,11 @@ test('reference pages are left out of the printable course', () => {
   const reference = parts
     .flatMap(({ pages }) => pages)
     .filter((slug) => slug.startsWith('reference/'));
-  expect(unprinted).toEqual(expect.arrayContaining(reference));
+  expect(excludedFromPrint).toEqual(expect.arrayContaining(reference));
 });
 
 test('a team’s pages come after the course’s chapters', () => {
-  const labels = withOwn(parts, { label: 'Ours', pages: [] }).map(({ label }) => label);
+  const labels = withTeamSection(parts, { label: 'Ours', pages: [] }).map(({ label }) => label);
   expect(labels.slice(-5)).toEqual([
     'Write your own',
     'Ours',
@@ -42,7 +48,7 @@ test('a folder’s pages stay together, at the position of the first one', () =>
     'team/a': undefined,
     'team/week': 1.5,
   });
-  const sorted = inOrder(
+  const sorted = sortPages(
     pages.map(([id, order]) => ({ id, order })),
     ({ order }) => order,
   );

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { dist, listFiles, readPages } from '../../scripts/site/built-site.mjs';
 import { teamFolder } from '../../scripts/team/team.mjs';
-import { nameOf } from '../../src/page-name.ts';
+import { slugOf } from '../../src/page-slug.ts';
 
 /*
  * A team's folder is added to the site automatically. `npm run check` builds with the one in
@@ -14,7 +14,7 @@ test('each team page is built, and linked from the sidebar and the landing page'
   const pages = new Map(readPages().map((page) => [page.address, page]));
   const written = files
     .filter((file) => /^pages\/(.*\/)?[^_/][^/]*\.mdx?$/.test(file))
-    .map((file) => `/${nameOf(`${teamFolder}/${file}`)}/`);
+    .map((file) => `/${slugOf(`${teamFolder}/${file}`)}/`);
   expect(written.filter((address) => !pages.has(address))).toEqual([]);
   for (const from of ['/', '/playground/']) {
     const links = pages.get(from)!.links.map((link) => link.replace(/^.*(?=\/team\/)/, ''));

@@ -83,9 +83,9 @@ export class FrameDecoder {
   }
 
   #takePartialFrame(): string {
-    const begun = this.#partialFrame;
+    const partial = this.#partialFrame;
     this.#partialFrame = '';
-    return begun;
+    return partial;
   }
 
   #outside(text: string): string {

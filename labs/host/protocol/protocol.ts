@@ -215,7 +215,7 @@ export type LabRequest =
   /** The clock stops while the page is hidden, once any wait has finished. */
   | { readonly type: 'visibility'; readonly isHidden: boolean }
   | LogRequest
-  | WireRequest
+  | RequestLogRequest
   /** Asks for the request and response bodies of a row in the Requests pane. */
   | { readonly type: 'ask-body'; readonly row: number }
   /** Arms a trace of the next command, or ends the current trace. */
@@ -231,7 +231,7 @@ export type LabRequest =
  * Controls the capture of requests between components. With 'kept', they're captured but not sent
  * until the pane is shown again.
  */
-export interface WireRequest {
+export interface RequestLogRequest {
   readonly type: 'wire';
   readonly look: 'shown' | 'kept' | 'off';
   /** Also capture Raft messages between etcd members. */

@@ -1,7 +1,7 @@
 import type { Connection, Message } from '../../cluster/kernel/index.ts';
 import type { Message as RaftMessage } from '../../cluster/etcd/raft/index.ts';
 import type { Frame } from '../../cluster/net/http/http.ts';
-import { apiEventOf, etcdEventsOf, etcdKeyOf, summarizeRaft } from './name-message.ts';
+import { apiEventOf, etcdEventsOf, etcdKeyOf, summarizeRaft } from './summarize-message.ts';
 import { describeDnat, endOf } from './peers.ts';
 import type { RequestLog } from './request-log.ts';
 
@@ -103,7 +103,7 @@ export class HttpCalls {
     const call = this.#open.get(client)?.get(stream);
     if (call === undefined) return;
     const { isGrpc, row, sentUs } = call;
-    if (data !== undefined) this.#log.say(row, isAnswer ? 'answered' : 'asked', data);
+    if (data !== undefined) this.#log.appendBody(row, isAnswer ? 'answered' : 'asked', data);
     if (!isAnswer) return;
     const tookUs = (arrivesAtUs ?? this.#log.nowUs) - sentUs;
     const lost = arrivesAtUs === undefined && { note: 'response dropped and retransmitted' };

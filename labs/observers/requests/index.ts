@@ -74,8 +74,8 @@ export class TrafficDecoder implements Omit<Tap, 'dialling'> {
 
   ended(connection: Connection, why: ConnectionEnd): void {
     this.#calls.ended(connection, why);
-    const talk = this.#otherStreams.get(connection);
-    if (talk !== undefined) this.log.change(talk, { status: 'closed' });
+    const stream = this.#otherStreams.get(connection);
+    if (stream !== undefined) this.log.change(stream, { status: 'closed' });
     this.#otherStreams.delete(connection);
   }
 
@@ -116,7 +116,7 @@ export class TrafficDecoder implements Omit<Tap, 'dialling'> {
     const { answers, code } = response;
     const isFailure = code !== 'NOERROR';
     const found = answers.map(({ data }) => data).join(', ');
-    this.log.say(asked.row, 'answered', response);
+    this.log.appendBody(asked.row, 'answered', response);
     this.log.change(asked.row, {
       status: isFailure ? code : found || 'no record',
       ...(isFailure && { isFailure }),

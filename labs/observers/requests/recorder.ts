@@ -14,10 +14,10 @@ import type { TrafficDecoder } from './index.ts';
 /** Only this many of the latest network events are kept. */
 const KEPT_MAX = 1_000;
 
-interface Kept {
+interface BufferedEvent {
   readonly atUs: number;
   readonly cause: Cause;
-  readonly tell: (wire: TrafficDecoder) => void;
+  readonly deliver: (decoder: TrafficDecoder) => void;
 }
 
 /**
@@ -27,20 +27,20 @@ interface Kept {
  */
 export class TrafficRecorder implements Tap {
   readonly #kernel: Kernel;
-  readonly #kept: Kept[] = [];
-  #wire: TrafficDecoder | undefined;
+  readonly #buffer: BufferedEvent[] = [];
+  #decoder: TrafficDecoder | undefined;
 
   constructor(kernel: Kernel) {
     this.#kernel = kernel;
     kernel.network.taps.push(this);
   }
 
-  /** Replays the buffer to `wire`, then forwards live events. Pass undefined to stop. */
-  playTo(wire: TrafficDecoder | undefined): void {
-    this.#wire = wire;
-    if (wire === undefined) return;
-    for (const { atUs, cause, tell } of this.#kept) {
-      withCause(cause, () => wire.log.recall(atUs, () => tell(wire)));
+  /** Replays the buffer to `decoder`, then forwards live events. Pass undefined to stop. */
+  playTo(decoder: TrafficDecoder | undefined): void {
+    this.#decoder = decoder;
+    if (decoder === undefined) return;
+    for (const { atUs, cause, deliver } of this.#buffer) {
+      withCause(cause, () => decoder.log.recall(atUs, () => deliver(decoder)));
     }
   }
 
@@ -49,30 +49,30 @@ export class TrafficRecorder implements Tap {
   }
 
   dialled(process: Process, wanted: Destination, result: Connection | DialError): void {
-    this.#wire?.dialled(process, wanted, result);
-    this.#maybeKeep((wire) => wire.dialled(process, wanted, result));
+    this.#decoder?.dialled(process, wanted, result);
+    this.#maybeBuffer((decoder) => decoder.dialled(process, wanted, result));
   }
 
   sent(from: Connection, to: Connection, message: Message, arrivesAtUs: number | undefined): void {
-    this.#wire?.sent(from, to, message, arrivesAtUs);
+    this.#decoder?.sent(from, to, message, arrivesAtUs);
     if (currentCause() === undefined || message.kind.startsWith('raft/')) return;
-    this.#maybeKeep((wire) => wire.sent(from, to, message, arrivesAtUs));
+    this.#maybeBuffer((decoder) => decoder.sent(from, to, message, arrivesAtUs));
   }
 
   ended(connection: Connection, why: ConnectionEnd): void {
-    this.#wire?.ended(connection, why);
-    this.#maybeKeep((wire) => wire.ended(connection, why));
+    this.#decoder?.ended(connection, why);
+    this.#maybeBuffer((decoder) => decoder.ended(connection, why));
   }
 
   datagram(sent: SentDatagram): void {
-    this.#wire?.datagram(sent);
-    this.#maybeKeep((wire) => wire.datagram(sent));
+    this.#decoder?.datagram(sent);
+    this.#maybeBuffer((decoder) => decoder.datagram(sent));
   }
 
-  #maybeKeep(tell: (wire: TrafficDecoder) => void): void {
+  #maybeBuffer(deliver: (decoder: TrafficDecoder) => void): void {
     const cause = currentCause();
     if (cause === undefined) return;
-    this.#kept.push({ atUs: this.#kernel.nowUs, cause, tell });
-    if (this.#kept.length > KEPT_MAX) this.#kept.shift();
+    this.#buffer.push({ atUs: this.#kernel.nowUs, cause, deliver });
+    if (this.#buffer.length > KEPT_MAX) this.#buffer.shift();
   }
 }

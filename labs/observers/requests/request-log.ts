@@ -40,10 +40,10 @@ export class RequestLog {
     return this.#pastUs ?? this.#kernel.nowUs;
   }
 
-  /** Runs `tell` with the log's clock set back to `atUs`. */
-  recall(atUs: number, tell: () => void): void {
+  /** Runs `deliver` with the log's clock set back to `atUs`. */
+  recall(atUs: number, deliver: () => void): void {
     this.#pastUs = atUs;
-    tell();
+    deliver();
     this.#pastUs = undefined;
   }
 
@@ -59,7 +59,7 @@ export class RequestLog {
     this.#changed.add(id);
     const ids = inputs.length > 0 ? this.#caused : this.#others;
     if (ids.push(id) > ROWS_KEPT) this.#forget(ids.shift()!);
-    if (asked !== undefined) this.say(id, 'asked', asked);
+    if (asked !== undefined) this.appendBody(id, 'asked', asked);
     return id;
   }
 
@@ -76,7 +76,7 @@ export class RequestLog {
   }
 
   /** Appends a chunk to a row's request or response body, up to `PIECES_KEPT` chunks. */
-  say(id: number, side: 'asked' | 'answered', what: unknown): void {
+  appendBody(id: number, side: 'asked' | 'answered', what: unknown): void {
     const chunks = this.#entries.get(id)?.[side];
     if (chunks !== undefined && chunks.length < PIECES_KEPT) chunks.push(what);
   }

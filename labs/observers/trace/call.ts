@@ -1,7 +1,7 @@
 import { kinds, type Pod, type StageLog } from '../../cluster/api/index.ts';
 import type { Frame } from '../../cluster/net/http/http.ts';
 import type { Process } from '../../cluster/kernel/index.ts';
-import { etcdKeyOf } from '../requests/name-message.ts';
+import { etcdKeyOf } from '../requests/summarize-message.ts';
 import { readerProgramOf } from '../requests/reader-program.ts';
 
 export interface ApiObject {

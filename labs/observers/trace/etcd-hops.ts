@@ -1,4 +1,4 @@
-import { summarizeRaft } from '../requests/name-message.ts';
+import { summarizeRaft } from '../requests/summarize-message.ts';
 import { formatCall, serverOf, succeeded, type Call } from './call.ts';
 import { connectionHops, isOverdue } from './connection-hops.ts';
 import { blockedHop, formatHosts, makeHop, tracePointOf, programOf } from './hop.ts';

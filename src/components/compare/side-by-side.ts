@@ -7,11 +7,11 @@ import {
   type Loss,
   type Trial,
 } from '../../../labs/host/protocol/comparison.ts';
-import { drawOutcome } from './fate.ts';
+import { drawOutcome } from './draw-outcome.ts';
 
 class SideBySide extends HTMLElement {
   #worker: Worker | undefined;
-  #fates: TrialResult[] = [];
+  #results: TrialResult[] = [];
 
   connectedCallback(): void {
     const form = this.querySelector('form')!;
@@ -21,7 +21,7 @@ class SideBySide extends HTMLElement {
       this.#clear();
       const data = new FormData(form);
       const losses = data.getAll('loss') as Loss[];
-      if (losses.length === 0) this.#say('Choose at least one failure.');
+      if (losses.length === 0) this.#showStatus('Choose at least one failure.');
       else this.#start({ losses, checkSeconds: Number(data.get('check')) });
     });
   }
@@ -34,21 +34,23 @@ class SideBySide extends HTMLElement {
   #clear(): void {
     this.#worker?.terminate();
     this.#worker = undefined;
-    this.#fates = [];
-    this.#say('');
+    this.#results = [];
+    this.#showStatus('');
     this.querySelector<HTMLElement>('.result')!.hidden = true;
     for (const figure of this.querySelectorAll('[data-layout]')) figure.classList.remove('has-run');
   }
 
   #start(trial: Trial): void {
-    this.#say('Running the stacked etcd cluster…');
+    this.#showStatus('Running the stacked etcd cluster…');
     const worker = new Worker(comparisonWorker, { type: 'module' });
     this.#worker = worker;
     const drawing = import('./draw-scene.ts');
     const fail = (message: string): void => {
       if (this.#worker !== worker) return;
       this.#clear();
-      this.#say(`The comparison failed: ${message || 'it couldn’t be loaded. Are you offline?'}`);
+      this.#showStatus(
+        `The comparison failed: ${message || 'it couldn’t be loaded. Are you offline?'}`,
+      );
     };
     drawing.catch(() => fail(''));
     worker.onmessage = async ({ data }: MessageEvent<ComparisonReply>) => {
@@ -67,17 +69,17 @@ class SideBySide extends HTMLElement {
     worker.postMessage(trial);
   }
 
-  #show(fate: TrialResult): void {
-    this.#fates.push(fate);
-    const isDone = this.#fates.length === layouts.length;
-    this.#say(isDone ? 'Comparison finished.' : 'Running the external etcd cluster…');
+  #show(result: TrialResult): void {
+    this.#results.push(result);
+    const isDone = this.#results.length === layouts.length;
+    this.#showStatus(isDone ? 'Comparison finished.' : 'Running the external etcd cluster…');
     if (isDone) this.#worker?.terminate();
     this.querySelector<HTMLElement>('.result')!.hidden = false;
-    this.querySelector('.fates')!.replaceChildren(...this.#fates.map(drawOutcome));
+    this.querySelector('.fates')!.replaceChildren(...this.#results.map(drawOutcome));
   }
 
-  #say(words: string): void {
-    this.querySelector('.state')!.textContent = words;
+  #showStatus(text: string): void {
+    this.querySelector('.state')!.textContent = text;
   }
 }
 

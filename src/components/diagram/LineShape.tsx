@@ -1,12 +1,12 @@
 import type { Point } from '../../diagram/shapes/geometry.ts';
 import type { Line } from '../../diagram/shapes/shapes.ts';
-import { arrowPath, linePath, midpoint, shortened } from './svg-path.ts';
+import { arrowPath, linePath, midpoint, shortenLine } from './svg-path.ts';
 
 const BREAK_RADIUS = 6.5;
 
 /** Where a line gets a cross, if it does. */
 function breakPoint({ hasArrow, kind, points, status }: Line): Point | undefined {
-  const beforeEnd = (by: number): Point => shortened(points, by).at(-1)!;
+  const beforeEnd = (by: number): Point => shortenLine(points, by).at(-1)!;
   // A failed request did travel. Halfway along, the cross would look like a cut link.
   if (kind === 'request' && status === 'failing') return beforeEnd(BREAK_RADIUS);
   if (kind === 'progress' && status === 'failing') return midpoint(points);
@@ -21,7 +21,7 @@ export default function LineShape({ line }: { line: Line }) {
   const hasArrow = line.hasArrow && !(cross && status === 'failing');
   const outline = linePath(points, hasArrow ? 4 : 0);
   const head = isProgress
-    ? [1, 6].map((by) => arrowPath(shortened(points, by), 6)).join('')
+    ? [1, 6].map((by) => arrowPath(shortenLine(points, by), 6)).join('')
     : arrowPath(points, kind === 'request' ? 6.5 : 5.5);
   return (
     <g class={`q-connector is-${kind} is-${status}`}>

@@ -33,7 +33,7 @@ export function midpoint(points: readonly Point[]): Point {
 }
 
 /** The same line, ending `by` pixels earlier. It never loses more than its last segment. */
-export function shortened(points: readonly Point[], by: number): Point[] {
+export function shortenLine(points: readonly Point[], by: number): Point[] {
   return [...points.slice(0, -1), toward(points.at(-1)!, points.at(-2)!, by)];
 }
 

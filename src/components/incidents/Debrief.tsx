@@ -1,7 +1,7 @@
 import { useRef } from 'preact/hooks';
 import { formatDebrief } from '../../../labs/host/protocol/debrief.ts';
 import type { IncidentBrief, Link } from '../../../labs/host/protocol/incident.ts';
-import { startNewAttempt } from '../../incidents/attempt-address.ts';
+import { startNewAttempt } from '../../incidents/attempt-url.ts';
 import type { IncidentPlay } from '../../incidents/incident-play.ts';
 import { readResults, type IncidentResult } from '../../incidents/results.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
@@ -57,7 +57,7 @@ export default function Debrief({ session, play, next, brief }: Props) {
       <h3>Prevention</h3>
       <Paragraphs text={brief.prevention} />
       <h3>Further reading</h3>
-      <ul>{[brief.chapter, brief.source].map((link) => link && <Reading link={link} />)}</ul>
+      <ul>{[brief.chapter, brief.source].map((link) => link && <ReadingLink link={link} />)}</ul>
       <DebriefActions session={session} play={play} next={next} brief={brief} />
     </section>
   );
@@ -107,7 +107,7 @@ function Command({ session, command }: { session: LabSession; command: string })
   );
 }
 
-function Reading({ link: { title, url } }: { link: Link }) {
+function ReadingLink({ link: { title, url } }: { link: Link }) {
   return (
     <li>
       <a href={linkTo(url)}>{title}</a>

@@ -1,6 +1,6 @@
-import { startNewAttempt } from '../../incidents/attempt-address.ts';
+import { startNewAttempt } from '../../incidents/attempt-url.ts';
 import type { IncidentPlay } from '../../incidents/incident-play.ts';
-import { pageAddress } from '../../lab/embed/embedding.ts';
+import { pageUrl } from '../../lab/embed/embedding.ts';
 import type { WorkspaceProps } from '../../lab/workspace/Workspace.tsx';
 import CopyButton from './CopyButton.tsx';
 import Debrief from './Debrief.tsx';
@@ -25,7 +25,7 @@ export default function Guide({ session, play, next }: GuideProps) {
           same cause, in a cluster of their own.
         </p>
         <div class="q-row">
-          <CopyButton label="Copy link to this attempt" text={() => pageAddress()} />
+          <CopyButton label="Copy link to this attempt" text={() => pageUrl()} />
           <button type="button" onClick={() => startNewAttempt(id, causeCount)}>
             New attempt
           </button>

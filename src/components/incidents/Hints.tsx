@@ -2,7 +2,7 @@ import { useRef } from 'preact/hooks';
 import { HINT_COUNT } from '../../incidents/attempts.ts';
 import CodeText from '../../lab/widgets/CodeText.tsx';
 import type { GuideProps } from './Guide.tsx';
-import { showGuideSection, showLiveStatus } from './guide-place.ts';
+import { showGuideSection, showLiveStatus } from './guide-navigation.ts';
 
 const GRADES = ['Where to look', 'What to look for', 'What’s wrong'];
 
@@ -13,7 +13,7 @@ export default function Hints({ session, play }: GuideProps) {
   const { hints, isDiagramLive } = play.help.value;
   const showSolution = (): void => {
     dialog.current?.close();
-    play.takeHelp({ isSolutionShown: true });
+    play.recordHelp({ isSolutionShown: true });
     showGuideSection(session, 'debrief', true);
   };
   return (
@@ -33,7 +33,7 @@ export default function Hints({ session, play }: GuideProps) {
           type="button"
           disabled={!brief}
           onClick={() =>
-            hints < HINT_COUNT ? play.takeHelp({ hints: hints + 1 }) : dialog.current?.showModal()
+            hints < HINT_COUNT ? play.recordHelp({ hints: hints + 1 }) : dialog.current?.showModal()
           }
         >
           {hints < HINT_COUNT ? `Show hint ${hints + 1} of ${HINT_COUNT}` : 'Show the solution'}

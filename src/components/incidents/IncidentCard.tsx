@@ -6,7 +6,7 @@ import type { LabSession } from '../../lab/session/lab-session.ts';
 import type { Relay } from '../../lab/session/relay.ts';
 import CodeText from '../../lab/widgets/CodeText.tsx';
 import { isTextBeside } from '../../lab/workspace/text-beside.ts';
-import { showGuideSection } from './guide-place.ts';
+import { showGuideSection } from './guide-navigation.ts';
 import RequestStrip from './RequestStrip.tsx';
 import RewindMenu from './RewindMenu.tsx';
 

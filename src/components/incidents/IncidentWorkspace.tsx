@@ -3,12 +3,12 @@ import { describeCluster } from '../../incidents/cluster-text.ts';
 import type { IncidentPlay } from '../../incidents/incident-play.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import type { ContainerState } from '../../lab/webcontainer/container-state.ts';
-import { pictureBorder, textBorder } from '../../lab/workspace/borders.ts';
+import { diagramDivider, textDivider } from '../../lab/workspace/dividers.ts';
 import CodeText from '../../lab/widgets/CodeText.tsx';
 import ContainerNote from '../../lab/webcontainer/ContainerNote.tsx';
 import FailureNote from '../../lab/session/FailureNote.tsx';
 import InvitationCard from '../../lab/records/InvitationCard.tsx';
-import LabHead from '../../lab/workspace/LabHead.tsx';
+import LabHeader from '../../lab/workspace/LabHeader.tsx';
 import MoreMenu from '../../lab/workspace/MoreMenu.tsx';
 import Narration, { labStatus } from '../../lab/narration/Narration.tsx';
 import RecordNote from '../../lab/records/RecordNote.tsx';
@@ -25,7 +25,7 @@ import TraceButton from '../../lab/trace/TraceButton.tsx';
 import ViewTabs from '../../lab/workspace/ViewTabs.tsx';
 import type { WorkspaceProps } from '../../lab/workspace/Workspace.tsx';
 import Guide from './Guide.tsx';
-import { isTicketOnStage, showLiveStatus } from './guide-place.ts';
+import { isTicketShown, showLiveStatus } from './guide-navigation.ts';
 import IncidentCard from './IncidentCard.tsx';
 import Paragraphs from './Paragraphs.tsx';
 import Ticket from './Ticket.tsx';
@@ -41,7 +41,7 @@ export default function IncidentWorkspace({ session, relay, next, play }: Props)
   const isLive = play.isDiagramLive.value;
   const hasTicket = !isTextBeside.value && !isInvited;
   const more = <MoreMenu session={session} relay={relay} state={container} />;
-  const isMoreInHead = isNarrowWindow.value || isInvited;
+  const isMenuInHeader = isNarrowWindow.value || isInvited;
   return (
     <div
       class={`q-workspace q-incident${isInvited ? ' is-invited' : ''}`}
@@ -49,12 +49,12 @@ export default function IncidentWorkspace({ session, relay, next, play }: Props)
       data-tab={session.diagram.tab.value}
       data-files-enlarged={session.isFilesAbove.value || undefined}
       data-terminal={session.terminalSize.mode.value}
-      data-stage={hasTicket && isTicketOnStage.value ? 'ticket' : 'diagram'}
+      data-stage={hasTicket && isTicketShown.value ? 'ticket' : 'diagram'}
     >
-      <Separator border={textBorder} />
-      <LabHead session={session} cardTab="Ticket" more={isMoreInHead && more}>
+      <Separator border={textDivider} />
+      <LabHeader session={session} cardTab="Ticket" more={isMenuInHeader && more}>
         {!isInvited && <IncidentCard session={session} relay={relay} play={play} />}
-      </LabHead>
+      </LabHeader>
       <ContainerNote state={container} />
       <RecordNote session={session} />
       <InvitationCard session={session} />
@@ -67,7 +67,7 @@ export default function IncidentWorkspace({ session, relay, next, play }: Props)
           {isLive && <TraceButton session={session} />}
           <PauseButton session={session} />
           <ClockMenu session={session} relay={relay} />
-          {!isMoreInHead && more}
+          {!isMenuInHeader && more}
         </ToolbarActions>
       </div>
       {hasTicket && <TicketPane session={session} play={play} next={next} />}
@@ -81,7 +81,7 @@ export default function IncidentWorkspace({ session, relay, next, play }: Props)
           <LabStatus session={session} />
         )}
       </div>
-      <Separator border={pictureBorder} />
+      <Separator border={diagramDivider} />
       <Terminals session={session} relay={relay} />
     </div>
   );
@@ -94,8 +94,8 @@ function StageSwitch() {
         <button
           key={isTicket}
           type="button"
-          aria-pressed={isTicket === isTicketOnStage.value}
-          onClick={() => (isTicketOnStage.value = isTicket)}
+          aria-pressed={isTicket === isTicketShown.value}
+          onClick={() => (isTicketShown.value = isTicket)}
         >
           {isTicket ? 'Ticket' : 'Diagram'}
         </button>
@@ -135,7 +135,7 @@ function TicketPane({ session, play, next }: Omit<Props, 'relay'>) {
 
 /** Takes the place of the narration, which would describe the fault. */
 function LabStatus({ session }: { session: LabSession }) {
-  const text = labStatus(session) ?? session.said.value;
+  const text = labStatus(session) ?? session.statusMessage.value;
   return (
     <p class="q-notes" role="status">
       <CodeText text={text || 'Investigate in the terminal. The + tab opens one on any host.'} />

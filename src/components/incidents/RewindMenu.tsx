@@ -5,7 +5,7 @@ import type { LabSession } from '../../lab/session/lab-session.ts';
 import type { Relay } from '../../lab/session/relay.ts';
 import CodeText from '../../lab/widgets/CodeText.tsx';
 import Dropdown from '../../lab/widgets/Dropdown.tsx';
-import UnderWay from '../../lab/timeline/UnderWay.tsx';
+import RewindProgress from '../../lab/timeline/RewindProgress.tsx';
 
 interface Props {
   session: LabSession;
@@ -15,8 +15,8 @@ interface Props {
 
 /** The reader's commands, newest first. Choosing one restores the cluster to just before it. */
 export default function RewindMenu({ session, relay, pagedUs }: Props) {
-  const traveller = rewinderOf(session, relay);
-  const actions = traveller.actions.value.toReversed();
+  const rewinder = rewinderOf(session, relay);
+  const actions = rewinder.actions.value.toReversed();
   return (
     <>
       <Dropdown name="q-rewind" title="Undo your changes to the cluster" label="Rewind…">
@@ -30,7 +30,7 @@ export default function RewindMenu({ session, relay, pagedUs }: Props) {
             key={action.before}
             type="button"
             data-closes-menu
-            onClick={() => void traveller.goBefore(action)}
+            onClick={() => void rewinder.goBefore(action)}
           >
             <span>
               <CodeText text={action.name} />
@@ -39,9 +39,9 @@ export default function RewindMenu({ session, relay, pagedUs }: Props) {
           </button>
         ))}
       </Dropdown>
-      {traveller.underWay.value && (
+      {rewinder.progress.value && (
         <div class="q-rewinding q-timeline q-timeline-parts">
-          <UnderWay traveller={traveller} />
+          <RewindProgress rewinder={rewinder} />
         </div>
       )}
     </>

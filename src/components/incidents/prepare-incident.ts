@@ -1,7 +1,7 @@
 /* What an incident's page runs before its lab is needed. */
 import { incidentLabId } from '../../../labs/host/protocol/attempt.ts';
 import type { IncidentSummary } from '../../../labs/host/protocol/incident.ts';
-import { chooseAttempt, startNewAttempt } from '../../incidents/attempt-address.ts';
+import { chooseAttempt, startNewAttempt } from '../../incidents/attempt-url.ts';
 import { prepareLab } from '../../lab/loader.ts';
 import { openSheet } from '../../lab/sheet/sheet.ts';
 

@@ -20,7 +20,7 @@ export function readAnswers(question: string): readonly string[] {
   return Array.isArray(answers) ? answers : [];
 }
 
-export function keepAnswer(question: string, answer: string): void {
+export function saveAnswer(question: string, answer: string): void {
   const [first = answer] = readAnswers(question);
   const answers = first === answer ? [answer] : [first, answer];
   writeStored(pageKey('answers'), { ...readAll(), [question]: answers });

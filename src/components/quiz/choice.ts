@@ -1,8 +1,8 @@
-import { keepAnswer, readAnswers } from './answers.ts';
+import { saveAnswer, readAnswers } from './answers.ts';
 import { optionText, predictionVerdict, quizVerdict } from './options.ts';
 
 /** The detail of the `q-answered` event, which a `q-choice` sends to its quiz. */
-export interface Answered {
+export interface AnsweredDetail {
   isRight: boolean;
   isFirst: boolean;
 }
@@ -26,10 +26,10 @@ export class Choice extends HTMLElement {
       const chosen = form.querySelector<HTMLInputElement>('input:checked');
       if (chosen === null) return;
       this.answer(Number(chosen.value));
-      keepAnswer(chosen.name, optionText(chosen));
+      saveAnswer(chosen.name, optionText(chosen));
     });
     // Clear the previous verdict when another option is selected.
-    form?.addEventListener('change', () => this.say('', ''));
+    form?.addEventListener('change', () => this.showVerdict('', ''));
     void this.restoreAnswers();
   }
 
@@ -51,16 +51,16 @@ export class Choice extends HTMLElement {
     const isPrediction = this.classList.contains('predict');
     const { html, kind } = (isPrediction ? predictionVerdict : quizVerdict)(this, index);
     this.tries += 1;
-    this.say(kind, html);
+    this.showVerdict(kind, html);
     if (isPrediction) {
       this.querySelector('details')?.toggleAttribute('open', true);
       this.dataset['answered'] = '';
     }
-    const detail: Answered = { isRight: kind === 'right', isFirst: this.tries === 1 };
+    const detail: AnsweredDetail = { isRight: kind === 'right', isFirst: this.tries === 1 };
     this.dispatchEvent(new CustomEvent('q-answered', { detail, bubbles: true }));
   }
 
-  private say(verdict: string, html: string): void {
+  private showVerdict(verdict: string, html: string): void {
     this.dataset['verdict'] = verdict;
     const status = this.querySelector('.verdict');
     if (status !== null) status.innerHTML = html;

@@ -27,7 +27,7 @@ export class ExperimentProgress {
 }
 
 /** Whether a command succeeded, or printed the error that its Run declares in `fails`. */
-export function isAsDeclared({ code, output }: Outcome, fails: string | undefined): boolean {
+export function isExpectedOutcome({ code, output }: Outcome, fails: string | undefined): boolean {
   return fails === undefined ? code === 0 : output.includes(fails);
 }
 

@@ -16,8 +16,8 @@ export function predictionVerdict(choice: HTMLElement, index: number): Verdict {
 
 export function quizVerdict(choice: HTMLElement, index: number): Verdict {
   const kind = isRight(choice, index) ? 'right' : 'wrong';
-  const word = kind === 'right' ? 'Right.' : 'No.';
-  return { kind, html: `<strong>${word}</strong> ${whyOf(choice, index)}` };
+  const prefix = kind === 'right' ? 'Right.' : 'No.';
+  return { kind, html: `<strong>${prefix}</strong> ${whyOf(choice, index)}` };
 }
 
 function isRight(choice: HTMLElement, index: number): boolean {

@@ -1,4 +1,4 @@
-import { embedder } from '../../lab/embed/embedding.ts';
+import { embedderOrigin } from '../../lab/embed/embedding.ts';
 import type { QuizQuestion } from '../../progress/outline.ts';
 import { scoreQuiz, type QuizScore } from '../../progress/quiz-score.ts';
 import { readAnswers } from './answers.ts';
@@ -12,7 +12,7 @@ export interface QuizMessage extends QuizScore {
 }
 
 export function postAnswer(): void {
-  const origin = embedder();
+  const origin = embedderOrigin();
   if (origin === undefined || window.parent === window) return;
   const choices = [...document.querySelectorAll<HTMLElement>('q-quiz q-choice')];
   const questions = choices.map(readQuestion);
@@ -20,7 +20,7 @@ export function postAnswer(): void {
   const answers = new Map(questions.map(({ name }) => [name, [...readAnswers(name)]]));
   const base = import.meta.env.BASE_URL.replace(/\/$/, '');
   const page = location.pathname.slice(base.length).replace(/\/?$/, '/');
-  const tell = (): void => {
+  const post = (): void => {
     const score = scoreQuiz(questions, (name) => answers.get(name));
     const message: QuizMessage = { type: 'quorate:quiz', page, ...score };
     window.parent.postMessage(message, origin);
@@ -30,10 +30,10 @@ export function postAnswer(): void {
       const chosen = choice.querySelector<HTMLInputElement>('input:checked');
       if (chosen === null) return;
       answers.get(chosen.name)!.push(optionText(chosen));
-      tell();
+      post();
     });
   }
-  tell();
+  post();
 }
 
 function readQuestion(choice: HTMLElement): QuizQuestion {

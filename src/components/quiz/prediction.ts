@@ -1,13 +1,13 @@
 import { onActivity, type LabActivity } from '../../lab/chapter/activity.ts';
-import { isBefore, stepAround, stepMarkers } from '../../lab/chapter/step-markers.ts';
+import { isBefore, stepContaining, stepMarkers } from '../../lab/chapter/step-markers.ts';
 import { readProgress } from '../../lab/browser-storage/progress.ts';
-import { keepAnswer, readAnswers } from './answers.ts';
+import { saveAnswer, readAnswers } from './answers.ts';
 import type { Choice } from './choice.ts';
-import { ExperimentProgress, isAsDeclared, splitCommands } from './experiment-progress.ts';
+import { ExperimentProgress, isExpectedOutcome, splitCommands } from './experiment-progress.ts';
 import { blockOf, findExperiment } from './experiment.ts';
 import { optionText, predictionVerdict } from './options.ts';
 import { isPending, setPending } from './pending-predictions.ts';
-import { keepRevealed, wasRevealed } from './revealed-predictions.ts';
+import { saveRevealed, wasRevealed } from './revealed-predictions.ts';
 import { addGuard, noteGuess, removeGuard } from './spoiler-guard.ts';
 
 /**
@@ -56,14 +56,14 @@ class Prediction {
     if (activity.type === 'button') return activity.source === this.#lastRun;
     // Chapters repeat commands, so only those typed after the guess count.
     if (this.#guess === undefined) return false;
-    if (activity.type === 'step') return activity.id === stepAround(this.#lastRun);
+    if (activity.type === 'step') return activity.id === stepContaining(this.#lastRun);
     return this.#progress.add(activity.text);
   }
 
   #handleEnd(activity: LabActivity): void {
     if (activity.type === 'step' || activity.outcome === undefined) return this.#reveal();
     const run = activity.type === 'button' ? this.#lastRun : this.#lastTyped;
-    if (isAsDeclared(activity.outcome, run?.dataset['fails'])) return this.#reveal();
+    if (isExpectedOutcome(activity.outcome, run?.dataset['fails'])) return this.#reveal();
     this.#result.querySelector('.pending span')!.textContent =
       'The command didn’t run as expected. Check the earlier steps, then retry to see the answer.';
   }
@@ -82,7 +82,7 @@ class Prediction {
 
   #handleChoice(): void {
     setPending(this.#name, true);
-    keepAnswer(this.#name, optionText(this.#guess!));
+    saveAnswer(this.#name, optionText(this.#guess!));
     this.#showGuess();
   }
 
@@ -97,7 +97,7 @@ class Prediction {
   #reveal(): void {
     this.#isRevealed = true;
     const guess = this.#guess;
-    if (guess === undefined) keepRevealed(this.#name);
+    if (guess === undefined) saveRevealed(this.#name);
     else setPending(this.#name, false);
     removeGuard(this.#result);
     for (const option of this.#options) option.disabled = true;

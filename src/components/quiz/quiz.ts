@@ -1,4 +1,4 @@
-import type { Answered } from './choice.ts';
+import type { AnsweredDetail } from './choice.ts';
 
 /** Shows the first-try score once every question has been answered. */
 class Quiz extends HTMLElement {
@@ -7,15 +7,15 @@ class Quiz extends HTMLElement {
 
   connectedCallback(): void {
     this.addEventListener('q-answered', (event) => {
-      const { isFirst, isRight } = (event as CustomEvent<Answered>).detail;
+      const { isFirst, isRight } = (event as CustomEvent<AnsweredDetail>).detail;
       if (!isFirst) return;
       this.tried += 1;
       if (isRight) this.right += 1;
-      if (this.tried === Number(this.dataset['count'])) this.tell();
+      if (this.tried === Number(this.dataset['count'])) this.showScore();
     });
   }
 
-  private tell(): void {
+  private showScore(): void {
     const score = this.querySelector('.score');
     if (score === null) return;
     score.textContent = `${this.right} of ${this.tried} right on the first try.`;

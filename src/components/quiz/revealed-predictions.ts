@@ -6,7 +6,7 @@ export function wasRevealed(question: string): boolean {
   return readRevealed().includes(question);
 }
 
-export function keepRevealed(question: string): void {
+export function saveRevealed(question: string): void {
   writeStored(pageKey('revealed-predictions'), [...new Set([...readRevealed(), question])]);
 }
 

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { StepText } from '../../../labs/lessons/steps.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
-import { useWatching } from '../../lab/diagram/use-watching.ts';
+import { useSceneUpdates } from '../../lab/diagram/use-scene-updates.ts';
 import BreakButton from './BreakButton.tsx';
 import { isWaitingToBreak } from './mystery.ts';
 import { progressOf } from './step-progress.ts';
@@ -14,13 +14,13 @@ export default function Checklist({ session, step }: { session: LabSession; step
   const { isPassed, task, tasksDone } = progressOf(session, step);
   const list = useRef<HTMLOListElement>(null);
   // Hints and mysteries read the scene, even while a phone shows only the text.
-  useWatching(list, session);
+  useSceneUpdates(list, session);
   useEffect(() => {
     const page = list.current!.closest<HTMLElement>('.q-page')!;
     if (isPassed) reveal(page);
   }, [isPassed]);
   const current = isWaitingToBreak(session, step) ? -1 : tasksDone;
-  const news = isPassed ? `Done: ${step.done}` : `Next task: ${task?.text}`;
+  const announcement = isPassed ? `Done: ${step.done}` : `Next task: ${task?.text}`;
   return (
     <>
       <p class="q-checklist-title">{step.isUnguided ? 'Your turn' : 'Try it'}</p>
@@ -39,7 +39,7 @@ export default function Checklist({ session, step }: { session: LabSession; step
         ))}
       </ol>
       <p class="q-hidden" role="status">
-        {tasksDone > 0 && news.replaceAll('`', '')}
+        {tasksDone > 0 && announcement.replaceAll('`', '')}
       </p>
     </>
   );

@@ -4,7 +4,7 @@ import { embedding } from '../../lab/embed/embedding.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { closeSheet, isNarrow } from '../../lab/sheet/sheet.ts';
 import ApiStages from '../../lab/diagram/ApiStages.tsx';
-import { useWatching } from '../../lab/diagram/use-watching.ts';
+import { useSceneUpdates } from '../../lab/diagram/use-scene-updates.ts';
 import BreakButton from './BreakButton.tsx';
 import { isWaitingToBreak } from './mystery.ts';
 import { pages, shownPage, stepOf } from './pages.ts';
@@ -20,7 +20,7 @@ const WIDE = /-o wide|get services/;
 export default function TaskCard({ session }: { session: LabSession }) {
   const card = useRef<HTMLElement>(null);
   // Hints and mysteries read the scene, even while a phone shows the terminal.
-  useWatching(card, session);
+  useSceneUpdates(card, session);
   const step = session.words.steps.find(({ id }) => id === session.shownStep.value)!;
   const isPhoneTerminal = isNarrow() && session.shownPart.value === 'terminal';
   const hasStages = isPhoneTerminal && step.showsApiStages;

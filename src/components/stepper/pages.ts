@@ -12,13 +12,13 @@ export function shownPage(): HTMLElement {
 }
 
 /** The lab that the address asks for: see lab/choose.ts. */
-export function addressedLabId(): string | undefined {
+export function labIdFromUrl(): string | undefined {
   const asked = new URLSearchParams(location.search).get('lab');
   return pages.map(labOf).find((lab) => lab === asked) ?? root?.dataset['defaultLab'];
 }
 
 /** The page's address, with the lab that it needs. */
-export function addressOf(page: HTMLElement, hash = `#${page.querySelector('h2')!.id}`): URL {
+export function urlOf(page: HTMLElement, hash = `#${page.querySelector('h2')!.id}`): URL {
   const url = new URL(hash, location.href);
   const lab = labOf(page);
   if (lab === root?.dataset['defaultLab']) url.searchParams.delete('lab');

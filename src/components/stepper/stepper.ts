@@ -4,8 +4,8 @@
  */
 import { onProgress, readProgress } from '../../lab/browser-storage/progress.ts';
 import {
-  addressedLabId,
-  addressOf,
+  labIdFromUrl,
+  urlOf,
   labOf,
   onPageShown,
   pages,
@@ -23,8 +23,8 @@ let openedLab: string | undefined;
 export function startStepper(): void {
   if (root === null) return;
   const first = findAddressedPage() ?? findPageToResume();
-  history.replaceState(history.state, '', addressOf(first, location.hash || undefined));
-  openedLab = addressedLabId();
+  history.replaceState(history.state, '', urlOf(first, location.hash || undefined));
+  openedLab = labIdFromUrl();
   markProgress();
   show(first);
   root.addEventListener('click', handleClick);
@@ -33,15 +33,15 @@ export function startStepper(): void {
     const page = findAddressedPage();
     if (page === undefined || page === shownPage()) return;
     if (isInOpenedLab(page)) return show(page, true);
-    history.replaceState(null, '', addressOf(page, location.hash));
+    history.replaceState(null, '', urlOf(page, location.hash));
     location.reload();
   });
 }
 
 export function goToPage(page: HTMLElement | undefined): void {
   if (page === undefined) return;
-  if (!isInOpenedLab(page)) return location.assign(addressOf(page));
-  if (!LAB_HASH.test(location.hash)) history.pushState(history.state, '', addressOf(page));
+  if (!isInOpenedLab(page)) return location.assign(urlOf(page));
+  if (!LAB_HASH.test(location.hash)) history.pushState(history.state, '', urlOf(page));
   show(page, true);
 }
 
@@ -59,8 +59,8 @@ function findAddressedPage(): HTMLElement | undefined {
 }
 
 function findPageToResume(): HTMLElement {
-  const isLabAsked = new URLSearchParams(location.search).has('lab') || location.hash.includes('=');
-  const candidates = isLabAsked ? pages.filter((page) => labOf(page) === addressedLabId()) : pages;
+  const isLabInUrl = new URLSearchParams(location.search).has('lab') || location.hash.includes('=');
+  const candidates = isLabInUrl ? pages.filter((page) => labOf(page) === labIdFromUrl()) : pages;
   return candidates[candidates.findLastIndex(isDone) + 1] ?? candidates.at(-1)!;
 }
 

@@ -32,7 +32,7 @@ export function showStorageNotice(work?: UnsavedWork): void {
   }
   if (work !== undefined) offers.set(work.label, work);
   // An earlier download doesn't have the change that just failed.
-  say('');
+  showStatus('');
   notice.togglePopover(true);
 }
 
@@ -63,7 +63,7 @@ function createNotice(): HTMLElement {
 function exportProgress(): void {
   const { kind, text } = exportFile(linkTo('/').slice(0, -1));
   if (kind !== 'error') guard.markExported();
-  say(text);
+  showStatus(text);
 }
 
 function createWorkButton(label: string): HTMLButtonElement {
@@ -74,7 +74,9 @@ function createWorkButton(label: string): HTMLButtonElement {
     for (const file of files) download(file);
     guard.markExported(work);
     const names = files.map(({ name }) => name).join(', ');
-    say(files.length > 0 ? `Downloaded ${names}. ${advice}` : 'There’s nothing to download.');
+    showStatus(
+      files.length > 0 ? `Downloaded ${names}. ${advice}` : 'There’s nothing to download.',
+    );
   });
 }
 
@@ -86,6 +88,6 @@ function createButton(label: string, onClick: () => unknown): HTMLButtonElement 
   return button;
 }
 
-function say(text: string): void {
+function showStatus(text: string): void {
   notice!.querySelector('[role=status]')!.textContent = text;
 }

@@ -2,12 +2,12 @@ import type { ComponentName, ComponentState } from '../../../labs/host/protocol/
 import type { ClusterIndex } from '../cluster-index.ts';
 import { isProblem, type Appearance } from '../shapes/boxes.ts';
 import type { LineStatus } from '../shapes/shapes.ts';
-import type { Wording } from '../shapes/text.ts';
-import { plural, versionWording } from './format.ts';
+import type { TextVariants } from '../shapes/text.ts';
+import { plural, versionVariants } from './format.ts';
 
 type State = Pick<Appearance, 'details' | 'tone' | 'icon'>;
 
-const NAMES: Readonly<Record<ComponentName, Wording>> = {
+const NAMES: Readonly<Record<ComponentName, TextVariants>> = {
   etcd: ['etcd'],
   'kube-apiserver': ['kube-apiserver', 'apiserver'],
   'kube-scheduler': ['kube-scheduler', 'scheduler'],
@@ -24,7 +24,7 @@ const NAMES: Readonly<Record<ComponentName, Wording>> = {
   keepalived: ['keepalived', 'VRRP'],
 };
 
-const HINTS: Readonly<Record<ComponentName, Wording>> = {
+const HINTS: Readonly<Record<ComponentName, TextVariants>> = {
   etcd: ['stores the cluster’s state', 'stores state'],
   'kube-apiserver': ['validates and serves every API request', 'serves the API'],
   'kube-scheduler': ['assigns pods to nodes', 'assigns nodes'],
@@ -50,7 +50,7 @@ const NOT_RUNNING: Readonly<Record<Exclude<ComponentState['status'], 'running'>,
 };
 
 /** Problems that are a cause in themselves, rather than the effect of something else. */
-const FAULTS: Readonly<Record<string, Wording>> = {
+const FAULTS: Readonly<Record<string, TextVariants>> = {
   NOSPACE: ['NOSPACE alarm: database full, writes refused', 'NOSPACE: no writes', 'NOSPACE'],
   'other cluster': ['split off into a separate cluster', 'separate cluster', 'split off'],
   removed: ['removed from the cluster', 'removed'],
@@ -78,20 +78,25 @@ export function componentAppearance(index: ClusterIndex, component: ComponentSta
 /** One box for all replicas of the scheduler or the controller manager. */
 export function leaderAppearance(index: ClusterIndex, name: ComponentName): Appearance {
   const leader = index.leader(name);
-  const look = { ...componentAppearance(index, leader), ...stateOf(index, leader) };
+  const appearance = { ...componentAppearance(index, leader), ...stateOf(index, leader) };
   if (leader.status === 'off')
-    return { ...look, tone: 'fault', icon: 'cross', details: [['host powered off', 'off']] };
+    return { ...appearance, tone: 'fault', icon: 'cross', details: [['host powered off', 'off']] };
   if (leader.role === 'standby')
-    return { ...look, tone: 'pending', icon: 'clock', details: [['no leader']] };
-  if (look.tone !== 'leader') return look;
-  return { ...look, tone: 'normal', icon: undefined, details: [[`leader on ${leader.host}`]] };
+    return { ...appearance, tone: 'pending', icon: 'clock', details: [['no leader']] };
+  if (appearance.tone !== 'leader') return appearance;
+  return {
+    ...appearance,
+    tone: 'normal',
+    icon: undefined,
+    details: [[`leader on ${leader.host}`]],
+  };
 }
 
 /** Adds a version to the status where it fits, unless there is something more urgent to say. */
 function withVersion(state: State, version: string | undefined): State {
   if (!version || !['normal', 'leader', 'inactive'].includes(state.tone)) return state;
   const [status] = state.details;
-  const versions = versionWording(version);
+  const versions = versionVariants(version);
   const wording = status
     ? [...versions.map((text) => `${status[0]} · ${text}`), ...status]
     : versions;

@@ -25,6 +25,6 @@ export function qualifiedName({ name, namespace }: { name: string; namespace: st
 }
 
 /** `v1.35.7`, or `1.35` where that doesn't fit. */
-export function versionWording(version: string): string[] {
+export function versionVariants(version: string): string[] {
   return [version, version.slice(1, version.lastIndexOf('.'))];
 }

@@ -6,7 +6,7 @@ import type {
 } from '../../../labs/host/protocol/protocol.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import type { Appearance } from '../shapes/boxes.ts';
-import { listing, type Wording } from '../shapes/text.ts';
+import { listVariants, type TextVariants } from '../shapes/text.ts';
 import { componentAppearance } from './components.ts';
 import { plural } from './format.ts';
 
@@ -32,8 +32,8 @@ export function hostAppearance(
 ): Appearance {
   const { isOn, name } = host;
   const node = index.node(name);
-  const isMeantAsNode = host.role === 'worker' || host.role === 'control-plane';
-  const isNode = node !== undefined || (isMeantAsNode && !host.isEmpty);
+  const hasNodeRole = host.role === 'worker' || host.role === 'control-plane';
+  const isNode = node !== undefined || (hasNodeRole && !host.isEmpty);
   const base = { name: [name], target: { type: 'host', host: name } } as const;
   const readiness = node ? (node.isReady ? 'Ready' : 'NotReady') : 'not registered';
   if (!isOn) {
@@ -59,7 +59,12 @@ export function hostAppearance(
   if (faults.length > 0) {
     const full = [...faults.map(([longest]) => longest!), ...cordon].join(' · ');
     const stillReady = node?.isReady ? [`${full} · Ready`] : [];
-    const wording = [...stillReady, full, ...listing(faults.map((one) => one.at(-1)!)), 'fault'];
+    const wording = [
+      ...stillReady,
+      full,
+      ...listVariants(faults.map((one) => one.at(-1)!)),
+      'fault',
+    ];
     const statusTone = causes.length > 0 ? 'fault' : 'degraded';
     return { ...base, tone: 'degraded', statusTone, icon: 'warning', details: [wording] };
   }
@@ -79,7 +84,7 @@ function setupAppearance(
   { isEmpty, name }: MachineSnapshot,
 ): Pick<Appearance, 'details' | 'icon' | 'tone'> | undefined {
   const node = index.node(name);
-  const pending = (...wording: Wording) =>
+  const pending = (...wording: TextVariants) =>
     ({ tone: 'pending', icon: 'clock', details: [wording] }) as const;
   if (isEmpty && node) return pending('empty, but its Node remains', 'Node remains');
   if (isEmpty) return { tone: 'inactive', details: [['empty host', 'empty']] };
@@ -91,7 +96,7 @@ function setupAppearance(
 }
 
 /** What a host runs that its card has no place for, since the layout follows the hosts' names. */
-function extraRole(index: ClusterIndex, { name, role }: MachineSnapshot): Wording | undefined {
+function extraRole(index: ClusterIndex, { name, role }: MachineSnapshot): TextVariants | undefined {
   const runs = (component: ComponentName): boolean =>
     index.components(component).some(({ host, status }) => host === name && status !== 'absent');
   if (role !== 'control-plane' && runs('kube-apiserver')) return ['control plane', 'CP'];
@@ -102,9 +107,9 @@ function extraRole(index: ClusterIndex, { name, role }: MachineSnapshot): Wordin
 }
 
 /** Faults in a host's network and disk. */
-export function hostFaults(index: ClusterIndex, host: MachineSnapshot): Wording[] {
+export function hostFaults(index: ClusterIndex, host: MachineSnapshot): TextVariants[] {
   const { closedPorts = [], disk, name } = host;
-  const links = Object.entries(LINK_FAULTS).flatMap(([state, [phrase, short]]): Wording[] => {
+  const links = Object.entries(LINK_FAULTS).flatMap(([state, [phrase, short]]): TextVariants[] => {
     const peers = peersOf(index, name, state);
     // Report the fault on the host with the most affected links, not on each of its peers.
     const own = peers.filter((peer) => peersOf(index, peer, state).length <= peers.length);
@@ -129,7 +134,7 @@ function hiddenFaults(
   index: ClusterIndex,
   { name: host, role }: MachineSnapshot,
   drawn: readonly ComponentName[],
-): Wording[] {
+): TextVariants[] {
   const isHidden = ({ name }: ComponentState): boolean =>
     NODE_COMPONENTS.includes(name)
       ? !drawn.includes(name)
@@ -146,7 +151,7 @@ function hiddenFaults(
 /** The state of the API as a whole, for a card that holds API objects. */
 export function apiAppearance(index: ClusterIndex, title: string): Appearance {
   const base = { name: [title] };
-  const fault = (...wording: Wording): Appearance => ({
+  const fault = (...wording: TextVariants): Appearance => ({
     ...base,
     tone: 'degraded',
     icon: 'warning',

@@ -2,7 +2,7 @@ import type { PodState } from '../../../labs/host/protocol/protocol.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import type { Appearance } from '../shapes/boxes.ts';
 import type { Tone } from '../shapes/shapes.ts';
-import type { Wording } from '../shapes/text.ts';
+import type { TextVariants } from '../shapes/text.ts';
 import { plural, qualifiedName } from './format.ts';
 import { isOwnedBy } from './workloads.ts';
 
@@ -10,7 +10,7 @@ type State = Pick<Appearance, 'details' | 'tone' | 'icon'>;
 
 const STARTING = /^(Pending|ContainerCreating|PodInitializing|SchedulingGated|Init:\d)/;
 /** Shorter forms that keep the telling part, where cutting off the end would lose it. */
-const SHORT_STATUSES: Readonly<Record<string, Wording>> = {
+const SHORT_STATUSES: Readonly<Record<string, TextVariants>> = {
   ContainerCreating: ['…Creating'],
   CrashLoopBackOff: ['CrashLoop…'],
   CreateContainerConfigError: ['…ConfigError'],
@@ -18,7 +18,7 @@ const SHORT_STATUSES: Readonly<Record<string, Wording>> = {
   ImagePullBackOff: ['ImagePull…'],
   PodInitializing: ['…Initializing'],
 };
-const PLACEHOLDER: Wording = ['Running (placeholder)', 'placeholder'];
+const PLACEHOLDER: TextVariants = ['Running (placeholder)', 'placeholder'];
 const WORST_FIRST: readonly Tone[] = [
   'fault',
   'degraded',
@@ -52,7 +52,7 @@ function isOnlyReplica(index: ClusterIndex, pod: PodState): boolean {
 
 function stateOf(index: ClusterIndex, pod: PodState): State {
   const { isReady, isRunning, node, restarts, status } = pod;
-  const listed: Wording = [status, ...(SHORT_STATUSES[status] ?? [])];
+  const listed: TextVariants = [status, ...(SHORT_STATUSES[status] ?? [])];
   if (pod.isOrphan)
     return {
       tone: 'degraded',
@@ -100,19 +100,22 @@ function stateOf(index: ClusterIndex, pod: PodState): State {
  * status alone, and finally the healthiest groups are merged. Every pod is counted exactly once.
  */
 export function fitPods(index: ClusterIndex, pods: readonly PodState[], slots: number): PodGroup[] {
-  const looks = pods.map((pod) => ({ pods: [pod], look: podAppearance(index, pod) }));
-  if (pods.length <= slots) return looks;
-  const statusOf = ({ look }: PodGroup): string => `${look.tone} ${look.details[0]?.[0]}`;
-  const byOwner = groupBy(looks, (one) => `${ownerOf(one.pods[0]!)} ${statusOf(one)}`);
-  const groups = (byOwner.length <= slots ? byOwner : groupBy(looks, statusOf)).map(merge);
+  const appearances = pods.map((pod) => ({ pods: [pod], appearance: podAppearance(index, pod) }));
+  if (pods.length <= slots) return appearances;
+  const statusOf = ({ appearance }: PodGroup): string =>
+    `${appearance.tone} ${appearance.details[0]?.[0]}`;
+  const byOwner = groupBy(appearances, (one) => `${ownerOf(one.pods[0]!)} ${statusOf(one)}`);
+  const groups = (byOwner.length <= slots ? byOwner : groupBy(appearances, statusOf)).map(merge);
   if (groups.length <= slots) return groups;
-  groups.sort((a, b) => WORST_FIRST.indexOf(a.look.tone) - WORST_FIRST.indexOf(b.look.tone));
+  groups.sort(
+    (a, b) => WORST_FIRST.indexOf(a.appearance.tone) - WORST_FIRST.indexOf(b.appearance.tone),
+  );
   return [...groups.slice(0, slots - 1), merge(groups.slice(slots - 1))];
 }
 
 export interface PodGroup {
   readonly pods: readonly PodState[];
-  readonly look: Appearance;
+  readonly appearance: Appearance;
 }
 
 function ownerOf({ name, namespace, owner }: PodState): string {
@@ -137,15 +140,15 @@ function merge(members: readonly PodGroup[]): PodGroup {
   const nodes = [...new Set(pods.map((pod) => pod.node))];
   const count = plural(pods.length, 'pod');
   const hasOneOwner = pods.every((pod) => ownerOf(pod) === ownerOf(pods[0]!));
-  const [status = []] = first.look.details;
-  const hasOneStatus = members.every(({ look }) => look.details[0]?.[0] === status[0]);
+  const [status = []] = first.appearance.details;
+  const hasOneStatus = members.every(({ appearance }) => appearance.details[0]?.[0] === status[0]);
   const name = hasOneOwner && owner ? [`${owner.name} ×${pods.length}`, count] : [count];
-  const look: Appearance = {
-    ...first.look,
+  const appearance: Appearance = {
+    ...first.appearance,
     name,
     fullName: `${name[0]} ${node ? `on ${nodes.join(', ')}` : 'without a node'}`,
     target: { type: 'pods', ...(node && { node }) },
     details: hasOneStatus ? [status] : [['mixed states', 'mixed']],
   };
-  return { pods, look };
+  return { pods, appearance };
 }

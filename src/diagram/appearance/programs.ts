@@ -5,14 +5,15 @@ import type { Appearance } from '../shapes/boxes.ts';
 /** A program that the reader wrote. It reaches the API the same way as kubectl. */
 export function programAppearance(index: ClusterIndex, program: ProgramState): Appearance {
   const { name, status } = program;
-  const look = {
+  const appearance = {
     name: [name, name.replace(/\.\w+$/, '')],
     fullName: `Your program ${name}`,
     target: { type: 'program', name },
   } as const;
-  if (status !== 'running') return { ...look, tone: 'fault', icon: 'cross', details: [[status]] };
+  if (status !== 'running')
+    return { ...appearance, tone: 'fault', icon: 'cross', details: [[status]] };
   const [call] = index.connections({ name: 'kubectl' });
   return call?.status === 'failing' || call?.status === 'blocked'
-    ? { ...look, tone: 'degraded', icon: 'warning', details: [['no API']] }
-    : { ...look, tone: 'normal', details: [['your code']] };
+    ? { ...appearance, tone: 'degraded', icon: 'warning', details: [['no API']] }
+    : { ...appearance, tone: 'normal', details: [['your code']] };
 }

@@ -39,14 +39,14 @@ export function volumeAppearance(
   node: StorageState['node'],
 ): Appearance {
   const { name, size, status } = volume;
-  const look = {
+  const appearance = {
     name: [`PV ${name}`, 'PV'],
     fullName: `PersistentVolume ${name}${node ? ` on ${node}` : ''}`,
     target: volumeTarget(volume),
   };
   if (index.host(node)?.isOn === false)
-    return { ...look, details: [['node is down', 'down']], tone: 'degraded', icon: 'cross' };
-  return { ...look, details: [[`${size} · ${status}`, status]], ...toneOf(status) };
+    return { ...appearance, details: [['node is down', 'down']], tone: 'degraded', icon: 'cross' };
+  return { ...appearance, details: [[`${size} · ${status}`, status]], ...toneOf(status) };
 }
 
 function toneOf(status: string): Pick<Appearance, 'tone' | 'icon'> {

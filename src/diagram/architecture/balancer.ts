@@ -25,18 +25,18 @@ export function drawBalancer(index: ClusterIndex, area: Rect): Box[] {
 }
 
 function drawSingle(index: ClusterIndex, host: MachineSnapshot, area: Rect): Box {
-  const look = componentAppearance(index, index.component(host.name, 'haproxy'));
+  const appearance = componentAppearance(index, index.component(host.name, 'haproxy'));
   const [fault] = hostFaults(index, host);
   const override: Partial<Appearance> = host.isOn
     ? {
         ...(fault &&
-          look.tone !== 'fault' && { tone: 'degraded', icon: 'warning', details: [fault] }),
+          appearance.tone !== 'fault' && { tone: 'degraded', icon: 'warning', details: [fault] }),
       }
     : { tone: 'fault', icon: 'cross', details: [['powered off']] };
   const name = [`Load balancer (HAProxy on ${host.name})`, 'Load balancer'];
   return {
     ...drawBox('component', area, {
-      ...look,
+      ...appearance,
       name,
       ...override,
       isOneLine: area.width >= ONE_LINE_WIDTH,
@@ -51,7 +51,7 @@ function drawPair(index: ClusterIndex, hosts: readonly MachineSnapshot[], area: 
   // The kernel keeps the address even while keepalived is frozen.
   const holders = hosts.filter(({ heldAddresses = [] }) => heldAddresses.length > 0);
   const names = holders.map(({ name }) => name).join(' and ');
-  const look: Appearance = {
+  const appearance: Appearance = {
     name: ['Load balancer IP', 'Virtual IP'],
     details: [
       [['no holder'], [`virtual IP on ${names}`, `on ${names}`]][holders.length] ?? [
@@ -77,7 +77,7 @@ function drawPair(index: ClusterIndex, hosts: readonly MachineSnapshot[], area: 
     2 * INSET,
   );
   return [
-    drawCard(area, caption, look),
+    drawCard(area, caption, appearance),
     ...hosts.flatMap((host, at) => drawHost(index, host, cards[at]!, isInline)),
   ];
 }
@@ -88,7 +88,7 @@ function drawHost(
   card: Rect,
   isInline: boolean,
 ): Box[] {
-  const look = hostAppearance(index, host, { drawn: [] });
+  const appearance = hostAppearance(index, host, { drawn: [] });
   const x = card.x + 96;
   const areas = isInline
     ? split(rect(x, card.y + INSET, right(card) - x - INSET, card.height - 2 * INSET), [1, 1], 4)
@@ -97,7 +97,7 @@ function drawHost(
     ? sideCaption(card, 86)
     : { name: rect(card.x + 8, card.y + 1, card.width - 16, CAPTION - 1) };
   return [
-    drawCard(card, caption, look),
+    drawCard(card, caption, appearance),
     ...(['haproxy', 'keepalived'] as const).map((name, at) =>
       drawBox(
         'component',

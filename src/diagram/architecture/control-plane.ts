@@ -105,11 +105,11 @@ export function drawControlPlane(
   });
   const { length: pods } = index.podsOn(node);
   const note = pods > 0 ? plural(pods, 'pod') : 'control plane';
-  const look = hostAppearance(index, host, { drawn: ['kubelet'], note });
+  const appearance = hostAppearance(index, host, { drawn: ['kubelet'], note });
   const caption = etcd ? captionOf(card, 'top') : captionBeside(card, laneX);
   const [storage] = index.connections({ host: node, name: 'kube-apiserver' }, { name: 'etcd' });
   return combine(
-    { boxes: drawHostCard(host, card, caption, look) },
+    { boxes: drawHostCard(host, card, caption, appearance) },
     ...(etcd
       ? [component('etcd', etcd), drawConnection(storage, vertical(apiserver, etcd, laneX))]
       : []),

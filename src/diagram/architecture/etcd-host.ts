@@ -33,10 +33,11 @@ export function drawEtcdHost(
   card: Rect,
   { member }: EtcdHostLayout,
 ): Box[] {
-  const look = hostAppearance(index, host, { drawn: [] });
+  const appearance = hostAppearance(index, host, { drawn: [] });
   const left = member.x - card.x;
   const caption = left > PADDING ? sideCaption(card, left - 10) : captionOf(card, 'top');
-  const details = look.details.length > 0 ? look.details : [['external etcd', 'external']];
+  const details =
+    appearance.details.length > 0 ? appearance.details : [['external etcd', 'external']];
   const etcd = componentAppearance(index, index.component(host.name, 'etcd'));
   // The member covers most of this card, so it has to show the loss of power itself.
   const off: Appearance = {
@@ -46,7 +47,7 @@ export function drawEtcdHost(
     details: [['host powered off', 'powered off', 'off']],
   };
   return [
-    drawCard(card, caption, { ...look, details }),
+    drawCard(card, caption, { ...appearance, details }),
     drawBox('component', member, host.isOn ? etcd : off),
   ];
 }

@@ -5,7 +5,7 @@ import { ClusterIndex, isUserObject } from '../cluster-index.ts';
 import { drawBox } from '../shapes/boxes.ts';
 import { fillHeight, type Rect, type Size } from '../shapes/geometry.ts';
 import { combine, type Box, type Drawing } from '../shapes/shapes.ts';
-import type { Wording } from '../shapes/text.ts';
+import type { TextVariants } from '../shapes/text.ts';
 import { drawBalancer } from './balancer.ts';
 import { drawConnections } from './connections.ts';
 import { drawControlPlane } from './control-plane.ts';
@@ -53,7 +53,7 @@ function drawKubectl(index: ClusterIndex, area: Rect): Box[] {
 }
 
 /** What the state of the cluster means for the reader's own commands. */
-function kubectlProblem(index: ClusterIndex, host: MachineSnapshot): Wording | undefined {
+function kubectlProblem(index: ClusterIndex, host: MachineSnapshot): TextVariants | undefined {
   if (!host.isOn) return ['powered off', 'off'];
   const [call] = index.connections({ name: 'kubectl' });
   if (call?.status === 'failing' || call?.status === 'blocked') return ['no API'];

@@ -58,13 +58,13 @@ export function drawWorker(
   const { name } = host;
   const areas = [proxy, kubelet, runtime];
   const shown = COMPONENTS.filter((_, at) => areas[at]);
-  const look = hostAppearance(index, host, { drawn: shown, note: 'worker node' });
+  const appearance = hostAppearance(index, host, { drawn: shown, note: 'worker node' });
   const components = shown.map((one) => {
     const area = areas[COMPONENTS.indexOf(one)]!;
     return drawBox('component', area, componentAppearance(index, index.component(name, one)));
   });
   const drawn = drawPods(index, index.podsOn(name), pods, { minWidth: 76, rows: podRows });
-  const frame = drawHostCard(host, card, captionOf(card, 'bottom'), look);
+  const frame = drawHostCard(host, card, captionOf(card, 'bottom'), appearance);
   const boxes = [...frame, ...components, ...drawn.map(({ box }) => box)];
   if (!runtime) return combine({ boxes });
   const [socket] = index.connections({ host: name, name: 'kubelet' }, { name: 'containerd' });

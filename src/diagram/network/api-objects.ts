@@ -15,7 +15,7 @@ import {
 } from '../shapes/geometry.ts';
 import { drawLine, horizontal } from '../shapes/lines.ts';
 import { combine, type Box, type Shapes } from '../shapes/shapes.ts';
-import { textWidth, type Wording } from '../shapes/text.ts';
+import { textWidth, type TextVariants } from '../shapes/text.ts';
 import { isClusterDns, lacksEndpoints } from './services.ts';
 
 const ROW_GAP = 6;
@@ -86,14 +86,14 @@ function drawTags(services: readonly ServiceState[], area: Rect): Box[] {
     const fits = x + width + (left > 1 ? 40 : 0) <= right(area);
     const name = fits ? qualifiedName(service) : `+${left}`;
     const problem = lacksEndpoints(service) ? ': no endpoints' : '';
-    const look: Appearance = {
+    const appearance: Appearance = {
       ...serviceAppearance(service),
       name: [name],
       fullName: `Service ${qualifiedName(service)}${problem}`,
       details: [],
       ...(lacksEndpoints(service) ? { tone: 'degraded', icon: 'warning' } : { tone: 'inactive' }),
     };
-    tags.push(drawBox('plain', rect(x, area.y + 2, fits ? width : 36, 15), look));
+    tags.push(drawBox('plain', rect(x, area.y + 2, fits ? width : 36, 15), appearance));
     if (!fits) break;
     x += width + 4;
   }
@@ -133,7 +133,7 @@ function endpointsAppearance({ endpoints, name, namespace, type }: ServiceState)
 }
 
 /** As many addresses as fit, and a count of the rest. */
-function addressList(addresses: readonly string[]): Wording {
+function addressList(addresses: readonly string[]): TextVariants {
   const lists = [4, 3, 2, 1]
     .filter((count) => count <= addresses.length)
     .map((count) => {

@@ -37,12 +37,15 @@ export function drawBackends(
     }),
   );
   if (lost === undefined || reserved === 0) return backends;
-  const look: Appearance = {
+  const appearance: Appearance = {
     name: [lost],
     details: [['no such pod', 'gone']],
     tone: 'gone',
   };
-  return [...backends, { box: drawBox('pod', slots[backends.length]!, look), addresses: [lost] }];
+  return [
+    ...backends,
+    { box: drawBox('pod', slots[backends.length]!, appearance), addresses: [lost] },
+  ];
 }
 
 /** The last lookup and the last request of each host. */
@@ -63,9 +66,9 @@ function isInPodRange(index: ClusterIndex, node: string, ip: string | undefined)
 }
 
 /** In this view, a healthy pod's IP address matters more than its status. */
-function restyle({ look, pods }: PodGroup): Appearance {
+function restyle({ appearance, pods }: PodGroup): Appearance {
   const ip = pods.length === 1 ? pods[0]!.ip : undefined;
-  if (ip === undefined) return look;
-  const [status = []] = look.details;
-  return { ...look, details: look.tone === 'good' ? [[ip]] : [status, [ip]] };
+  if (ip === undefined) return appearance;
+  const [status = []] = appearance.details;
+  return { ...appearance, details: appearance.tone === 'good' ? [[ip]] : [status, [ip]] };
 }

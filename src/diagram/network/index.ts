@@ -8,7 +8,7 @@ import { GUTTER, isNarrow, PADDING, rect, right } from '../shapes/geometry.ts';
 import type { Rect, Size, Stretch } from '../shapes/geometry.ts';
 import { drawLine, path } from '../shapes/lines.ts';
 import { combine, type Drawing, type Shapes } from '../shapes/shapes.ts';
-import { isAmong, objectSubjects } from '../subjects.ts';
+import { matchesAny, objectSubjects } from '../subjects.ts';
 import { apiObjectsHeight, drawApiObjects } from './api-objects.ts';
 import { drawNode, nodeHeight, nodeSpacing, type NetworkCard, type NodeSpacing } from './node.ts';
 import type { Traffic } from './node.ts';
@@ -50,7 +50,7 @@ export function drawNetwork(
       : isUserObject(pod) &&
         (services.shown.length === 0 ||
           addresses.has(pod.ip ?? '') ||
-          isAmong(objectSubjects('Pod', pod), focus));
+          matchesAny(objectSubjects('Pod', pod), focus));
   const index = new ClusterIndex(scene, state, isShown);
   const all = index.hosts('worker');
   const hosts = needsCompactCards(all.length) ? [chooseWorker(all, traffic, focus)] : all;

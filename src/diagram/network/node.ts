@@ -27,7 +27,7 @@ import { serviceKey } from './services.ts';
 const CLIENT_WIDTH = 80;
 const TABLE_GAP = 4;
 /** To the right of the rules, where requests come out. */
-export const EXIT_ROOM = 12;
+export const EXIT_MARGIN = 12;
 
 export interface NodeSpacing {
   readonly proxy: number;
@@ -81,10 +81,11 @@ export function drawNode(
   const { name } = host;
   const top = rowOf(card, PADDING, spacing.proxy);
   const x = top.x + CLIENT_WIDTH + 14;
-  const column = { ...top, x, width: right(top) - EXIT_ROOM - x };
-  const proxyLook = componentAppearance(index, index.component(name, 'kube-proxy'));
-  const details = proxyLook.details.length > 0 ? proxyLook.details : [['watches the API']];
-  const proxy = drawBox('component', column, { ...proxyLook, details, isOneLine: true });
+  const column = { ...top, x, width: right(top) - EXIT_MARGIN - x };
+  const kubeProxyAppearance = componentAppearance(index, index.component(name, 'kube-proxy'));
+  const details =
+    kubeProxyAppearance.details.length > 0 ? kubeProxyAppearance.details : [['watches the API']];
+  const proxy = drawBox('component', column, { ...kubeProxyAppearance, details, isOneLine: true });
   const area = { ...column, y: bottom(top) + spacing.gap, height: spacing.rules };
   const height = Math.floor((area.height + TABLE_GAP) / Math.max(1, services.length)) - TABLE_GAP;
   const tables = services.map((service, at) =>
@@ -103,13 +104,13 @@ export function drawNode(
   );
   const podArea = { ...top, y: bottom(area) + spacing.lane, height: spacing.pod };
   const backends = drawBackends(index, [name], podArea, requests);
-  const look = hostAppearance(index, host, {
+  const appearance = hostAppearance(index, host, {
     drawn: ['kube-proxy'],
     note: index.node(name)?.podCIDR,
   });
   const { status } = index.component(name, 'kube-proxy');
   const shapes = combine(
-    { boxes: drawHostCard(host, card, captionOf(card, 'bottom'), look) },
+    { boxes: drawHostCard(host, card, captionOf(card, 'bottom'), appearance) },
     {
       boxes: [
         proxy,

@@ -18,7 +18,7 @@ import {
 import { combine } from '../shapes/shapes.ts';
 import { drawBackends } from './backends.ts';
 import { clientAppearance } from './client.ts';
-import { EXIT_ROOM, type NetworkCard, type NodeSpacing, type Traffic } from './node.ts';
+import { EXIT_MARGIN, type NetworkCard, type NodeSpacing, type Traffic } from './node.ts';
 import { ruleState } from './rules.ts';
 import { serviceKey } from './services.ts';
 
@@ -30,9 +30,9 @@ export function drawOutside(index: ClusterIndex, area: Rect, { requests }: Traff
     .filter(({ role }) => role !== 'worker' && role !== 'control-plane')
     .map(({ name }) => name);
   const host = requests.findLast((one) => hosts.includes(one.host))?.host ?? hosts[0]!;
-  const look = clientAppearance(host, requests);
-  const name = look.tone === 'inactive' ? [host] : [`${look.name[0]} on ${host}`, host];
-  const client = { ...drawBox('plain', area, { ...look, name }), host };
+  const appearance = clientAppearance(host, requests);
+  const name = appearance.tone === 'inactive' ? [host] : [`${appearance.name[0]} on ${host}`, host];
+  const client = { ...drawBox('plain', area, { ...appearance, name }), host };
   const card = {
     hosts,
     card: area,
@@ -54,12 +54,14 @@ export function drawControlPlane(
 ): NetworkCard {
   const machines = index.hosts('control-plane');
   const hosts = machines.map(({ name }) => name);
-  const looks = machines.map((host) => hostAppearance(index, host, { drawn: ['kube-proxy'] }));
-  const unhealthy = looks.filter(({ tone }) => isProblem(tone)).length;
+  const appearances = machines.map((host) =>
+    hostAppearance(index, host, { drawn: ['kube-proxy'] }),
+  );
+  const unhealthy = appearances.filter(({ tone }) => isProblem(tone)).length;
   const built = machines.filter(({ isEmpty, isOn }) => !isEmpty || !isOn).length;
-  const look: Appearance =
-    looks.length === 1
-      ? looks[0]!
+  const appearance: Appearance =
+    appearances.length === 1
+      ? appearances[0]!
       : {
           name: ['Control plane'],
           details: [
@@ -82,7 +84,7 @@ export function drawControlPlane(
   const backends = drawBackends(index, hosts, pods!, traffic.requests);
   return {
     ...combine({
-      boxes: [drawCard(card, caption, look), proxy, ...backends.map(({ box }) => box)],
+      boxes: [drawCard(card, caption, appearance), proxy, ...backends.map(({ box }) => box)],
     }),
     hosts,
     card,
@@ -105,9 +107,9 @@ export function drawOtherWorkers(
 ): NetworkCard {
   const hosts = machines.map(({ name }) => name);
   const row = rowOf(card, PADDING, spacing.proxy);
-  const top = { ...row, width: row.width - EXIT_ROOM };
-  const look = proxyAppearance(index, hosts, traffic);
-  const proxy = drawBox('component', top, { ...look, isOneLine: true });
+  const top = { ...row, width: row.width - EXIT_MARGIN };
+  const appearance = proxyAppearance(index, hosts, traffic);
+  const proxy = drawBox('component', top, { ...appearance, isOneLine: true });
   const area = { ...top, y: bottom(top) + spacing.gap, height: spacing.rules };
   const height = Math.floor((area.height + 2) / Math.ceil(hosts.length / 3)) - 2;
   const tags = grid({ ...area, height }, hosts.length, 3, [3, 2]).map((slot, at) => {
@@ -140,24 +142,24 @@ function proxyAppearance(
   hosts: readonly string[],
   { services }: Traffic,
 ): Appearance {
-  const looks = hosts.map((host): Appearance => {
-    const look = componentAppearance(index, index.component(host, 'kube-proxy'));
-    if (look.tone !== 'normal') return look;
+  const appearances = hosts.map((host): Appearance => {
+    const appearance = componentAppearance(index, index.component(host, 'kube-proxy'));
+    if (appearance.tone !== 'normal') return appearance;
     const state = services
       .map((service) => ruleState(index, service, host))
       .find(({ problem }) => problem);
     return state
       ? {
-          ...look,
+          ...appearance,
           tone: state.tone,
           icon: 'warning',
           details: [[`rules ${state.problem}`, 'old rules']],
         }
-      : { ...look, details: [['rules in sync', 'in sync']] };
+      : { ...appearance, details: [['rules in sync', 'in sync']] };
   });
   return (
-    looks.find(({ tone }) => isProblem(tone)) ??
-    looks.find(({ tone }) => tone === 'normal') ??
-    looks[0]!
+    appearances.find(({ tone }) => isProblem(tone)) ??
+    appearances.find(({ tone }) => tone === 'normal') ??
+    appearances[0]!
   );
 }

@@ -30,7 +30,7 @@ export function drawRules(
       ...(stale.has(ip) && { icon: 'cross', tone }),
     }));
   const none = targets ? 'no endpoints: reject' : service.clusterIP ? 'no rule' : 'none needed';
-  const look: Appearance = {
+  const appearance: Appearance = {
     name: [`iptables rules for ${name} on ${node}`],
     details: [[entries.length > 0 ? summarize(targets!) : none], ...(problem ? [[problem]] : [])],
     tone,
@@ -43,7 +43,7 @@ export function drawRules(
   const titles = [`iptables rules for ${name}`, `iptables: ${name}`, name];
   const wording = problem ? titles.map((title) => `${title} · ${problem}`) : titles;
   const lines = Array.from({ length: rows }, (_, at) => line(at + 1));
-  return boxWith('plain', area, look, [
+  return boxWith('plain', area, appearance, [
     fitText(line(0), { wording, style: 'name' }),
     ...flow(entries.length > 0 ? entries : [{ wording: [none] }], lines),
   ]);

@@ -5,7 +5,7 @@ import type {
   ServiceState,
 } from '../../../labs/host/protocol/protocol.ts';
 import { isUserObject } from '../cluster-index.ts';
-import { isAmong, objectSubjects, rankByFocus } from '../subjects.ts';
+import { matchesAny, objectSubjects, rankByFocus } from '../subjects.ts';
 
 /** Older requests say more about the past than about the cluster on screen. */
 const RECENT_US = 120_000_000;
@@ -36,7 +36,7 @@ export function chooseServices(
   const candidates = services.filter(
     (one) =>
       isClusterDns(one) ||
-      isAmong(subjects(one), wanted) ||
+      matchesAny(subjects(one), wanted) ||
       (isUserObject(one) && serviceKey(one) !== 'default/kubernetes'),
   );
   const ranked = rankByFocus(candidates, wanted, subjects, lacksEndpoints);

@@ -1,17 +1,17 @@
 import { targetId, type Target } from '../target.ts';
 import { rect, right, type Rect } from './geometry.ts';
 import type { Box, Icon, Text, Tone } from './shapes.ts';
-import { fitText, LINE_HEIGHT, textWidth, type TextSpec, type Wording } from './text.ts';
+import { fitText, LINE_HEIGHT, textWidth, type TextSpec, type TextVariants } from './text.ts';
 
 /** How something looks, independent of where and how large it's drawn. */
 export interface Appearance {
-  readonly name: Wording;
+  readonly name: TextVariants;
   /** One line each, most important first. */
-  readonly details: readonly Wording[];
+  readonly details: readonly TextVariants[];
   readonly tone: Tone;
   readonly icon?: Icon | undefined;
   /** What it's for. Shown if there are no details and it fits comfortably. */
-  readonly hint?: Wording;
+  readonly hint?: TextVariants;
   /** Puts the first detail after the name, even if there is room below it. */
   readonly isOneLine?: boolean;
   /** For a card whose status needs a stronger tone than its frame. */
@@ -33,14 +33,14 @@ export function isProblem(tone: Tone | undefined): boolean {
 }
 
 /** A box with a centred name, and as many details below it as fit. */
-export function drawBox(kind: Box['kind'], area: Rect, look: Appearance): Box {
-  const { name, icon } = look;
+export function drawBox(kind: Box['kind'], area: Rect, appearance: Appearance): Box {
+  const { name, icon } = appearance;
   const inset = area.width > 150 ? 7 : 3;
   const width = area.width - 2 * inset;
   const slack = 2 * Math.max(0, (kind === 'pod' ? POD_TEXT_MARGIN : TEXT_MARGIN) - inset);
-  const details = visibleDetails(kind, look, width - slack, area.height);
+  const details = visibleDetails(kind, appearance, width - slack, area.height);
   // On a single line, the shortest wording is the name alone, which would hide a problem.
-  const canShorten = look.details.length > 0 && !isProblem(look.tone);
+  const canShorten = appearance.details.length > 0 && !isProblem(appearance.tone);
   const specs: TextSpec[] =
     details.length > 0
       ? [
@@ -51,7 +51,7 @@ export function drawBox(kind: Box['kind'], area: Rect, look: Appearance): Box {
             icon: index === 0 ? icon : undefined,
           })),
         ]
-      : [{ wording: oneLine(look), style: 'name', icon, slack: canShorten ? slack : 0 }];
+      : [{ wording: oneLine(appearance), style: 'name', icon, slack: canShorten ? slack : 0 }];
   const pitch = Math.min(LINE_HEIGHT + 2, (area.height - 2) / specs.length);
   const top = area.y + (area.height - pitch * specs.length) / 2;
   const texts = specs.map((spec, index) =>
@@ -60,16 +60,16 @@ export function drawBox(kind: Box['kind'], area: Rect, look: Appearance): Box {
       anchor: 'middle',
     }),
   );
-  return boxWith(kind, area, look, texts);
+  return boxWith(kind, area, appearance, texts);
 }
 
 function visibleDetails(
   kind: Box['kind'],
-  look: Appearance,
+  appearance: Appearance,
   width: number,
   height: number,
-): readonly Wording[] {
-  const { details, hint, isOneLine, tone } = look;
+): readonly TextVariants[] {
+  const { details, hint, isOneLine, tone } = appearance;
   // The card already says that the host is off or empty.
   if (isOneLine || tone === 'off' || tone === 'absent' || (kind === 'pod' && height < TWO_LINE_POD))
     return [];
@@ -79,7 +79,7 @@ function visibleDetails(
     : [];
 }
 
-function oneLine({ name, details: [detail = []], tone }: Appearance): Wording {
+function oneLine({ name, details: [detail = []], tone }: Appearance): TextVariants {
   if (tone === 'off' || tone === 'absent') return name;
   return [...detail.flatMap((text) => name.map((one) => `${one} · ${text}`)), ...name];
 }
@@ -92,20 +92,20 @@ export interface Caption {
 }
 
 /** A card with its name on the left of the caption and its first detail on the right. */
-export function drawCard(area: Rect, caption: Caption, look: Appearance): Box {
-  const name = fitText(caption.name, { wording: look.name, style: 'title' });
+export function drawCard(area: Rect, caption: Caption, appearance: Appearance): Box {
+  const name = fitText(caption.name, { wording: appearance.name, style: 'title' });
   const start = right(name) + 8;
   const room = caption.status ?? { ...caption.name, x: start, width: right(caption.name) - start };
-  const status = look.details.slice(0, 1).map((wording) =>
+  const status = appearance.details.slice(0, 1).map((wording) =>
     fitText(room, {
       wording,
       anchor: room.y === caption.name.y ? 'end' : 'start',
-      icon: look.icon,
-      style: isProblem(look.tone) ? 'name' : 'detail',
-      tone: look.statusTone ?? look.tone,
+      icon: appearance.icon,
+      style: isProblem(appearance.tone) ? 'name' : 'detail',
+      tone: appearance.statusTone ?? appearance.tone,
     }),
   );
-  return boxWith('card', area, look, [name, ...status]);
+  return boxWith('card', area, appearance, [name, ...status]);
 }
 
 /** Text without a frame. */
@@ -117,10 +117,10 @@ export function drawNote(id: string, area: Rect, spec: TextSpec): Box {
 export function boxWith(
   kind: Box['kind'],
   { x, y, width, height }: Rect,
-  look: Appearance,
+  appearance: Appearance,
   texts: readonly Text[],
 ): Box {
-  const { details, fullName = look.name[0]!, target, tone } = look;
+  const { details, fullName = appearance.name[0]!, target, tone } = appearance;
   const state = details.map(([longest]) => longest!.replaceAll(' · ', ', ')).join(', ');
   const id = target ? targetId(target) : fullName;
   const label = state === '' ? fullName : `${fullName}: ${state}`;

@@ -27,10 +27,10 @@ const advances = new Map(
 const WEIGHT_FACTORS: Readonly<Record<TextStyle, number>> = { title: 1.02, name: 1, detail: 0.96 };
 
 /** Ways to say the same thing, longest first. */
-export type Wording = readonly string[];
+export type TextVariants = readonly string[];
 
 export interface TextSpec {
-  readonly wording: Wording;
+  readonly wording: TextVariants;
   readonly style?: TextStyle;
   readonly anchor?: Text['anchor'];
   readonly icon?: Icon | undefined;
@@ -63,9 +63,9 @@ export function fitText(area: Rect, spec: TextSpec): Text {
 /** Names with a suffix lose their middle, because generated ones differ only at the end. */
 function shorten(text: string, room: number, style: TextStyle): string {
   const tail = style === 'detail' || /[a-z]{7}$/.test(text) ? 0 : 5;
-  for (let kept = text.length - 1; kept > 0; kept--) {
-    const end = Math.min(tail, Math.floor(kept / 2));
-    const parts = `${text.slice(0, kept - end).trimEnd()}…${text.slice(text.length - end)}`;
+  for (let length = text.length - 1; length > 0; length--) {
+    const end = Math.min(tail, Math.floor(length / 2));
+    const parts = `${text.slice(0, length - end).trimEnd()}…${text.slice(text.length - end)}`;
     const short = parts.replace(/….*…/, '…');
     if (textWidth(short, style) <= room) return short;
   }
@@ -73,6 +73,6 @@ function shorten(text: string, room: number, style: TextStyle): string {
 }
 
 /** Joins facts with a dot, then offers versions that leave out the last ones. */
-export function listing(facts: readonly string[], separator = ' · '): Wording {
+export function listVariants(facts: readonly string[], separator = ' · '): TextVariants {
   return facts.map((_, index) => facts.slice(0, facts.length - index).join(separator));
 }

@@ -13,7 +13,7 @@ import { bottom, CAPTION, centerX, grid, isNarrow, PADDING, rect } from '../shap
 import { right, rowOf, type Rect } from '../shapes/geometry.ts';
 import { drawLine, horizontal, path } from '../shapes/lines.ts';
 import { combine, type Box, type Shapes } from '../shapes/shapes.ts';
-import { isAmong, objectSubjects, rankByFocus } from '../subjects.ts';
+import { matchesAny, objectSubjects, rankByFocus } from '../subjects.ts';
 import { drawOperator, findOperator, OPERATOR_WIDTH } from './operator.ts';
 import { drawOverview, overviewHeight } from './overview.ts';
 
@@ -62,7 +62,7 @@ export function selectWorkloads(
     ...one.replicaSets.flatMap(({ name }) => objectSubjects('ReplicaSet', { ...one, name })),
   ];
   const wanted = index.state.workloads.filter(
-    (one) => isUserObject(one) || isAmong(subjects(one), focus) || one.problem !== undefined,
+    (one) => isUserObject(one) || matchesAny(subjects(one), focus) || one.problem !== undefined,
   );
   const owners = wanted.filter(({ custom }) => custom);
   const rootOf = (one: WorkloadState): WorkloadState =>
@@ -119,7 +119,7 @@ export function drawDesiredState(
     ? { ...first, y: bottom(first) + MANAGER_ROW_GAP }
     : { ...first, x: first.x + operatorRoom(operator), width: rowWidth(card.width, operator) };
   const { owners, ...objects } = drawWorkloads(index, area, selection);
-  const look = leaderAppearance(index, 'kube-controller-manager');
+  const appearance = leaderAppearance(index, 'kube-controller-manager');
 
   const caption = { name: rect(card.x + 10, card.y + 1, card.width - 20, CAPTION - 1) };
   // The controller manager doesn't reconcile custom resources, so its arrow mustn't point at one.
@@ -144,8 +144,8 @@ export function drawDesiredState(
           area,
         )
       : {},
-    { boxes: [drawBox('component', manager, look)] },
-    points ? drawLine('reconcile', 'progress', points, progressOf(look)) : {},
+    { boxes: [drawBox('component', manager, appearance)] },
+    points ? drawLine('reconcile', 'progress', points, progressOf(appearance)) : {},
   );
   return { ...shapes, owners };
 }
@@ -206,11 +206,11 @@ function drawChain(
   sets: readonly ReplicaSetState[],
   cells: readonly Rect[],
 ): Chain {
-  const look = workloadAppearance(index.state.pods, workload);
+  const appearance = workloadAppearance(index.state.pods, workload);
   // Next to an owner of the same name, the kind says more than the name.
-  const isNamesake = customOwnerOf(index.state.workloads, workload)?.name === workload.name;
-  const name = isNamesake ? [look.name[0]!, workload.kind] : look.name;
-  const head = drawBox('object', cells[0]!, { ...look, name });
+  const hasOwnersName = customOwnerOf(index.state.workloads, workload)?.name === workload.name;
+  const name = hasOwnersName ? [appearance.name[0]!, workload.kind] : appearance.name;
+  const head = drawBox('object', cells[0]!, { ...appearance, name });
   const children = sets.map((set, at) =>
     drawBox('object', cells[at + 1]!, replicaSetAppearance(workload, set)),
   );

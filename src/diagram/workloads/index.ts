@@ -11,7 +11,7 @@ import { fillHeight, grid, GUTTER, isNarrow, PADDING, rect, right } from '../sha
 import type { Point, Rect, Size, Stretch } from '../shapes/geometry.ts';
 import { drawLine, path } from '../shapes/lines.ts';
 import { combine, type Drawing, type Shapes } from '../shapes/shapes.ts';
-import { isAmong, objectSubjects } from '../subjects.ts';
+import { matchesAny, objectSubjects } from '../subjects.ts';
 import { desiredStateHeight, drawDesiredState, type PodOwner } from './desired-state.ts';
 import { selectWorkloads, type Selection } from './desired-state.ts';
 import { drawNode, nodeBaseHeight, podsPerRow, type NodeOptions } from './node.ts';
@@ -60,9 +60,9 @@ export function drawWorkloads(
 ): Drawing {
   const isShown = (pod: PodState): boolean =>
     isUserObject(pod) ||
-    isAmong(objectSubjects('Pod', pod), focus) ||
+    matchesAny(objectSubjects('Pod', pod), focus) ||
     (pod.owner !== undefined &&
-      isAmong(objectSubjects(pod.owner.kind, { ...pod, ...pod.owner }), focus));
+      matchesAny(objectSubjects(pod.owner.kind, { ...pod, ...pod.owner }), focus));
   const index = new ClusterIndex(scene, state, isShown);
   const workers = index.hosts('worker');
   const places = (state.storage ?? []).map((one) => placeOf(index, one));

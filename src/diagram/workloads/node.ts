@@ -13,7 +13,7 @@ import { drawPods, POD_GAP, podSlots, type DrawnPods } from '../pod-grid.ts';
 import { drawBox, drawNote } from '../shapes/boxes.ts';
 import { bottom, PADDING, rowOf, split, type Rect } from '../shapes/geometry.ts';
 import type { Box, Line } from '../shapes/shapes.ts';
-import { fitText, LINE_HEIGHT, listing, type Wording } from '../shapes/text.ts';
+import { fitText, LINE_HEIGHT, listVariants, type TextVariants } from '../shapes/text.ts';
 import { drawStorage, STORAGE_HEIGHT, storageAt } from './storage.ts';
 
 const METER = 18;
@@ -85,12 +85,15 @@ export function drawNode(
   };
   const base = { ...area, y: bottom(area) + NOTE, height: METERS };
   const role = host.role === 'control-plane' ? 'control plane' : undefined;
-  const look = hostAppearance(index, host, { drawn: isCompact ? [] : ['kubelet'], note: role });
+  const appearance = hostAppearance(index, host, {
+    drawn: isCompact ? [] : ['kubelet'],
+    note: role,
+  });
   return {
     pods,
     lines: storage.lines,
     boxes: [
-      ...drawHostCard(host, card, captionOf(card, 'bottom'), look),
+      ...drawHostCard(host, card, captionOf(card, 'bottom'), appearance),
       ...pods.map(({ box }) => box),
       ...storage.boxes,
       ...(node ? drawNodeNote(index, node, note) : []),
@@ -125,7 +128,7 @@ function drawNodeNote(index: ClusterIndex, { name, taints }: NodeState, area: Re
   if (taints.length === 0) return [];
   const short = taints.map((taint) => taint.replace(/^[\w.-]*kubernetes\.io\//, ''));
   const keys = [...new Set(short.map((taint) => taint.replace(/:\w+$/, '')))];
-  const wording = [short.join(', '), ...listing(keys, ', ')].map((text) => `taint: ${text}`);
+  const wording = [short.join(', '), ...listVariants(keys, ', ')].map((text) => `taint: ${text}`);
   return [drawNote(id, area, { wording })];
 }
 
@@ -137,7 +140,7 @@ function nextEviction(pods: readonly PodState[]): number | undefined {
 function drawMeters({ cpu, memory, name }: NodeState, area: Rect): Box[] {
   const meter = (
     y: number,
-    names: Wording,
+    names: TextVariants,
     use: ResourceUse,
     format: (value: number) => string,
   ): Box => {

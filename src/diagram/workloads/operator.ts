@@ -25,12 +25,12 @@ export function drawOperator(
   resource: Rect | undefined,
   objects: Rect,
 ): Shapes {
-  const look = programAppearance(index, program);
-  const box = drawBox('component', { ...row, width: OPERATOR_WIDTH }, look);
+  const appearance = programAppearance(index, program);
+  const box = drawBox('component', { ...row, width: OPERATOR_WIDTH }, appearance);
   if (resource?.x !== objects.x) return combine({ boxes: [box] });
   const points =
     resource.y > box.y
       ? path([centerX(box), bottom(box)], { y: resource.y })
       : horizontal(box, resource);
-  return combine({ boxes: [box] }, drawLine('operate', 'progress', points, progressOf(look)));
+  return combine({ boxes: [box] }, drawLine('operate', 'progress', points, progressOf(appearance)));
 }

@@ -45,17 +45,17 @@ export function drawOverview(
 /** A long name is shortened so that the number of ready replicas always shows. */
 function drawEntry(index: ClusterIndex, workload: WorkloadState, cell: Rect): Box {
   const { custom, desired, kind, ready } = workload;
-  const look = workloadAppearance(index.state.pods, workload);
+  const appearance = workloadAppearance(index.state.pods, workload);
   const inner = { ...cell, x: cell.x + INSET, width: cell.width - 2 * INSET };
   const wording = [desired === undefined ? kind : `${ready}/${desired}`];
   const half = inner.width / 2;
   const status = fitText(
     { ...inner, x: inner.x + half, width: half },
-    { wording, anchor: 'end', icon: custom ? undefined : look.icon },
+    { wording, anchor: 'end', icon: custom ? undefined : appearance.icon },
   );
   const name = fitText(
     { ...inner, width: status.x - inner.x - GAP },
     { wording: [qualifiedName(workload), workload.name], style: 'name' },
   );
-  return boxWith('object', cell, look, [name, status]);
+  return boxWith('object', cell, appearance, [name, status]);
 }

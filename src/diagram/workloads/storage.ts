@@ -43,14 +43,14 @@ export function drawStorage(
   const hidden = all.length > slots.length ? ranked.slice(slots.length - 1) : [];
   const free = new Set(slots);
   const parts = hidden.length > 0 ? [drawRest(hidden, take(free, slots.at(-1)))] : [];
-  const homeless: StorageState[] = [];
+  const unplaced: StorageState[] = [];
   for (const item of all.filter((one) => !hidden.includes(one))) {
     const user = pods.find((group) => isUsedBy(item, group))?.box;
     const slot = [...free].find(({ x }) => x === user?.x);
-    if (!user || !slot) homeless.push(item);
+    if (!user || !slot) unplaced.push(item);
     else parts.push(drawPair(index, item, take(free, slot)), drawUse(user, slot, pods));
   }
-  return combine(...parts, ...homeless.map((item) => drawPair(index, item, take(free))));
+  return combine(...parts, ...unplaced.map((item) => drawPair(index, item, take(free))));
 }
 
 /** Volumes whose data isn't on any node, such as NFS exports. */
@@ -88,14 +88,14 @@ function isUsedBy({ claim }: StorageState, { pods }: DrawnPods): boolean {
 
 function drawPair(index: ClusterIndex, item: StorageState, slot: Rect): Partial<Shapes> {
   const { claim, node, volume } = item;
-  const looks = [
+  const appearances = [
     ...(claim ? [claimAppearance(claim, placeOf(index, item) === 'remote')] : []),
     ...(volume ? [volumeAppearance(index, volume, node)] : []),
   ];
-  const height = STORAGE_HEIGHT / looks.length;
+  const height = STORAGE_HEIGHT / appearances.length;
   return {
-    boxes: looks.map((look, at) =>
-      drawBox('object', { ...slot, y: slot.y + at * height, height }, look),
+    boxes: appearances.map((appearance, at) =>
+      drawBox('object', { ...slot, y: slot.y + at * height, height }, appearance),
     ),
   };
 }

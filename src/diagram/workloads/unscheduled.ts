@@ -6,7 +6,7 @@ import { drawPods, podSlots } from '../pod-grid.ts';
 import { drawBox, drawCard, drawNote, type Appearance } from '../shapes/boxes.ts';
 import { bottom, CAPTION, PADDING, rect, rowOf, split, type Rect } from '../shapes/geometry.ts';
 import type { Box } from '../shapes/shapes.ts';
-import type { Wording } from '../shapes/text.ts';
+import type { TextVariants } from '../shapes/text.ts';
 import type { DrawnCard } from './node.ts';
 import { drawStorage, STORAGE_HEIGHT, STORAGE_ROW, storageAt } from './storage.ts';
 
@@ -51,7 +51,7 @@ export function drawUnscheduled(
   const slots = claims.length > 1 ? podSlots(row, claims.length, { minWidth: 72 }) : [row];
   const storage = drawStorage(index, claims, slots, focus);
   const reasons = beside ?? rect(inner.x + 2, top + 4, inner.width - 2, scheduler.y - top - 6);
-  const look = schedulerAppearance(index);
+  const appearance = schedulerAppearance(index);
 
   const caption = { name: rect(card.x + 10, bottom(card) - CAPTION, card.width - 20, CAPTION - 1) };
   const frame = drawCard(card, caption, {
@@ -67,7 +67,7 @@ export function drawUnscheduled(
       ...pods.map(({ box }) => box),
       ...storage.boxes,
       ...drawReasons(index, reasons),
-      drawBox('component', scheduler, look),
+      drawBox('component', scheduler, appearance),
     ],
   };
 }
@@ -92,7 +92,7 @@ function drawReasons(index: ClusterIndex, area: Rect): Box[] {
     return { node, reason };
   });
   const room = Math.max(0, Math.floor(area.height / REASON));
-  const lines: Wording[] =
+  const lines: TextVariants[] =
     reasons.length <= room
       ? reasons.map(({ node, reason }) => [`${node}: ${reason}`])
       : [...new Set(reasons.map(({ reason }) => reason))].map((reason) => {

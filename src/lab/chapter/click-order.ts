@@ -5,7 +5,7 @@ import type { LabSession } from '../session/lab-session.ts';
 import { CommandOutput } from './command-output.ts';
 
 /** A command that runs for longer, such as a watch, may never end, so a fault goes ahead. */
-export const PATIENCE_MS = 10_000;
+export const COMMAND_WAIT_MS = 10_000;
 
 interface Command {
   readonly line: string;
@@ -71,22 +71,23 @@ class ClickOrder {
   /** Returns false if the fault has to wait for a command. */
   fault(
     fault: Fault,
-    said: string,
+    message: string,
     onDone: (isInjected: boolean) => void,
     onCleared?: () => void,
   ): boolean {
     const queued = [...this.#unfinished].filter(({ isTyped }) => !isTyped);
-    const act = (): void => this.#session.fault(fault, said, onDone);
+    const act = (): void => this.#session.fault(fault, message, onDone);
     this.#add(formatFault(fault), { after: queued, act }, onCleared);
     const last = queued.at(-1);
-    if (last) this.#session.said.value = `Waiting for ${codeSpan(last.line)} to run first.`;
+    if (last)
+      this.#session.statusMessage.value = `Waiting for ${codeSpan(last.line)} to run first.`;
     return this.#held.length === 0;
   }
 
   #add(name: string, { after, act }: Action, onCleared?: () => void): void {
     const dequeue = this.#session.queue.add(name, () => {
       this.#held.length = 0;
-      this.#session.said.value = '';
+      this.#session.statusMessage.value = '';
       onCleared?.();
     });
     const start = (): void => {
@@ -110,7 +111,7 @@ class ClickOrder {
       if (terminal === machine) output.write(text);
       if (output.isDone) finish();
     };
-    const timer = setTimeout(finish, PATIENCE_MS);
+    const timer = setTimeout(finish, COMMAND_WAIT_MS);
     onOutput.add(handleOutput);
   }
 

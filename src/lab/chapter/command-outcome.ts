@@ -19,6 +19,6 @@ export function formatOutcome({ code, output }: Outcome): string {
   return output === '' ? 'Done, no output' : 'Finished';
 }
 
-function resultsOf({ keeper }: LabSession): CommandResult[] {
-  return keeper?.inputs.peek().flatMap(({ results = [] }) => results) ?? [];
+function resultsOf({ recordStore }: LabSession): CommandResult[] {
+  return recordStore?.inputs.peek().flatMap(({ results = [] }) => results) ?? [];
 }

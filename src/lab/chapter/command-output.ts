@@ -25,8 +25,8 @@ export class CommandOutput {
 
   get text(): string {
     if (this.isFullScreen) return '';
-    const own = this.#screen?.lines.join('\n') ?? '';
-    return (own + this.#background.lines.join('\n').replace(PROMPT_TEXT, '')).trimEnd();
+    const screenText = this.#screen?.lines.join('\n') ?? '';
+    return (screenText + this.#background.lines.join('\n').replace(PROMPT_TEXT, '')).trimEnd();
   }
 
   write(chunk: string): void {

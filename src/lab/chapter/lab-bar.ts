@@ -2,7 +2,7 @@
 import type { LabSession } from '../session/lab-session.ts';
 
 /** How long the bar names a step that has just passed. */
-const NEWS_MS = 6_000;
+const ANNOUNCEMENT_MS = 6_000;
 
 function findStatus(): HTMLElement | null {
   return document.querySelector('.split-jump [role=status]');
@@ -16,15 +16,15 @@ export function setBarLab(title: string, stepIds: string): void {
   status.parentElement!.replaceChildren(title, status);
 }
 
-/** Shows how many of the lab's steps are among `passed`, and `news` before that. */
-export function showBarProgress(passed: readonly string[], news?: string): void {
+/** Shows how many of the lab's steps are among `passed`, and `announcement` before that. */
+export function showBarProgress(passed: readonly string[], announcement?: string): void {
   const status = findStatus();
   const ids = status?.dataset['steps']?.split(' ');
   if (!status || !ids) return;
   const count = `${ids.filter((id) => passed.includes(id)).length} of ${ids.length} steps done`;
-  const text = news === undefined ? count : `${news} ${count}`;
+  const text = announcement === undefined ? count : `${announcement} ${count}`;
   if (status.textContent !== text) status.textContent = text;
-  status.toggleAttribute('data-news', news !== undefined);
+  status.toggleAttribute('data-news', announcement !== undefined);
 }
 
 /** Keeps the bar up to date, and announces each step that the reader passes. */
@@ -36,10 +36,10 @@ export function followBarProgress({ isReady, steps, words }: LabSession): void {
     const passed = results.filter(({ state }) => state === 'passed').map(({ id }) => id);
     if (passed.length === known?.length) return;
     const fresh = words.steps.findLast(({ id }) => passed.includes(id) && !known?.includes(id));
-    const isNews = known !== undefined && fresh !== undefined && isReady.peek();
+    const shouldAnnounce = known !== undefined && fresh !== undefined && isReady.peek();
     known = passed;
     clearTimeout(timer);
-    showBarProgress(passed, isNews ? `Done: ${fresh.title}.` : undefined);
-    if (isNews) timer = setTimeout(() => showBarProgress(passed), NEWS_MS);
+    showBarProgress(passed, shouldAnnounce ? `Done: ${fresh.title}.` : undefined);
+    if (shouldAnnounce) timer = setTimeout(() => showBarProgress(passed), ANNOUNCEMENT_MS);
   });
 }

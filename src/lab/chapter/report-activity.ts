@@ -6,7 +6,7 @@ import { reportActivity } from './activity.ts';
 const OUTPUT_KEPT = 10_000;
 
 /** Reports a session's commands, faults and passed steps to the chapter. */
-export function reportActivityOf(session: LabSession): void {
+export function reportSessionActivity(session: LabSession): void {
   // A button reports its own end. Its step may pass a command earlier than its experiment ends.
   let isByButton = false;
   let current: string | undefined;

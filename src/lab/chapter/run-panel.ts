@@ -1,4 +1,4 @@
-import type { LabPart } from '../session/lab-state.ts';
+import type { LabPane } from '../session/lab-state.ts';
 
 export interface RunStatus {
   readonly label: string;
@@ -19,7 +19,7 @@ export class RunPanel {
   readonly #actionButton: HTMLButtonElement;
   #action: (() => void) | undefined;
 
-  constructor(run: Element, parts: readonly LabPart[], open: (part: LabPart) => void) {
+  constructor(run: Element, parts: readonly LabPane[], open: (part: LabPane) => void) {
     this.#root.className = 'run-panel print:hidden';
     this.#output.tabIndex = 0;
     this.#output.role = 'region';

@@ -1,7 +1,7 @@
 import type { Fault } from '../../../labs/host/protocol/protocol.ts';
 import type { Run } from '../../components/run.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import type { LabPart } from '../session/lab-state.ts';
+import type { LabPane } from '../session/lab-state.ts';
 import { isNarrow, openSheet } from '../sheet/sheet.ts';
 import { traceWhenTyped } from '../trace/trace-command.ts';
 import { reportActivity, type Outcome } from './activity.ts';
@@ -9,7 +9,7 @@ import { clickOrderOf } from './click-order.ts';
 import { formatOutcome, watchExitCode } from './command-outcome.ts';
 import { CommandOutput } from './command-output.ts';
 import { RunPanel, type RunStatus } from './run-panel.ts';
-import { stepAround } from './step-markers.ts';
+import { stepContaining } from './step-markers.ts';
 
 interface CommandRequest {
   readonly command: string;
@@ -21,7 +21,7 @@ interface CommandRequest {
 interface FaultRequest {
   readonly fault: Fault;
   /** Shown once the fault is injected. */
-  readonly said: string;
+  readonly message: string;
 }
 
 /** The detail of a `quorate:run` event from a Run or Do it button. */
@@ -39,25 +39,25 @@ export function handleRunRequest(
   request: RunRequest,
   opening: Promise<LabSession>,
 ): void {
-  const openPart = (part: LabPart): void => {
+  const openPart = (part: LabPane): void => {
     openSheet();
     opening.then((session) => (session.shownPart.value = part)).catch(() => undefined);
   };
-  const parts: LabPart[] = 'fault' in request ? ['picture'] : ['terminal', 'picture'];
+  const parts: LabPane[] = 'fault' in request ? ['picture'] : ['terminal', 'picture'];
   const panel = isNarrow() ? new RunPanel(source, parts, openPart) : undefined;
   const report: Report = (status) => panel?.show(status);
   // run.css colors the button's message by its first words.
   const reportNotRun = (reason: string): void => {
     const label = `Not run: the lab ${reason}.`;
     if (panel) report({ label });
-    else (source as Run).say(label);
+    else (source as Run).flash(label);
   };
   report({ label: 'Starting the lab…', isBusy: true });
   opening.then(
     (session) => {
       // There is a link to accept or a failure to read first.
       if (session.invitation.peek() ?? session.failure.peek()) openSheet();
-      showStepOnceStarted(session, stepAround(source));
+      showStepOnceStarted(session, stepContaining(source));
       session.shownPart.value = 'fault' in request ? 'picture' : 'terminal';
       const act = (): void => {
         if ('fault' in request) injectFault(session, source, request, report);
@@ -84,14 +84,14 @@ function showStepOnceStarted(session: LabSession, id: string | undefined): void 
 function injectFault(
   session: LabSession,
   source: Element,
-  { fault, said }: FaultRequest,
+  { fault, message }: FaultRequest,
   report: Report,
 ): void {
   const handleDone = (isInjected: boolean): void => {
     report({ label: isInjected ? 'Done' : 'This needs the chapter’s other cluster.' });
     if (isInjected) reportActivity({ type: 'button', source });
   };
-  const isSent = clickOrderOf(session).fault(fault, said, handleDone, () =>
+  const isSent = clickOrderOf(session).fault(fault, message, handleDone, () =>
     report({ label: CLEARED }),
   );
   if (!isSent) report({ label: WAITING, isBusy: true });

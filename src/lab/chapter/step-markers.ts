@@ -5,7 +5,7 @@ export function stepMarkers(): HTMLElement[] {
 }
 
 /** The id of the step whose section contains `element`. */
-export function stepAround(element: Element): string | undefined {
+export function stepContaining(element: Element): string | undefined {
   return stepMarkers().findLast((marker) => isBefore(marker, element))?.dataset['step'];
 }
 

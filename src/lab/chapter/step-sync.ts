@@ -1,5 +1,5 @@
 import type { LabSession } from '../session/lab-session.ts';
-import type { TextMove } from '../session/lab-state.ts';
+import type { TextScroll } from '../session/lab-state.ts';
 import { isBefore, stepMarkers } from './step-markers.ts';
 
 /** A step is being read once its marker is above this share of the window's height. */
@@ -23,7 +23,7 @@ export function syncSteps(session: LabSession): void {
   let goal: { y: number; untilMs: number } | undefined;
   /** Where to scroll once the text is visible again. */
   let target: HTMLElement | undefined;
-  let move: TextMove | undefined;
+  let move: TextScroll | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const handleScrollEnd = (): void => {
@@ -66,9 +66,9 @@ export function syncSteps(session: LabSession): void {
   session.onNavigate.add((id, how) => {
     target = markers.find(({ dataset }) => dataset['step'] === id);
     move = how;
-    const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
+    const isMotionReduced = matchMedia('(prefers-reduced-motion: reduce)').matches;
     // A rewind names several steps in a row, and only the last one counts.
-    queueMicrotask(() => follow(isStill ? 'instant' : 'smooth'));
+    queueMicrotask(() => follow(isMotionReduced ? 'instant' : 'smooth'));
   });
   // Closing the sheet goes back in history, which first restores the old scroll position.
   new MutationObserver(() => requestAnimationFrame(() => follow('instant'))).observe(

@@ -1,7 +1,7 @@
 import { TypedLine } from '../timeline/typed-line.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import { EMPTY_LINE } from '../terminal/prompt-watch.ts';
-import { stepAround } from './step-markers.ts';
+import { EMPTY_LINE } from '../terminal/prompt-watcher.ts';
+import { stepContaining } from './step-markers.ts';
 
 export interface ChapterCommand {
   readonly command: string;
@@ -12,7 +12,7 @@ export interface ChapterCommand {
 export function findChapterCommands(): ChapterCommand[] {
   return [...document.querySelectorAll<HTMLElement>('q-run[data-command]')].map((run) => ({
     command: run.dataset['command']!,
-    step: stepAround(run),
+    step: stepContaining(run),
     isTraced: run.hasAttribute('data-trace'),
   }));
 }

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { LabSession } from '../session/lab-session.ts';
 import LazyInspector from './LazyInspector.tsx';
-import { useWatching } from './use-watching.ts';
+import { useSceneUpdates } from './use-scene-updates.ts';
 
 interface Props {
   session: LabSession;
@@ -14,7 +14,7 @@ interface Props {
 /** Holds a live diagram and its inspector. It fills the box that its parent gives it. */
 export default function DiagramPane({ session, children }: Props) {
   const pane = useRef<HTMLElement>(null);
-  useWatching(pane, session);
+  useSceneUpdates(pane, session);
   return (
     <section class="q-diagram-pane" aria-label="The cluster" ref={pane}>
       {children}

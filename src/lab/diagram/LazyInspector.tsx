@@ -14,7 +14,8 @@ export default function LazyInspector({ session }: { session: LabSession }) {
       (module) => (loaded.value = module),
       () => {
         selected.value = undefined;
-        session.said.value = 'The inspector couldn’t be loaded. Check your connection and reload.';
+        session.statusMessage.value =
+          'The inspector couldn’t be loaded. Check your connection and reload.';
       },
     );
   }, [isSelected]);

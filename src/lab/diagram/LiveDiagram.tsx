@@ -8,7 +8,7 @@ import type { LabSession } from '../session/lab-session.ts';
 import Shapes from '../../components/diagram/Shapes.tsx';
 import TraceShapes from '../../components/diagram/TraceShapes.tsx';
 import ApiStagesDock from './ApiStagesDock.tsx';
-import { moveFocus, useKeptFocus } from './focus.ts';
+import { moveFocus, useDiagramFocus } from './focus.ts';
 import ScrollCue from './ScrollCue.tsx';
 import ShapeButton from './ShapeButton.tsx';
 import { shownStages } from './shown-stages.ts';
@@ -24,7 +24,7 @@ export default function LiveDiagram({ session }: { session: LabSession }) {
   const covered =
     stages && view === 'architecture' ? coverWorkers(whole, session.scene.value!) : undefined;
   const drawing = covered?.drawing ?? whole;
-  useKeptFocus(frame);
+  useDiagramFocus(frame);
   const [focused, setFocused] = useState<string>();
   const { highlight, selected, trace } = session.diagram;
   const buttons = drawing ? [...drawing.boxes, ...drawing.lines].filter((one) => one.target) : [];

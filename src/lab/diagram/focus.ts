@@ -32,7 +32,7 @@ function findInNextRow(shapes: readonly SVGElement[], current: number, direction
 }
 
 /** Moves the focus to the diagram's tab stop if a redraw removes the focused shape. */
-export function useKeptFocus(frame: RefObject<HTMLElement>): void {
+export function useDiagramFocus(frame: RefObject<HTMLElement>): void {
   const hadFocus = frame.current?.contains(document.activeElement);
   useLayoutEffect(() => {
     if (!hadFocus || document.activeElement !== document.body) return;

@@ -3,7 +3,7 @@ import { useMemo, useRef } from 'preact/hooks';
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
 import type { ViewName } from '../../../labs/lessons/steps.ts';
 import { drawView } from '../../diagram/index.ts';
-import { hideComponents, hideServices } from '../../diagram/introduced.ts';
+import { hideComponents, hideServices } from '../../diagram/hide-components.ts';
 import { recentRequests } from '../../diagram/network/services.ts';
 import type { Size } from '../../diagram/shapes/geometry.ts';
 import type { Drawing } from '../../diagram/shapes/shapes.ts';

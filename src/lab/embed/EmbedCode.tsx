@@ -1,5 +1,5 @@
 import { useSignal } from '@preact/signals';
-import { pageAddress } from './embedding.ts';
+import { pageUrl } from './embedding.ts';
 
 /** Tall enough for the step card, the diagram and a dozen terminal lines. */
 const HEIGHT_PX = 760;
@@ -9,7 +9,7 @@ export default function EmbedCode({ title }: { title: string }) {
   const refused = useSignal<string | undefined>(undefined);
   const isCopied = useSignal(false);
   const copy = async (): Promise<void> => {
-    const code = formatFrame(pageAddress('lab'), title);
+    const code = formatFrame(pageUrl('lab'), title);
     try {
       await navigator.clipboard.writeText(code);
       refused.value = undefined;

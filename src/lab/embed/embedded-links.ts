@@ -2,7 +2,7 @@
  * Adjusts links in an embedded page. An embedded chapter stays embedded as the reader moves between
  * pages. Other links open in a new tab, with the site's header and menu.
  */
-import { embedder, embedding } from './embedding.ts';
+import { embedderOrigin, embedding } from './embedding.ts';
 
 document.addEventListener(
   'click',
@@ -17,7 +17,7 @@ document.addEventListener(
       return;
     }
     url.searchParams.set('embed', embedding()!);
-    const parentOrigin = embedder();
+    const parentOrigin = embedderOrigin();
     if (parentOrigin !== undefined) url.searchParams.set('tell', parentOrigin);
     link.href = url.href;
   },

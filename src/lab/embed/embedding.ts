@@ -12,7 +12,7 @@ export function embedding(): Embedding | undefined {
 }
 
 /** This page's URL, standalone or for embedding. It keeps the chosen cluster but not the step. */
-export function pageAddress(embed?: Embedding): string {
+export function pageUrl(embed?: Embedding): string {
   const url = new URL(location.href);
   url.hash = '';
   url.searchParams.delete('tell');
@@ -25,7 +25,7 @@ export function pageAddress(embed?: Embedding): string {
  * The origin that receives progress messages. It's the parent page's, unless the `tell` parameter
  * names one, which is needed when the parent hides its referrer.
  */
-export function embedder(): string | undefined {
+export function embedderOrigin(): string | undefined {
   const named = new URLSearchParams(location.search).get('tell');
   return originOf(named ?? location.ancestorOrigins?.[0] ?? document.referrer);
 }

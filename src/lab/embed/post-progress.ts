@@ -1,7 +1,7 @@
 import { effect } from '@preact/signals';
 import { outlineLab } from '../../progress/lab-outline.ts';
 import { findNewSteps } from '../../progress/new-steps.ts';
-import { embedder } from './embedding.ts';
+import { embedderOrigin } from './embedding.ts';
 import type { LabSession } from '../session/lab-session.ts';
 
 /** What an embedded lab posts to its parent page when it starts and after each step. */
@@ -17,7 +17,7 @@ export interface ProgressMessage {
 
 /** Posts the reader's progress to the parent page, restricted to that page's origin. */
 export function postProgress({ steps, words }: LabSession): void {
-  const origin = embedder();
+  const origin = embedderOrigin();
   if (origin === undefined || window.parent === window) return;
   let lastPosted: string | undefined;
   effect(() => {

@@ -18,12 +18,12 @@ export function buttonFor(root: HTMLElement, choice: Choice): HTMLElement {
 export function showExplanation(root: HTMLElement, { title, text, tone }: Explanation): void {
   const box = root.querySelector<HTMLElement>('.q-explanation')!;
   box.dataset['tone'] = tone;
-  for (const [selector, words] of [
+  for (const [selector, content] of [
     ['strong', title],
     ['span', text],
   ] as const) {
     const element = box.querySelector(selector)!;
     // Screen readers announce every write to a live region, even of the same text.
-    if (element.textContent !== words) element.textContent = words;
+    if (element.textContent !== content) element.textContent = content;
   }
 }

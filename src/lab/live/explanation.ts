@@ -191,11 +191,15 @@ function explainWorker(scene: ClusterScene, lost: MachineSnapshot): Explanation 
   }
   const isOff = (host?: string): boolean =>
     scene.machines.some((one) => one.name === host && !one.isOn);
-  const doomed = replicas.filter(({ node }) => isOff(node));
+  const onLostNodes = replicas.filter(({ node }) => isOff(node));
   const { nodes } = scene.cluster;
   const notReady = nodes.filter(({ isReady }) => !isReady).length;
   const isEvictionOff = notReady / nodes.length >= UNHEALTHY_ZONE_THRESHOLD;
-  if (isEvictionOff && doomed.length > 0 && doomed.every((pod) => pod.evictionUs === undefined)) {
+  if (
+    isEvictionOff &&
+    onLostNodes.length > 0 &&
+    onLostNodes.every((pod) => pod.evictionUs === undefined)
+  ) {
     return {
       title: `${notReady} of ${nodes.length} nodes are NotReady`,
       text:
@@ -204,7 +208,7 @@ function explainWorker(scene: ClusterScene, lost: MachineSnapshot): Explanation 
       tone: 'bad',
     };
   }
-  if (doomed.length > 0) {
+  if (onLostNodes.length > 0) {
     return {
       title: `${name} is NotReady`,
       text:
@@ -244,10 +248,10 @@ function explainControlPlane(scene: ClusterScene, lost: MachineSnapshot): Explan
   const { components, etcd } = scene.cluster;
   const leader = etcdLeaderOf(scene);
   const members = `${etcd.available} of ${etcd.members}`;
-  const isLed = ['kube-scheduler', 'kube-controller-manager'].every((wanted) =>
+  const hasLeaders = ['kube-scheduler', 'kube-controller-manager'].every((wanted) =>
     components.some(({ name, role }) => name === wanted && role === 'leader'),
   );
-  if (leader === undefined || !isLed || isNodeReady(scene, lost.name)) {
+  if (leader === undefined || !hasLeaders || isNodeReady(scene, lost.name)) {
     const election = leader === undefined ? 'is electing a leader' : `its leader is on ${leader}`;
     return {
       title: `${lost.name} lost power`,

@@ -35,7 +35,7 @@ export class LiveCluster {
 
   constructor(root: HTMLElement, host: LabHost) {
     this.#root = root;
-    this.session = new LabSession(words, { host, isKept: false });
+    this.session = new LabSession(words, { host, isPersisted: false });
     this.session.open();
     render(h(LiveStage, { session: this.session, root }), root.querySelector('.q-live-diagram')!);
     effect(() => this.#runNext());

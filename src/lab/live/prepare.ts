@@ -1,5 +1,5 @@
-import { openNow, whenSeen } from '../loader.ts';
-import { whenBeside } from '../sheet/sheet.ts';
+import { openNow, whenVisible } from '../loader.ts';
+import { whenBesideText } from '../sheet/sheet.ts';
 import { choiceOf, showExplanation, type Choice } from './controls.ts';
 import type { LiveCluster } from './live-cluster.ts';
 
@@ -47,5 +47,5 @@ export function prepareLive(root: HTMLElement): void {
     open();
   });
   for (const type of ['pointerover', 'focusin']) root.addEventListener(type, open, { once: true });
-  whenBeside(() => whenSeen(root, open));
+  whenBesideText(() => whenVisible(root, open));
 }

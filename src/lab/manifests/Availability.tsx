@@ -9,7 +9,7 @@ import { qualifiedName } from '../../diagram/appearance/format.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { explain, STATUS_LABELS, summarize, worstFirst } from './availability-text.ts';
 import { formatFault } from '../../components/format-fault.ts';
-import { useWatching } from '../diagram/use-watching.ts';
+import { useSceneUpdates } from '../diagram/use-scene-updates.ts';
 
 /** Each workload's replicas by node and zone, with the switches to fail those. */
 export default function Availability({ session }: { session: LabSession }) {
@@ -18,7 +18,7 @@ export default function Availability({ session }: { session: LabSession }) {
 
 function Table({ session }: { session: LabSession }) {
   const pane = useRef<HTMLElement>(null);
-  useWatching(pane, session);
+  useSceneUpdates(pane, session);
   const { cluster, machines = [] } = session.scene.value ?? {};
   const all = cluster?.availability ?? [];
   const hasReplicas = (host: string): boolean =>

@@ -71,15 +71,15 @@ export class ManifestImport {
   #follow(problems: readonly string[]): void {
     const session = this.#session;
     const [output, run] = [new CommandOutput(OUTPUT_MAX), session.run.peek()];
-    const hear = (terminal: string, text: string): void => {
-      if (session.run.peek() !== run) return void session.onOutput.delete(hear);
+    const listener = (terminal: string, text: string): void => {
+      if (session.run.peek() !== run) return void session.onOutput.delete(listener);
       if (terminal !== session.words.firstTerminal) return;
       output.write(text);
       if (!output.isDone) return;
-      session.onOutput.delete(hear);
+      session.onOutput.delete(listener);
       const { messages, summary } = reportApply(output.text);
       this.status.value = { text: summary, problems, messages };
     };
-    session.onOutput.add(hear);
+    session.onOutput.add(listener);
   }
 }

@@ -106,14 +106,15 @@ async function shortenPaths(request: FileClient, paths: readonly string[]): Prom
   const directoryOf = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1);
   const shortened: string[] = [];
   for (const directory of new Set(paths.map(directoryOf))) {
-    const own = paths.filter((path) => directoryOf(path) === directory);
+    const siblings = paths.filter((path) => directoryOf(path) === directory);
     const path = `${HOME}/${directory.slice(0, -1)}`;
     const listing = await request({ type: 'read-path', machine, path, sizeMax: 0 });
     const entries = listing.kind === 'directory' ? listing.entries : [];
     const found = entries.filter(({ name }) => MANIFEST.test(name));
     const isWhole =
-      found.length === own.length && found.every(({ name }) => own.includes(directory + name));
-    shortened.push(...(isWhole && own.length > 1 ? [directory] : own));
+      found.length === siblings.length &&
+      found.every(({ name }) => siblings.includes(directory + name));
+    shortened.push(...(isWhole && siblings.length > 1 ? [directory] : siblings));
   }
   return shortened;
 }

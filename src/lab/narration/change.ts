@@ -24,7 +24,7 @@ export interface Change {
 }
 
 /** Pairs each item of `after` with its earlier state. Items that are new are left out. */
-export function paired<T>(
+export function pairWithPrevious<T>(
   before: readonly T[],
   after: readonly T[],
   keyOf: (item: T) => string,

@@ -8,7 +8,7 @@ import {
   isSameEnd,
   linksBetween,
 } from '../scene/scene-queries.ts';
-import { nameKey, paired, RANK, without, type Change } from './change.ts';
+import { nameKey, pairWithPrevious, RANK, without, type Change } from './change.ts';
 import { componentKey } from './host-changes.ts';
 
 /** Changes to quorum, leaders, load balancer backends and nodes. */
@@ -20,7 +20,7 @@ export function* controlPlaneChanges(before: Scene, after: Scene): Generator<Cha
   if (!before.cluster || !after.cluster) return;
   yield* quorumChanges(before.cluster, after.cluster);
   yield* registrationChanges(before.cluster, after.cluster);
-  for (const [old, now] of paired(before.cluster.nodes, after.cluster.nodes, nameKey))
+  for (const [old, now] of pairWithPrevious(before.cluster.nodes, after.cluster.nodes, nameKey))
     yield* nodeChanges(old, now, after);
 }
 
@@ -62,7 +62,11 @@ function* etcdChanges(before: Scene, after: Scene): Generator<Change> {
 }
 
 function* leaderChanges(before: Scene, after: Scene): Generator<Change> {
-  for (const [old, now] of paired(componentsOf(before), componentsOf(after), componentKey)) {
+  for (const [old, now] of pairWithPrevious(
+    componentsOf(before),
+    componentsOf(after),
+    componentKey,
+  )) {
     const { host, name, role, status } = now;
     if (role === 'learner' && old.role !== role)
       yield reaction(`member/${host}`, `${host} joined etcd as a learner, without a vote.`);
@@ -94,11 +98,11 @@ function* virtualIpChanges(before: Scene, after: Scene): Generator<Change> {
   );
   if (old.join() === holders.join()) return;
   const [first] = holders;
-  const say = (text: string): Change => reaction('virtual-ip', text);
-  if (!first) yield say('No load balancer holds the virtual IP.');
-  else if (holders.length > 1) yield say(`${holders.join(' and ')} both hold the virtual IP.`);
-  else if (old.includes(first)) yield say(`Only ${first} holds the virtual IP now.`);
-  else yield say(`${first} took the virtual IP.`);
+  const toChange = (text: string): Change => reaction('virtual-ip', text);
+  if (!first) yield toChange('No load balancer holds the virtual IP.');
+  else if (holders.length > 1) yield toChange(`${holders.join(' and ')} both hold the virtual IP.`);
+  else if (old.includes(first)) yield toChange(`Only ${first} holds the virtual IP now.`);
+  else yield toChange(`${first} took the virtual IP.`);
 }
 
 function* registrationChanges(before: ClusterState, after: ClusterState): Generator<Change> {
@@ -121,7 +125,11 @@ function* backendChanges(before: Scene, after: Scene): Generator<Change> {
       findProcess(scene, { host, name: 'haproxy' })?.balancer?.servers ?? [];
     const who = balancers.length === 1 ? 'The load balancer' : `Load balancer ${host}`;
     const isOutage = servers(after).every(({ isUp }) => !isUp);
-    for (const [old, { name, isUp }] of paired(servers(before), servers(after), nameKey)) {
+    for (const [old, { name, isUp }] of pairWithPrevious(
+      servers(before),
+      servers(after),
+      nameKey,
+    )) {
       if (old.isUp === isUp || (!isUp && findHost(after, name)?.isEmpty)) continue;
       const state = isUp ? 'up' : `down${backendProblem(after, host, name)}`;
       const rest = isOutage && servers(after).length > 1 ? ' No backends are left.' : '';

@@ -1,5 +1,5 @@
 import type { PodState } from '../../../labs/host/protocol/protocol.ts';
-import { nameKey, paired } from './change.ts';
+import { nameKey, pairWithPrevious } from './change.ts';
 
 /** What a pod shows between two runs of a container. */
 const EXITED =
@@ -31,7 +31,7 @@ export class CrashLoops {
   update(before: readonly PodState[], after: readonly PodState[], atUs: number): void {
     const histories = new Map<string, History>();
     this.#changes.clear();
-    for (const [old, pod] of paired(before, after, nameKey)) {
+    for (const [old, pod] of pairWithPrevious(before, after, nameKey)) {
       if (old.createdUs !== pod.createdUs || pod.isFinished) continue;
       const key = nameKey(pod);
       const history = this.#histories.get(key) ?? { exits: 0, readySinceUs: atUs };

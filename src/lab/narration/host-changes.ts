@@ -4,13 +4,13 @@ import type {
   MachineSnapshot,
 } from '../../../labs/host/protocol/protocol.ts';
 import { componentsOf, linksBetween } from '../scene/scene-queries.ts';
-import { nameKey, paired, RANK, without, type Change } from './change.ts';
+import { nameKey, pairWithPrevious, RANK, without, type Change } from './change.ts';
 
 const LEASE_HOLDERS = new Set(['kube-scheduler', 'kube-controller-manager']);
 
 /** Changes to power, disks, the network and processes. */
 export function* hostChanges(before: Scene, after: Scene): Generator<Change> {
-  const hosts = paired(before.machines, after.machines, nameKey);
+  const hosts = pairWithPrevious(before.machines, after.machines, nameKey);
   for (const isOn of [false, true]) {
     const names = hosts
       .filter(([old, now]) => old.isOn !== isOn && now.isOn === isOn)
@@ -20,7 +20,7 @@ export function* hostChanges(before: Scene, after: Scene): Generator<Change> {
     yield cause(`power/${list}`, `${list} powered ${isOn ? 'on' : 'off'}.`);
   }
   yield* linkChanges(before, after);
-  const components = paired(componentsOf(before), componentsOf(after), componentKey);
+  const components = pairWithPrevious(componentsOf(before), componentsOf(after), componentKey);
   for (const [old, now] of hosts)
     if (now.isEmpty && !old.isEmpty)
       yield cause(`reset/${now.name}`, `${now.name} was reset and is empty again.`);
@@ -72,7 +72,7 @@ function cause(subject: string, text: string): Change {
 
 function statusChange(old: ComponentState, now: ComponentState): Change {
   const subject = componentKey(now);
-  const say = (rank: number, what: string): Change => ({
+  const toChange = (rank: number, what: string): Change => ({
     subject,
     rank,
     text: `${subject} ${what}.`,
@@ -81,23 +81,23 @@ function statusChange(old: ComponentState, now: ComponentState): Change {
   const startRank = old.status === 'stopped' ? RANK.cause : RANK.detail;
   switch (now.status) {
     case 'frozen':
-      return say(RANK.cause, 'is frozen: the process exists but doesn’t respond');
+      return toChange(RANK.cause, 'is frozen: the process exists but doesn’t respond');
     case 'running':
-      if (old.status === 'frozen') return say(RANK.cause, 'resumed');
-      return say(startRank, 'is running');
+      if (old.status === 'frozen') return toChange(RANK.cause, 'resumed');
+      return toChange(startRank, 'is running');
     case 'starting':
-      return say(startRank, 'is starting');
+      return toChange(startRank, 'is starting');
     case 'crashing':
-      if (now.problem) return say(RANK.reaction, `can’t start: ${now.problem}`);
-      return say(exitRank, 'exited and is waiting to be restarted');
+      if (now.problem) return toChange(RANK.reaction, `can’t start: ${now.problem}`);
+      return toChange(exitRank, 'exited and is waiting to be restarted');
     default:
-      return say(RANK.cause, 'stopped');
+      return toChange(RANK.cause, 'stopped');
   }
 }
 
 function* configurationChanges(old: MachineSnapshot, now: MachineSnapshot): Generator<Change> {
   const { name: host, disk, closedPorts = [] } = now;
-  for (const [was, { name, hasManifest, state }] of paired(old.pods, now.pods, nameKey)) {
+  for (const [was, { name, hasManifest, state }] of pairWithPrevious(old.pods, now.pods, nameKey)) {
     // Otherwise the component's status has changed too, and that says more.
     if (was.hasManifest === hasManifest || was.state !== state) continue;
     if (old.isEmpty || now.isEmpty || now.isJoining) continue;

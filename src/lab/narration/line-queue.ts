@@ -36,8 +36,8 @@ export class LineQueue {
       : this.#pending.filter(({ subject, rank }) => rank > RANK.detail && !subjects.has(subject));
     // The newest headline always stays, so that the narration ends on the latest state.
     const others = [...earlier.toReversed(), ...fresh.slice(1)].sort((a, b) => b.rank - a.rank);
-    const kept = new Set([first, ...others.slice(0, PENDING_MAX - 1)]);
-    this.#pending = [...earlier, ...fresh].filter((line) => kept.has(line));
+    const retained = new Set([first, ...others.slice(0, PENDING_MAX - 1)]);
+    this.#pending = [...earlier, ...fresh].filter((line) => retained.has(line));
     if (isCause || !this.isHeld) this.advance();
   }
 

@@ -39,7 +39,7 @@ class Narrator {
       this.#scene = session.scene.peek();
       this.#publish();
     });
-    session.said.subscribe((text) => {
+    session.statusMessage.subscribe((text) => {
       if (text !== '') this.#queue.interrupt({ subject: '', rank: RANK.cause, text });
       else if (this.#queue.current?.time === undefined) {
         this.#queue.current = undefined;

@@ -24,21 +24,21 @@ export function* podChanges(
   const known = new Map(before.map((pod) => [nameKey(pod), pod]));
   const groups = new Map<
     string,
-    { readonly first: PodState; readonly news: PodNews; count: number }
+    { readonly first: PodState; readonly update: PodUpdate; count: number }
   >();
-  const add = (pod: PodState, news: PodNews | undefined): void => {
-    if (!news) return;
-    const key = `${pod.namespace} ${news[1]}`;
-    const group = groups.get(key) ?? { first: pod, news, count: 0 };
+  const add = (pod: PodState, update: PodUpdate | undefined): void => {
+    if (!update) return;
+    const key = `${pod.namespace} ${update[1]}`;
+    const group = groups.get(key) ?? { first: pod, update, count: 0 };
     group.count++;
     groups.set(key, group);
   };
   for (const pod of without(before, after, nameKey)) {
     if (pod.status !== 'Terminating') add(pod, [RANK.reaction, 'was deleted']);
   }
-  for (const pod of after) add(pod, podNews(known.get(nameKey(pod)), pod, atUs, loops));
-  for (const { first, news, count } of groups.values()) {
-    const [rank, text] = news;
+  for (const pod of after) add(pod, podUpdate(known.get(nameKey(pod)), pod, atUs, loops));
+  for (const { first, update, count } of groups.values()) {
+    const [rank, text] = update;
     const where = first.namespace === 'default' ? '' : ` in ${first.namespace}`;
     const pluralText = text
       .replace(/^was/, 'were')
@@ -50,14 +50,14 @@ export function* podChanges(
   }
 }
 
-type PodNews = readonly [rank: number, predicate: string];
+type PodUpdate = readonly [rank: number, predicate: string];
 
-function podNews(
+function podUpdate(
   old: PodState | undefined,
   pod: PodState,
   atUs: number,
   loops: CrashLoops,
-): PodNews | undefined {
+): PodUpdate | undefined {
   const { status, node, rejections, evictionUs } = pod;
   if (status === 'Terminating') {
     if (old?.status === status) return undefined;

@@ -1,6 +1,14 @@
 import type { ClusterState, ServiceState } from '../../../labs/host/protocol/protocol.ts';
 import { compareRules } from '../../diagram/network/rule-drift.ts';
-import { nameKey, paired, plural, qualifiedName, RANK, without, type Change } from './change.ts';
+import {
+  nameKey,
+  pairWithPrevious,
+  plural,
+  qualifiedName,
+  RANK,
+  without,
+  type Change,
+} from './change.ts';
 
 /** Changes to Services, their endpoints and each node's rules for them. */
 export function* serviceChanges(
@@ -8,29 +16,33 @@ export function* serviceChanges(
   after: ClusterState,
   loopingIps: ReadonlySet<string | undefined>,
 ): Generator<Change> {
-  const say = (service: ServiceState, rank: number, what: string): Change => ({
+  const toChange = (service: ServiceState, rank: number, what: string): Change => ({
     subject: `service/${nameKey(service)}`,
     rank,
     text: `Service ${qualifiedName(service)} ${what}.`,
   });
   for (const service of without(after.services, before.services, nameKey)) {
     const { clusterIP } = service;
-    yield say(service, RANK.cause, `was created${clusterIP ? ` with ClusterIP ${clusterIP}` : ''}`);
+    yield toChange(
+      service,
+      RANK.cause,
+      `was created${clusterIP ? ` with ClusterIP ${clusterIP}` : ''}`,
+    );
   }
   for (const service of without(before.services, after.services, nameKey))
-    yield say(service, RANK.cause, 'is gone from the API');
+    yield toChange(service, RANK.cause, 'is gone from the API');
   yield* ruleChanges(before, after);
-  for (const pair of paired(before.services, after.services, nameKey)) {
+  for (const pair of pairWithPrevious(before.services, after.services, nameKey)) {
     const [old = [], ready = []] = pair.map(readyIps);
     const [, service] = pair;
     // Each restart in a crash loop adds an endpoint for a moment.
     const steady = (ips: string[]): string => ips.filter((ip) => !loopingIps.has(ip)).join();
     if (steady(old) === steady(ready) || nameKey(service) === 'default/kubernetes') continue;
-    if (ready.length === 0) yield say(service, RANK.reaction, 'has no ready endpoints');
+    if (ready.length === 0) yield toChange(service, RANK.reaction, 'has no ready endpoints');
     else {
       const rank = old.length === 0 ? RANK.workload : RANK.detail;
       yield {
-        ...say(service, rank, `has ${plural(ready.length, 'ready endpoint')}`),
+        ...toChange(service, rank, `has ${plural(ready.length, 'ready endpoint')}`),
         isTrueOf: ({ services }) =>
           services.some(
             (one) => nameKey(one) === nameKey(service) && readyIps(one).length === ready.length,
@@ -54,14 +66,14 @@ function* ruleChanges(before: ClusterState, after: ClusterState): Generator<Chan
       const old = known.get(nameKey(service));
       const oldProblem = oldObstacle && old && compareRules(old, node).problem;
       const { problem } = compareRules(service, node);
-      const say = (what: string): Change => ({
+      const toChange = (what: string): Change => ({
         subject: `rules/${node}/${nameKey(service)}`,
         rank: RANK.reaction,
         text: `The rules for Service ${qualifiedName(service)} on ${node} are ${what}.`,
       });
       if (obstacle && problem && problem !== oldProblem)
-        yield say(`${problem}: kube-proxy ${obstacle}`);
-      else if (oldProblem && !problem) yield say('up to date again');
+        yield toChange(`${problem}: kube-proxy ${obstacle}`);
+      else if (oldProblem && !problem) yield toChange('up to date again');
     }
   }
 }

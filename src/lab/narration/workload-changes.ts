@@ -1,6 +1,14 @@
 import type { ClusterState, WorkloadState } from '../../../labs/host/protocol/protocol.ts';
 import { isOwnedBy } from '../../diagram/appearance/workloads.ts';
-import { nameKey, paired, plural, qualifiedName, RANK, without, type Change } from './change.ts';
+import {
+  nameKey,
+  pairWithPrevious,
+  plural,
+  qualifiedName,
+  RANK,
+  without,
+  type Change,
+} from './change.ts';
 import type { CrashLoops } from './crash-loops.ts';
 import { podChanges } from './pod-changes.ts';
 import { serviceChanges } from './service-changes.ts';
@@ -23,11 +31,11 @@ export function* workloadChanges(
   yield* specChanges(before.workloads, after.workloads);
   loops.update(before.pods, after.pods, atUs);
   const looping = after.pods.filter((pod) => loops.has(pod));
-  const flapping = paired(before.pods, looping, nameKey);
+  const flapping = pairWithPrevious(before.pods, looping, nameKey);
   yield* podChanges(before, after, atUs, loops);
   const known = new Map(before.workloads.map((workload) => [workloadKey(workload), workload]));
   for (const now of after.workloads) yield* outcomeChanges(known.get(workloadKey(now)), now);
-  for (const [old, now] of paired(before.workloads, after.workloads, workloadKey)) {
+  for (const [old, now] of pairWithPrevious(before.workloads, after.workloads, workloadKey)) {
     const { kind, name, ready, desired } = now;
     // Each restart in a crash loop changes the count for a moment.
     const flaps = flapping
@@ -53,22 +61,22 @@ function workloadKey(workload: WorkloadState): string {
 
 function* outcomeChanges(old: WorkloadState | undefined, now: WorkloadState): Generator<Change> {
   const { job, kind, problem } = now;
-  const say = (what: string): Change => ({
+  const toChange = (what: string): Change => ({
     subject: `outcome/${workloadKey(now)}`,
     rank: RANK.reaction,
     text: `${kind} ${qualifiedName(now)} ${what}.`,
   });
   if (problem && problem !== old?.problem)
-    yield say(`${problems[problem] ?? 'failed'}: ${problem}`);
+    yield toChange(`${problems[problem] ?? 'failed'}: ${problem}`);
   if (job?.isComplete && !old?.job?.isComplete)
-    yield say(`completed: ${plural(job.succeeded, 'pod')} succeeded`);
+    yield toChange(`completed: ${plural(job.succeeded, 'pod')} succeeded`);
 }
 
 function* specChanges(
   before: readonly WorkloadState[],
   after: readonly WorkloadState[],
 ): Generator<Change> {
-  const say = (workload: WorkloadState, what: string): Change => ({
+  const toChange = (workload: WorkloadState, what: string): Change => ({
     subject: workloadKey(workload),
     rank: RANK.cause,
     text: `${workload.kind} ${qualifiedName(workload)} ${what}.`,
@@ -76,15 +84,18 @@ function* specChanges(
   // A ReplicaSet also appears here for a moment when its Deployment is deleted.
   const isTopLevel = ({ kind }: WorkloadState): boolean => kind !== 'ReplicaSet';
   for (const workload of without(after, before, workloadKey).filter(isTopLevel))
-    yield say(workload, 'was created');
+    yield toChange(workload, 'was created');
   for (const workload of without(before, after, workloadKey).filter(isTopLevel))
-    yield say(workload, 'is gone from the API');
-  for (const [old, now] of paired(before, after, workloadKey)) {
+    yield toChange(workload, 'is gone from the API');
+  for (const [old, now] of pairWithPrevious(before, after, workloadKey)) {
     if (now.kind === 'DaemonSet') continue;
     const [added] = without(now.replicaSets, old.replicaSets, nameKey);
     if (old.desired !== now.desired)
-      yield say(now, `was scaled from ${old.desired} to ${plural(now.desired ?? 0, 'replica')}`);
+      yield toChange(
+        now,
+        `was scaled from ${old.desired} to ${plural(now.desired ?? 0, 'replica')}`,
+      );
     else if (added && old.replicaSets.length > 0)
-      yield say(now, `is rolling out ReplicaSet ${added.name}`);
+      yield toChange(now, `is rolling out ReplicaSet ${added.name}`);
   }
 }

@@ -1,6 +1,6 @@
 import type { LabSession } from '../session/lab-session.ts';
 import { previewActions } from './record-actions.ts';
-import { ownAddress } from '../steps/step-address.ts';
+import { urlWithoutHash } from '../steps/step-url.ts';
 import CodeText from '../widgets/CodeText.tsx';
 import SavedFiles from '../files/SavedFiles.tsx';
 
@@ -8,7 +8,7 @@ import SavedFiles from '../files/SavedFiles.tsx';
 export default function InvitationCard({ session }: { session: LabSession }) {
   const { value: invitation } = session.invitation;
   if (invitation === undefined) return null;
-  const back = <a href={ownAddress()}>Back to my lab</a>;
+  const back = <a href={urlWithoutHash()}>Back to my lab</a>;
   if ('problem' in invitation) {
     return (
       <div class="q-invitation">

@@ -2,13 +2,13 @@ import { startOver } from '../timeline/start-over.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { canMakeOwnLab, makeOwnLab } from './make-own-lab.ts';
 import { needsAttention, notes } from './record-notes.ts';
-import { ownAddress } from '../steps/step-address.ts';
+import { urlWithoutHash } from '../steps/step-url.ts';
 import CodeText from '../widgets/CodeText.tsx';
 
 /** Shows replay progress while a lab is restored, then any notice about the saved lab. */
 export default function RecordNote({ session }: { session: LabSession }) {
   const share = session.replayed.value;
-  const note = session.keeper?.note;
+  const note = session.recordStore?.note;
   if (session.failure.value !== undefined) return null;
   if (share !== undefined) {
     const preparing =
@@ -40,11 +40,11 @@ export default function RecordNote({ session }: { session: LabSession }) {
         <CodeText text={note.value} />
       </p>
       {canMakeOwnLab(session) && (
-        <button type="button" onClick={() => makeOwnLab(session.keeper!)}>
+        <button type="button" onClick={() => makeOwnLab(session.recordStore!)}>
           Make this my lab
         </button>
       )}
-      {session.isBeside && <a href={ownAddress()}>Back to my lab</a>}
+      {session.isBeside && <a href={urlWithoutHash()}>Back to my lab</a>}
       <button type="button" onClick={() => (note.value = '')}>
         Close
       </button>

@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
-import { pageAddress } from '../embed/embedding.ts';
-import { ADDRESS_MAX, readMark, writeLink } from './lab-link.ts';
+import { pageUrl } from '../embed/embedding.ts';
+import { URL_LENGTH_MAX, readMark, writeLink } from './lab-link.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { formatOverflow } from './record-notes.ts';
 
@@ -18,25 +18,25 @@ export default function ShareLink({ session }: { session: LabSession }) {
   const link = useSignal<string | undefined>(undefined);
   const share = async (): Promise<void> => {
     link.value = undefined;
-    const record = session.keeper?.record;
+    const record = session.recordStore?.record;
     if (record === undefined) {
       note.value = messages.nothing;
       return;
     }
-    const text = await writeLink(pageAddress(), session.words.id, record);
-    const say = (message: string): void => {
+    const text = await writeLink(pageUrl(), session.words.id, record);
+    const showStatus = (message: string): void => {
       note.value = `${formatOverflow(record.inputs)} ${message}`.trim();
     };
-    if (text.length > ADDRESS_MAX) {
+    if (text.length > URL_LENGTH_MAX) {
       save(`${session.words.id.replace('/', '-')}.lab.txt`, text);
-      say(messages.saved);
+      showStatus(messages.saved);
       return;
     }
     try {
       await navigator.clipboard.writeText(text);
-      say(messages.copied);
+      showStatus(messages.copied);
     } catch {
-      say(messages.refused);
+      showStatus(messages.refused);
       link.value = text;
     }
   };

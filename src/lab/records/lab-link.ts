@@ -12,7 +12,7 @@ import { isObject } from './record-input.ts';
 const MARK = '#lab=';
 
 /** In characters. Chat and mail apps truncate longer URLs. */
-export const ADDRESS_MAX = 8_000;
+export const URL_LENGTH_MAX = 8_000;
 
 /** The limit on decompressed characters, which is above the size of the largest valid record. */
 const TEXT_MAX = 8_000_000;
@@ -24,7 +24,7 @@ const problems = {
 };
 
 /** The encoded lab in this page's URL, if there is one. */
-export function addressedLab(): string | undefined {
+export function sharedLabFromUrl(): string | undefined {
   return readMark(location.hash);
 }
 

@@ -4,7 +4,7 @@ import { Branches, BRANCHES_KEPT, type LeaveOutcome } from '../timeline/branches
 import { Drafts } from '../files/drafts.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import type { RecordStore } from './record-store.ts';
-import { ownAddress } from '../steps/step-address.ts';
+import { urlWithoutHash } from '../steps/step-url.ts';
 
 /** Carries the confirmation across the page load. */
 const CONFIRMATION = 'quorate:made-own-lab';
@@ -29,8 +29,8 @@ interface Outcome {
 }
 
 /** Not in an incident, where someone else's commands would then count as the reader's result. */
-export function canMakeOwnLab({ keeper, words }: LabSession): boolean {
-  return keeper?.isFromLink === true && incidentOfLab(words.id) === undefined;
+export function canMakeOwnLab({ recordStore, words }: LabSession): boolean {
+  return recordStore?.isFromLink === true && incidentOfLab(words.id) === undefined;
 }
 
 /** Stores both the new lab and the one it replaces, or leaves the storage as it was. */
@@ -41,14 +41,14 @@ export function saveAsOwnLab(linked: RecordStore): Outcome {
   if (new Drafts(linked.name).all.value.length > 0) return { isSaved: false, text: HAS_DRAFTS };
   const own = linked.readOwnLab();
   if (!own.isSaving) return { isSaved: false, text: UNREADABLE };
-  const ways = new Branches(own.name);
-  const restoreWays = ways.backUp();
-  const left = ways.leave(own.record, record);
+  const branches = new Branches(own.name);
+  const restoreBranches = branches.backUp();
+  const left = branches.leave(own.record, record);
   if (left !== 'full') {
     own.exchange(record);
     if (own.isSaving) return { isSaved: true, text: confirmations[left] };
   }
-  restoreWays();
+  restoreBranches();
   return { isSaved: false, text: REFUSED };
 }
 
@@ -63,7 +63,7 @@ export function makeOwnLab(linked: RecordStore): void {
   } catch {
     // The lab is saved either way.
   }
-  location.assign(ownAddress());
+  location.assign(urlWithoutHash());
 }
 
 /** Call after opening the lab. */
@@ -72,7 +72,7 @@ export function confirmOwnLab(session: LabSession): void {
     const text = sessionStorage.getItem(CONFIRMATION);
     if (text === null) return;
     sessionStorage.removeItem(CONFIRMATION);
-    session.said.value = text;
+    session.statusMessage.value = text;
   } catch {
     // Storage is blocked, so no lab was saved.
   }

@@ -29,7 +29,7 @@ import {
 export const RECORD_FORMAT = 5;
 
 /** The number of inputs in a stored chunk. */
-export const PIECE = 64;
+export const CHUNK_SIZE = 64;
 
 /** A record's metadata. */
 export interface RecordHead {
@@ -59,7 +59,7 @@ export interface LabRecord {
 }
 
 export const headKey = (lesson: string): string => `quorate:record:${lesson}`;
-export const pieceKey = (lesson: string, piece: number): string => `${headKey(lesson)}:${piece}`;
+export const chunkKey = (lesson: string, piece: number): string => `${headKey(lesson)}:${piece}`;
 
 /** Reads a key from the browser's storage, or from a fake in tests. */
 export type ReadText = (key: string) => string | undefined;
@@ -72,7 +72,7 @@ export type ReadText = (key: string) => string | undefined;
 export function parseRecord(lesson: string, read: ReadText): LabRecord | string | undefined {
   const text = read(headKey(lesson));
   if (text === undefined) return undefined;
-  return readRecord(parse(text), (piece) => parse(read(pieceKey(lesson, piece)) ?? ''));
+  return readRecord(parse(text), (piece) => parse(read(chunkKey(lesson, piece)) ?? ''));
 }
 
 /** Validates and migrates a parsed record. Returns a message for the reader if it can't be read. */

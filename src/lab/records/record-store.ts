@@ -10,11 +10,11 @@ import { INPUTS_KEPT } from '../../../labs/host/protocol/protocol.ts';
 import type { LabReply, OpenRequest, RecordedInput } from '../../../labs/host/protocol/protocol.ts';
 import { readProgress } from '../browser-storage/progress.ts';
 import { findSuspect, listActions } from './record-actions.ts';
-import { headKey, parseRecord, PIECE, pieceKey, RECORD_FORMAT } from './record-format.ts';
+import { headKey, parseRecord, CHUNK_SIZE, chunkKey, RECORD_FORMAT } from './record-format.ts';
 import type { LabRecord, RecordHead } from './record-format.ts';
 import { formatOverflow, formatRecovery, formatReplay, notes } from './record-notes.ts';
 import { readStored, readText } from '../browser-storage/stored.ts';
-import { writeTogether } from '../browser-storage/write-together.ts';
+import { writeAtomically } from '../browser-storage/write-atomically.ts';
 
 /** The minimum interval between writes when only the clock has changed. */
 const CLOCK_MS = 5_000;
@@ -23,7 +23,7 @@ const CLOCK_MS = 5_000;
 const LINK_END = 16;
 
 /** What the URL asks for: a step to start at, a shared lab or a problem to reproduce. */
-export interface Addressed {
+export interface UrlOptions {
   readonly step?: string;
   readonly link?: string;
   /** An entry of the troubleshooting reference, and the command lines that reproduce it. */
@@ -42,7 +42,7 @@ export class RecordStore {
   readonly #start: Pick<OpenRequest, 'script' | 'step'> | undefined;
   readonly #beside: string;
   readonly #build: string;
-  readonly #problem: Addressed['problem'];
+  readonly #problem: UrlOptions['problem'];
   /** Undefined until the lab has a record. */
   #head: Omit<RecordHead, 'format' | 'count' | 'stamp'> | undefined;
   /** The stamp that this tab last read or wrote. */
@@ -55,7 +55,7 @@ export class RecordStore {
   /** Whether the reader has used the lab in this tab. */
   #isUsed = false;
   #writtenMs = 0;
-  #isKeeping = true;
+  #isRecording = true;
   /**
    * Suspends writes until the reader's next input. Set when the stored record comes from another
    * build, or contains an input that crashes this one.
@@ -66,7 +66,7 @@ export class RecordStore {
   /** Set after a restore, when the lab's next report only echoes the replayed inputs. */
   #expectsEcho = false;
 
-  constructor(lesson: string, build: string, { link, problem, step }: Addressed = {}) {
+  constructor(lesson: string, build: string, { link, problem, step }: UrlOptions = {}) {
     this.#lesson = lesson;
     this.#start = step !== undefined ? { step } : problem && { script: problem.script };
     this.#beside = link !== undefined ? notes.link : step !== undefined ? notes.step : '';
@@ -106,7 +106,7 @@ export class RecordStore {
   }
 
   get isSaving(): boolean {
-    return this.#isKeeping;
+    return this.#isRecording;
   }
 
   /** Loads a record into memory without storing it. */
@@ -119,7 +119,7 @@ export class RecordStore {
   /** Replaces the current run with `record`, and stores it. */
   exchange(record: LabRecord): void {
     // If saving stopped because the record was full, it can resume with a shorter one.
-    this.#isKeeping ||= this.#stored > 0 && this.#readStamp() === this.#stamp;
+    this.#isRecording ||= this.#stored > 0 && this.#readStamp() === this.#stamp;
     this.adopt(record);
     this.#unchanged = 0;
     this.#played = undefined;
@@ -128,7 +128,7 @@ export class RecordStore {
 
   /** Builds the `open` request that restores the saved lab. */
   open(): OpenRequest {
-    if (this.#isKeeping) this.note.value = this.#beside;
+    if (this.#isRecording) this.note.value = this.#beside;
     if (this.#head === undefined) this.#read();
     const lesson = this.#lesson;
     const head = this.#head;
@@ -145,12 +145,12 @@ export class RecordStore {
     const isOfOtherBuild = build !== this.#build;
     if (isOfOtherBuild) this.#isWaiting = true;
     this.#played = 0;
-    const goesOn = solving !== undefined && !isOfOtherBuild && endedBy === undefined;
+    const resumesSolving = solving !== undefined && !isOfOtherBuild && endedBy === undefined;
     const replay = {
       record: this.inputs.value,
       endUs,
       isOfOtherBuild,
-      ...(goesOn && { solving }),
+      ...(resumesSolving && { solving }),
     };
     return { ...request, replay };
   }
@@ -210,7 +210,7 @@ export class RecordStore {
     this.inputs.value = [];
     this.#unchanged = 0;
     this.#head = { build: this.#build, endUs: 0, passed: [] };
-    this.#isKeeping = true;
+    this.#isRecording = true;
     this.#played = undefined;
     this.note.value = '';
     this.#stamp = this.#readStamp();
@@ -258,15 +258,15 @@ export class RecordStore {
   /** Stores the inputs that have changed, which usually means one or two chunks. */
   #write(): void {
     if (!this.#canSave()) return;
-    const first = Math.floor(this.#unchanged / PIECE);
-    const last = Math.ceil(this.inputs.value.length / PIECE);
+    const first = Math.floor(this.#unchanged / CHUNK_SIZE);
+    const last = Math.ceil(this.inputs.value.length / CHUNK_SIZE);
     const pieces = new Map<string, string | undefined>();
-    for (let piece = last; readText(pieceKey(this.name, piece)) !== undefined; piece++) {
-      pieces.set(pieceKey(this.name, piece), undefined);
+    for (let piece = last; readText(chunkKey(this.name, piece)) !== undefined; piece++) {
+      pieces.set(chunkKey(this.name, piece), undefined);
     }
     for (let piece = first; piece < last; piece++) {
-      const inputs = this.inputs.value.slice(piece * PIECE, (piece + 1) * PIECE);
-      pieces.set(pieceKey(this.name, piece), JSON.stringify(inputs));
+      const inputs = this.inputs.value.slice(piece * CHUNK_SIZE, (piece + 1) * CHUNK_SIZE);
+      pieces.set(chunkKey(this.name, piece), JSON.stringify(inputs));
     }
     const stamp = Math.random().toString(36).slice(2);
     if (!this.#storeHead(this.inputs.value.length, stamp, pieces)) return;
@@ -281,8 +281,8 @@ export class RecordStore {
 
   /** Whether this tab may still save. Stops saving if another tab has written the record. */
   #canSave(): boolean {
-    if (this.#isKeeping && this.#readStamp() !== this.#stamp) this.#stop(notes.otherTab);
-    return this.#isKeeping;
+    if (this.#isRecording && this.#readStamp() !== this.#stamp) this.#stop(notes.otherTab);
+    return this.#isRecording;
   }
 
   /** The header must match its chunks, so they're stored together or not at all. */
@@ -301,13 +301,13 @@ export class RecordStore {
       count,
       stamp,
     });
-    const isStored = writeTogether(pieces.set(headKey(this.name), text));
+    const isStored = writeAtomically(pieces.set(headKey(this.name), text));
     if (!isStored) this.#stop(notes.storageFull);
     return isStored;
   }
 
   #stop(why: string): void {
-    this.#isKeeping = false;
+    this.#isRecording = false;
     this.note.value = why;
   }
 }

@@ -1,5 +1,5 @@
 import { branchesOf } from '../timeline/branches.ts';
-import { pageAddress } from '../embed/embedding.ts';
+import { pageUrl } from '../embed/embedding.ts';
 import { writeLink } from './lab-link.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import type { LabRecord } from './record-format.ts';
@@ -11,28 +11,28 @@ const ADVICE =
   ' playground, “Make this my lab” then keeps it.';
 
 /** Offers the lab and its previous runs as files whenever the browser refuses to store them. */
-export function reportUnsavedLab({ keeper, words }: LabSession): void {
-  if (keeper === undefined) return;
-  const ways = branchesOf(keeper);
+export function reportUnsavedLab({ recordStore, words }: LabSession): void {
+  if (recordStore === undefined) return;
+  const branches = branchesOf(recordStore);
   const toFile = async (record: LabRecord, suffix: string): Promise<File> => {
-    const link = await writeLink(pageAddress(), words.id, record);
+    const link = await writeLink(pageUrl(), words.id, record);
     const name = `${words.id.replaceAll('/', '-')}${suffix}.lab.txt`;
     return new File([`${link}\n`], name, { type: 'text/plain' });
   };
   const getRevision = (): string | undefined => {
-    const inputs = keeper.inputs.value.filter(({ input }) => input.type !== 'resize');
+    const inputs = recordStore.inputs.value.filter(({ input }) => input.type !== 'resize');
     const last = inputs.at(-1);
-    return keeper.isSaving || last === undefined ? undefined : `${inputs.length} ${last.atUs}`;
+    return recordStore.isSaving || last === undefined ? undefined : `${inputs.length} ${last.atUs}`;
   };
-  keeper.note.subscribe((note) => {
+  recordStore.note.subscribe((note) => {
     if (note !== notes.storageFull) return;
     const getFiles = async (): Promise<File[]> =>
-      keeper.record ? [await toFile(keeper.record, '')] : [];
+      recordStore.record ? [await toFile(recordStore.record, '')] : [];
     reportUnsaved({ label: 'Download this lab', advice: ADVICE, getFiles, getRevision });
   });
-  ways.onUnsaved = () => {
+  branches.onUnsaved = () => {
     const getFiles = (): Promise<File[]> =>
-      Promise.all(ways.all.value.map((way, at) => toFile(way, `-previous-${at + 1}`)));
+      Promise.all(branches.all.value.map((branch, at) => toFile(branch, `-previous-${at + 1}`)));
     reportUnsaved({ label: 'Download previous runs', advice: ADVICE, getFiles });
   };
 }

@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { RequestRow } from '../../../labs/host/protocol/protocol.ts';
 import type { RequestFeed } from './request-feed.ts';
 import CodeText from '../widgets/CodeText.tsx';
-import { lineOf } from './row-text.ts';
+import { formatRow } from './row-text.ts';
 
 interface Props {
   feed: RequestFeed;
@@ -20,7 +20,7 @@ export default function RequestFilters({ feed, text, rows }: Props) {
   const name = cause === undefined ? 'a command' : <CodeText text={feed.nameOf(cause)} />;
   const copy = async (): Promise<void> => {
     try {
-      await navigator.clipboard.writeText(`${rows.map(lineOf).join('\n')}\n`);
+      await navigator.clipboard.writeText(`${rows.map(formatRow).join('\n')}\n`);
       copied.value = 'Copied';
     } catch {
       copied.value = 'Copy failed';

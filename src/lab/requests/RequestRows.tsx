@@ -4,8 +4,8 @@ import type { RequestPeer, RequestRow } from '../../../labs/host/protocol/protoc
 import type { RequestFeed } from './request-feed.ts';
 import CodeText from '../widgets/CodeText.tsx';
 import { formatMoment } from '../time/clock.ts';
-import { formatTook, nameOf, stateOf } from './row-text.ts';
-import { wordsOf } from './row-explanation.ts';
+import { formatLatency, formatPeer, formatRowStatus } from './row-text.ts';
+import { explainRow } from './row-explanation.ts';
 
 interface Props {
   feed: RequestFeed;
@@ -52,10 +52,10 @@ function Line({ row, isOpen, toggle }: LineProps) {
         <time>{formatMoment(row.atUs)}</time>
         <span class="q-requests-ends">
           <End end={from} /> → <End end={to} isNear={to.machine === from.machine} />
-          <span> {wordsOf(row)}</span>
+          <span> {explainRow(row)}</span>
         </span>
-        <span class="q-requests-state">{stateOf(row)}</span>
-        <span class="q-requests-took">{formatTook(row.tookUs)}</span>
+        <span class="q-requests-state">{formatRowStatus(row)}</span>
+        <span class="q-requests-took">{formatLatency(row.tookUs)}</span>
         <code>
           {row.verb} {row.path}
         </code>
@@ -80,7 +80,7 @@ function Details({ feed, row }: { feed: RequestFeed; row: RequestRow }) {
   return (
     <div class="q-requests-details">
       <p>
-        {nameOf(row.from)} {wordsOf(row)}. {row.note !== undefined && `Note: ${row.note}.`}
+        {formatPeer(row.from)} {explainRow(row)}. {row.note !== undefined && `Note: ${row.note}.`}
       </p>
       {cause !== undefined && (
         <p>

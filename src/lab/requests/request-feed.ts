@@ -12,7 +12,7 @@ import type { LabSession } from '../session/lab-session.ts';
 const ROWS_KEPT = 400;
 
 /** The row filter: everything, the latest command's requests, or those of one input by number. */
-export type Only = 'all' | 'latest' | number;
+export type RowFilter = 'all' | 'latest' | number;
 
 /** The state of the Requests tab. */
 export class RequestFeed {
@@ -20,7 +20,7 @@ export class RequestFeed {
   readonly isPaused = signal(false);
   readonly hasRaft = signal(false);
   /** With 'latest', every row is shown until a command causes a request. */
-  readonly only = signal<Only>('latest');
+  readonly only = signal<RowFilter>('latest');
   /** The input number of the latest command or fault that caused a request. */
   readonly latest = signal<number | undefined>(undefined);
   /** The request and response bodies of the expanded row. */
@@ -36,7 +36,7 @@ export class RequestFeed {
 
   constructor(session: LabSession) {
     this.#session = session;
-    session.onWire.add(this.#handleReply);
+    session.onRequestLog.add(this.#handleReply);
   }
 
   /** The input that the rows are filtered by, or undefined if all are shown. */
@@ -47,7 +47,7 @@ export class RequestFeed {
   }
 
   close(): void {
-    this.#session.onWire.delete(this.#handleReply);
+    this.#session.onRequestLog.delete(this.#handleReply);
     this.#ask('off');
   }
 
@@ -83,8 +83,8 @@ export class RequestFeed {
     return input === undefined ? 'an earlier command' : describeInput(input);
   }
 
-  #ask(look: 'shown' | 'kept' | 'off' = this.#isShown && !this.isPaused.value ? 'shown' : 'kept') {
-    this.#session.ask({ type: 'wire', look, hasRaft: this.hasRaft.value });
+  #ask(mode: 'shown' | 'kept' | 'off' = this.#isShown && !this.isPaused.value ? 'shown' : 'kept') {
+    this.#session.ask({ type: 'wire', look: mode, hasRaft: this.hasRaft.value });
   }
 
   readonly #handleReply = (reply: Extract<LabReply, { type: 'wire' | 'body' }>): void => {

@@ -37,12 +37,12 @@ const raftVerbs: Readonly<Record<string, string>> = {
   MsgTimeoutNow: 'transfers leadership',
 };
 
-export function wordsOf(row: RequestRow): string {
+export function explainRow(row: RequestRow): string {
   const { from, isFailure, path, protocol, verb } = row;
   if (from.who === 'haproxy' && !isHealthCheck(path)) return 'forwards it';
   switch (protocol) {
     case 'HTTP':
-      return verb === 'event' ? describeEvent(path) : requestWords(row);
+      return verb === 'event' ? describeEvent(path) : explainRequest(row);
     case 'gRPC':
       return verb === 'event' ? describeEvent(path) : (etcdVerbs[verb] ?? 'calls etcd');
     case 'Raft':
@@ -69,7 +69,7 @@ function describeEvent(event: string): string {
   return `sends a watch event: ${subject} ${changes[type] ?? 'changed'}`;
 }
 
-function requestWords({ path, verb }: RequestRow): string {
+function explainRequest({ path, verb }: RequestRow): string {
   const [place = '', query = ''] = path.split('?');
   if (isHealthCheck(path)) return 'runs a health check';
   if (place.includes('/leases/kube-') || place.includes('/kube-system/leases/')) {

@@ -1,10 +1,10 @@
 import { cardLines, LINE_PX } from './card-lines.ts';
-import { centreOf, type Place } from './geometry.ts';
+import { centreOf, type Rect } from './geometry.ts';
 import type { HostView } from './ring-state.ts';
 
 interface Props {
   host: HostView;
-  place: Place;
+  place: Rect;
   isHighlighted: boolean;
 }
 

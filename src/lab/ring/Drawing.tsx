@@ -1,7 +1,7 @@
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import Card from './Card.tsx';
-import { around } from './geometry.ts';
+import { rectAround } from './geometry.ts';
 import { Legend, QuorumBadge } from './Labels.tsx';
 import type { Layout } from './layout.ts';
 import Link, { LinkMark } from './Link.tsx';
@@ -86,7 +86,7 @@ export default function Drawing({ session, scene, layout }: Props) {
             diagram={diagram}
             target={linkTarget(a, b)}
             label={`Link ${a} to ${b}: ${link.status}`}
-            place={around(handle, HANDLE)}
+            place={rectAround(handle, HANDLE)}
             isFirst={at === 0}
           />
         ))}

@@ -1,4 +1,4 @@
-import { centreOf, type Place } from './geometry.ts';
+import { centreOf, type Rect } from './geometry.ts';
 import { LEGEND_ROW_PX, type Layout } from './layout.ts';
 import { messageKinds, messageOutlines } from './message-kinds.ts';
 import { MARKS, type QuorumView } from './ring-state.ts';
@@ -8,7 +8,7 @@ export function QuorumBadge({
   place,
 }: {
   quorum: QuorumView;
-  place: Place;
+  place: Rect;
 }) {
   const { x, y } = centreOf(place);
   return (

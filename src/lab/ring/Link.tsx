@@ -1,9 +1,9 @@
-import { along, directionAt, type Route } from './geometry.ts';
-import { WORKSTATION, type LinkPlace } from './layout.ts';
+import { pointAlong, directionAt, type Route } from './geometry.ts';
+import { WORKSTATION, type LinkLayout } from './layout.ts';
 import type { LinkView } from './ring-state.ts';
 
 interface Props {
-  place: LinkPlace;
+  place: LinkLayout;
   link: LinkView;
 }
 
@@ -28,7 +28,7 @@ export default function Link({ place: { a, route }, link: { state, blockedFrom }
 }
 
 export function Arrowhead({ route }: { route: Route }) {
-  const { x, y } = along(route, 1);
+  const { x, y } = pointAlong(route, 1);
   return (
     <path d="M0,0l-10,-5v10z" transform={`translate(${x} ${y}) rotate(${directionAt(route, 1)})`} />
   );

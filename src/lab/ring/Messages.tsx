@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { LabSession } from '../session/lab-session.ts';
-import { stillMotion } from '../widgets/motion.ts';
+import { prefersReducedMotion } from '../widgets/motion.ts';
 import type { Layout } from './layout.ts';
 import { MessageLayer } from './message-layer.ts';
 
@@ -13,19 +13,19 @@ interface Props {
 export default function Messages({ session, layout }: Props) {
   const group = useRef<SVGGElement>(null);
   const layer = useRef<MessageLayer>();
-  const isStill = stillMotion.value;
+  const isMotionReduced = prefersReducedMotion.value;
   useEffect(() => {
-    if (isStill || group.current === null) return undefined;
-    const own = new MessageLayer(group.current, layout);
-    layer.current = own;
-    const show = own.show.bind(own);
+    if (isMotionReduced || group.current === null) return undefined;
+    const created = new MessageLayer(group.current, layout);
+    layer.current = created;
+    const show = created.show.bind(created);
     session.onTraffic.add(show);
     return () => {
       session.onTraffic.delete(show);
-      own.clear();
+      created.clear();
       layer.current = undefined;
     };
-  }, [session, isStill]);
+  }, [session, isMotionReduced]);
   useEffect(() => {
     if (layer.current !== undefined) layer.current.layout = layout;
   }, [layout]);

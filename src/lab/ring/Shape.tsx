@@ -2,13 +2,13 @@ import type { ComponentChildren } from 'preact';
 import { targetId, type Target } from '../../diagram/target.ts';
 import type { DiagramState } from '../diagram/diagram-state.ts';
 import { nextIndex } from '../widgets/roving.ts';
-import type { Place } from './geometry.ts';
+import type { Rect } from './geometry.ts';
 
 interface Props {
   diagram: DiagramState;
   target: Target;
   label: string;
-  place: Place;
+  place: Rect;
   /** Where Tab enters the toolbar, until another of its shapes has had the focus. */
   isFirst: boolean;
 }

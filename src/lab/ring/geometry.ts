@@ -8,7 +8,7 @@ export interface Point {
 }
 
 /** A rectangle. */
-export interface Place extends Point {
+export interface Rect extends Point {
   readonly width: number;
   readonly height: number;
 }
@@ -16,22 +16,22 @@ export interface Place extends Point {
 /** A link's path, as a polyline of at least two points. */
 export type Route = readonly Point[];
 
-export function centreOf(place: Place): Point {
+export function centreOf(place: Rect): Point {
   return { x: place.x + place.width / 2, y: place.y + place.height / 2 };
 }
 
-export function around(centre: Point, size: { width: number; height: number }): Place {
+export function rectAround(centre: Point, size: { width: number; height: number }): Rect {
   const { width, height } = size;
   return { x: centre.x - width / 2, y: centre.y - height / 2, width, height };
 }
 
 /** The line between two cards' centres, clipped to their edges. */
-export function between(from: Place, to: Place): Route {
-  return [leave(from, centreOf(to)), leave(to, centreOf(from))];
+export function routeBetween(from: Rect, to: Rect): Route {
+  return [exitPoint(from, centreOf(to)), exitPoint(to, centreOf(from))];
 }
 
 /** Where a line from a card's centre to a point crosses the card's edge. */
-export function leave(place: Place, toward: Point): Point {
+export function exitPoint(place: Rect, toward: Point): Point {
   const centre = centreOf(place);
   const dx = toward.x - centre.x;
   const dy = toward.y - centre.y;
@@ -47,28 +47,28 @@ export function lengthOf(route: Route): number {
 }
 
 /** The point at fraction `part` of the route: 0 is the start and 1 the end. */
-export function along(route: Route, part: number): Point {
+export function pointAlong(route: Route, part: number): Point {
   let left = lengthOf(route) * part;
   for (const { from, to, length } of legsOf(route)) {
-    if (left <= length) return mix(from, to, length === 0 ? 0 : left / length);
+    if (left <= length) return interpolate(from, to, length === 0 ? 0 : left / length);
     left -= length;
   }
   return route.at(-1)!;
 }
 
 /** The section of a route between two fractions of its length, including any corners. */
-export function pieceOf(route: Route, fromPart: number, toPart: number): Route {
+export function sliceRoute(route: Route, fromPart: number, toPart: number): Route {
   const total = lengthOf(route);
   let at = 0;
   const corners = legsOf(route).flatMap(({ to, length }) => {
     at += length / total;
     return at > fromPart && at < toPart - 0.001 ? [to] : [];
   });
-  return [along(route, fromPart), ...corners, along(route, toPart)];
+  return [pointAlong(route, fromPart), ...corners, pointAlong(route, toPart)];
 }
 
 /** Offsets a route to the right of its direction of travel. */
-export function beside(route: Route, byPx: number): Route {
+export function offsetRoute(route: Route, byPx: number): Route {
   const sides = legsOf(route).map(({ from, to, length }) => ({
     x: -(to.y - from.y) / (length || 1),
     y: (to.x - from.x) / (length || 1),
@@ -84,8 +84,8 @@ export function beside(route: Route, byPx: number): Route {
 
 /** The route's direction at fraction `part`, in degrees clockwise from the x-axis. */
 export function directionAt(route: Route, part: number): number {
-  const from = along(route, Math.max(0, part - 0.01));
-  const to = along(route, Math.min(1, part + 0.01));
+  const from = pointAlong(route, Math.max(0, part - 0.01));
+  const to = pointAlong(route, Math.min(1, part + 0.01));
   return (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
 }
 
@@ -102,11 +102,11 @@ function legsOf(route: Route): Leg[] {
   });
 }
 
-export function mix(from: Point, to: Point, part: number): Point {
+export function interpolate(from: Point, to: Point, part: number): Point {
   return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part };
 }
 
-export function overlaps(a: Place, b: Place, gap = 0): boolean {
+export function overlaps(a: Rect, b: Rect, gap = 0): boolean {
   return (
     a.x < b.x + b.width + gap &&
     b.x < a.x + a.width + gap &&
@@ -116,11 +116,11 @@ export function overlaps(a: Place, b: Place, gap = 0): boolean {
 }
 
 /** Whether a route comes within `gap` of a rectangle. */
-export function touches(route: Route, place: Place, gap = 0): boolean {
+export function touches(route: Route, place: Rect, gap = 0): boolean {
   return legsOf(route).some(({ from, to, length }) => {
     const steps = Math.ceil(length / SAMPLE_PX) || 1;
     for (let step = 0; step <= steps; step++)
-      if (overlaps({ ...mix(from, to, step / steps), width: 0, height: 0 }, place, gap))
+      if (overlaps({ ...interpolate(from, to, step / steps), width: 0, height: 0 }, place, gap))
         return true;
     return false;
   });
@@ -130,6 +130,6 @@ export function touches(route: Route, place: Place, gap = 0): boolean {
 export function curve(from: Point, control: Point, to: Point): Route {
   return Array.from({ length: CURVE_LEGS + 1 }, (_, index) => {
     const part = index / CURVE_LEGS;
-    return mix(mix(from, control, part), mix(control, to, part), part);
+    return interpolate(interpolate(from, control, part), interpolate(control, to, part), part);
   });
 }

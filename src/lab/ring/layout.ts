@@ -3,25 +3,25 @@
  * layout depends only on the hosts and the size of the stage, so nothing moves when a member fails.
  */
 import {
-  along,
-  around,
-  between,
+  pointAlong,
+  rectAround,
+  routeBetween,
   centreOf,
   curve,
-  leave,
+  exitPoint,
   lengthOf,
-  mix,
+  interpolate,
   overlaps,
   touches,
 } from './geometry.ts';
-import type { Place, Point, Route } from './geometry.ts';
+import type { Rect, Point, Route } from './geometry.ts';
 
 export interface Size {
   readonly width: number;
   readonly height: number;
 }
 
-export interface LinkPlace {
+export interface LinkLayout {
   readonly a: string;
   readonly b: string;
   readonly route: Route;
@@ -31,10 +31,10 @@ export interface LinkPlace {
 
 /** It's larger than the stage only if the members can't fit otherwise. The stage then scrolls. */
 export interface Layout extends Size {
-  readonly cards: ReadonlyMap<string, Place>;
-  readonly links: readonly LinkPlace[];
-  readonly quorum: Place;
-  readonly legend: Place & { readonly columns: number };
+  readonly cards: ReadonlyMap<string, Rect>;
+  readonly links: readonly LinkLayout[];
+  readonly quorum: Rect;
+  readonly legend: Rect & { readonly columns: number };
 }
 
 export const WORKSTATION = 'workstation';
@@ -101,7 +101,7 @@ export function routeOf({ links }: Layout, from: string, to: string): Route | un
   return link && (link.a === from ? link.route : link.route.toReversed());
 }
 
-type Frame = Pick<Layout, 'quorum' | 'legend'> & { readonly area: Place; readonly station: Place };
+type Frame = Pick<Layout, 'quorum' | 'legend'> & { readonly area: Rect; readonly station: Rect };
 
 function wideFrame({ width, height }: Size): Frame {
   const left = QUORUM.width + Math.min(48, Math.max(16, (width - 500) / 4));
@@ -126,7 +126,7 @@ function wideFrame({ width, height }: Size): Frame {
 }
 
 function tallFrame({ width, height }: Size): Frame {
-  const station = around({ x: width / 2, y: QUORUM.height + 16 + STATION.height / 2 }, STATION);
+  const station = rectAround({ x: width / 2, y: QUORUM.height + 16 + STATION.height / 2 }, STATION);
   const top = station.y + station.height + 44;
   const legend = {
     x: (width - 270) / 2,
@@ -158,7 +158,7 @@ function minimumAcross(count: number): Size {
 /** `depth` runs from 0 at the workstation's side to 1, and `side` from 0 to 1 across it. */
 type Slot = readonly [depth: number, side: number];
 
-function placeMembers(count: number, area: Place, isWide: boolean): Place[] | undefined {
+function placeMembers(count: number, area: Rect, isWide: boolean): Rect[] | undefined {
   // On a narrow stage, an ellipse with more members leaves no way between its cards.
   const shapes = [
     ...(isWide || count < 8 ? [ellipseSlots(count)] : []),
@@ -211,10 +211,10 @@ function rowSlots(count: number, overhang: number): Slot[] {
 }
 
 function linkAll(
-  cards: ReadonlyMap<string, Place>,
+  cards: ReadonlyMap<string, Rect>,
   centre: Point,
-  labels: readonly Place[],
-): LinkPlace[] {
+  labels: readonly Rect[],
+): LinkLayout[] {
   const names = [...cards.keys()];
   const links = names.flatMap((a, at) =>
     names.slice(at + 1).map((b) => {
@@ -226,7 +226,7 @@ function linkAll(
   // Short links have the least choice, so they pick first.
   const handles = new Map<object, Point>();
   for (const link of links.toSorted((a, b) => lengthOf(a.route) - lengthOf(b.route))) {
-    const points = HANDLE_PARTS.map((part) => along(link.route, part)).filter((point) =>
+    const points = HANDLE_PARTS.map((part) => pointAlong(link.route, part)).filter((point) =>
       [...cards.values(), ...labels].every(
         (card) => !overlaps({ ...point, width: 0, height: 0 }, card, 9),
       ),
@@ -244,29 +244,31 @@ function linkAll(
         (other) => other === link || !touches(other.route, { ...point, width: 0, height: 0 }, 10),
       ),
     );
-    handles.set(link, clear ?? best[0] ?? along(link.route, 0.5));
+    handles.set(link, clear ?? best[0] ?? pointAlong(link.route, 0.5));
   }
   return links.map((link) => ({ ...link, handle: handles.get(link)! }));
 }
 
 /** A straight line if that is clear, or else the gentlest curve through the ring's interior. */
-function findRoute(from: Place, to: Place, centre: Point, obstacles: readonly Place[]): Route {
+function findRoute(from: Rect, to: Rect, centre: Point, obstacles: readonly Rect[]): Route {
   const isClear = (route: Route): boolean => !obstacles.some((one) => touches(route, one, 4));
-  const straight = between(from, to);
+  const straight = routeBetween(from, to);
   if (isClear(straight)) return straight;
-  const middle = mix(centreOf(from), centreOf(to), 0.5);
+  const middle = interpolate(centreOf(from), centreOf(to), 0.5);
   const pivots = [centre, { x: middle.x, y: centre.y }, { x: centre.x, y: middle.y }];
   const corners = [from, to].map(centreOf).flatMap(({ x, y }) => [
     { x, y: centre.y },
     { x: centre.x, y },
   ]);
   const controls = [
-    ...[0.5, 0.75, 1, 1.4].flatMap((part) => pivots.map((pivot) => mix(middle, pivot, part))),
+    ...[0.5, 0.75, 1, 1.4].flatMap((part) =>
+      pivots.map((pivot) => interpolate(middle, pivot, part)),
+    ),
     ...corners,
   ];
   for (const control of controls) {
     if ([from, to].some((card) => overlaps({ ...control, width: 0, height: 0 }, card, 8))) continue;
-    const route = curve(leave(from, control), control, leave(to, control));
+    const route = curve(exitPoint(from, control), control, exitPoint(to, control));
     if (isClear(route)) return route;
   }
   return straight;

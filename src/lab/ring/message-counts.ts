@@ -2,7 +2,7 @@ import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { Traffic } from '../../../labs/host/protocol/protocol.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import { stillMotion } from '../widgets/motion.ts';
+import { prefersReducedMotion } from '../widgets/motion.ts';
 
 /**
  * Counts each link's messages in the last second, for readers who prefer reduced motion.
@@ -11,9 +11,9 @@ import { stillMotion } from '../widgets/motion.ts';
  */
 export function useCounts(session: LabSession): ReadonlyMap<string, number> | undefined {
   const counts = useSignal<ReadonlyMap<string, number>>(new Map());
-  const isStill = stillMotion.value;
+  const isMotionReduced = prefersReducedMotion.value;
   useEffect(() => {
-    if (!isStill) return undefined;
+    if (!isMotionReduced) return undefined;
     let counting = new Map<string, number>();
     const count = (traffic: readonly Traffic[]): void => {
       for (const { from, to } of traffic) {
@@ -31,6 +31,6 @@ export function useCounts(session: LabSession): ReadonlyMap<string, number> | un
       clearInterval(timer);
       session.onTraffic.delete(count);
     };
-  }, [session, isStill]);
-  return isStill ? counts.value : undefined;
+  }, [session, isMotionReduced]);
+  return isMotionReduced ? counts.value : undefined;
 }

@@ -4,7 +4,7 @@
  * dots use the Web Animations API, outside Preact, so no script runs per frame.
  */
 import type { Traffic } from '../../../labs/host/protocol/protocol.ts';
-import { beside, lengthOf, pieceOf } from './geometry.ts';
+import { offsetRoute, lengthOf, sliceRoute } from './geometry.ts';
 import type { Point, Route } from './geometry.ts';
 import { routeOf, type Layout } from './layout.ts';
 import { kindOf, messageOutlines } from './message-kinds.ts';
@@ -65,10 +65,10 @@ export class MessageLayer {
       this.#drawn.push({ to, arrivesAtUs, endsAtMs: startsAtMs + SHOWN_FOR_MS });
     }
     const isLost = arrivesAtUs === undefined;
-    const lane = beside(route, LANE_PX);
+    const lane = offsetRoute(route, LANE_PX);
     const delay = startsAtMs - nowMs;
     const dot = newPath(messageOutlines[kind], `q-msg q-msg-${kind}`);
-    this.#animate(dot, framesOf(isLost ? pieceOf(lane, 0, 0.5) : lane, isLost), delay);
+    this.#animate(dot, framesOf(isLost ? sliceRoute(lane, 0, 0.5) : lane, isLost), delay);
   }
 
   #startOf(message: Traffic, nowMs: number): number {

@@ -10,7 +10,7 @@ export type ProcessState = 'running' | 'starting' | 'stopping' | 'stopped' | 'fa
 
 export interface ProcessView extends ComponentDetails {
   readonly name: string;
-  readonly keeper: 'systemd' | 'kubelet';
+  readonly supervisor: 'systemd' | 'kubelet';
   readonly state: ProcessState;
   /** Missing if no process is running. */
   readonly pid?: number;
@@ -25,18 +25,23 @@ const BACKGROUND = new Set(['ssh', 'sshd']);
 
 export function processesOf(machine: MachineSnapshot): readonly ProcessView[] {
   const units = machine.units.filter((unit) => !BACKGROUND.has(unit.name)).map(ofUnit);
-  const isKept = units.some(({ name, state }) => name === 'kubelet' && state === 'running');
-  return [...units, ...machine.pods.map((pod) => ofPod(pod, isKept))];
+  const hasKubelet = units.some(({ name, state }) => name === 'kubelet' && state === 'running');
+  return [...units, ...machine.pods.map((pod) => ofPod(pod, hasKubelet))];
 }
 
 function ofUnit(unit: UnitSnapshot): ProcessView {
   const state = unitState(unit);
   const isWanted = state !== 'stopped' && state !== 'failed';
-  return { ...unit, keeper: 'systemd', state, isWanted };
+  return { ...unit, supervisor: 'systemd', state, isWanted };
 }
 
-function ofPod(pod: StaticPodSnapshot, isKept: boolean): ProcessView {
-  return { ...pod, keeper: 'kubelet', state: podState(pod, isKept), isWanted: pod.hasManifest };
+function ofPod(pod: StaticPodSnapshot, hasKubelet: boolean): ProcessView {
+  return {
+    ...pod,
+    supervisor: 'kubelet',
+    state: podState(pod, hasKubelet),
+    isWanted: pod.hasManifest,
+  };
 }
 
 function unitState(unit: UnitSnapshot): ProcessState {
@@ -55,9 +60,9 @@ function unitState(unit: UnitSnapshot): ProcessState {
   }
 }
 
-/** A static pod can only be starting or stopping while the kubelet is running (`isKept`). */
-function podState(pod: StaticPodSnapshot, isKept: boolean): ProcessState {
+/** A static pod can only be starting or stopping while the kubelet is running (`hasKubelet`). */
+function podState(pod: StaticPodSnapshot, hasKubelet: boolean): ProcessState {
   if (pod.isFrozen) return 'frozen';
-  if (pod.state === 'running') return pod.hasManifest || !isKept ? 'running' : 'stopping';
-  return pod.hasManifest && isKept ? 'starting' : 'stopped';
+  if (pod.state === 'running') return pod.hasManifest || !hasKubelet ? 'running' : 'stopping';
+  return pod.hasManifest && hasKubelet ? 'starting' : 'stopped';
 }

@@ -8,7 +8,7 @@ export default function FailureNote({ session }: { session: LabSession }) {
     <div class="q-failure" role="alert">
       <p>
         <strong>{failure.what}</strong> {failure.advice}
-        {session.keeper?.isSaving && ' Your commands, files and completed steps are saved.'}
+        {session.recordStore?.isSaving && ' Your commands, files and completed steps are saved.'}
       </p>
       {failure.detail !== undefined && (
         <details>

@@ -6,7 +6,7 @@
 import { setBarLab } from '../chapter/lab-bar.ts';
 
 /** Sets the playground's topology on the lab's element, and marks its link as current. */
-export function choose(root: HTMLElement): void {
+export function chooseTopology(root: HTMLElement): void {
   const links = [...document.querySelectorAll<HTMLElement>('[data-topology]')];
   const query = new URLSearchParams(location.search);
   const asked = chooseProblem(root, query.get('problem')) ?? query.get('topology');
@@ -52,7 +52,7 @@ export function chooseLab(root: HTMLElement): void {
   root.dataset['lesson'] = chosen.dataset['labChoice'];
   root.dataset['profile'] = chosen.dataset['profile'];
   setBarLab(chosen.dataset['labTitle'] ?? '', chosen.dataset['labSteps'] ?? '');
-  for (const words of chosen.querySelectorAll<HTMLElement>('[data-when]')) {
-    words.hidden = words.dataset['when'] !== 'second';
+  for (const element of chosen.querySelectorAll<HTMLElement>('[data-when]')) {
+    element.hidden = element.dataset['when'] !== 'second';
   }
 }

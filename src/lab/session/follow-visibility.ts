@@ -11,8 +11,9 @@ export function followVisibility(session: LabSession): void {
     const wasStopped = session.clock.peek().sleepCause === 'hidden';
     if (document.hidden) hiddenAtMs = performance.now();
     else if (wasStopped && performance.now() - hiddenAtMs >= NOTICEABLE_MS) {
-      session.said.value = '';
-      session.said.value = 'Time was paused while this tab was hidden, and is running again.';
+      session.statusMessage.value = '';
+      session.statusMessage.value =
+        'Time was paused while this tab was hidden, and is running again.';
     }
     session.setHidden(document.hidden);
   });

@@ -16,15 +16,15 @@ export function crashed(detail: string): Failure {
   return { what: 'The lab stopped because of a bug in the simulator.', advice, detail };
 }
 
-export const otherVersion: Failure = {
+export const versionMismatch: Failure = {
   what: 'The page and the lab are on different versions.',
   advice: 'Reload the page: the site was updated while it was open.',
 };
 
-export const unloaded: Readonly<Record<CrashCause, Failure>> = {
+export const loadFailures: Readonly<Record<CrashCause, Failure>> = {
   'no-network': {
     what: 'The lab couldn’t be loaded because this site is unreachable.',
     advice: 'Check your connection, then restart the lab.',
   },
-  'other-version': otherVersion,
+  'other-version': versionMismatch,
 };

@@ -21,12 +21,18 @@ import { codeSpan } from '../widgets/code-span.ts';
 import { saveFastForward } from '../time/fast-forward.ts';
 import { hostsOf } from '../scene/fault-hosts.ts';
 import { InputQueue } from '../terminal/input-queue.ts';
-import { LabState, type TextMove } from './lab-state.ts';
-import { PromptWatch } from '../terminal/prompt-watch.ts';
-import { crashed, otherVersion, unloaded, unresponsive, type Failure } from './lab-failure.ts';
+import { LabState, type TextScroll } from './lab-state.ts';
+import { PromptWatcher } from '../terminal/prompt-watcher.ts';
+import {
+  crashed,
+  versionMismatch,
+  loadFailures,
+  unresponsive,
+  type Failure,
+} from './lab-failure.ts';
 import { readLink } from '../records/lab-link.ts';
 import type { LabRecord } from '../records/record-format.ts';
-import { RecordStore, type Addressed } from '../records/record-store.ts';
+import { RecordStore, type UrlOptions } from '../records/record-store.ts';
 import { StepNavigator } from '../steps/step-navigator.ts';
 import { TerminalFeed } from '../terminal/terminal-feed.ts';
 import { Watchdog } from './watchdog.ts';
@@ -35,9 +41,9 @@ import { buildOf, workerHost } from './worker-host.ts';
 export interface SessionOptions {
   readonly host?: LabHost;
   /** False if the lab shouldn't be saved, as on the landing page. */
-  readonly isKept?: boolean;
+  readonly isPersisted?: boolean;
   /** The step, shared lab or problem in the page's URL. See step-address.ts and lab-link.ts. */
-  readonly addressed?: Addressed;
+  readonly addressed?: UrlOptions;
 }
 
 /** A terminal that isn't on a simulated host, such as the WebContainer's shell. */
@@ -52,14 +58,14 @@ const RECOVERIES_MAX = 3;
 
 export class LabSession extends LabState {
   /** Saves this lab. Undefined if saving is turned off. */
-  readonly keeper: RecordStore | undefined;
+  readonly recordStore: RecordStore | undefined;
   readonly input = new InputQueue(
     () => this.#connection !== undefined && this.boot.peek() === 'ready' && !this.#isCatchingUp,
   );
   readonly #navigator = new StepNavigator(this, () => this.ask({ type: 'trace', isOn: false }));
   readonly #feeds = new Map<string, TerminalFeed>();
   readonly #externalTerminals = new Map<string, ExternalTerminal>();
-  readonly #prompts = new Map<string, PromptWatch>();
+  readonly #prompts = new Map<string, PromptWatcher>();
   readonly #host: LabHost;
   readonly #watchdog: Watchdog;
   #connection: LabConnection | undefined;
@@ -74,8 +80,10 @@ export class LabSession extends LabState {
     const { addressed = {} } = options;
     super(words, addressed);
     this.#host = options.host ?? workerHost(words.profile);
-    const isKept = options.isKept ?? true;
-    this.keeper = isKept ? new RecordStore(words.id, buildOf(words.profile), addressed) : undefined;
+    const isPersisted = options.isPersisted ?? true;
+    this.recordStore = isPersisted
+      ? new RecordStore(words.id, buildOf(words.profile), addressed)
+      : undefined;
     this.#watchdog = new Watchdog(
       () => this.#connection?.send({ type: 'ask-record', since: Number.MAX_SAFE_INTEGER }),
       () => this.#fail(unresponsive),
@@ -93,7 +101,7 @@ export class LabSession extends LabState {
     this.#feeds.clear();
     this.#prompts.clear();
     this.reset();
-    const request = this.keeper?.open() ?? { type: 'open', lesson: this.words.id };
+    const request = this.recordStore?.open() ?? { type: 'open', lesson: this.words.id };
     this.#connection = this.#host((reply) => batch(() => this.#receive(reply)));
     this.#send(request);
     this.#send({ type: 'fast-forward', isOn: this.isFastForwardOn.value });
@@ -103,7 +111,7 @@ export class LabSession extends LabState {
 
   /** Previews a shared lab, or opens it directly if the reader has already accepted it. */
   async invite(link: string): Promise<void> {
-    if (this.keeper?.isKnown !== false) return this.open();
+    if (this.recordStore?.isKnown !== false) return this.open();
     const found = await readLink(this.words.id, link);
     this.invitation.value = typeof found === 'string' ? { problem: found } : found;
   }
@@ -111,7 +119,7 @@ export class LabSession extends LabState {
   /** Opens a shared lab after the reader has confirmed. */
   accept(record: LabRecord): void {
     this.invitation.value = undefined;
-    this.keeper?.exchange(record);
+    this.recordStore?.exchange(record);
     this.open();
   }
 
@@ -125,10 +133,11 @@ export class LabSession extends LabState {
   /** Resets the lab and its steps. */
   startOver(): void {
     const hadInput = this.input.drop() || this.hasWaitingCommand;
-    this.keeper?.startOver();
+    this.recordStore?.startOver();
     this.shownTerminal.value = this.words.firstTerminal;
     this.open();
-    if (hadInput) this.said.value = 'Input that was waiting for the previous lab didn’t run.';
+    if (hadInput)
+      this.statusMessage.value = 'Input that was waiting for the previous lab didn’t run.';
     this.#navigator.showFirst();
   }
 
@@ -155,7 +164,7 @@ export class LabSession extends LabState {
   }
 
   /** Like `showStep`, and the chapter's text follows. */
-  goToStep(id: string | undefined, move: TextMove = 'jump'): void {
+  goToStep(id: string | undefined, move: TextScroll = 'jump'): void {
     this.showStep(id);
     for (const listener of this.onNavigate) listener(id, move);
   }
@@ -180,9 +189,9 @@ export class LabSession extends LabState {
   }
 
   #type(terminal: string, text: string): void {
-    for (const hear of this.onType) hear(terminal, text);
+    for (const listener of this.onType) listener(terminal, text);
     // Entering a new line clears the message about the previous one.
-    if (text.includes('\r') && !this.hasWaitingCommand) this.said.value = '';
+    if (text.includes('\r') && !this.hasWaitingCommand) this.statusMessage.value = '';
     const external = this.#externalTerminals.get(terminal);
     if (external === undefined) this.#send({ type: 'type', terminal, text });
     else external.type(text);
@@ -205,7 +214,7 @@ export class LabSession extends LabState {
       if (prompt.isFull) return onCleared?.();
       const dequeue = this.queue.add(codeSpan(command), () => {
         prompt.clear();
-        this.said.value = '';
+        this.statusMessage.value = '';
         onCleared?.();
       });
       const isTyped = prompt.run(command, () => {
@@ -213,8 +222,8 @@ export class LabSession extends LabState {
         onTyped?.();
       });
       if (!isTyped) {
-        const way = 'Press Ctrl-C to stop the running command.';
-        this.said.value = `Waiting for the prompt on ${machine}. ${way}`;
+        const hint = 'Press Ctrl-C to stop the running command.';
+        this.statusMessage.value = `Waiting for the prompt on ${machine}. ${hint}`;
       }
     });
   }
@@ -230,19 +239,19 @@ export class LabSession extends LabState {
     else external.resize(columns, rows);
   }
 
-  fault(fault: Fault, said: string, onDone?: (isInjected: boolean) => void): void {
+  fault(fault: Fault, message: string, onDone?: (isInjected: boolean) => void): void {
     this.shownPart.value = 'picture';
     this.whenReady(() => {
       // In a chapter with two clusters, the fault may name a host in the other one.
       const missing = hostsOf(fault).find((name) => !this.terminals.value.includes(name));
       if (missing !== undefined) {
         const where = 'it’s in the chapter’s other cluster.';
-        this.said.value = `This cluster has no \`${missing}\`: ${where}`;
+        this.statusMessage.value = `This cluster has no \`${missing}\`: ${where}`;
         return onDone?.(false);
       }
       this.#navigator.handleCommand('button');
       this.#send({ type: 'fault', fault });
-      this.said.value = said;
+      this.statusMessage.value = message;
       for (const listener of this.onFault) listener(fault);
       onDone?.(true);
     });
@@ -274,7 +283,7 @@ export class LabSession extends LabState {
     this.shownPart.value = 'terminal';
     this.whenReady(() => {
       this.shownTerminal.value = this.words.firstTerminal;
-      this.said.value = '';
+      this.statusMessage.value = '';
       this.#navigator.handleSolve();
       this.#send({ type: 'solve', step });
     });
@@ -300,10 +309,10 @@ export class LabSession extends LabState {
     this.#send(request);
   }
 
-  #promptOf(terminal: string): PromptWatch {
+  #promptOf(terminal: string): PromptWatcher {
     let prompt = this.#prompts.get(terminal);
     if (prompt === undefined) {
-      prompt = new PromptWatch((text) => this.#type(terminal, text));
+      prompt = new PromptWatcher((text) => this.#type(terminal, text));
       this.#prompts.set(terminal, prompt);
     }
     return prompt;
@@ -322,11 +331,11 @@ export class LabSession extends LabState {
   }
 
   #receive(reply: LabReply): void {
-    this.#watchdog.heard();
-    this.keeper?.handleReply(reply);
+    this.#watchdog.reset();
+    this.recordStore?.handleReply(reply);
     switch (reply.type) {
       case 'hello':
-        if (reply.version !== PROTOCOL_VERSION) this.#fail(otherVersion);
+        if (reply.version !== PROTOCOL_VERSION) this.#fail(versionMismatch);
         return;
       case 'boot':
         this.boot.value = reply.state;
@@ -341,7 +350,7 @@ export class LabSession extends LabState {
         return;
       case 'output':
         this.feed(reply.terminal).push(reply.text);
-        for (const hear of this.onOutput) hear(reply.terminal, reply.text);
+        for (const listener of this.onOutput) listener(reply.terminal, reply.text);
         // Last, because a prompt makes it type the next queued command.
         return this.#promptOf(reply.terminal).handleOutput(reply.text);
       case 'steps':
@@ -353,7 +362,7 @@ export class LabSession extends LabState {
         this.#isCatchingUp = false;
         return this.input.flush();
       case 'crash':
-        return this.#fail(reply.cause ? unloaded[reply.cause] : crashed(reply.message));
+        return this.#fail(reply.cause ? loadFailures[reply.cause] : crashed(reply.message));
       default:
         this.show(reply);
     }
@@ -361,10 +370,10 @@ export class LabSession extends LabState {
 
   #receiveSteps(steps: readonly StepResult[]): void {
     this.steps.value = steps;
-    if (this.keeper === undefined) return;
+    if (this.recordStore === undefined) return;
     const first = steps.findIndex(({ id }) => id === this.firstStep);
-    const own = steps.slice(Math.max(0, first));
-    const passed = own.filter((step) => step.state === 'passed').map((step) => step.id);
+    const remainingSteps = steps.slice(Math.max(0, first));
+    const passed = remainingSteps.filter((step) => step.state === 'passed').map((step) => step.id);
     saveSteps(this.words, passed);
   }
 
@@ -372,11 +381,11 @@ export class LabSession extends LabState {
     this.close();
     const { value: boot } = this.boot;
     // A failed download isn't caused by the last input, so the record stays whole.
-    const isDownload = Object.values(unloaded).includes(failure);
-    const { keeper } = this;
-    if (keeper && !isDownload && (boot === 'ready' || boot === 'replaying')) {
-      branchesOf(keeper).leave(keeper.record);
-      if (keeper.cutLast() && this.#recoveries++ < RECOVERIES_MAX) return this.open();
+    const isDownload = Object.values(loadFailures).includes(failure);
+    const { recordStore } = this;
+    if (recordStore && !isDownload && (boot === 'ready' || boot === 'replaying')) {
+      branchesOf(recordStore).leave(recordStore.record);
+      if (recordStore.cutLast() && this.#recoveries++ < RECOVERIES_MAX) return this.open();
     }
     this.failure.value = failure;
     this.input.drop();

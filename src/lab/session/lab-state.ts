@@ -18,14 +18,14 @@ import { DiagramState } from '../diagram/diagram-state.ts';
 import { readFastForward } from '../time/fast-forward.ts';
 import type { Failure } from './lab-failure.ts';
 import type { LabRecord } from '../records/record-format.ts';
-import type { Addressed } from '../records/record-store.ts';
+import type { UrlOptions } from '../records/record-store.ts';
 import { TerminalSize } from '../terminal/terminal-size.ts';
 
 /** The pane to show when the window only has room for one. */
-export type LabPart = 'step' | 'picture' | 'terminal';
+export type LabPane = 'step' | 'picture' | 'terminal';
 
 /** How the text scrolls to follow the card: straight to the step, or only as far as unread text. */
-export type TextMove = 'jump' | 'read-on';
+export type TextScroll = 'jump' | 'read-on';
 
 /** A shared lab that hasn't been opened yet, or the reason why it can't be. */
 export type Invitation = LabRecord | { readonly problem: string };
@@ -51,7 +51,7 @@ export class LabState {
   readonly wantedFile = signal<FileLocation | undefined>(undefined);
   /** Set by a chapter's button, until the lab is ready to open the WebContainer's shell. */
   readonly isContainerWanted = signal(false);
-  readonly shownPart: Signal<LabPart>;
+  readonly shownPart: Signal<LabPane>;
   readonly scene = signal<Scene | undefined>(undefined);
   readonly diagram = new DiagramState();
   readonly steps = signal<readonly StepResult[]>([]);
@@ -75,10 +75,10 @@ export class LabState {
   /** The shared lab in the URL, until the reader agrees to open it. */
   readonly invitation = signal<Invitation | undefined>(undefined);
   /** The status message for the reader, for example about the latest fault. */
-  readonly said = signal('');
+  readonly statusMessage = signal('');
   readonly onTraffic = new Set<(traffic: readonly Traffic[]) => void>();
   /** Listeners for requests between the cluster's components. See wire-feed.ts. */
-  readonly onWire = new Set<(reply: Extract<LabReply, { type: 'wire' | 'body' }>) => void>();
+  readonly onRequestLog = new Set<(reply: Extract<LabReply, { type: 'wire' | 'body' }>) => void>();
   /** The trace that is armed or on screen. */
   readonly trace = signal<CommandTrace | undefined>(undefined);
   onFile: ((reply: Extract<LabReply, { type: 'file' }>) => void) | undefined;
@@ -89,9 +89,9 @@ export class LabState {
   readonly onCommand = new Set<(line: string, code: number) => void>();
   readonly onFault = new Set<(fault: Fault) => void>();
   /** Called when the reader moves to another step on the card. */
-  readonly onNavigate = new Set<(step: string | undefined, move?: TextMove) => void>();
+  readonly onNavigate = new Set<(step: string | undefined, move?: TextScroll) => void>();
 
-  constructor(words: LessonText, addressed: Addressed) {
+  constructor(words: LessonText, addressed: UrlOptions) {
     this.words = words;
     const withoutSteps = addressed.problem === undefined ? 'picture' : 'terminal';
     this.shownPart = signal(words.steps.length > 0 ? 'step' : withoutSteps);
@@ -119,7 +119,7 @@ export class LabState {
         return;
       case 'wire':
       case 'body':
-        for (const hear of this.onWire) hear(reply);
+        for (const listener of this.onRequestLog) listener(reply);
         return;
       case 'trace':
         this.trace.value = reply.trace;
@@ -155,7 +155,7 @@ export class LabState {
       this.scene.value = undefined;
       this.steps.value = [];
       this.clock.value = STOPPED;
-      this.said.value = '';
+      this.statusMessage.value = '';
       this.trace.value = undefined;
       this.replayed.value = undefined;
       this.run.value++;

@@ -31,7 +31,7 @@ export class Watchdog {
   }
 
   /** Call on every message from the lab. */
-  heard(): void {
+  reset(): void {
     this.#isWaiting = false;
     this.#silentSeconds = this.#idleSeconds = 0;
   }
@@ -39,7 +39,7 @@ export class Watchdog {
   stop(): void {
     clearInterval(this.#timer);
     this.#timer = undefined;
-    this.heard();
+    this.reset();
   }
 
   #tick(): void {

@@ -25,7 +25,7 @@ export function buildOf(profile: ProfileName): string {
 }
 
 /** Prefetches a worker's scripts into the browser's cache. */
-export async function fetchAhead(profile: ProfileName): Promise<void> {
+export async function prefetchWorker(profile: ProfileName): Promise<void> {
   try {
     const entry = new URL(addresses[profile], location.href);
     // The worker's entry file is a stub that imports the engine, so fetch that too.

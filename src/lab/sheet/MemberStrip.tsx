@@ -1,13 +1,13 @@
 import { useRef } from 'preact/hooks';
 import type { LabSession } from '../session/lab-session.ts';
 import { componentsOf, findHost } from '../scene/scene-queries.ts';
-import { useWatching } from '../diagram/use-watching.ts';
+import { useSceneUpdates } from '../diagram/use-scene-updates.ts';
 import { viewHost } from '../ring/ring-state.ts';
 
 /** The etcd members in one line, for a phone's terminal, which has no diagram beside it. */
 export default function MemberStrip({ session }: { session: LabSession }) {
   const strip = useRef<HTMLUListElement>(null);
-  useWatching(strip, session);
+  useSceneUpdates(strip, session);
   const scene = session.scene.value;
   const members = scene
     ? componentsOf(scene)

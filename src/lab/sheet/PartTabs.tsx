@@ -1,5 +1,5 @@
 import type { LabSession } from '../session/lab-session.ts';
-import type { LabPart } from '../session/lab-state.ts';
+import type { LabPane } from '../session/lab-state.ts';
 
 interface Props {
   session: LabSession;
@@ -7,7 +7,7 @@ interface Props {
 }
 
 /** The part that a phone shows. Without a tab for the card, the diagram comes first. */
-export function shownPartOf({ shownPart }: LabSession, cardTab: string | undefined): LabPart {
+export function shownPartOf({ shownPart }: LabSession, cardTab: string | undefined): LabPane {
   return shownPart.value === 'step' && cardTab === undefined ? 'picture' : shownPart.value;
 }
 
@@ -15,7 +15,7 @@ export function shownPartOf({ shownPart }: LabSession, cardTab: string | undefin
 export default function PartTabs({ session, cardTab }: Props) {
   const step = session.steps.value.find(({ id }) => id === session.shownStep.value);
   const names = { step: cardTab, picture: 'Diagram', terminal: 'Terminal' };
-  const parts: LabPart[] = ['picture', 'terminal'];
+  const parts: LabPane[] = ['picture', 'terminal'];
   if (cardTab !== undefined) parts.unshift('step');
   return (
     <div class="q-parts" role="group" aria-label="Lab panes">

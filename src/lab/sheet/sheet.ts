@@ -11,7 +11,7 @@ const narrow = matchMedia('(width < 64rem)');
 /**
  * Calls `act` if the lab fits beside the text now, and each time the window becomes wide enough.
  */
-export function whenBeside(act: () => void): void {
+export function whenBesideText(act: () => void): void {
   const check = (): void => {
     if (!narrow.matches) act();
   };

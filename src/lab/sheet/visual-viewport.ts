@@ -2,7 +2,7 @@
  * Fits the sheet to the area above the on-screen keyboard, so that the prompt stays visible.
  * Browsers differ in whether the keyboard changes the height of the page.
  */
-export function keepInView({ style }: HTMLElement): void {
+export function trackVisualViewport({ style }: HTMLElement): void {
   const { visualViewport } = window;
   const fit = (): void => {
     // Don't resize the sheet while the reader is zoomed in.

@@ -2,7 +2,7 @@ import type { LabSession } from '../session/lab-session.ts';
 import CodeText from '../widgets/CodeText.tsx';
 import AllDone from './AllDone.tsx';
 import StepNav from './StepNav.tsx';
-import StepNews from './StepNews.tsx';
+import StepAnnouncer from './StepAnnouncer.tsx';
 import StepPanel from './StepPanel.tsx';
 
 interface Props {
@@ -27,7 +27,7 @@ export default function Steps({ session, next }: Props) {
           <CodeText text={text} />
         </p>
       ))}
-      <StepNews session={session} />
+      <StepAnnouncer session={session} />
     </section>
   );
 }

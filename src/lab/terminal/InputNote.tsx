@@ -3,13 +3,13 @@ import type { LabSession } from '../session/lab-session.ts';
 
 interface Props {
   session: LabSession;
-  traveller: Rewinder;
+  rewinder: Rewinder;
 }
 
 /** Explains why the terminal isn't echoing what the reader types. */
-export default function InputNote({ session, traveller }: Props) {
+export default function InputNote({ session, rewinder }: Props) {
   const text = describeInput(session);
-  const share = traveller.underWay.value?.share;
+  const share = rewinder.progress.value?.share;
   if (text === undefined) return null;
   return (
     <p class="q-input-note" role="status">

@@ -41,15 +41,15 @@ export default function KeyRow({ session, isControl }: Props) {
       >
         Ctrl
       </button>
-      {keys.map(([face, label, text]) => (
+      {keys.map(([symbol, label, text]) => (
         <button
-          key={face}
+          key={symbol}
           type="button"
           aria-label={label}
           onMouseDown={stay}
           onClick={() => press(text)}
         >
-          {face}
+          {symbol}
         </button>
       ))}
     </div>

@@ -6,7 +6,7 @@ import { captureEarlyInput } from './early-input.ts';
 import { panelId, tabId } from './ids.ts';
 import { isReaderMode } from './reader-mode.ts';
 import type { Screen } from './screen.ts';
-import { useRoom } from './use-room.ts';
+import { useSpaceRequests } from './use-space.ts';
 
 interface Props {
   session: LabSession;
@@ -23,7 +23,7 @@ export default function TerminalView(props: Props) {
   const screen = useRef<Screen>();
   const isWanted = useRef(false);
   const isGone = useRef(false);
-  const room = useRoom(session, name, isShown);
+  const room = useSpaceRequests(session, name, isShown);
 
   useLayoutEffect(() => {
     if (!isShown || isWanted.current || place.current === null) return;

@@ -16,7 +16,7 @@ import { ShellLocations } from './shell-locations.ts';
 import TerminalTabs from './TerminalTabs.tsx';
 import TerminalView from './TerminalView.tsx';
 import UndoButton from './UndoButton.tsx';
-import { useDiagramReturn } from './use-room.ts';
+import { useDiagramRestore } from './use-space.ts';
 
 /** The terminals and the Files pane, which share one area. */
 export default function Terminals({ session, relay }: { session: LabSession; relay: Relay }) {
@@ -24,7 +24,7 @@ export default function Terminals({ session, relay }: { session: LabSession; rel
   const isControl = useSignal(false);
   const dropped = useSignal<readonly File[]>([]);
   const shells = useMemo(() => new ShellLocations(), []);
-  const drafts = useMemo(() => new Drafts(session.keeper?.name ?? session.words.id), []);
+  const drafts = useMemo(() => new Drafts(session.recordStore?.name ?? session.words.id), []);
   const focusTerminal = (): void => {
     const field = root.current!.querySelector<HTMLElement>('.q-screen:not([hidden]) textarea');
     field?.focus({ preventScroll: true });
@@ -46,8 +46,8 @@ export default function Terminals({ session, relay }: { session: LabSession; rel
   useLayoutEffect(() => {
     if (hadFocus) focusTerminal();
   }, [session.run.value]);
-  useDiagramReturn(session);
-  const traveller = rewinderOf(session, relay);
+  useDiagramRestore(session);
+  const rewinder = rewinderOf(session, relay);
   const isFilesShown = session.isFilesShown.value;
   const isCovered = isFilesShown && !session.isFilesEnlarged.value;
   return (
@@ -62,7 +62,7 @@ export default function Terminals({ session, relay }: { session: LabSession; rel
         <span class="q-leave-note" aria-hidden="true">
           Esc, then Tab leaves the terminal
         </span>
-        <UndoButton traveller={traveller} />
+        <UndoButton rewinder={rewinder} />
         <FilesButton isShown={session.isFilesShown} drafts={drafts} />
         {!session.isFilesAbove.value && <MaximizeButton size={session.terminalSize} />}
       </div>
@@ -78,7 +78,7 @@ export default function Terminals({ session, relay }: { session: LabSession; rel
           />
         ))}
         <div class="q-beyond" aria-hidden="true" />
-        <InputNote session={session} traveller={traveller} />
+        <InputNote session={session} rewinder={rewinder} />
       </div>
       <QueueBar queue={session.queue} />
       {!isFilesShown && <PasteHint session={session} shells={shells} />}

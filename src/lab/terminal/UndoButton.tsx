@@ -1,9 +1,9 @@
 import type { Rewinder } from '../timeline/rewinder.ts';
 
 /** Rewinds to just before the latest command, fault or file save. */
-export default function UndoButton({ traveller }: { traveller: Rewinder }) {
-  const latest = traveller.actions.value.at(-1);
-  const isBusy = traveller.underWay.value !== undefined;
+export default function UndoButton({ rewinder }: { rewinder: Rewinder }) {
+  const latest = rewinder.actions.value.at(-1);
+  const isBusy = rewinder.progress.value !== undefined;
   return (
     <button
       type="button"
@@ -11,7 +11,7 @@ export default function UndoButton({ traveller }: { traveller: Rewinder }) {
       title={latest ? `Undo ${latest.name.replaceAll('`', '')}` : 'Nothing to undo yet'}
       // Unlike `disabled`, this keeps the focus during the rewind.
       aria-disabled={latest === undefined || isBusy}
-      onClick={() => void traveller.undo()}
+      onClick={() => void rewinder.undo()}
     >
       {isBusy ? 'Undoing…' : 'Undo'}
     </button>

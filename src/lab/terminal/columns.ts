@@ -28,7 +28,7 @@ export interface TerminalSize {
  * Fits the terminal to its element now, after each resize, and when a full-screen program starts
  * or ends. Returns a function that stops it.
  */
-export function keepFitting(
+export function autoFit(
   place: HTMLElement,
   terminal: Terminal,
   fit: FitAddon,

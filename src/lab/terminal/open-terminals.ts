@@ -8,7 +8,7 @@ import type { LabSession } from '../session/lab-session.ts';
 export function useOpenTerminals(session: LabSession): readonly string[] {
   const opened = useSignal<readonly string[]>([session.words.firstTerminal]);
   const used = useComputed(() => {
-    const inputs = session.keeper?.inputs.value ?? [];
+    const inputs = session.recordStore?.inputs.value ?? [];
     return new Set(inputs.flatMap(({ input }) => (input.type === 'type' ? input.terminal : [])));
   });
   const all = session.terminals;

@@ -20,10 +20,10 @@ export function readScreenKeyboard(terminal: Terminal, around: HTMLElement): voi
     name: Name,
     take: (event: HTMLElementEventMap[Name]) => boolean,
   ): void => {
-    const hear = (event: HTMLElementEventMap[Name]): void => {
+    const listener = (event: HTMLElementEventMap[Name]): void => {
       if (take(event)) event.stopPropagation();
     };
-    around.addEventListener(name, hear, { capture: true });
+    around.addEventListener(name, listener, { capture: true });
   };
   listen('keydown', (event) => {
     isKey = event.keyCode !== TAKEN_KEY_CODE;

@@ -6,16 +6,16 @@ import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
 import type { TerminalFeed } from './terminal-feed.ts';
-import { keepFitting, type TerminalSize } from './columns.ts';
+import { autoFit, type TerminalSize } from './columns.ts';
 import { preventFocusTrap } from './prevent-focus-trap.ts';
 import { LineWrapper } from './line-wrapper.ts';
 import { bracketFullScreenPastes } from './paste.ts';
-import { watchRoomNeeds, type RoomListener } from './room-needs.ts';
+import { watchSpaceNeeds, type SpaceListener } from './space-needs.ts';
 import { readScreenKeyboard } from './screen-keyboard.ts';
 import { onThemeChange, readTheme } from './theme.ts';
 import { scrollByTouch } from './touch-scroll.ts';
 
-export interface ScreenOptions extends RoomListener {
+export interface ScreenOptions extends SpaceListener {
   readonly name: string;
   readonly isReaderMode: boolean;
   readonly feed: TerminalFeed;
@@ -49,24 +49,24 @@ export async function openScreen(element: HTMLElement, options: ScreenOptions): 
   const fit = new FitAddon();
   terminal.loadAddon(fit);
   await nextTask();
-  const paper = document.createElement('div');
-  paper.className = 'q-paper';
-  element.append(paper);
-  terminal.open(paper);
+  const container = document.createElement('div');
+  container.className = 'q-paper';
+  element.append(container);
+  terminal.open(container);
   terminal.textarea?.setAttribute('aria-label', `Terminal of ${options.name}`);
   terminal.onData(options.onType);
   // xterm.js keeps its hidden text field where the cursor last moved. After a shrink, that can be
   // below the window, and the browser would scroll the page to it on the next key.
   terminal.onResize(() => Object.assign(terminal.textarea!.style, { top: '0', left: '0' }));
   preventFocusTrap(terminal);
-  bracketFullScreenPastes(terminal, paper);
-  readScreenKeyboard(terminal, paper);
-  scrollByTouch(paper, terminal);
-  watchRoomNeeds(terminal, options);
+  bracketFullScreenPastes(terminal, container);
+  readScreenKeyboard(terminal, container);
+  scrollByTouch(container, terminal);
+  watchSpaceNeeds(terminal, options);
   await nextTask();
   const wrapper = new LineWrapper();
   let reported: TerminalSize | undefined;
-  const stopFitting = keepFitting(element, terminal, fit, (size) => {
+  const stopFitting = autoFit(element, terminal, fit, (size) => {
     const { columns, rows, wrapColumns } = size;
     wrapper.width = wrapColumns;
     if (columns !== reported?.columns || rows !== reported.rows) options.onResize(columns, rows);

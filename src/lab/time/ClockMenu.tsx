@@ -3,7 +3,7 @@ import { rewinderOf } from '../timeline/rewinder.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import type { Relay } from '../session/relay.ts';
 import Dropdown from '../widgets/Dropdown.tsx';
-import TimelinePlace from '../timeline/TimelinePlace.tsx';
+import LazyTimeline from '../timeline/LazyTimeline.tsx';
 import Clock from './Clock.tsx';
 import LazyCalendarJump from './LazyCalendarJump.tsx';
 import SkipButton from './SkipButton.tsx';
@@ -14,8 +14,8 @@ const SKIP_SECONDS = [10, 60, 300];
 /** The clock, which opens the speed, skip, calendar and rewind controls. */
 export default function ClockMenu({ session, relay }: { session: LabSession; relay: Relay }) {
   const speed = useComputed(() => session.clock.value.speed).value;
-  const { underWay } = rewinderOf(session, relay);
-  const isRewinding = useComputed(() => underWay.value !== undefined).value;
+  const { progress } = rewinderOf(session, relay);
+  const isRewinding = useComputed(() => progress.value !== undefined).value;
   const label = (
     <>
       <span class="q-hidden">Clock </span>
@@ -60,7 +60,7 @@ export default function ClockMenu({ session, relay }: { session: LabSession; rel
       <LazyCalendarJump session={session} />
       <strong>Rewind</strong>
       <p>Go back to before any command or fault.</p>
-      <TimelinePlace session={session} relay={relay} />
+      <LazyTimeline session={session} relay={relay} />
     </Dropdown>
   );
 }

@@ -5,8 +5,8 @@ import CodeText from '../widgets/CodeText.tsx';
 import { nextIndex } from '../widgets/roving.ts';
 
 /** The reader's commands and faults, newest first. Choosing one rewinds to just before it. */
-export default function ActionList({ traveller }: { traveller: Rewinder }) {
-  const actions = traveller.actions.value.toReversed();
+export default function ActionList({ rewinder }: { rewinder: Rewinder }) {
+  const actions = rewinder.actions.value.toReversed();
   const focused = useSignal(0);
   const tabStop = Math.min(focused.value, actions.length - 1);
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -31,7 +31,7 @@ export default function ActionList({ traveller }: { traveller: Rewinder }) {
           class="q-action"
           tabIndex={at === tabStop ? 0 : -1}
           onFocus={() => (focused.value = at)}
-          onClick={() => void traveller.goBefore(action)}
+          onClick={() => void rewinder.goBefore(action)}
         >
           <span class="q-hidden">Before </span>
           <span class="q-moment">

@@ -3,20 +3,20 @@ import { useSignal } from '@preact/signals';
 import type { Rewinder } from './rewinder.ts';
 import { BRANCHES_KEPT } from './branches.ts';
 import ActionList from './ActionList.tsx';
-import { useFocusKept } from './keep-focus.ts';
+import { useRewindFocus } from './use-rewind-focus.ts';
 import MomentMenu from './MomentMenu.tsx';
-import UnderWay from './UnderWay.tsx';
+import RewindProgress from './RewindProgress.tsx';
 import { branchEntriesOf } from './labels.ts';
 
 /** The clock menu's rewind controls: what was done in this run, and the previous runs. */
-export default function Timeline({ traveller }: { traveller: Rewinder }) {
+export default function Timeline({ rewinder }: { rewinder: Rewinder }) {
   const menuAnchor = useSignal<HTMLElement | undefined>(undefined);
-  const isUnderWay = traveller.underWay.value !== undefined;
-  const parts = useFocusKept(traveller);
+  const isRewinding = rewinder.progress.value !== undefined;
+  const parts = useRewindFocus(rewinder);
   return (
     <div class="q-timeline-parts" ref={parts}>
-      {isUnderWay ? <UnderWay traveller={traveller} /> : <ActionList traveller={traveller} />}
-      {!isUnderWay && traveller.ways.all.value.length > 0 && (
+      {isRewinding ? <RewindProgress rewinder={rewinder} /> : <ActionList rewinder={rewinder} />}
+      {!isRewinding && rewinder.branches.all.value.length > 0 && (
         <button
           type="button"
           aria-haspopup="menu"
@@ -28,7 +28,7 @@ export default function Timeline({ traveller }: { traveller: Rewinder }) {
       {menuAnchor.value !== undefined && (
         <MomentMenu
           title={`Return to a previous run (the last ${BRANCHES_KEPT} are kept)`}
-          moments={branchEntriesOf(traveller)}
+          moments={branchEntriesOf(rewinder)}
           anchor={menuAnchor.value}
           onClose={() => (menuAnchor.value = undefined)}
         />

@@ -62,7 +62,7 @@ export function actionsOf(inputs: readonly RecordedInput[]): Action[] {
 }
 
 /** The length of the common prefix of two input lists. */
-export function countShared(
+export function commonPrefixLength(
   one: readonly RecordedInput[],
   other: readonly RecordedInput[],
 ): number {
@@ -77,7 +77,7 @@ export function countShared(
 export type Run = Pick<LabRecord, 'inputs'>;
 
 /** Whether `one` is a prefix of `other`, ignoring any trailing resizes. */
-export function isWithin(one: Run, other: Run): boolean {
-  const shared = countShared(one.inputs, other.inputs);
+export function isPrefixOf(one: Run, other: Run): boolean {
+  const shared = commonPrefixLength(one.inputs, other.inputs);
   return one.inputs.slice(shared).every(({ input }) => input.type === 'resize');
 }

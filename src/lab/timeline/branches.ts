@@ -11,10 +11,10 @@ import type { LabRecord } from '../records/record-format.ts';
 import { readRecord } from '../records/record-format.ts';
 import type { RecordStore } from '../records/record-store.ts';
 import { readStored, readText, writeText } from '../browser-storage/stored.ts';
-import { isWithin, type Run } from './actions.ts';
+import { isPrefixOf, type Run } from './actions.ts';
 
 /** Increment this for any change that an older release would misread. */
-const WAYS_FORMAT = 1;
+const BRANCHES_FORMAT = 1;
 
 /** The maximum number of previous runs per lab. */
 export const BRANCHES_KEPT = 5;
@@ -22,34 +22,36 @@ export const BRANCHES_KEPT = 5;
 const keyOf = (lab: string): string => `quorate:ways:${lab}`;
 
 /** Skips any stored run that can't be read. */
-function readWays(lab: string): LabRecord[] {
-  const { format, ways } = (readStored(keyOf(lab)) ?? {}) as Partial<Record<string, unknown>>;
-  if (format !== WAYS_FORMAT || !Array.isArray(ways)) return [];
-  return ways.map(readWay).filter((way) => way !== undefined);
+function readBranches(lab: string): LabRecord[] {
+  const { format, ways: branches } = (readStored(keyOf(lab)) ?? {}) as Partial<
+    Record<string, unknown>
+  >;
+  if (format !== BRANCHES_FORMAT || !Array.isArray(branches)) return [];
+  return branches.map(readBranch).filter((branch) => branch !== undefined);
 }
 
-function readWay(way: unknown): LabRecord | undefined {
-  const { head, inputs } = (way ?? {}) as Partial<Record<string, unknown>>;
+function readBranch(branch: unknown): LabRecord | undefined {
+  const { head, inputs } = (branch ?? {}) as Partial<Record<string, unknown>>;
   const found = readRecord(head, (piece) => (piece === 0 ? inputs : undefined));
   return typeof found === 'object' && found.inputs.length > 0 ? found : undefined;
 }
 
 /** Stores as many of the runs as fit in the browser's storage, and returns that number. */
-function writeWays(lab: string, ways: readonly LabRecord[]): number {
+function writeBranches(lab: string, branches: readonly LabRecord[]): number {
   if (isNewer(lab)) return 0;
-  for (let count = ways.length; count > 0; count--) {
-    const text = JSON.stringify({ format: WAYS_FORMAT, ways: ways.slice(0, count) });
+  for (let count = branches.length; count > 0; count--) {
+    const text = JSON.stringify({ format: BRANCHES_FORMAT, ways: branches.slice(0, count) });
     if (writeText(keyOf(lab), text)) return count;
   }
   // If not even the newest fits, the ones that are already stored stay.
-  if (ways.length === 0) writeText(keyOf(lab), undefined);
+  if (branches.length === 0) writeText(keyOf(lab), undefined);
   return 0;
 }
 
 /** Whether a newer release wrote the stored runs, in which case they mustn't be overwritten. */
 function isNewer(lab: string): boolean {
   const { format = 0 } = (readStored(keyOf(lab)) ?? {}) as { readonly format?: number };
-  return format > WAYS_FORMAT;
+  return format > BRANCHES_FORMAT;
 }
 
 /**
@@ -68,7 +70,7 @@ export class Branches {
 
   constructor(lab: string) {
     this.#lab = lab;
-    this.all = signal(readWays(lab));
+    this.all = signal(readBranches(lab));
   }
 
   /**
@@ -78,19 +80,21 @@ export class Branches {
   leave(left: LabRecord | undefined, taken: Run = { inputs: [] }): LeaveOutcome {
     const held = this.all.value;
     // Another tab may have stored runs too.
-    const others = readWays(this.#lab).filter((way) => !held.some((one) => isWithin(way, one)));
-    const isElsewhere = (way: Run): boolean => !isWithin(way, taken);
+    const others = readBranches(this.#lab).filter(
+      (branch) => !held.some((one) => isPrefixOf(branch, one)),
+    );
+    const isElsewhere = (branch: Run): boolean => !isPrefixOf(branch, taken);
     const before = [...held, ...others].filter(isElsewhere);
-    const isWay = left !== undefined && isElsewhere(left);
-    const after = isWay ? addWay(before, left) : before;
+    const isBranch = left !== undefined && isElsewhere(left);
+    const after = isBranch ? addBranch(before, left) : before;
     this.all.value = after.slice(0, BRANCHES_KEPT);
-    const stored = writeWays(this.#lab, this.all.value);
+    const stored = writeBranches(this.#lab, this.all.value);
     if (stored < this.all.value.length) {
       this.onUnsaved?.();
       return 'full';
     }
     if (after.length > BRANCHES_KEPT) return 'many';
-    return isWay ? 'kept' : 'within';
+    return isBranch ? 'kept' : 'within';
   }
 
   /** Snapshots the stored runs, and returns a function that restores the snapshot. */
@@ -101,16 +105,16 @@ export class Branches {
 }
 
 /** Adds a run unless another one contains it, and drops the runs that it contains. */
-function addWay(ways: readonly LabRecord[], left: LabRecord): readonly LabRecord[] {
-  if (ways.some((way) => isWithin(left, way))) return ways;
-  return [left, ...ways.filter((way) => !isWithin(way, left))];
+function addBranch(branches: readonly LabRecord[], left: LabRecord): readonly LabRecord[] {
+  if (branches.some((branch) => isPrefixOf(left, branch))) return branches;
+  return [left, ...branches.filter((branch) => !isPrefixOf(branch, left))];
 }
 
-const waysOfKeepers = new WeakMap<RecordStore, Branches>();
+const branchesByStore = new WeakMap<RecordStore, Branches>();
 
 /** Returns one shared instance per `RecordStore`. */
-export function branchesOf(keeper: RecordStore): Branches {
-  const ways = waysOfKeepers.get(keeper) ?? new Branches(keeper.name);
-  waysOfKeepers.set(keeper, ways);
-  return ways;
+export function branchesOf(recordStore: RecordStore): Branches {
+  const branches = branchesByStore.get(recordStore) ?? new Branches(recordStore.name);
+  branchesByStore.set(recordStore, branches);
+  return branches;
 }

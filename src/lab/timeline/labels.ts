@@ -5,14 +5,14 @@ import { formatClock } from '../time/clock.ts';
 import type { Moment } from './MomentMenu.tsx';
 
 /** Menu entries for the previous runs, each named after its last action. */
-export function branchEntriesOf(traveller: Rewinder): Moment[] {
-  return traveller.ways.all.value.map((way) => {
-    const name = lastNameOf(way);
-    const count = actionsOf(way.inputs).length;
+export function branchEntriesOf(rewinder: Rewinder): Moment[] {
+  return rewinder.branches.all.value.map((branch) => {
+    const name = lastNameOf(branch);
+    const count = actionsOf(branch.inputs).length;
     return {
       name,
-      note: `${formatClock(way.head.endUs)}, ${count === 1 ? '1 action' : `${count} actions`}`,
-      go: () => void traveller.take(way, name),
+      note: `${formatClock(branch.head.endUs)}, ${count === 1 ? '1 action' : `${count} actions`}`,
+      go: () => void rewinder.take(branch, name),
     };
   });
 }

@@ -17,12 +17,13 @@ import { BackgroundReplay } from './background-replay.ts';
 import { BRANCHES_KEPT, branchesOf, type LeaveOutcome, type Branches } from './branches.ts';
 
 const failed = 'The rewind failed, so your lab continues from where it was.';
-const unrun = 'Commands that were waiting for a prompt didn’t run.';
+const droppedInputMessage = 'Commands that were waiting for a prompt didn’t run.';
+const howToReturn = 'To go back, use “Previous runs” in the clock menu.';
 
 const outcomeMessages: Readonly<Record<LeaveOutcome, string>> = {
-  kept: 'To go back, use “Previous runs” in the clock menu.',
+  kept: howToReturn,
   within: '',
-  many: `To go back, use “Previous runs” in the clock menu. Only the last ${BRANCHES_KEPT} are kept.`,
+  many: `${howToReturn} Only the last ${BRANCHES_KEPT} are kept.`,
   full: 'Browser storage is full, so some previous runs won’t survive a reload.',
 };
 
@@ -30,36 +31,36 @@ const rewinders = new WeakMap<LabSession, Rewinder>();
 
 /** Returns the session's shared instance, so that only one rewind runs at a time. */
 export function rewinderOf(session: LabSession, relay: Relay): Rewinder {
-  const rewinder = rewinders.get(session) ?? new Rewinder(session, session.keeper!, relay);
+  const rewinder = rewinders.get(session) ?? new Rewinder(session, session.recordStore!, relay);
   rewinders.set(session, rewinder);
   return rewinder;
 }
 
 export class Rewinder {
   /** What the reader has done, oldest first. */
-  readonly actions = computed(() => actionsOf(this.#keeper.inputs.value));
-  readonly ways: Branches;
+  readonly actions = computed(() => actionsOf(this.#recordStore.inputs.value));
+  readonly branches: Branches;
   /** The destination of the rewind in progress, and its progress from 0 to 1. */
-  readonly underWay = signal<{ readonly to: string; readonly share: number } | undefined>(
+  readonly progress = signal<{ readonly to: string; readonly share: number } | undefined>(
     undefined,
   );
   readonly #session: LabSession;
-  readonly #keeper: RecordStore;
+  readonly #recordStore: RecordStore;
   readonly #relay: Relay;
-  #journey: BackgroundReplay | undefined;
+  #replay: BackgroundReplay | undefined;
 
-  constructor(session: LabSession, keeper: RecordStore, relay: Relay) {
+  constructor(session: LabSession, recordStore: RecordStore, relay: Relay) {
     this.#session = session;
-    this.#keeper = keeper;
+    this.#recordStore = recordStore;
     this.#relay = relay;
-    this.ways = branchesOf(keeper);
+    this.branches = branchesOf(recordStore);
     // Restarting the lab cancels any rewind in progress.
     session.run.subscribe(() => this.cancel());
   }
 
   /** Rewinds to just before an action. */
   async goBefore({ atUs, before, name }: Action): Promise<void> {
-    const { record } = this.#keeper;
+    const { record } = this.#recordStore;
     if (record === undefined) return;
     const inputs = record.inputs.slice(0, before);
     const head = { ...record.head, count: before, endUs: atUs, passed: [] };
@@ -69,38 +70,38 @@ export class Rewinder {
   /** Goes back to before the latest action, unless a rewind is already running. */
   async undo(): Promise<void> {
     const latest = this.actions.peek().at(-1);
-    if (latest !== undefined && this.underWay.peek() === undefined) await this.goBefore(latest);
+    if (latest !== undefined && this.progress.peek() === undefined) await this.goBefore(latest);
   }
 
   /** Switches to a previous run. */
-  async take(way: LabRecord, name: string): Promise<void> {
-    await this.#go(way, `after ${name}`);
+  async take(branch: LabRecord, name: string): Promise<void> {
+    await this.#go(branch, `after ${name}`);
   }
 
   /** Abandons the rewind and releases queued input to the current lab. */
   cancel(): void {
-    this.#journey?.cancel();
-    this.#journey = undefined;
-    this.underWay.value = undefined;
+    this.#replay?.cancel();
+    this.#replay = undefined;
+    this.progress.value = undefined;
     this.#session.input.release(this);
   }
 
   async #go(record: LabRecord, to: string): Promise<void> {
-    this.#journey?.cancel();
+    this.#replay?.cancel();
     this.#session.input.hold(this);
-    this.underWay.value = { to, share: 0 };
+    this.progress.value = { to, share: 0 };
     const { start } = this.#relay;
-    const journey = new BackgroundReplay(start, this.#requestFor(record), (share) => {
-      if (this.#journey === journey) this.underWay.value = { to, share };
+    const replay = new BackgroundReplay(start, this.#requestFor(record), (share) => {
+      if (this.#replay === replay) this.progress.value = { to, share };
     });
-    this.#journey = journey;
+    this.#replay = replay;
     try {
-      const host = await journey.arrival;
-      if (this.#journey === journey) this.#arrive(record, host, to);
+      const host = await replay.arrival;
+      if (this.#replay === replay) this.#arrive(record, host, to);
     } catch {
-      if (this.#journey !== journey) return;
+      if (this.#replay !== replay) return;
       this.cancel();
-      this.#session.said.value = failed;
+      this.#session.statusMessage.value = failed;
     }
   }
 
@@ -121,22 +122,24 @@ export class Rewinder {
   #arrive(record: LabRecord, host: LabHost, to: string): void {
     const session = this.#session;
     const { start } = this.#relay;
-    const dropped = session.hasWaitingCommand ? unrun : '';
-    const isPrevious = this.ways.all.value.includes(record);
-    const restoreWays = this.ways.backUp();
-    const word = outcomeMessages[this.ways.leave(this.#keeper.record, record)];
-    this.#keeper.exchange(record);
+    const dropped = session.hasWaitingCommand ? droppedInputMessage : '';
+    const isPrevious = this.branches.all.value.includes(record);
+    const restoreBranches = this.branches.backUp();
+    const outcomeMessage = outcomeMessages[this.branches.leave(this.#recordStore.record, record)];
+    this.#recordStore.exchange(record);
     // If a previous run can't be stored as the current one, it must stay stored where it was.
-    if (isPrevious && !this.#keeper.isSaving) restoreWays();
-    this.#journey = undefined;
-    this.underWay.value = undefined;
+    if (isPrevious && !this.#recordStore.isSaving) restoreBranches();
+    this.#replay = undefined;
+    this.progress.value = undefined;
     this.#relay.startAt(host);
     session.open();
     session.followRewind();
     this.#relay.startAt(start);
     // Set the message after the restored lab's buffered replies have been delivered.
     queueMicrotask(() => {
-      session.said.value = [`Restored to ${to}.`, dropped, word].filter(Boolean).join(' ');
+      session.statusMessage.value = [`Restored to ${to}.`, dropped, outcomeMessage]
+        .filter(Boolean)
+        .join(' ');
     });
   }
 }

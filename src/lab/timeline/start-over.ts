@@ -6,7 +6,7 @@ import { branchesOf } from './branches.ts';
  * goes to the new lab.
  */
 export function startOver(session: LabSession): void {
-  const { keeper } = session;
-  if (keeper !== undefined) branchesOf(keeper).leave(keeper.record);
+  const { recordStore } = session;
+  if (recordStore !== undefined) branchesOf(recordStore).leave(recordStore.record);
   session.startOver();
 }

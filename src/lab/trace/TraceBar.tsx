@@ -23,7 +23,8 @@ export default function TraceBar({ session, children }: Props) {
       (module) => (loaded.value = module),
       () => {
         session.ask({ type: 'trace', isOn: false });
-        session.said.value = 'The trace couldn’t be loaded. Check your connection and reload.';
+        session.statusMessage.value =
+          'The trace couldn’t be loaded. Check your connection and reload.';
       },
     );
   }, [trace?.id]);

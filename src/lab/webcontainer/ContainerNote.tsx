@@ -1,7 +1,7 @@
 import type { Signal } from '@preact/signals';
 import type { ContainerState } from './container-state.ts';
 
-const words = {
+const messages = {
   off: '',
   loading: 'Loading the WebContainer…',
   booting: 'The WebContainer is booting. You can keep using the lab.',
@@ -16,7 +16,7 @@ export default function ContainerNote({ state }: { state: Signal<ContainerState>
   if (now.kind !== 'failed' && now.kind !== 'slow') {
     return (
       <p class="q-container" role="status">
-        {words[now.kind]}
+        {messages[now.kind]}
       </p>
     );
   }

@@ -74,8 +74,8 @@ function useContainer({ session, relay, state }: Props) {
   const start = async (): Promise<void> => {
     state.value = { kind: 'loading' };
     try {
-      const { ContainerRun: Run } = await import('./container-run.ts');
-      run.current ??= new Run(session, relay, state);
+      const { ContainerRun } = await import('./container-run.ts');
+      run.current ??= new ContainerRun(session, relay, state);
     } catch {
       state.value = { kind: 'failed', failure: unloaded };
       return;

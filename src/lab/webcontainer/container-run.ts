@@ -35,7 +35,7 @@ export class ContainerRun {
   /** The web worker host, which runs the lab when it isn't in a container. */
   readonly #home: LabHost;
   #container: WebContainer | undefined;
-  #keeper: RecordingMirror | undefined;
+  #mirror: RecordingMirror | undefined;
   #notes = '';
 
   constructor(session: LabSession, relay: Relay, state: Signal<ContainerState>) {
@@ -97,10 +97,10 @@ export class ContainerRun {
   }
 
   #settle(container: WebContainer, recording: Recording): void {
-    const keeper = new RecordingMirror(this.#relay, recording, () =>
+    const mirror = new RecordingMirror(this.#relay, recording, () =>
       this.#lose('It hasn’t responded for eight seconds.'),
     );
-    this.#keeper = keeper;
+    this.#mirror = mirror;
     this.#relay.onCrash = (message) => {
       this.#lose(message);
       return true;
@@ -111,11 +111,11 @@ export class ContainerRun {
 
   /** Restores the lab in the page from its last recording, after the container or the lab died. */
   #lose(why: string): void {
-    const keeper = this.#keeper;
-    if (keeper === undefined) return;
+    const mirror = this.#mirror;
+    if (mirror === undefined) return;
     this.#tearDown();
     this.#state.value = { kind: 'failed', failure: this.#lost(why) };
-    const { recent, recording } = keeper;
+    const { recent, recording } = mirror;
     if (recording === undefined) {
       this.#relay.startAt(this.#home);
       this.#session.open();
@@ -127,8 +127,8 @@ export class ContainerRun {
   }
 
   #tearDown(): void {
-    this.#keeper?.stop();
-    this.#keeper = undefined;
+    this.#mirror?.stop();
+    this.#mirror = undefined;
     this.#relay.onCrash = undefined;
     this.#session.removeExternalTerminal(SHELL);
     this.#container?.teardown();
@@ -140,7 +140,7 @@ export class ContainerRun {
   }
 
   get #overflow(): string {
-    return formatOverflow(this.#session.keeper?.inputs.value ?? []);
+    return formatOverflow(this.#session.recordStore?.inputs.value ?? []);
   }
 
   #failureOf(error: unknown): Failure {

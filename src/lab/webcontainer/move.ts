@@ -15,22 +15,22 @@ import { StandbyLab } from './standby-lab.ts';
 export async function moveLab(relay: Relay, host: LabHost): Promise<Recording> {
   const { run } = relay;
   relay.slowDown();
-  const arrival = new StandbyLab(host);
+  const standby = new StandbyLab(host);
   try {
     const first = await relay.record(0);
-    await arrival.open(relay.lesson, first.seed);
-    await arrival.replay(first);
+    await standby.open(relay.lesson, first.seed);
+    await standby.replay(first);
     const known = first.record.length;
     if (relay.run !== run) throw new Error('The lab was reset during the move.');
     relay.hold();
     const rest = await relay.record(known);
     if (rest.isIncomplete) throw new Error('This lab’s history is too long to replay.');
-    await arrival.replay(rest);
-    relay.exchange(arrival.connection, host);
-    arrival.handOver((reply) => relay.handleReply(reply));
+    await standby.replay(rest);
+    relay.exchange(standby.connection, host);
+    standby.handOver((reply) => relay.handleReply(reply));
     return { ...rest, since: 0, record: [...first.record, ...rest.record] };
   } catch (error) {
-    arrival.connection.close();
+    standby.connection.close();
     throw error;
   } finally {
     relay.release();
@@ -49,26 +49,26 @@ export async function reviveLab(
 ): Promise<void> {
   relay.hold();
   // Forward scenes, so that the reader sees the replay and the watchdog doesn't time out.
-  const arrival = new StandbyLab(host, (picture) => relay.handleReply(picture));
+  const standby = new StandbyLab(host, (reply) => relay.handleReply(reply));
   try {
-    await arrival.open(relay.lesson, recording.seed);
+    await standby.open(relay.lesson, recording.seed);
     const passed = [...new Set([...recording.passed, ...relay.passed])];
-    await arrival.replay({ ...recording, passed });
+    await standby.replay({ ...recording, passed });
   } catch (error) {
-    arrival.connection.close();
+    standby.connection.close();
     throw error;
   }
-  relay.exchange(arrival.connection, host);
-  for (const screen of arrival.screens) relay.handleReply(screen);
-  arrival.handOver((reply) => relay.handleReply(reply));
-  for (const request of recording.isIncomplete ? [] : recent) arrival.connection.send(request);
+  relay.exchange(standby.connection, host);
+  for (const screen of standby.screens) relay.handleReply(screen);
+  standby.handOver((reply) => relay.handleReply(reply));
+  for (const request of recording.isIncomplete ? [] : recent) standby.connection.send(request);
   await waitForSolution(relay);
   relay.release();
 }
 
 /** The interval and maximum number of polls while a solution finishes. */
-const LOOK_MS = 50;
-const LOOKS_MAX = 100;
+const POLL_MS = 50;
+const POLLS_MAX = 100;
 
 /**
  * Waits for a running solution to finish. Otherwise the reader's queued input would be mixed into
@@ -76,9 +76,9 @@ const LOOKS_MAX = 100;
  */
 async function waitForSolution(relay: Relay): Promise<void> {
   relay.resumeClock();
-  for (let looks = 0; looks < LOOKS_MAX; looks++) {
+  for (let polls = 0; polls < POLLS_MAX; polls++) {
     const { solving } = await relay.record(Number.MAX_SAFE_INTEGER);
     if (solving.lines.length === 0) return;
-    await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
+    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
 }

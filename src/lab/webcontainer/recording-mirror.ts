@@ -7,7 +7,7 @@ const BEAT_MS = 2_000;
 const SILENT_BEATS_MAX = 4;
 
 /** Keys that start or stop something: Enter, Tab, Ctrl-C and Ctrl-D. */
-const ACTING = /[\r\n\t\u0003\u0004]/;
+const SUBMITTING_KEYS = /[\r\n\t\u0003\u0004]/;
 
 /**
  * Keeps a copy of the recording of a lab in a WebContainer, in case the container dies. Polling for
@@ -23,7 +23,7 @@ export class RecordingMirror {
   #recording: Recording | undefined;
   #recent: LabRequest[] = [];
   #silentBeats = 0;
-  #isAsking = false;
+  #isFetching = false;
   /** Whether another command started while a poll was in flight. */
   #isBehind = false;
 
@@ -33,14 +33,14 @@ export class RecordingMirror {
     this.#onSilent = onSilent;
     relay.onChange = (request) => {
       this.#recent.push(request);
-      if (request.type === 'type' && !ACTING.test(request.text)) return;
-      if (this.#isAsking) this.#isBehind = true;
+      if (request.type === 'type' && !SUBMITTING_KEYS.test(request.text)) return;
+      if (this.#isFetching) this.#isBehind = true;
       else this.#ask();
     };
     relay.onOpen = () => {
       this.#recording = undefined;
       this.#recent = [];
-      this.#isAsking = this.#isBehind = false;
+      this.#isFetching = this.#isBehind = false;
     };
     this.#timer = setInterval(() => this.#beat(), BEAT_MS);
   }
@@ -61,7 +61,7 @@ export class RecordingMirror {
   }
 
   #beat(): void {
-    if (!this.#isAsking) {
+    if (!this.#isFetching) {
       this.#ask();
       return;
     }
@@ -72,7 +72,7 @@ export class RecordingMirror {
   }
 
   #ask(): void {
-    this.#isAsking = true;
+    this.#isFetching = true;
     this.#isBehind = false;
     // A crash is reported separately, through the relay.
     this.#catchUp().catch(() => undefined);
@@ -82,12 +82,12 @@ export class RecordingMirror {
     const { run } = this.#relay;
     const { record = [] } = this.#recording ?? {};
     const asked = this.#recent.length;
-    const news = await this.#relay.record(record.length);
+    const update = await this.#relay.record(record.length);
     if (run !== this.#relay.run) return;
-    this.#recording = { ...news, since: 0, record: [...record, ...news.record] };
+    this.#recording = { ...update, since: 0, record: [...record, ...update.record] };
     this.#recent = this.#recent.slice(asked);
     this.#silentBeats = 0;
-    this.#isAsking = false;
+    this.#isFetching = false;
     if (this.#isBehind) this.#ask();
   }
 }

@@ -26,13 +26,13 @@ export class StandbyLab {
   /** The latest reply of each type, delivered at the handover. */
   readonly #latest = new Map<LabReply['type'], LabReply>();
   readonly #printed = new Map<string, string>();
-  readonly #onPicture: ((reply: LabReply) => void) | undefined;
+  readonly #onScene: ((reply: LabReply) => void) | undefined;
   #waiting: ((reply: LabReply) => void) | undefined;
   #pass: ((reply: LabReply) => void) | undefined;
 
-  /** `onPicture` receives the scenes produced during the replay. */
-  constructor(host: LabHost, onPicture?: (reply: LabReply) => void) {
-    this.#onPicture = onPicture;
+  /** `onScene` receives the scenes produced during the replay. */
+  constructor(host: LabHost, onScene?: (reply: LabReply) => void) {
+    this.#onScene = onScene;
     this.#failed = new Promise((_, reject) => {
       this.#fail = reject;
     });
@@ -88,7 +88,7 @@ export class StandbyLab {
       const earlier = this.#latest.get('scene');
       const merged = mergeSceneReplies(earlier?.type === 'scene' ? earlier : undefined, reply);
       this.#latest.set('scene', merged);
-      this.#onPicture?.(merged);
+      this.#onScene?.(merged);
     }
     if (reply.type === 'output') {
       const before = this.#printed.get(reply.terminal) ?? '';

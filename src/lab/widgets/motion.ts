@@ -1,12 +1,12 @@
 import { signal } from '@preact/signals';
 
 /** Tracks the `prefers-reduced-motion` setting. */
-export const stillMotion = signal(false);
+export const prefersReducedMotion = signal(false);
 
 if (typeof matchMedia === 'function') {
   const query = matchMedia('(prefers-reduced-motion: reduce)');
   const read = (): void => {
-    stillMotion.value = query.matches;
+    prefersReducedMotion.value = query.matches;
   };
   query.addEventListener('change', read);
   read();

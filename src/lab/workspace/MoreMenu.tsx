@@ -1,5 +1,5 @@
 import type { Signal } from '@preact/signals';
-import { embedding, pageAddress } from '../embed/embedding.ts';
+import { embedding, pageUrl } from '../embed/embedding.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import type { Relay } from '../session/relay.ts';
 import type { ContainerState } from '../webcontainer/container-state.ts';
@@ -42,7 +42,7 @@ export default function MoreMenu({ session, relay, state }: Props) {
       <ContainerSwitch session={session} relay={relay} state={state} />
       <hr />
       {embedding() !== undefined && (
-        <a href={pageAddress()} target="_blank" rel="noopener">
+        <a href={pageUrl()} target="_blank" rel="noopener">
           Open the page
         </a>
       )}

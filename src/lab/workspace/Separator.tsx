@@ -1,6 +1,12 @@
 import { signal, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { measure, move, remember, restore, type Border } from './borders.ts';
+import {
+  measurePane,
+  resizePane,
+  savePosition,
+  restorePosition,
+  type Divider,
+} from './dividers.ts';
 
 /** How far an arrow key moves a border, in percent. */
 const STEP = 2;
@@ -25,21 +31,21 @@ export function ResizeButton() {
  * A pane border that can be dragged or moved with the arrow keys. Enter or a double click resets it
  * to its default position.
  */
-export default function Separator({ border }: { border: Border }) {
+export default function Separator({ border }: { border: Divider }) {
   const { axis, label, max, min } = border;
   const share = useSignal(min);
-  const drag = useRef<{ from: number; own: number; whole: number }>();
+  const drag = useRef<{ from: number; paneSize: number; parentSize: number }>();
   const read = (): void => {
-    const { own, whole } = measure(border);
-    share.value = Math.round((own / whole) * 100);
+    const { paneSize, parentSize } = measurePane(border);
+    share.value = Math.round((paneSize / parentSize) * 100);
   };
   useEffect(() => {
-    restore(border);
+    restorePosition(border);
     read();
   }, []);
   const go = (to: number | undefined): void => {
-    move(border, to);
-    remember(border);
+    resizePane(border, to);
+    savePosition(border);
     read();
   };
   const placeOf = (event: PointerEvent): number => (axis === 'x' ? event.clientX : event.clientY);
@@ -70,18 +76,18 @@ export default function Separator({ border }: { border: Border }) {
       }}
       onDblClick={() => go(undefined)}
       onPointerDown={(event) => {
-        drag.current = { from: placeOf(event), ...measure(border) };
+        drag.current = { from: placeOf(event), ...measurePane(border) };
         event.currentTarget.setPointerCapture(event.pointerId);
       }}
       onPointerMove={(event) => {
         if (drag.current === undefined) return;
-        const { from, own, whole } = drag.current;
-        move(border, ((own + placeOf(event) - from) / whole) * 100);
+        const { from, paneSize, parentSize } = drag.current;
+        resizePane(border, ((paneSize + placeOf(event) - from) / parentSize) * 100);
         read();
       }}
       onLostPointerCapture={() => {
         drag.current = undefined;
-        remember(border);
+        savePosition(border);
       }}
     />
   );

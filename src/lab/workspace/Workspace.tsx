@@ -3,11 +3,11 @@ import type { ComponentChildren } from 'preact';
 import type { LabSession } from '../session/lab-session.ts';
 import type { Relay } from '../session/relay.ts';
 import type { ContainerState } from '../webcontainer/container-state.ts';
-import { pictureBorder, textBorder } from './borders.ts';
+import { diagramDivider, textDivider } from './dividers.ts';
 import ContainerNote from '../webcontainer/ContainerNote.tsx';
 import FailureNote from '../session/FailureNote.tsx';
 import InvitationCard from '../records/InvitationCard.tsx';
-import LabHead from './LabHead.tsx';
+import LabHeader from './LabHeader.tsx';
 import LazyManifests from '../manifests/LazyManifests.tsx';
 import MoreMenu from './MoreMenu.tsx';
 import Narration from '../narration/Narration.tsx';
@@ -45,7 +45,7 @@ export default function Workspace({ session, relay, next, card }: WorkspaceProps
   const hasSteps = session.words.steps.length > 0 && !card;
   const cardTab = hasSteps ? 'Step' : undefined;
   const more = <MoreMenu session={session} relay={relay} state={container} />;
-  const isMoreInHead = isNarrowWindow.value || isInvited;
+  const isMenuInHeader = isNarrowWindow.value || isInvited;
   return (
     <div
       class={isInvited ? 'q-workspace is-invited' : 'q-workspace'}
@@ -54,15 +54,15 @@ export default function Workspace({ session, relay, next, card }: WorkspaceProps
       data-files-enlarged={session.isFilesAbove.value || undefined}
       data-terminal={session.terminalSize.mode.value}
     >
-      <Separator border={textBorder} />
-      <LabHead
+      <Separator border={textDivider} />
+      <LabHeader
         session={session}
         cardTab={cardTab}
-        more={isMoreInHead && more}
+        more={isMenuInHeader && more}
         pageCard={!isInvited && card}
       >
         {hasSteps && !isInvited && <Steps session={session} next={next} />}
-      </LabHead>
+      </LabHeader>
       {hasSteps && isNarrowWindow.value && <DoneNote session={session} />}
       <ContainerNote state={container} />
       <RecordNote session={session} />
@@ -77,7 +77,7 @@ export default function Workspace({ session, relay, next, card }: WorkspaceProps
           <TraceButton session={session} />
           <PauseButton session={session} />
           <ClockMenu session={session} relay={relay} />
-          {!isMoreInHead && more}
+          {!isMenuInHeader && more}
         </ToolbarActions>
       </div>
       <Stage session={session} />
@@ -86,7 +86,7 @@ export default function Workspace({ session, relay, next, card }: WorkspaceProps
           <Narration session={session} />
         </TraceBar>
       </div>
-      <Separator border={pictureBorder} />
+      <Separator border={diagramDivider} />
       <MemberStrip session={session} />
       <Terminals session={session} relay={relay} />
     </div>

@@ -61,16 +61,16 @@ async function load(columns: number, ...lines: string[]): Promise<LabSession> {
   return session;
 }
 
-const saved = ({ keeper }: LabSession): string[] => previewActions(keeper!.inputs.value);
+const saved = ({ recordStore }: LabSession): string[] => previewActions(recordStore!.inputs.value);
 
 it.each(['hang', 'sleep 4; hang'])('reopens just before `%s` and names it', async (line) => {
   (await load(90, 'echo kept', line)).close();
   const session = await load(100);
   await pass(25);
   expect([session.boot.value, session.failure.value]).toEqual(['ready', undefined]);
-  expect(session.keeper!.note.value).toContain(`after \`${line}\` on workstation`);
+  expect(session.recordStore!.note.value).toContain(`after \`${line}\` on workstation`);
   expect(saved(session)).toEqual(['`echo kept` on workstation']);
-  expect(previewActions(branchesOf(session.keeper!).all.value[0]!.inputs)).toHaveLength(2);
+  expect(previewActions(branchesOf(session.recordStore!).all.value[0]!.inputs)).toHaveLength(2);
   session.close();
   expect(saved(await load(110))).toEqual(['`echo kept` on workstation']);
 });
@@ -80,14 +80,14 @@ it('notices a hang without a key press, even in the first command', async () => 
   await pass(20);
   expect(session.failure.value?.what).toContain('hasn’t responded');
   session.open();
-  expect(session.keeper!.note.value).toContain('`sleep 2; hang`');
+  expect(session.recordStore!.note.value).toContain('`sleep 2; hang`');
 });
 
 it('blames the running command, quoted exactly, and not one typed ahead', async () => {
   const session = await load(80, 'sleep `echo 3`; hang', 'echo innocent');
   await pass(20);
   session.open();
-  expect(splitCodeSpans(session.keeper!.note.value)[1]).toBe('sleep `echo 3`; hang');
+  expect(splitCodeSpans(session.recordStore!.note.value)[1]).toBe('sleep `echo 3`; hang');
   expect(saved(session)).toEqual([]);
 });
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { stackedTopology } from '../../../labs/topology/spec.ts';
 import { drawView } from '../../../src/diagram/index.ts';
-import { hideComponents, hideServices } from '../../../src/diagram/introduced.ts';
+import { hideComponents, hideServices } from '../../../src/diagram/hide-components.ts';
 import { summarize } from '../../../src/diagram/summary.ts';
 import { madeUpScene } from './made-up-scene.ts';
 import { SIZES } from './sizes.ts';

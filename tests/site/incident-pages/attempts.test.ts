@@ -68,7 +68,7 @@ describe('stored formats', () => {
 describe('an attempt', () => {
   test('keeps the help from the page and the terminal across a rewind and a reload', () => {
     const play = openAttempt('3aaaaa');
-    play.takeHelp({ hints: 1, isDiagramLive: true });
+    play.recordHelp({ hints: 1, isDiagramLive: true });
     report(play, { hintsShown: 2 });
     report(play);
     expect(play.isAnswered.value).toBe(false);
@@ -79,14 +79,14 @@ describe('an attempt', () => {
   test('shows hints even if the browser stores nothing', () => {
     storage.room = 0;
     const play = openAttempt('3aaaaa');
-    play.takeHelp({ hints: 1 });
-    play.takeHelp({ isDiagramLive: true });
+    play.recordHelp({ hints: 1 });
+    play.recordHelp({ isDiagramLive: true });
     expect(play.help.value).toMatchObject({ hints: 1, isDiagramLive: true });
   });
 
   test('stores its first result, with the live diagram as a hint', () => {
     const play = openAttempt('3aaaaa');
-    play.takeHelp({ hints: 1, isDiagramLive: true });
+    play.recordHelp({ hints: 1, isDiagramLive: true });
     report(play, { resolvedUs: 190e6 });
     report(play, { resolvedUs: 130e6, isSolutionShown: true });
     expect(play.result.value).toMatchObject({ hints: 2, seconds: 90, isSolutionShown: false });

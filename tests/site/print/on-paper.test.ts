@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { putOnPaper } from '../../../src/components/print/on-paper.ts';
+import { toPrintHtml } from '../../../src/components/print/print-html.ts';
 
 const slugs = ['quorum', 'glossary'];
-const paper = (html: string): string => putOnPaper(html, 'quorum', slugs);
+const paper = (html: string): string => toPrintHtml(html, 'quorum', slugs);
 
 test('links to pages in the printed document become internal anchors', () => {
   const links = ['#stop-one', '/glossary/#member', '/learn/k8s/glossary/', '/quorum/#step-write'];

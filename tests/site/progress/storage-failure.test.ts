@@ -2,9 +2,9 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { RecordedInput } from '../../../labs/host/protocol/protocol.ts';
 import { words } from '../../../labs/lessons/quorum/steps.ts';
-import { keepAnswer } from '../../../src/components/quiz/answers.ts';
+import { saveAnswer } from '../../../src/components/quiz/answers.ts';
 import { setPending } from '../../../src/components/quiz/pending-predictions.ts';
-import { keepRevealed } from '../../../src/components/quiz/revealed-predictions.ts';
+import { saveRevealed } from '../../../src/components/quiz/revealed-predictions.ts';
 import { LeaveGuard } from '../../../src/components/storage/leave-guard.ts';
 import { setCurrentAttempt } from '../../../src/incidents/attempts.ts';
 import { addResults } from '../../../src/incidents/results.ts';
@@ -64,10 +64,10 @@ test.each(['full', 'blocked'])(
     if (how === 'blocked') vi.stubGlobal('localStorage', null);
     writeStored('quorate:setting', undefined);
     expect(unsaved.size).toBe(0);
-    await expectNotice(() => keepAnswer('asked', 'One'));
-    await expectNotice(() => keepAnswer('guessed', 'Two'));
+    await expectNotice(() => saveAnswer('asked', 'One'));
+    await expectNotice(() => saveAnswer('guessed', 'Two'));
     await expectNotice(() => setPending('guessed', true));
-    await expectNotice(() => keepRevealed('shown'));
+    await expectNotice(() => saveRevealed('shown'));
     await expectNotice(() => addResults('dns', [result]));
     await expectNotice(() => setCurrentAttempt('dns', '1aaaaa'));
     await expectNotice(() => saveSteps({ ...words, steps: words.steps.slice(0, 2) }, ['write']));
@@ -88,16 +88,16 @@ test.each(['full', 'blocked'])(
 
 test('the next write that succeeds also stores what was refused', () => {
   storage.room = 0;
-  keepAnswer('first', 'One');
+  saveAnswer('first', 'One');
   storage.room = Infinity;
-  keepAnswer('second', 'Two');
+  saveAnswer('second', 'Two');
   expect(storage.getItem('quorate:answers:1:/quorum')).toBe('{"first":["One"],"second":["Two"]}');
   expect(unsaved.size).toBe(0);
 });
 
 test('a lab, its previous runs and unsaved edits are offered as files', async () => {
   const session = new LabSession(words, { host: vi.fn() });
-  const keeper = session.keeper!;
+  const keeper = session.recordStore!;
   reportUnsavedLab(session);
   storage.room = 0;
   const open = async ([file]: readonly File[]): Promise<unknown> =>
@@ -136,7 +136,7 @@ test('a previous run that doesn’t fit leaves the stored ones alone', () => {
 test('leaving would lose refused progress until it’s exported or stored', () => {
   const guard = new LeaveGuard();
   storage.room = 0;
-  keepAnswer('first', 'One');
+  saveAnswer('first', 'One');
   guard.markRefused();
   expect(guard.wouldLoseWork).toBe(true);
   guard.markExported();
@@ -144,13 +144,13 @@ test('leaving would lose refused progress until it’s exported or stored', () =
   guard.markRefused();
   expect(guard.wouldLoseWork).toBe(true);
   storage.room = Infinity;
-  keepAnswer('second', 'Two');
+  saveAnswer('second', 'Two');
   expect(guard.wouldLoseWork).toBe(false);
 });
 
 test('leaving would lose an unsaved lab that changed since its download', async () => {
   const session = new LabSession(words, { host: vi.fn() });
-  const keeper = session.keeper!;
+  const keeper = session.recordStore!;
   reportUnsavedLab(session);
   storage.room = 0;
   await expectNotice(() => keeper.exchange(record(['date'])));

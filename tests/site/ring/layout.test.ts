@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { cardLines, LINE_PX } from '../../../src/lab/ring/card-lines.ts';
-import { around, overlaps, touches } from '../../../src/lab/ring/geometry.ts';
+import { rectAround, overlaps, touches } from '../../../src/lab/ring/geometry.ts';
 import { layOutFigure, layOutRing } from '../../../src/lab/ring/layout.ts';
 import type { HostView } from '../../../src/lab/ring/ring-state.ts';
 
@@ -48,7 +48,7 @@ describe.each(STAGES)('a stage of $width×$height', (stage) => {
           `${a}–${b} crosses a card`,
         )
         .toBe(false);
-      const mark = around(handle, { width: 18, height: 18 });
+      const mark = rectAround(handle, { width: 18, height: 18 });
       expect
         .soft(
           boxes.some((box) => overlaps(mark, box)),
@@ -81,7 +81,8 @@ test.each(STAGES)(
     const crossed = links.filter((link) =>
       links.some(
         (other) =>
-          other !== link && touches(other.route, around(link.handle, { width: 18, height: 18 })),
+          other !== link &&
+          touches(other.route, rectAround(link.handle, { width: 18, height: 18 })),
       ),
     );
     expect(crossed).toEqual([]);

@@ -16,7 +16,7 @@ class Reader {
   readonly lab = new ServerHost();
   readonly relay = new Relay(this.lab.host);
   readonly session = new LabSession(words, { host: this.relay.host });
-  readonly traveller = new Rewinder(this.session, this.session.keeper!, this.relay);
+  readonly traveller = new Rewinder(this.session, this.session.recordStore!, this.relay);
   screen = '';
 
   constructor() {
@@ -25,7 +25,7 @@ class Reader {
   }
 
   get done(): string[] {
-    return actionsOf(this.session.keeper!.inputs.value).map(({ name }) => name);
+    return actionsOf(this.session.recordStore!.inputs.value).map(({ name }) => name);
   }
 
   get isStopped(): boolean {
@@ -41,7 +41,7 @@ class Reader {
   }
 
   async goBefore(name: string): Promise<void> {
-    const actions = actionsOf(this.session.keeper!.inputs.value);
+    const actions = actionsOf(this.session.recordStore!.inputs.value);
     await this.traveller.goBefore(actions.find((action) => action.name.includes(name))!);
   }
 }
@@ -57,7 +57,7 @@ it('rewinds to before a fault, branches, and returns to the previous run', async
   await reader.goBefore('Stop etcd');
   expect(reader.done).toEqual(first.slice(0, 1));
   await vi.waitFor(() => expect(reader.isStopped).toBe(false), 20_000);
-  expect(reader.traveller.ways.all.value).toHaveLength(1);
+  expect(reader.traveller.branches.all.value).toHaveLength(1);
   expect(reader.lab.running).toBe(1);
   await reader.run('etcdctl put colour green');
 
@@ -66,11 +66,11 @@ it('rewinds to before a fault, branches, and returns to the previous run', async
   const later = new Reader();
   await vi.waitFor(() => expect(later.session.boot.value).toBe('ready'), 20_000);
   expect(later.done.at(-1)).toContain('green');
-  const [left] = later.traveller.ways.all.value;
+  const [left] = later.traveller.branches.all.value;
   await later.traveller.take(left!, 'it');
   expect(later.done).toEqual(first);
   await vi.waitFor(() => expect(later.isStopped).toBe(true), 20_000);
-  const ways = later.traveller.ways.all.value.map((way) => actionsOf(way.inputs).at(-1)?.name);
+  const ways = later.traveller.branches.all.value.map((way) => actionsOf(way.inputs).at(-1)?.name);
   expect(ways).toEqual(['`etcdctl put colour green` on workstation']);
   later.session.close();
 });
@@ -95,7 +95,7 @@ it('runs what is typed, clicked and saved during a rewind on the restored lab', 
     () => expect(reader.done).toEqual(names.map((name) => expect.stringContaining(name))),
     20_000,
   );
-  expect(actionsOf(rewinder.ways.all.value[0]!.inputs)).toHaveLength(2);
+  expect(actionsOf(rewinder.branches.all.value[0]!.inputs)).toHaveLength(2);
 
   void reader.goBefore('first');
   session.runCommand('echo cancelled');
@@ -116,7 +116,7 @@ it('keeps a previous run stored if there is no room to make it the current one',
     if (key.startsWith('quorate:record:')) throw new DOMException('Full', 'QuotaExceededError');
     setItem(key, text);
   };
-  await reader.traveller.take(reader.traveller.ways.all.value[0]!, 'it');
+  await reader.traveller.take(reader.traveller.branches.all.value[0]!, 'it');
   expect(storage.getItem('quorate:ways:quorum')).toBe(before);
   reader.session.close();
 });
@@ -134,8 +134,8 @@ it('shows the steps as they were at the moment it rewinds to', async () => {
   await reader.goBefore('put course');
   await expectStep(1);
   expect(session.shownStep.value).toBe(words.steps[1]!.id);
-  expect(session.keeper!.record?.head.passed).toEqual([words.steps[0]!.id]);
-  await rewinder.take(rewinder.ways.all.value[0]!, 'it');
+  expect(session.recordStore!.record?.head.passed).toEqual([words.steps[0]!.id]);
+  await rewinder.take(rewinder.branches.all.value[0]!, 'it');
   await expectStep(2);
   session.close();
 });

@@ -14,7 +14,7 @@ export type RunMode = 'systemd service' | 'static pod' | 'DaemonSet pod';
 export function runModeOf(scene: Scene, component: ComponentState): RunMode {
   if (component.name === 'kube-proxy') return 'DaemonSet pod';
   const isPod =
-    component.name.startsWith('kube-') || findProcess(scene, component)?.keeper === 'kubelet';
+    component.name.startsWith('kube-') || findProcess(scene, component)?.supervisor === 'kubelet';
   return isPod ? 'static pod' : 'systemd service';
 }
 

@@ -22,7 +22,7 @@ export function linkActions(scene: Scene, a: string, b: string): Action[] {
     ...(links.length > 0 ? [restore(a, b, 'Restore network')] : []),
     ...(open.length > 0 ? [{ ...partition(scene, a, b, 'Partition'), isMain: true }] : []),
     ...(has('slow') ? [] : [delay(a, b)]),
-    ...(has('lossy') ? [] : [dropSome(a, b)]),
+    ...(has('lossy') ? [] : [packetLossAction(a, b)]),
     ...open.map(([from, to]) => blockOneWay(scene, from, to)),
   ];
 }
@@ -75,7 +75,7 @@ function delay(from: string, to: string): Action {
   };
 }
 
-function dropSome(from: string, to: string): Action {
+function packetLossAction(from: string, to: string): Action {
   return {
     label: `Drop ${LOSS_PERCENT}% of packets`,
     fault: { kind: 'lossy', from, to, percent: LOSS_PERCENT },

@@ -52,14 +52,14 @@ function stateFacts(scene: Scene, component: ComponentState): Fact[] {
   const process = findProcess(scene, component);
   if (component.status === 'absent') return [fact('Set up by', setUpBy(component))];
   if (!process || component.status === 'off') return [];
-  const { etcd, apiserver, balancer, router, keeper, isWanted } = process;
+  const { etcd, apiserver, balancer, router, supervisor, isWanted } = process;
   const election = process.manager ?? process.scheduler;
   const quorum = component.name === 'etcd' ? quorumOf(scene) : undefined;
   const always = [
     fact(
       'Manifest',
-      keeper === 'kubelet' && !isWanted && bad('missing from /etc/kubernetes/manifests'),
-      keeper === 'kubelet' &&
+      supervisor === 'kubelet' && !isWanted && bad('missing from /etc/kubernetes/manifests'),
+      supervisor === 'kubelet' &&
         isWanted &&
         component.status === 'stopped' &&
         bad('present, but the kubelet isn’t running it: check the kubelet’s log'),

@@ -5,7 +5,7 @@
 import type { Reproduction } from '../../troubleshooting/problem.ts';
 
 /** The problem that choose.ts put on the lab's element, if the address names one. */
-export function addressedProblem(root: HTMLElement): Reproduction | undefined {
+export function problemFromUrl(root: HTMLElement): Reproduction | undefined {
   const json = root.dataset['problem'];
   return json === undefined ? undefined : (JSON.parse(json) as Reproduction);
 }

@@ -13,7 +13,7 @@ interface Props {
 /**
  * Reserves space for the timeline and loads it once the lab is ready, so it can't delay startup.
  */
-export default function TimelinePlace({ session, relay }: Props) {
+export default function LazyTimeline({ session, relay }: Props) {
   const timeline = useSignal<{ readonly View: typeof Timeline } | undefined>(undefined);
   const isReady = session.boot.value === 'ready';
   useEffect(() => {
@@ -26,5 +26,5 @@ export default function TimelinePlace({ session, relay }: Props) {
     void load().catch(() => undefined);
   }, [isReady]);
   const { View } = timeline.value ?? {};
-  return <div class="q-timeline">{View && <View traveller={rewinderOf(session, relay)} />}</div>;
+  return <div class="q-timeline">{View && <View rewinder={rewinderOf(session, relay)} />}</div>;
 }

@@ -1,7 +1,7 @@
 import { readText, writeText } from './stored.ts';
 
 /** Stores every change or none, so a full storage can't leave parts of two different values. */
-export function writeTogether(changes: ReadonlyMap<string, string | undefined>): boolean {
+export function writeAtomically(changes: ReadonlyMap<string, string | undefined>): boolean {
   const written: [key: string, before: string | undefined][] = [];
   for (const [key, text] of changes) {
     const before = readText(key);

@@ -4,14 +4,14 @@ import type { IncidentPlay } from '../../incidents/incident-play.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 
 /** Whether the ticket replaces the diagram. A phone uses `shownPart` instead. */
-export const isTicketOnStage = signal(true);
+export const isTicketShown = signal(true);
 
 /** Shows the live diagram. The button that asked for it disappears, so its tab takes the focus. */
 export function showLiveStatus(session: LabSession, play: IncidentPlay): void {
-  play.takeHelp({ isDiagramLive: true });
+  play.recordHelp({ isDiagramLive: true });
   session.shownPart.value = 'picture';
   session.terminalSize.restore();
-  isTicketOnStage.value = false;
+  isTicketShown.value = false;
   setTimeout(() => {
     const tab = document.getElementById(`q-view-tab-${session.diagram.tab.peek()}`);
     tab?.focus({ preventScroll: true });
@@ -22,7 +22,7 @@ export function showLiveStatus(session: LabSession, play: IncidentPlay): void {
 export function showGuideSection(session: LabSession, id: string, takesFocus: boolean): void {
   session.shownPart.value = 'step';
   session.terminalSize.restore();
-  isTicketOnStage.value = true;
+  isTicketShown.value = true;
   // The heading may exist only after the next render.
   setTimeout(() => {
     const heading = document.getElementById(id);

@@ -5,7 +5,7 @@
  */
 import { readStored, writeStored } from '../browser-storage/stored.ts';
 
-export interface Border {
+export interface Divider {
   readonly label: string;
   /** The axis that the border moves along. */
   readonly axis: 'x' | 'y';
@@ -18,7 +18,7 @@ export interface Border {
   readonly max: number;
 }
 
-export const textBorder: Border = {
+export const textDivider: Divider = {
   label: 'Text width',
   axis: 'x',
   part: '.split-text',
@@ -28,7 +28,7 @@ export const textBorder: Border = {
   max: 60,
 };
 
-export const pictureBorder: Border = {
+export const diagramDivider: Divider = {
   label: 'Diagram height',
   axis: 'y',
   part: '.q-view-stage',
@@ -38,26 +38,26 @@ export const pictureBorder: Border = {
   max: 75,
 };
 
-/** Returns the sizes of the pane (`own`) and its parent (`whole`), in pixels. */
-export function measure({ axis, part }: Border): { own: number; whole: number } {
+/** Returns the sizes of the pane (`paneSize`) and its parent (`parentSize`), in pixels. */
+export function measurePane({ axis, part }: Divider): { paneSize: number; parentSize: number } {
   const element = document.querySelector<HTMLElement>(part);
   const size = axis === 'x' ? 'offsetWidth' : 'offsetHeight';
-  return { own: element?.[size] ?? 0, whole: element?.parentElement?.[size] || 1 };
+  return { paneSize: element?.[size] ?? 0, parentSize: element?.parentElement?.[size] || 1 };
 }
 
 /** Sets the pane's size in percent. Undefined resets it to the default. */
-export function move({ max, min, property }: Border, share: number | undefined): void {
+export function resizePane({ max, min, property }: Divider, share: number | undefined): void {
   const { style } = document.documentElement;
   if (share === undefined) style.removeProperty(property);
   else style.setProperty(property, `${Math.min(max, Math.max(min, share)).toFixed(2)}%`);
 }
 
-export function remember({ key, property }: Border): void {
+export function savePosition({ key, property }: Divider): void {
   writeStored(key, document.documentElement.style.getPropertyValue(property) || undefined);
 }
 
 /** Applies the saved position, if there is one. */
-export function restore(border: Border): void {
+export function restorePosition(border: Divider): void {
   const stored = Number.parseFloat(String(readStored(border.key)));
-  if (!Number.isNaN(stored)) move(border, stored);
+  if (!Number.isNaN(stored)) resizePane(border, stored);
 }

@@ -19,7 +19,7 @@ export const EMPTY_LINE = '\x05\x15';
  * Queues commands for one terminal and types each at a prompt. If it were typed earlier, the
  * running command, such as `ssh`, could consume it as input.
  */
-export class PromptWatch {
+export class PromptWatcher {
   readonly #type: (text: string) => void;
   readonly #waiting: { command: string; onTyped: () => void }[] = [];
   /** The output since bash started reading a line, or undefined if it isn't reading one. */
@@ -55,9 +55,12 @@ export class PromptWatch {
 
   /** Call with all of the terminal's output. */
   handleOutput(output: string): void {
-    const [asked, heard] = [output.lastIndexOf(PASTE_MODE_ON), output.lastIndexOf(PASTE_MODE_OFF)];
-    if (heard !== -1) this.#takePrompt();
-    if (asked > heard) this.#asked = new PlainScreen(LINES_MAX);
+    const [asked, pasteOffAt] = [
+      output.lastIndexOf(PASTE_MODE_ON),
+      output.lastIndexOf(PASTE_MODE_OFF),
+    ];
+    if (pasteOffAt !== -1) this.#takePrompt();
+    if (asked > pasteOffAt) this.#asked = new PlainScreen(LINES_MAX);
     this.#asked?.write(output.slice(Math.max(0, asked)));
     if (this.#asked?.lines.some((line) => PROMPT.test(line))) this.#hasPrompt = true;
     this.#maybeType();

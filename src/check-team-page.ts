@@ -16,7 +16,7 @@ const TAG = /<([A-Z]\w*)/g;
 const SHOWN = /^```.*?^```|`[^`\n]*`/gms;
 
 /** Returns an error message, or '' if the page is fine. `courseFiles` lists the allowed imports. */
-export function findTextFault(bytes: Uint8Array, courseFiles: readonly string[]): string {
+export function findPageError(bytes: Uint8Array, courseFiles: readonly string[]): string {
   let whole: string;
   try {
     whole = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
@@ -30,9 +30,9 @@ export function findTextFault(bytes: Uint8Array, courseFiles: readonly string[])
   const [quoted] = text.matchAll(TYPOGRAPHIC);
   if (quoted) return `${at(quoted)} has typographic quotes where code needs straight ones, ' or ".`;
 
-  const strange = [...text.matchAll(IMPORT)].find(([, file]) => !courseFiles.includes(file!));
-  if (strange) {
-    return `${at(strange)} imports '${strange[1]}'. The course has ${courseFiles.join(', ')}.`;
+  const foreign = [...text.matchAll(IMPORT)].find(([, file]) => !courseFiles.includes(file!));
+  if (foreign) {
+    return `${at(foreign)} imports '${foreign[1]}'. The course has ${courseFiles.join(', ')}.`;
   }
 
   for (const tag of text.matchAll(TAG)) {

@@ -5,7 +5,7 @@
  * Ids are prefixed with the slug to keep them unique. Headings lose theirs, because a heading's
  * permalink belongs to the original page. Only markup that Astro generates is supported.
  */
-export function putOnPaper(html: string, slug: string, slugs: readonly string[]): string {
+export function toPrintHtml(html: string, slug: string, slugs: readonly string[]): string {
   return html
     .replace(/<(script|template)\b.*?<\/\1>/gs, '')
     .replace(/<a class="sl-anchor-link".*?<\/a>/gs, '')

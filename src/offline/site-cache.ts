@@ -1,12 +1,12 @@
 /* Saves the whole course in the Cache API for offline use, if the reader asks for it. */
 import { linkTo } from '../link-to.ts';
-import { writeKept, type Kept } from './kept-mark.ts';
+import { writeOfflineCopy, type OfflineCopy } from './offline-copy.ts';
 
 const STORE = 'quorate-site';
 const FILES_AT_ONCE = 6;
 
 /** All files of a build, as scripts/site/web-server-files.mjs lists them. */
-export interface SiteList {
+export interface SiteManifest {
   /** Changes whenever any file does. */
   readonly build: string;
   readonly bytes: number;
@@ -15,10 +15,10 @@ export interface SiteList {
 }
 
 /** Fetches the site's current file list. Rejects when offline. */
-export async function fetchList(): Promise<SiteList> {
+export async function fetchManifest(): Promise<SiteManifest> {
   const response = await fetch(linkTo('/offline.json'), { cache: 'no-store' });
   if (!response.ok) throw new Error(`HTTP ${response.status}.`);
-  return (await response.json()) as SiteList;
+  return (await response.json()) as SiteManifest;
 }
 
 /**
@@ -27,26 +27,29 @@ export async function fetchList(): Promise<SiteList> {
  *
  * @param between receives the progress, from 0 to 1
  */
-export async function keepSite(list: SiteList, between: (share: number) => void): Promise<Kept> {
+export async function saveSite(
+  list: SiteManifest,
+  between: (share: number) => void,
+): Promise<OfflineCopy> {
   const store = await caches.open(STORE);
   const waiting = [...list.files];
-  const keepNext = async (): Promise<void> => {
+  const saveNext = async (): Promise<void> => {
     for (let file = waiting.pop(); file !== undefined; file = waiting.pop()) {
       const address = linkTo(`/${file}`);
-      const isThere = file.startsWith('_astro/') && (await store.match(address)) !== undefined;
-      if (!isThere) await store.put(address, await fetchWhole(address));
+      const isCached = file.startsWith('_astro/') && (await store.match(address)) !== undefined;
+      if (!isCached) await store.put(address, await fetchWhole(address));
       between(1 - waiting.length / list.files.length);
     }
   };
-  await Promise.all(Array.from({ length: FILES_AT_ONCE }, keepNext));
+  await Promise.all(Array.from({ length: FILES_AT_ONCE }, saveNext));
   const wanted = new Set(list.files.map((file) => new URL(linkTo(`/${file}`), location.href).href));
   for (const request of await store.keys()) {
     if (!wanted.has(request.url)) await store.delete(request);
   }
   await navigator.serviceWorker.register(linkTo('/offline-worker.js'));
-  const kept = { build: list.build, since: new Date().toISOString() };
-  writeKept(kept);
-  return kept;
+  const copy = { build: list.build, since: new Date().toISOString() };
+  writeOfflineCopy(copy);
+  return copy;
 }
 
 async function fetchWhole(address: string): Promise<Response> {
@@ -56,8 +59,8 @@ async function fetchWhole(address: string): Promise<Response> {
   throw new Error(`HTTP ${response.status} for ${address}.`);
 }
 
-export async function dropSite(): Promise<void> {
-  writeKept(undefined);
+export async function removeSite(): Promise<void> {
+  writeOfflineCopy(undefined);
   const registration = await navigator.serviceWorker.getRegistration(linkTo('/'));
   await registration?.unregister();
   await caches.delete(STORE);

@@ -18,7 +18,7 @@ interface Props {
 }
 
 /** The top of the workspace: a card or the lab's title. Beside the text, a card takes no room. */
-export default function LabHead({ session, cardTab, more, pageCard, children }: Props) {
+export default function LabHeader({ session, cardTab, more, pageCard, children }: Props) {
   const hasCard = Boolean(pageCard || children);
   return (
     <header

@@ -3,7 +3,7 @@ import { isAttemptCode } from '../../labs/host/protocol/attempt.ts';
 import { findOpenAttempt, makeAttempt, setCurrentAttempt } from './attempts.ts';
 
 /** This page's URL for another attempt. An embedded page stays embedded. */
-export function attemptAddress(attempt: string): string {
+export function attemptUrl(attempt: string): string {
   const url = new URL(location.href);
   url.hash = '';
   url.searchParams.set('attempt', attempt);
@@ -18,10 +18,10 @@ export function chooseAttempt(incident: string, causeCount: number): string | un
     makeAttempt(incident, causeCount);
   if (!isAttemptCode(attempt, causeCount)) return undefined;
   setCurrentAttempt(incident, attempt);
-  history.replaceState(history.state, '', attemptAddress(attempt) + location.hash);
+  history.replaceState(history.state, '', attemptUrl(attempt) + location.hash);
   return attempt;
 }
 
 export function startNewAttempt(incident: string, causeCount: number): void {
-  location.assign(attemptAddress(makeAttempt(incident, causeCount)));
+  location.assign(attemptUrl(makeAttempt(incident, causeCount)));
 }

@@ -11,7 +11,7 @@ const FOLDER = 'node_modules/.cache/quorate';
 
 type Scenes = ReadonlyMap<string, Scene>;
 
-interface Kept {
+interface SceneCache {
   readonly engine: string;
   readonly scenes: readonly (readonly [step: string, scene: Scene])[];
 }
@@ -21,17 +21,17 @@ let engine: string | undefined;
 /** Returns undefined if the cache is missing or stale. */
 export function readScenes(lesson: string): Scenes | undefined {
   try {
-    const kept = JSON.parse(readFileSync(pathOf(lesson), 'utf8')) as Kept;
-    return kept.engine === engineOf(lesson) ? new Map(kept.scenes) : undefined;
+    const cached = JSON.parse(readFileSync(pathOf(lesson), 'utf8')) as SceneCache;
+    return cached.engine === engineOf(lesson) ? new Map(cached.scenes) : undefined;
   } catch {
     return undefined;
   }
 }
 
-export function keepScenes(lesson: string, scenes: Scenes): void {
+export function cacheScenes(lesson: string, scenes: Scenes): void {
   mkdirSync(FOLDER, { recursive: true });
-  const kept: Kept = { engine: engineOf(lesson), scenes: [...scenes] };
-  writeFileSync(pathOf(lesson), JSON.stringify(kept));
+  const cached: SceneCache = { engine: engineOf(lesson), scenes: [...scenes] };
+  writeFileSync(pathOf(lesson), JSON.stringify(cached));
 }
 
 function pathOf(lesson: string): string {

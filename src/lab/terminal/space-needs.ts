@@ -1,6 +1,6 @@
 import type { IMarker, Terminal } from '@xterm/xterm';
 
-export interface RoomListener {
+export interface SpaceListener {
   /** An editor or a pager has opened or closed. */
   readonly onEditing: (isEditing: boolean) => void;
   /** The height in pixels of a finished command with its output, or 0 when one starts. */
@@ -13,7 +13,7 @@ const BRACKETED_PASTE = 2004;
 const ROWS_AROUND_OUTPUT = 3;
 
 /** Reports when the terminal could use more room. */
-export function watchRoomNeeds(terminal: Terminal, listener: RoomListener): void {
+export function watchSpaceNeeds(terminal: Terminal, listener: SpaceListener): void {
   let start: IMarker | undefined;
   const onPasteMode = (final: 'h' | 'l', act: () => void): void => {
     terminal.parser.registerCsiHandler({ prefix: '?', final }, ([mode]) => {

@@ -15,15 +15,15 @@ const ROW = 24;
 const heights = { worked: 8, waited: 16, failed: 24 };
 
 /** Charts a client's reads and writes on one timeline, with the total downtime of each. */
-export function drawOutcome(fate: TrialResult): HTMLElement {
+export function drawOutcome(result: TrialResult): HTMLElement {
   const figure = document.createElement('figure');
   const title = document.createElement('figcaption');
-  title.textContent = TITLES[fate.layout];
+  title.textContent = TITLES[result.layout];
   const sums = document.createElement('p');
-  const reads = formatFailures(fate.withoutReads);
-  const writes = formatFailures(fate.withoutWrites);
+  const reads = formatFailures(result.withoutReads);
+  const writes = formatFailures(result.withoutWrites);
   sums.textContent = `Reads ${reads}. Writes ${writes}.`;
-  figure.append(title, drawBands(fate.requests), sums);
+  figure.append(title, drawBands(result.requests), sums);
   return figure;
 }
 

@@ -7,22 +7,22 @@ import type { Rewinder } from './rewinder.ts';
  *
  * @returns a ref for the element that contains the timeline's buttons
  */
-export function useFocusKept(traveller: Rewinder): RefObject<HTMLDivElement> {
+export function useRewindFocus(rewinder: Rewinder): RefObject<HTMLDivElement> {
   const parts = useRef<HTMLDivElement>(null);
   const hadFocus = useRef(false);
   // Check the focus synchronously, because the next render removes the button.
   useEffect(
     () =>
-      traveller.underWay.subscribe(() => {
+      rewinder.progress.subscribe(() => {
         hadFocus.current = parts.current?.contains(document.activeElement) === true;
       }),
-    [traveller],
+    [rewinder],
   );
-  const isUnderWay = traveller.underWay.value !== undefined;
+  const isRewinding = rewinder.progress.value !== undefined;
   useLayoutEffect(() => {
-    if (!isUnderWay || !hadFocus.current) return;
+    if (!isRewinding || !hadFocus.current) return;
     const buttons = parts.current?.querySelectorAll<HTMLElement>('button:not([tabindex="-1"])');
     [...(buttons ?? [])].at(-1)?.focus({ preventScroll: true });
-  }, [isUnderWay]);
+  }, [isRewinding]);
   return parts;
 }

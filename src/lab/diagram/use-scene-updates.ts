@@ -5,7 +5,7 @@ import type { LabSession } from '../session/lab-session.ts';
 const visibleViews = new WeakMap<LabSession, Set<Element>>();
 
 /** Asks the lab for scenes only while one of the elements that show them is on screen. */
-export function useWatching(view: RefObject<HTMLElement>, session: LabSession): void {
+export function useSceneUpdates(view: RefObject<HTMLElement>, session: LabSession): void {
   useEffect(() => {
     const element = view.current;
     if (element === null) return undefined;

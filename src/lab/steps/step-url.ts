@@ -2,23 +2,23 @@
  * A step link such as `/quorum/#step-two-down` opens a lab with the earlier steps already done.
  * That lab is saved separately, so the reader's own lab doesn't change.
  */
-import { addressedLab } from '../records/lab-link.ts';
+import { sharedLabFromUrl } from '../records/lab-link.ts';
 
 const STEP = /^#step-(.+)$/;
 
 /** The id of the step in the URL, if there is one. */
-export function addressedStep(): string | undefined {
+export function stepFromUrl(): string | undefined {
   return STEP.exec(location.hash)?.[1];
 }
 
 /** The page's URL without its fragment, which opens the reader's own lab. */
-export function ownAddress(): string {
+export function urlWithoutHash(): string {
   return location.pathname + location.search;
 }
 
 /** Reloads the page when the URL's fragment changes to another step or shared lab. */
-export function followAddress(): void {
-  const addressed = (): string | undefined => addressedLab() ?? addressedStep();
+export function reloadOnHashChange(): void {
+  const addressed = (): string | undefined => sharedLabFromUrl() ?? stepFromUrl();
   const opened = addressed();
   addEventListener('hashchange', () => {
     const wanted = addressed();

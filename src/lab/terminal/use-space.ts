@@ -1,12 +1,16 @@
 import { useComputed, useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { LabSession } from '../session/lab-session.ts';
-import type { RoomListener } from './room-needs.ts';
+import type { SpaceListener } from './space-needs.ts';
 
 const USES = ['click', 'keydown', 'wheel'];
 
 /** Lets one terminal ask for more room while it's the one that is shown. */
-export function useRoom(session: LabSession, name: string, isShown: boolean): RoomListener {
+export function useSpaceRequests(
+  session: LabSession,
+  name: string,
+  isShown: boolean,
+): SpaceListener {
   const size = session.terminalSize;
   const isEditing = useSignal(false);
   useEffect(() => {
@@ -25,7 +29,7 @@ export function useRoom(session: LabSession, name: string, isShown: boolean): Ro
 }
 
 /** Gives the diagram its room back whenever there's something new to see in it. */
-export function useDiagramReturn(session: LabSession): void {
+export function useDiagramRestore(session: LabSession): void {
   const size = session.terminalSize;
   const isTracing = useComputed(() => (session.trace.value?.hops.length ?? 0) > 0);
   useSignalEffect(() => {
