@@ -78,7 +78,7 @@ export async function openNow(root: HTMLElement, opener: LabOpener): Promise<Lab
   const { lesson = '', live } = root.dataset;
   const profile = root.dataset['profile'] as ProfileName;
   const passed = live === undefined ? readProgress(lesson) : [];
-  // A saved lab can't open early, because record-keeper.ts has to build its `open` request.
+  // A saved lab can't open early, because record-store.ts has to build its `open` request.
   const isPersisted = live === undefined;
   const isStored = readText(`quorate:record:${lesson}`) !== undefined;
   const isResuming = isPersisted && (isStored || isAddressed(root));

@@ -6,7 +6,8 @@
  * caused it and it's how one component learns of another's changes.
  *
  * `http-calls.ts` handles HTTP, gRPC and Raft, and this file handles connections, DNS and other
- * protocols. `wire-log.ts` stores the rows, and `tape.ts` buffers traffic until the log is opened.
+ * protocols. `request-log.ts` stores the rows, and `recorder.ts` buffers traffic until the log is
+ * opened.
  *
  * Not shown: handshakes, pings, TCP overhead and VRRP adverts.
  */

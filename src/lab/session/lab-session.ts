@@ -1,7 +1,7 @@
 /*
  * The page's connection to one lab: it sends the reader's actions and stores the replies in
  * lab-state.ts. It outlives the worker: after a crash, `open` starts a new one and replays the
- * record (see record-keeper.ts).
+ * record (see record-store.ts).
  */
 import { batch } from '@preact/signals';
 import { PROTOCOL_VERSION } from '../../../labs/host/protocol/protocol.ts';
@@ -42,7 +42,7 @@ export interface SessionOptions {
   readonly host?: LabHost;
   /** False if the lab shouldn't be saved, as on the landing page. */
   readonly isPersisted?: boolean;
-  /** The step, shared lab or problem in the page's URL. See step-address.ts and lab-link.ts. */
+  /** The step, shared lab or problem in the page's URL. See step-url.ts and lab-link.ts. */
   readonly addressed?: UrlOptions;
 }
 

@@ -77,7 +77,7 @@ export class LabState {
   /** The status message for the reader, for example about the latest fault. */
   readonly statusMessage = signal('');
   readonly onTraffic = new Set<(traffic: readonly Traffic[]) => void>();
-  /** Listeners for requests between the cluster's components. See wire-feed.ts. */
+  /** Listeners for requests between the cluster's components. See request-feed.ts. */
   readonly onRequestLog = new Set<(reply: Extract<LabReply, { type: 'wire' | 'body' }>) => void>();
   /** The trace that is armed or on screen. */
   readonly trace = signal<CommandTrace | undefined>(undefined);

@@ -1,5 +1,5 @@
 /*
- * The draggable borders between the text and the lab, and between the diagram and the terminals.
+ * The draggable dividers between the text and the lab, and between the diagram and the terminals.
  * Each sets a CSS custom property to the size of the pane before it, as a percentage, and is saved
  * in localStorage. TwoColumnContent.astro restores the text width before the first paint.
  */
