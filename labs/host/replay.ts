@@ -1,4 +1,5 @@
 import {
+  findLoadedModule,
   loadedModules,
   MILLISECOND,
   SECOND,
@@ -98,7 +99,7 @@ function* makeReplacer(
   record: readonly RecordedInput[],
 ): HostTask<values.ValueReplacer> {
   if (!loadedModules.has('value-replacer')) yield 'value-replacer';
-  const { ValueReplacer } = loadedModules.get('value-replacer') as typeof values;
+  const { ValueReplacer } = findLoadedModule('value-replacer')!;
   const { isSequential } = parseSeed(session.seed);
   return new ValueReplacer(record, session.references, isSequential ? session.cluster : undefined);
 }

@@ -30,6 +30,7 @@ export * from './limits.ts';
 export { LAN, LOOPBACK, type Link, type Netem } from './link.ts';
 export { Listener } from './listener.ts';
 export {
+  findLoadedModule,
   loadedModules,
   loadModule,
   runPreloaded,

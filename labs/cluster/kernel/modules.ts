@@ -15,6 +15,13 @@ export interface OnDemandModules {}
 /** Filled by the host. Modules hold no state, so every kernel in a process shares them. */
 export const loadedModules = new Map<string, unknown>();
 
+/** Returns a module's exports without waiting, or undefined if it isn't loaded yet. */
+export function findLoadedModule<Name extends keyof OnDemandModules>(
+  name: Name,
+): OnDemandModules[Name] | undefined {
+  return loadedModules.get(name) as OnDemandModules[Name] | undefined;
+}
+
 export class ModuleRequest implements Wait<void> {
   readonly name: string;
 
@@ -34,7 +41,7 @@ export function* loadModule<Name extends keyof OnDemandModules>(
   while (!loadedModules.has(name)) yield new ModuleRequest(name);
   // Resuming from a stall does this too, and limits must not depend on whether there was one.
   startOperation();
-  return loadedModules.get(name) as OnDemandModules[Name];
+  return findLoadedModule(name)!;
 }
 
 /** Host code that runs the kernel. It yields the name of each module it needs to continue. */

@@ -1,4 +1,4 @@
-import { loadedModules, type HostTask } from '../../cluster/kernel/index.ts';
+import { findLoadedModule, loadedModules, type HostTask } from '../../cluster/kernel/index.ts';
 import type { Toolbox } from '../../shell/programs.ts';
 import { TrafficRecorder } from '../../observers/requests/recorder.ts';
 import { Controls } from './controls.ts';
@@ -224,7 +224,7 @@ export class RunningLab {
     if (this.#trace) return this.#trace;
     if (!loadedModules.has('trace')) yield 'trace';
     const { clock, reply, reporter, session } = this.#context;
-    const { TraceReport } = loadedModules.get('trace') as typeof tracing;
+    const { TraceReport } = findLoadedModule('trace')!;
     const trace = new TraceReport(session, reporter.state?.read, reply);
     reporter.extras.push(() => trace.report(clock.now()));
     this.#trace = trace;

@@ -9,7 +9,7 @@
  * Everything but this file is loaded on demand: a program calls `loadRegexEngine` before it
  * compiles its first pattern.
  */
-import { loadedModules, loadModule, type Task } from '../../cluster/kernel/index.ts';
+import { findLoadedModule, loadModule, type Task } from '../../cluster/kernel/index.ts';
 import type * as Engine from './compile.ts';
 
 export type { Match, Regex } from './regex.ts';
@@ -27,7 +27,7 @@ export function compileRegex(
   dialect: Engine.Dialect,
   flags = '',
 ): Engine.Compiled {
-  const engine = loadedModules.get('regex') as typeof Engine | undefined;
+  const engine = findLoadedModule('regex');
   if (engine === undefined) throw new Error('Call loadRegexEngine before compileRegex.');
   return engine.compile(pattern, dialect, flags);
 }
