@@ -28,10 +28,10 @@ async function findInTheme(
   await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
   await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
   // AxeBuilder injects axe on every call, unless it's given a stub as the source.
-  const isThere = await page.evaluate(() => 'axe' in globalThis);
+  const isLoaded = await page.evaluate(() => 'axe' in globalThis);
   // Legacy mode is several times faster, since it builds the report in the page itself. The default
   // mode's second page is only needed for cross-origin frames.
-  const axe = new AxeBuilder({ page, ...(isThere && { axeSource: 'void 0' }) })
+  const axe = new AxeBuilder({ page, ...(isLoaded && { axeSource: 'void 0' }) })
     .setLegacyMode()
     .include(part);
   const { violations } = await axe.options({ ...rules, resultTypes: ['violations'] }).analyze();

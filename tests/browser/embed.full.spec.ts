@@ -8,8 +8,8 @@ import { expect, test } from './fixtures.ts';
 /** A parent page that collects all messages, like a wiki that tracks lab completion. */
 const wiki = (address: string): string => `<!doctype html><title>A wiki</title>
   <script>
-    var told = [];
-    addEventListener('message', ({ data, origin }) => told.push({ ...data, origin }));
+    var received = [];
+    addEventListener('message', ({ data, origin }) => received.push({ ...data, origin }));
   </script>
   <iframe src="${address}" title="Lab" style="width: 680px; height: 700px"></iframe>`;
 
@@ -45,7 +45,7 @@ for (const kind of ['isolated', 'plain']) {
     await expect(frame.getByRole('banner')).toHaveCount(0);
     await expect(frame.getByRole('heading', { level: 1 })).toBeHidden();
     const lastMessage = (): Promise<unknown> =>
-      page.evaluate(() => (globalThis as unknown as { told: unknown[] }).told.at(-1));
+      page.evaluate(() => (globalThis as unknown as { received: unknown[] }).received.at(-1));
     await expect.poll(lastMessage).toMatchObject({ lab: 'quorum', done: [] });
     await frame.getByRole('button', { name: 'Hint' }).click();
     await frame.getByRole('button', { name: 'Solve this step' }).click();
@@ -61,7 +61,7 @@ for (const kind of ['isolated', 'plain']) {
 test('an embedded page without a lab reports its quiz', async ({ page }) => {
   await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/quiz`);
   const lastMessage = (): Promise<unknown> =>
-    page.evaluate(() => (globalThis as unknown as { told: unknown[] }).told.at(-1));
+    page.evaluate(() => (globalThis as unknown as { received: unknown[] }).received.at(-1));
   const quiz = { type: 'quorate:quiz', page: '/start/', questions: 3, correctFirstTry: 0 };
   await expect.poll(lastMessage).toMatchObject({ ...quiz, answered: 0, correct: 0 });
   const question = page.frameLocator('iframe').locator('q-quiz q-choice').first();

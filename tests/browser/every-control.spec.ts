@@ -7,7 +7,7 @@ import { useFiles } from './use-files.ts';
 import { ContainerPage, test } from './webcontainer/container-page.ts';
 
 test.use({
-  manner: 'refuses',
+  behavior: 'refuses',
   permissions: ['clipboard-read', 'clipboard-write'],
   actionTimeout: 30_000,
 });
@@ -39,7 +39,7 @@ test('every control of a Kubernetes lab works', async ({ double, page }) => {
   expect(unused, 'controls that this test never used').toEqual([]);
 });
 
-/** Shown while a lab loads. comeback.full.spec.ts and loading.full.spec.ts cover them. */
+/** Shown while a lab loads. reload.full.spec.ts and loading.full.spec.ts cover them. */
 const transient = ['Start over instead', 'Input for HOST (loading)'];
 
 function button({ lab }: ContainerPage, name: string | RegExp): Locator {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { comparable, isComparable } from './compare.ts';
-import { differing } from './differing.ts';
+import { knownDifferences } from './known-differences.ts';
 import { readCases } from './recorded-case.ts';
 import { ReferenceEtcd } from './reference-etcd.ts';
 
@@ -9,7 +9,7 @@ const cases = [...readCases(new URL('./etcdctl', import.meta.url)).values()];
 describe('etcdctl compared with recordings of the real one', () => {
   const reference = new ReferenceEtcd();
   for (const recorded of cases) {
-    const reason = differing[recorded.id];
+    const reason = knownDifferences[recorded.id];
     it(`${recorded.id}${reason ? ` (differs: ${reason})` : ''}`, () => {
       const got = comparable(recorded, reference.run(recorded));
       expect(reference.cluster.kernel.panics).toEqual([]);
@@ -21,7 +21,7 @@ describe('etcdctl compared with recordings of the real one', () => {
 
   it('matches in at least 95% of the cases', () => {
     const compared = cases.filter(isComparable);
-    const same = compared.filter(({ id }) => differing[id] === undefined);
+    const same = compared.filter(({ id }) => knownDifferences[id] === undefined);
     expect(same.length / compared.length).toBeGreaterThanOrEqual(0.95);
   });
 });

@@ -8,7 +8,7 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { comparable, isComparable } from './compare.ts';
-import { differing } from './differing.ts';
+import { knownDifferences } from './known-differences.ts';
 import { replayKubeadm } from './kubeadm/replay.ts';
 import { readCases, type RecordedCase } from './recorded-case.ts';
 import { RealKubectl } from './real-kubectl.ts';
@@ -77,7 +77,7 @@ function judge(recorded: RecordedCase, got: RecordedCase): void {
   const isSame = left === right;
   all.compared++;
   if (isSame) all.matched++;
-  const reason = differing[id];
+  const reason = knownDifferences[id];
   // The listed reasons are about the lab's kubectl, so the real one may match anyway.
   if (isSame && (reason === undefined || values.with)) return;
   const verdict = isSame ? `matches, and is listed: ${reason}` : (reason ?? 'differs');

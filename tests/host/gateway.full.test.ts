@@ -9,10 +9,10 @@ const headers = { host: 'localhost:8001' };
 
 function ask(session: Session, id: number, path: string): HttpChunk[] {
   session.input({ type: 'http', id, method: 'GET', path, headers });
-  return goOn(session, 2);
+  return advance(session, 2);
 }
 
-function goOn(session: Session, seconds: number): HttpChunk[] {
+function advance(session: Session, seconds: number): HttpChunk[] {
   session.advance(session.nowUs + seconds * 1_000_000, Number.MAX_SAFE_INTEGER);
   return session.takeHttp();
 }
@@ -30,7 +30,7 @@ describe('a client outside the lab', () => {
     expect(watching.every(({ end }) => end === undefined)).toBe(true);
     session.input({ type: 'http-cancel', id: 2 });
     session.input({ type: 'fault', fault: { kind: 'stop', machine: 'worker-1', unit: 'kubelet' } });
-    expect(goOn(session, 60)).toEqual([]);
+    expect(advance(session, 60)).toEqual([]);
 
     const again = await openSession({ lesson });
     await playRecord(again, session.recording(0));
@@ -42,16 +42,16 @@ describe('a client outside the lab', () => {
     const session = await openSession({ lesson: findLesson('stacked')! });
     ask(session, 1, '/api/v1/nodes?watch=1');
     session.input({ type: 'fault', fault: { kind: 'power-off', machine: 'workstation' } });
-    expect(goOn(session, 1)).toEqual([{ id: 1, end: 'broken' }]);
+    expect(advance(session, 1)).toEqual([{ id: 1, end: 'broken' }]);
     expect(ask(session, 2, '/version')[0]).toMatchObject({
       status: 502,
       text: 'The workstation is powered off.\n',
     });
     session.input({ type: 'fault', fault: { kind: 'power-on', machine: 'workstation' } });
-    goOn(session, 5);
+    advance(session, 5);
     session.input({ type: 'fault', fault: { kind: 'cut', from: 'workstation', to: 'lb' } });
     expect(ask(session, 3, '/version')).toEqual([]);
-    expect(goOn(session, 40)[0]).toMatchObject({ id: 3, status: 500 });
+    expect(advance(session, 40)[0]).toMatchObject({ id: 3, status: 500 });
   });
 
   it('gets a 502 from a lab without an API server', async () => {

@@ -8,7 +8,7 @@ type Reply<T extends LabReply['type']> = Extract<LabReply, { type: T }>;
 export class LabHarness {
   readonly replies: LabReply[] = [];
   /** Called after each reply. */
-  hear: () => void = () => undefined;
+  onReply: () => void = () => undefined;
   readonly #server: LabServer;
   #nowMs = 0;
   #due: { readonly atMs: number; readonly run: () => void }[] = [];
@@ -21,7 +21,7 @@ export class LabHarness {
       { now: () => this.#nowMs, later },
       (reply) => {
         this.replies.push(reply);
-        this.hear();
+        this.onReply();
       },
       bundled,
     );

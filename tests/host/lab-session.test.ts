@@ -11,8 +11,8 @@ function openReady() {
   let reply: (reply: LabReply) => void = () => undefined;
   const session = new LabSession(words, {
     isPersisted: false,
-    host: (hear) => {
-      reply = hear;
+    host: (onReply) => {
+      reply = onReply;
       return { send: (request) => void asked.push(request), close: () => undefined };
     },
   });

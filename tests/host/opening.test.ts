@@ -25,7 +25,7 @@ describe('an opening lab', () => {
     const boot = vi.spyOn(Session.prototype, 'boot');
     const harness = new LabHarness();
     const promptsAtUs: number[] = [];
-    harness.hear = () => {
+    harness.onReply = () => {
       if (harness.output().includes(PROMPT))
         promptsAtUs.push((boot.mock.contexts[0] as Session).nowUs);
     };

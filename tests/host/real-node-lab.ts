@@ -60,9 +60,9 @@ export abstract class RealNodeLab {
     return this.#waitFor(`step ${steps}`, () => this.stepsDone >= steps);
   }
 
-  #waitFor(what: string, isSo: () => boolean): Promise<void> {
+  #waitFor(what: string, isDone: () => boolean): Promise<void> {
     return vi.waitFor(() => {
-      if (isSo()) return;
+      if (isDone()) return;
       const lab = this.screen.slice(-2_000);
       throw new Error(`Waited for ${what}.\nLab:\n${lab}\nProgram:\n${this.#programOutput}`);
     }, WAIT_OPTIONS);

@@ -119,7 +119,7 @@ describe('a lab behind a relay', () => {
 
   it('doesn’t move if the new host’s trace differs', async () => {
     page = await new Page().open();
-    page.there.spoil = (reply) =>
+    page.there.tamper = (reply) =>
       reply.type === 'record' ? { ...reply, traceHash: 'another' } : reply;
     await expect(moveLab(page.relay, page.there.host)).rejects.toThrow('different state');
     expect([page.here.running, page.there.running]).toEqual([1, 0]);
@@ -128,10 +128,10 @@ describe('a lab behind a relay', () => {
 
   it('doesn’t move if the new host crashes or has another version', async () => {
     page = await new Page().open();
-    page.there.spoil = (reply) =>
+    page.there.tamper = (reply) =>
       reply.type === 'record' ? { type: 'crash', message: 'no memory' } : reply;
     await expect(moveLab(page.relay, page.there.host)).rejects.toThrow('no memory');
-    page.there.spoil = (reply) => (reply.type === 'hello' ? { ...reply, version: 0 } : reply);
+    page.there.tamper = (reply) => (reply.type === 'hello' ? { ...reply, version: 0 } : reply);
     await expect(moveLab(page.relay, page.there.host)).rejects.toThrow('different versions');
     await page.run('echo still');
     expect(page.crashes).toBe(0);
@@ -147,7 +147,7 @@ describe('a lab behind a relay', () => {
     const early = moveLab(page.relay, page.there.host);
     startOver();
     await expect(early).rejects.toThrow('has stopped');
-    page.there.spoil = (reply) => {
+    page.there.tamper = (reply) => {
       if (reply.type === 'record') startOver();
       return reply;
     };

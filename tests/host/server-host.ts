@@ -7,7 +7,7 @@ export class ServerHost {
   /** The number of open labs. */
   running = 0;
   /** Rewrites a reply, or drops it by returning undefined. */
-  spoil: (reply: LabReply) => LabReply | undefined = (reply) => reply;
+  tamper: (reply: LabReply) => LabReply | undefined = (reply) => reply;
   readonly asked: LabRequest[] = [];
   #receive: ((reply: LabReply) => void) | undefined;
 
@@ -17,7 +17,7 @@ export class ServerHost {
     this.#receive = receive;
     const later = (run: () => void, ms: number): void => void setTimeout(run, ms);
     const pass = (reply: LabReply): void => {
-      const tampered = isOpen ? this.spoil(structuredClone(reply)) : undefined;
+      const tampered = isOpen ? this.tamper(structuredClone(reply)) : undefined;
       // Deliver asynchronously, like a real transport.
       if (tampered) setTimeout(() => isOpen && receive(tampered));
     };

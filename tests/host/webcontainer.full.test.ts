@@ -14,12 +14,12 @@ async function start({ echoesAlways = false } = {}): Promise<ContainerProgram> {
 }
 
 /** One lab per profile, since labs with the same profile run the same code. */
-const ofEachProfile = [
+const onePerProfile = [
   ...new Map(lessons.map((lesson) => [lesson.topology.profile, lesson])).values(),
 ];
 
 describe("the WebContainer host's program", () => {
-  for (const lesson of ofEachProfile) {
+  for (const lesson of onePerProfile) {
     it(`replays the solution of ${lesson.words.id} to the same trace`, async () => {
       const session = await openSession({ lesson });
       for (const { id } of lesson.words.steps) playStep(session, id);

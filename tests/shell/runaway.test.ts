@@ -19,10 +19,10 @@ test.each([
   'ping -q -i 0 10.0.0.1',
   'f() { f | f; }; f 2> /dev/null',
 ])('Ctrl-C stops %s', (line) => {
-  const seat = openTerminal().type(`${line}\n`);
-  expect(seat.kernel.cpu.work).toBeLessThan(2 * BURST_WORK);
-  expect(seat.console.tty.prompt).toBeUndefined();
-  expect(seat.type('\u0003').wait(1).type('echo $((6 * 7))\n').text).toMatch(/^42$/m);
+  const terminal = openTerminal().type(`${line}\n`);
+  expect(terminal.kernel.cpu.work).toBeLessThan(2 * BURST_WORK);
+  expect(terminal.console.tty.prompt).toBeUndefined();
+  expect(terminal.type('\u0003').wait(1).type('echo $((6 * 7))\n').text).toMatch(/^42$/m);
 });
 
 test.each([
@@ -50,9 +50,9 @@ test.each([
   ["jq -n 'reduce range(999) as $i (1; [.])'", '200 levels'],
   ["expr $(printf '( %.0s' {1..30000})", "the browser's call stack"],
 ])('%s names its limit and the shell survives', (line, limit) => {
-  const seat = openTerminal().type(`kept=42; ${line}\n`).wait(60);
-  expect(seat.text).toContain(`(lab limit: ${limit})`);
-  expect(seat.type('echo $kept\n').text).toMatch(/^42$/m);
+  const terminal = openTerminal().type(`kept=42; ${line}\n`).wait(60);
+  expect(terminal.text).toContain(`(lab limit: ${limit})`);
+  expect(terminal.type('echo $kept\n').text).toMatch(/^42$/m);
 });
 
 test.each([
@@ -80,10 +80,10 @@ test.each([
 });
 
 test('vi honours a large count, and refuses a huge one without losing the buffer', () => {
-  const seat = openTerminal().type('echo a > /f; vi /f\n').type('yy20000p').type('999999999p');
-  expect(seat.text).toContain('lab limit: 16 MiB');
-  seat.type(':wq\n').wait(1);
-  expect(seat.machine.files.size('/f')).toBe(2 * 20_001);
+  const terminal = openTerminal().type('echo a > /f; vi /f\n').type('yy20000p').type('999999999p');
+  expect(terminal.text).toContain('lab limit: 16 MiB');
+  terminal.type(':wq\n').wait(1);
+  expect(terminal.machine.files.size('/f')).toBe(2 * 20_001);
 });
 
 test('an oversized paste is refused with a message', () => {

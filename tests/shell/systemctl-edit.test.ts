@@ -5,15 +5,15 @@ import { TestTerminal } from './terminal.ts';
 const UNIT = '[Service]\nExecStart=/bin/sleep 99\n';
 const FOLDER = '/etc/systemd/system/job.service.d';
 
-function makeSeat(): TestTerminal {
-  const seat = new TestTerminal(200, new Map(), shellPrograms);
-  seat.machine.install('/lib/systemd/system/job.service', UNIT);
-  seat.type('systemctl start job\n').wait(1);
-  return seat;
+function makeTerminal(): TestTerminal {
+  const terminal = new TestTerminal(200, new Map(), shellPrograms);
+  terminal.machine.install('/lib/systemd/system/job.service', UNIT);
+  terminal.type('systemctl start job\n').wait(1);
+  return terminal;
 }
 
 test('edit saves the text between the markers as a drop-in, and reloads systemd', () => {
-  const { machine } = makeSeat()
+  const { machine } = makeTerminal()
     .type('systemctl edit job\n')
     .wait(1)
     // In nano: down twice, type, save and exit.
@@ -25,7 +25,7 @@ test('edit saves the text between the markers as a drop-in, and reloads systemd'
 });
 
 test('an empty drop-in cancels the edit', () => {
-  const { machine, text } = makeSeat().type('EDITOR=cat systemctl edit job\n').wait(1);
+  const { machine, text } = makeTerminal().type('EDITOR=cat systemctl edit job\n').wait(1);
   expect(text).toContain(`### Editing ${FOLDER}/override.conf\n### Anything between here`);
   expect(text).toContain('discarded\n\n### /lib/systemd/system/job.service\n# [Service]\n');
   expect(text).toContain(`Editing "${FOLDER}/override.conf" canceled: temporary file is empty.`);
@@ -34,13 +34,13 @@ test('an empty drop-in cancels the edit', () => {
 
 test('edit --full saves a copy of the packaged unit in /etc', () => {
   const line = 'SYSTEMD_EDITOR="sed -i s/99/7/" EDITOR=cat systemctl edit --full job\n';
-  const { files } = makeSeat().type(line).wait(1).machine;
+  const { files } = makeTerminal().type(line).wait(1).machine;
   expect(files.read('/etc/systemd/system/job.service')).toBe(UNIT.replace('99', '7'));
   expect(files.read('/lib/systemd/system/job.service')).toBe(UNIT);
 });
 
 test('edit needs a terminal and an existing unit', () => {
   expect(runBash('systemctl edit job').err).toBe('Cannot edit units if not on a tty.\n');
-  const { text } = makeSeat().type('systemctl edit nope\n').wait(1);
+  const { text } = makeTerminal().type('systemctl edit nope\n').wait(1);
   expect(text).toContain('No files found for nope.service.');
 });

@@ -34,11 +34,11 @@ export function administratorProgram(cluster: SimulatedCluster, untilUs: number)
 
 function* replace(cluster: SimulatedCluster, process: Process, machine: Machine): Task<void> {
   const peerURL = peerUrlOf(cluster.specOf(machine));
-  const isThere = (members: readonly Member[]): Member | undefined =>
+  const findMember = (members: readonly Member[]): Member | undefined =>
     members.find(({ peerURLs }) => peerURLs.includes(peerURL));
   cluster.replacing = machine;
   yield* retryUntilDone(cluster, process, function* (client, members, options) {
-    const member = isThere(members);
+    const member = findMember(members);
     if (member === undefined) return true;
     const running = cluster.processOf(machine);
     if (running !== undefined) cluster.leaving.add(running);
@@ -50,13 +50,13 @@ function* replace(cluster: SimulatedCluster, process: Process, machine: Machine)
   yield* retryUntilDone(cluster, process, function* (client, members, options) {
     const pairs = members.map(({ name, peerURLs }) => `${name || machine.name}=${peerURLs[0]}`);
     initialCluster = pairs.join(',');
-    if (isThere(members) !== undefined) return true;
+    if (findMember(members) !== undefined) return true;
     yield* client.memberAdd({ peerURLs: [peerURL], isLearner }, options);
     return false;
   });
   cluster.wipe(machine, initialCluster);
   yield* retryUntilDone(cluster, process, function* (client, members, options) {
-    const member = isThere(members);
+    const member = findMember(members);
     if (member === undefined || (member.name !== '' && !member.isLearner)) return true;
     // The member may have fetched a stale member list and adopted its old ID.
     const its = cluster.viewOf(machine)?.memberId;

@@ -6,12 +6,12 @@ import { EtcdClient } from '../../labs/cluster/client/etcd/index.ts';
 const BIG = 600_000;
 
 /** Whether the big value has been written to the machine's files, synced or not. */
-export function hasBig(machine: Machine): boolean {
+export function hasBigValue(machine: Machine): boolean {
   return machine.disk.used > BIG;
 }
 
 /** Writes the big value through one member and ignores the result. */
-export function writeBig(endpoint: string): Program {
+export function writeBigValue(endpoint: string): Program {
   return function* (process) {
     const client = new EtcdClient(process, { endpoints: [endpoint] });
     const deadlineUs = process.nowUs + SECOND;

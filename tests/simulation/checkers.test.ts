@@ -8,7 +8,7 @@ import type { Checker } from './checkers/index.ts';
 import { checkLeases } from './checkers/leases.ts';
 import { checkLinearizableReads } from './checkers/linearizable-reads.ts';
 import { checkLinearizability } from './checkers/linearizability.ts';
-import { checkPast } from './checkers/past.ts';
+import { checkHistoricalReads } from './checkers/historical-reads.ts';
 import { checkWatches } from './checkers/watches.ts';
 import type { SimulatedCluster } from './cluster.ts';
 import type { Change, History, Operation } from './history.ts';
@@ -44,7 +44,7 @@ function runChecker(
   more: Partial<History> = {},
 ) {
   const operations = lines.map(read);
-  const history = { operations, changes, leases: [], told: [], lookups: [], ...more };
+  const history = { operations, changes, leases: [], watchEvents: [], lookups: [], ...more };
   return checker.conclude?.({} as SimulatedCluster, history)?.rule;
 }
 
@@ -111,7 +111,7 @@ test('flags a write that is ordered before one that had already finished', () =>
 
 test('flags a watch that skips, repeats or invents an event', () => {
   const checkReceived = (received: readonly Change[]) =>
-    runChecker(checkWatches(), [], changes, { told: received });
+    runChecker(checkWatches(), [], changes, { watchEvents: received });
   const [first, second] = changes as [Change, Change];
   const rule = 'watches tell all once';
   expect(checkReceived([first])).toBeUndefined();
@@ -124,7 +124,7 @@ test('flags a watch that skips, repeats or invents an event', () => {
 test('flags a historical read with a wrong value or an unrequested compaction', () => {
   const look = { key: 'x', revision: 2, value: '1', isCompacted: false, compactRevision: 2 };
   const checkLookup = (change: Partial<typeof look>) =>
-    runChecker(checkPast(), [], changes, { lookups: [{ ...look, ...change }] });
+    runChecker(checkHistoricalReads(), [], changes, { lookups: [{ ...look, ...change }] });
   const rule = 'the past stays as it was';
   expect(checkLookup({})).toBeUndefined();
   expect(checkLookup({ value: '2' })).toBe(rule);

@@ -16,7 +16,7 @@ export interface Lookup {
 
 export interface Archive {
   /** The changes that the watch has delivered. Only these are ever compacted. */
-  readonly told: readonly Change[];
+  readonly watchEvents: readonly Change[];
   readonly lookups: Lookup[];
   /** The highest compaction revision requested, whether or not the request succeeded. */
   compactRevision: number;
@@ -42,7 +42,7 @@ export function compactorProgram(
     const { random } = process;
     while (process.nowUs < untilUs) {
       yield* sleep(random.int(0, PAUSE_US));
-      const newest = archive.told.at(-1)?.revision ?? 0;
+      const newest = archive.watchEvents.at(-1)?.revision ?? 0;
       const client = new EtcdClient(process, { endpoints: [random.pick(endpoints)] });
       if (random.chance(1 / COMPACTIONS)) {
         yield* compact(client, archive, newest - random.int(0, KEPT_MAX));

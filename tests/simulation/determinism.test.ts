@@ -37,9 +37,9 @@ function playInSlices(session: Session, random: Random, look: (session: Session)
         atUs,
         session.nowUs + random.int(1, random.pick([50, 5_000, 900_000])),
       );
-      const isThere = session.advance(untilUs, random.pick([1, 7, 200, 10_000]));
+      const hasArrived = session.advance(untilUs, random.pick([1, 7, 200, 10_000]));
       look(session);
-      if (isThere && untilUs === atUs) return;
+      if (hasArrived && untilUs === atUs) return;
     }
   });
   return session;

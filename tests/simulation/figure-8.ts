@@ -1,8 +1,8 @@
 import { MILLISECOND, SECOND } from '../../labs/cluster/kernel/index.ts';
 import type { Machine } from '../../labs/cluster/machine/index.ts';
-import { hasBig, writeBig } from './big-write.ts';
+import { hasBigValue, writeBigValue } from './big-write.ts';
 import type { SimulatedCluster } from './cluster.ts';
-import { cut, everywhere, others } from './partitions.ts';
+import { cut, onAllLinks, others } from './partitions.ts';
 import { beginFault, endFault } from './fault.ts';
 import { until, type Plan } from './plan.ts';
 
@@ -24,13 +24,13 @@ const TIMEOUT_US = 10 * SECOND;
 export function* figure8(cluster: SimulatedCluster): Plan {
   yield* until(cluster, 'a leader', () => cluster.leader() !== undefined, TIMEOUT_US);
   const first = cluster.leader()!;
-  beginFault(cluster, everywhere(cluster, { latencyUs: LATENCY_US, jitterUs: 0 }));
+  beginFault(cluster, onAllLinks(cluster, { latencyUs: LATENCY_US, jitterUs: 0 }));
   yield SECOND;
 
   const alone = [cut([first], others(cluster, first)), cut(others(cluster, first), [first])];
   for (const fault of alone) beginFault(cluster, fault);
-  cluster.spawn(cluster.clients[0]!, 'writer', writeBig(`http://${first.name}:2379`));
-  yield* until(cluster, 'X on the first disk', () => hasBig(first), SECOND / 2);
+  cluster.spawn(cluster.clients[0]!, 'writer', writeBigValue(`http://${first.name}:2379`));
+  yield* until(cluster, 'X on the first disk', () => hasBigValue(first), SECOND / 2);
   yield 10 * MILLISECOND;
   first.powerOff();
 
@@ -40,9 +40,9 @@ export function* figure8(cluster: SimulatedCluster): Plan {
   // From here on only three members are up, so a quorum needs all of them.
   const [third, fourth, fifth] = others(cluster, first).filter((machine) => machine !== second);
   fifth!.powerOff();
-  beginFault(cluster, everywhere(cluster, { isCut: false }));
+  beginFault(cluster, onAllLinks(cluster, { isCut: false }));
   first.boot();
-  const hasX = (): boolean => hasBig(third!) && hasBig(fourth!);
+  const hasX = (): boolean => hasBigValue(third!) && hasBigValue(fourth!);
   yield* until(cluster, 'X on a majority', hasX, TIMEOUT_US);
   beginFault(cluster, cut([first], [third!, fourth!]));
   // The acknowledgements still arrive, so the first member learns that a majority has X.
@@ -53,7 +53,7 @@ export function* figure8(cluster: SimulatedCluster): Plan {
   const isElected = (): boolean => cluster.leader() === second;
   yield* until(cluster, 'the second leader again', isElected, TIMEOUT_US);
   yield SECOND;
-  endFault(cluster, everywhere(cluster, {}));
+  endFault(cluster, onAllLinks(cluster, {}));
 }
 
 /** Elects a leader whose outgoing links are cut right after it sends its vote requests. */

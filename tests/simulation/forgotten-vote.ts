@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../labs/cluster/kernel/index.ts';
-import { cut, everywhere, others } from './partitions.ts';
+import { cut, onAllLinks, others } from './partitions.ts';
 import type { SimulatedCluster } from './cluster.ts';
 import { beginFault, endFault } from './fault.ts';
 import { until, type Plan } from './plan.ts';
@@ -19,7 +19,7 @@ export function* forgottenVote(cluster: SimulatedCluster): Plan {
   yield SECOND;
   const old = cluster.leader()!;
   const survivors = others(cluster, old);
-  beginFault(cluster, everywhere(cluster, { latencyUs: LATENCY_US, jitterUs: 0 }));
+  beginFault(cluster, onAllLinks(cluster, { latencyUs: LATENCY_US, jitterUs: 0 }));
   yield SECOND;
   old.powerOff();
   const elected = () => survivors.find((machine) => cluster.viewOf(machine)?.role === 'leader');
@@ -33,5 +33,5 @@ export function* forgottenVote(cluster: SimulatedCluster): Plan {
   yield 1.5 * SECOND;
   voter!.boot();
   yield 5 * SECOND;
-  endFault(cluster, everywhere(cluster, {}));
+  endFault(cluster, onAllLinks(cluster, {}));
 }

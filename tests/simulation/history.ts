@@ -32,7 +32,7 @@ export interface History {
   readonly changes: readonly Change[];
   readonly leases: readonly KeptLease[];
   /** The events that a watch delivered during the run. */
-  readonly told: readonly Change[];
+  readonly watchEvents: readonly Change[];
   readonly lookups: readonly Lookup[];
 }
 

@@ -15,7 +15,7 @@ export function cut(from: readonly Machine[], to: readonly Machine[]): LinkFault
 }
 
 /** A fault that applies `change` to every link between members. */
-export function everywhere(cluster: SimulatedCluster, change: LinkFault['change']): LinkFault {
+export function onAllLinks(cluster: SimulatedCluster, change: LinkFault['change']): LinkFault {
   const all = cluster.members.map(({ name }) => name);
   return { kind: 'link', from: all, to: all, change };
 }

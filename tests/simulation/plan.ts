@@ -1,5 +1,5 @@
 import { MILLISECOND } from '../../labs/cluster/kernel/index.ts';
-import type { Enemy } from './simulation.ts';
+import type { FaultInjector } from './simulation.ts';
 
 /** A scripted fault scenario. It yields how long to wait, in microseconds of virtual time. */
 export type Plan = Generator<number, void>;
@@ -10,7 +10,7 @@ interface Timed {
 
 /** Injects faults from a script, for scenarios that random faults would almost never produce. */
 export function followPlan<C extends Timed>(make: (cluster: C) => Plan) {
-  return (cluster: C): Enemy => {
+  return (cluster: C): FaultInjector => {
     const plan = make(cluster);
     let nextAtUs = cluster.nowUs;
     return {

@@ -13,26 +13,26 @@ import type { Rule } from './violation.ts';
 export const plans: Readonly<Record<string, Omit<SimulationOptions, 'seed'>>> = {
   'figure-8': {
     members: 5,
-    enemy: followPlan(figure8),
+    makeInjector: followPlan(figure8),
     isQuiet: true,
     durationUs: 30 * SECOND,
   },
   'forgotten-vote': {
     members: 3,
-    enemy: followPlan(forgottenVote),
+    makeInjector: followPlan(forgottenVote),
     isQuiet: true,
     durationUs: 15 * SECOND,
   },
   'lost-acknowledgement': {
-    enemy: followPlan(lostAcknowledgement),
+    makeInjector: followPlan(lostAcknowledgement),
     durationUs: 10 * SECOND,
   },
   'returning-member': {
-    enemy: followPlan(returningMember),
+    makeInjector: followPlan(returningMember),
     durationUs: 25 * SECOND,
   },
   'unsynced-restart': {
-    enemy: followPlan(unsyncedRestart),
+    makeInjector: followPlan(unsyncedRestart),
     isQuiet: true,
     durationUs: 10 * SECOND,
   },

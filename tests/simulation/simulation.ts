@@ -15,7 +15,7 @@
  * - `nemesis.ts` picks random faults from `fault.ts`.
  * - `figure-8.ts` and `returning-member.ts` script scenarios that random faults rarely hit.
  * - `administrator.ts` replaces members, and `lease-keeper.ts` holds a lease.
- * - `witness.ts` watches all keys, and `archivist.ts` compacts and reads past revisions.
+ * - `watcher.ts` watches all keys, and `compactor.ts` compacts and reads past revisions.
  * - `checkers/` has one invariant per file, and `failure.ts` reports violations.
  *
  * Not covered: deletes, transactions, and full or corrupting disks.
@@ -44,7 +44,7 @@ import type { Violation } from './violation.ts';
 import { watcherProgram } from './watcher.ts';
 
 /** Injects faults. `act` is called at `nextAtUs`, which is `Infinity` when there are no more. */
-export interface Enemy {
+export interface FaultInjector {
   readonly nextAtUs: number;
   act(): void;
 }
@@ -54,7 +54,7 @@ export interface SimulationOptions {
   readonly bugs?: ReadonlySet<Bug>;
   /** Defaults to 3 or 5, depending on the seed. */
   readonly members?: number;
-  readonly enemy?: (cluster: SimulatedCluster) => Enemy;
+  readonly makeInjector?: (cluster: SimulatedCluster) => FaultInjector;
   /** Starts no clients, so that their requests can't interfere with a scripted scenario. */
   readonly isQuiet?: boolean;
   /** How long the faults and clients run, in virtual time. */
@@ -96,8 +96,8 @@ class Simulation {
   readonly #checkers: readonly Checker[];
   readonly #operations: Operation[] = [];
   readonly #leases: KeptLease[] = [];
-  readonly #told: Change[] = [];
-  readonly #archive: Archive = { told: this.#told, lookups: [], compactRevision: 0 };
+  readonly #watchEvents: Change[] = [];
+  readonly #archive: Archive = { watchEvents: this.#watchEvents, lookups: [], compactRevision: 0 };
   #violation: Violation | undefined;
   /** The trace up to the violation. */
   #trace: readonly TraceEvent[] | undefined;
@@ -142,8 +142,8 @@ class Simulation {
     const [first, last] = [clients[0]!, clients.at(-1)!];
     const keeper = leaseKeeperProgram(endpoints, untilUs, this.#leases);
     programs.push(cluster.spawn(first, 'lease-keeper', keeper));
-    if (this.#options.enemy !== undefined) return programs;
-    cluster.spawn(first, 'witness', watcherProgram(endpoints, this.#told));
+    if (this.#options.makeInjector !== undefined) return programs;
+    cluster.spawn(first, 'witness', watcherProgram(endpoints, this.#watchEvents));
     const compactor = compactorProgram(endpoints, KEYS, untilUs, this.#archive);
     const administrator = administratorProgram(cluster, untilUs);
     programs.push(cluster.spawn(first, 'archivist', compactor));
@@ -151,7 +151,7 @@ class Simulation {
   }
 
   #injectFaults(untilUs: number): void {
-    const injector = this.#options.enemy?.(this.#cluster) ?? new Nemesis(this.#cluster);
+    const injector = this.#options.makeInjector?.(this.#cluster) ?? new Nemesis(this.#cluster);
     while (this.#violation === undefined && this.#cluster.nowUs < untilUs) {
       this.#runTo(Math.min(injector.nextAtUs, untilUs));
       if (this.#violation !== undefined || this.#cluster.nowUs >= untilUs) return;
@@ -184,7 +184,7 @@ class Simulation {
   #recover(): History | undefined {
     const cluster = this.#cluster;
     const { compactRevision, lookups } = this.#archive;
-    const forgotten = this.#told.filter(({ revision }) => revision <= compactRevision);
+    const forgotten = this.#watchEvents.filter(({ revision }) => revision <= compactRevision);
     const found: RecoveredHistory = { changes: forgotten, compactRevision, isComplete: false };
     const program = historyReaderProgram(cluster.endpoints, this.#operations, found);
     cluster.spawn(cluster.clients[0]!, 'historian', program);
@@ -199,8 +199,8 @@ class Simulation {
     }
     this.#runTo(cluster.nowUs + SECOND);
     const { changes } = found;
-    const [operations, leases, told] = [this.#operations, this.#leases, this.#told];
-    return { operations, changes, leases, told, lookups };
+    const [operations, leases, watchEvents] = [this.#operations, this.#leases, this.#watchEvents];
+    return { operations, changes, leases, watchEvents, lookups };
   }
 
   #conclude(history: History): void {

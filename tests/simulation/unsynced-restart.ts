@@ -1,5 +1,5 @@
 import { SECOND } from '../../labs/cluster/kernel/index.ts';
-import { hasBig, writeBig } from './big-write.ts';
+import { hasBigValue, writeBigValue } from './big-write.ts';
 import type { SimulatedCluster } from './cluster.ts';
 import { beginFault, endFault, type Fault } from './fault.ts';
 import { until, type Plan } from './plan.ts';
@@ -21,8 +21,8 @@ export function* unsyncedRestart(cluster: SimulatedCluster): Plan {
   const slow: Fault = { kind: 'disk', members, syncMs: SLOW_SYNC_MS };
   const killed: Fault = { kind: 'kill', members };
   beginFault(cluster, slow);
-  cluster.spawn(cluster.clients[0]!, 'writer', writeBig(`http://${leader.name}:2379`));
-  yield* until(cluster, 'the write in both logs', () => followers.every(hasBig), SECOND);
+  cluster.spawn(cluster.clients[0]!, 'writer', writeBigValue(`http://${leader.name}:2379`));
+  yield* until(cluster, 'the write in both logs', () => followers.every(hasBigValue), SECOND);
   beginFault(cluster, killed);
   endFault(cluster, killed);
   yield SECOND / 2;

@@ -3,11 +3,11 @@ import { expect, test as base } from '../fixtures.ts';
 import { LabPage } from '../lab-page.ts';
 import { Double, type DoubleBehavior } from './double.ts';
 
-/** Points every page at a test double of the WebContainer service, which `manner` configures. */
-export const test = base.extend<{ manner: DoubleBehavior; double: Double }>({
-  manner: ['serves', { option: true }],
-  double: async ({ manner, page }, use) => {
-    const double = await Double.start(manner);
+/** Points every page at a test double of the WebContainer service, which `behavior` configures. */
+export const test = base.extend<{ behavior: DoubleBehavior; double: Double }>({
+  behavior: ['serves', { option: true }],
+  double: async ({ behavior, page }, use) => {
+    const double = await Double.start(behavior);
     await page.addInitScript((url) => {
       Object.assign(globalThis, { WEBCONTAINER_API_IFRAME_URL: url });
     }, double.origin);

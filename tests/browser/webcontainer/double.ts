@@ -52,17 +52,17 @@ export class Double {
   readonly #port: number;
   #nextId = 1;
 
-  private constructor(manner: DoubleBehavior, port: number) {
-    this.#behavior = manner;
+  private constructor(behavior: DoubleBehavior, port: number) {
+    this.#behavior = behavior;
     this.#port = port;
     this.#server = createServer((request, response) => {
-      if (manner === 'drops') request.socket.destroy();
+      if (behavior === 'drops') request.socket.destroy();
       else void this.#serve(request, response);
     });
   }
 
-  static async start(manner: DoubleBehavior = 'serves'): Promise<Double> {
-    const double = new Double(manner, await freePort());
+  static async start(behavior: DoubleBehavior = 'serves'): Promise<Double> {
+    const double = new Double(behavior, await freePort());
     await new Promise<void>((resolve) => double.#server.listen(0, '127.0.0.1', resolve));
     return double;
   }

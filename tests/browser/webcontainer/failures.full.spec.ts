@@ -35,7 +35,7 @@ async function openAndAsk(lab: ContainerPage): Promise<void> {
 }
 
 test.describe('with an unreachable service', () => {
-  test.use({ manner: 'drops' });
+  test.use({ behavior: 'drops' });
 
   test('the lab keeps running in the page', async ({ double, page }) => {
     const lab = new ContainerPage(page);
@@ -54,7 +54,7 @@ test.describe('with an unreachable service', () => {
 });
 
 test.describe('with a service that refuses the site', () => {
-  test.use({ manner: 'refuses' });
+  test.use({ behavior: 'refuses' });
 
   test('the lab stays in the page', async ({ double, page }) => {
     const lab = new ContainerPage(page);

@@ -8,7 +8,7 @@ import {
 } from '../../../labs/cluster/client/rest/rest.ts';
 import { never, wait, type Process } from '../../../labs/cluster/kernel/index.ts';
 import { ApiLab } from './harness.ts';
-import { operations, selector, corruptedJson } from './odd-input.ts';
+import { operations, selector, corruptedJson } from './malformed-input.ts';
 import { validObjects } from './valid-objects.ts';
 
 const INPUTS = process.env['DEEP'] === '1' ? 20_000 : 1_000;

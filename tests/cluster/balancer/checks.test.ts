@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../labs/cluster/kernel/index.ts';
-import { configuration, makeBalancerLab, viewOf } from './balanced.ts';
+import { configuration, makeBalancerLab, viewOf } from './balancer-lab.ts';
 
 test('three failures two seconds apart take a server down, two successes bring it up', () => {
   const lab = makeBalancerLab();
@@ -15,7 +15,7 @@ test('three failures two seconds apart take a server down, two successes bring i
       'refused", check duration: 0ms. 2 active and 0 backup servers left. 0 sessions active, ' +
       '0 requeued, 0 remaining in queue.',
   );
-  lab.revive(0);
+  lab.restartServer(0);
   lab.run(5);
   const up = lab.journal().find((line) => line.startsWith('Server kube-apiserver/cp-1 is UP'));
   expect(up).toMatch(/reason: Layer7 check passed, code: 200, check duration: \d+ms\. /);

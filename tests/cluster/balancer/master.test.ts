@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Listener, never, NullStream, wait } from '../../../labs/cluster/kernel/index.ts';
-import { configuration, makeBalancerLab, viewOf } from './balanced.ts';
+import { configuration, makeBalancerLab, viewOf } from './balancer-lab.ts';
 
 type Lab = ReturnType<typeof makeBalancerLab>;
 

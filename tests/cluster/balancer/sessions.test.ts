@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { configuration, makeBalancerLab } from './balanced.ts';
+import { configuration, makeBalancerLab } from './balancer-lab.ts';
 
 /** The session log lines, without the client address and timestamp. */
 function sessionsOf(lab: ReturnType<typeof makeBalancerLab>): string[] {
@@ -73,12 +73,12 @@ test('an idle connection is closed after its timeout', () => {
   const held = lab.hold();
   lab.run(50);
   held.say();
-  const spokenUs = lab.kernel.nowUs;
+  const lastActivityUs = lab.kernel.nowUs;
   lab.run(59);
   expect(held.end).toBe('');
   lab.run(2);
   expect(held.end).toBe('EOF');
-  expect((held.endedUs - spokenUs) / 1_000_000).toBeCloseTo(60, 1);
+  expect((held.endedUs - lastActivityUs) / 1_000_000).toBeCloseTo(60, 1);
   expect(sessionsOf(lab)[0]).toContain(' cD ');
 });
 
@@ -109,7 +109,7 @@ test('leastconn picks the least loaded server, and roundrobin honours weights', 
   least.hold();
   least.hold();
   least.servers[0]!.signal('SIGKILL');
-  least.revive(0);
+  least.restartServer(0);
   least.run(0.1);
   expect(first.end).toBe('EOF');
   least.ask(0.5);

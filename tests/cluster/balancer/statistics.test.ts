@@ -4,7 +4,7 @@ import { columns } from '../../../labs/cluster/balancer/stats/columns-table.ts';
 import { dialHttp, requestHttp } from '../../../labs/cluster/net/http/http.ts';
 import { NullStream, SECOND } from '../../../labs/cluster/kernel/index.ts';
 import type { LineService } from '../../../labs/cluster/machine/index.ts';
-import { makeBalancerLab } from './balanced.ts';
+import { makeBalancerLab } from './balancer-lab.ts';
 
 /* HAProxy 2.6.12's statistics, recorded on loopback while its three servers fail and recover. */
 interface Recorded {
@@ -107,9 +107,9 @@ const steps: Readonly<Record<string, (lab: ReturnType<typeof open>) => void>> = 
     servers[2]!.signal('SIGKILL');
     run(7);
   },
-  'both are back': ({ revive, run, statuses }) => {
+  'both are back': ({ restartServer, run, statuses }) => {
     statuses.set('cp-2', 200);
-    revive(2);
+    restartServer(2);
     run(7);
   },
   'cp-1 in maintenance': ({ tell }) => void tell('disable server apiserverbackend/cp-1'),

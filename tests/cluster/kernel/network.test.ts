@@ -64,10 +64,10 @@ test('dialing a dead process is refused, and dialing a dead host times out', () 
 test('an unassigned IP is unreachable after 3 s, unless the dial times out first', () => {
   const { kernel, hosts } = makeHosts(2);
   const patient = dial(hosts[0], undefined, '10.0.0.99');
-  const hasty = dial(hosts[0], 2 * SECOND, '10.0.0.99');
+  const shortDial = dial(hosts[0], 2 * SECOND, '10.0.0.99');
   kernel.run(5 * SECOND);
   expect([patient.value, patient.atUs]).toEqual(['EHOSTUNREACH', 3 * SECOND]);
-  expect([hasty.value, hasty.atUs]).toEqual(['ETIMEDOUT', 2 * SECOND]);
+  expect([shortDial.value, shortDial.atUs]).toEqual(['ETIMEDOUT', 2 * SECOND]);
 });
 
 test('data sent during a partition arrives afterwards, in order and once', () => {
@@ -178,13 +178,13 @@ test('a connection handed to another process closes when that process exits', ()
   const got: unknown[] = [];
   listen(hosts[1], got);
   const client = dial(hosts[0]);
-  const heir = spawn(hosts[0], () => wait({ arm: () => () => undefined }));
+  const newOwner = spawn(hosts[0], () => wait({ arm: () => () => undefined }));
   kernel.run(SECOND);
-  client.connection!.handTo(heir);
+  client.connection!.handTo(newOwner);
   client.process!.signal('SIGKILL');
   kernel.run(2 * SECOND);
   expect(got).toEqual([]);
-  heir.signal('SIGKILL');
+  newOwner.signal('SIGKILL');
   kernel.run(3 * SECOND);
   expect(got).toEqual(['EOF']);
 });

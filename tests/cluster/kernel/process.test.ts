@@ -88,15 +88,15 @@ test('SIGSTOP pauses a process, SIGCONT resumes it, and SIGKILL works while paus
 test('a signal to a stopped process is delivered on SIGCONT', () => {
   const { hosts } = makeHosts(1);
   const received: string[] = [];
-  const [plain, careful] = [0, 1].map(() => spawn(hosts[0], () => wait(never)));
-  careful!.onSignal('SIGTERM', () => received.push('SIGTERM'));
-  for (const process of [plain!, careful!]) {
+  const [plain, withHandler] = [0, 1].map(() => spawn(hosts[0], () => wait(never)));
+  withHandler!.onSignal('SIGTERM', () => received.push('SIGTERM'));
+  for (const process of [plain!, withHandler!]) {
     process.signal('SIGSTOP');
     process.signal('SIGTERM');
     expect([process.state, received]).toEqual(['stopped', []]);
     process.signal('SIGCONT');
   }
-  expect([plain!.exit?.signal, careful!.state, received]).toEqual([
+  expect([plain!.exit?.signal, withHandler!.state, received]).toEqual([
     'SIGTERM',
     'running',
     ['SIGTERM'],
@@ -204,17 +204,17 @@ test('exceptions in cleanup, signal handlers, views and timers are contained', (
       fail();
     }
   });
-  const touchy = spawn(hosts[0], () => wait(never));
+  const failingHandler = spawn(hosts[0], () => wait(never));
   const opaque = spawn(hosts[0], () => wait(never));
   kernel.settle();
-  touchy.onSignal('SIGHUP', fail);
+  failingHandler.onSignal('SIGHUP', fail);
   opaque.view = fail;
   kernel.after(SECOND, fail);
   untidy.signal('SIGKILL');
-  touchy.signal('SIGHUP');
+  failingHandler.signal('SIGHUP');
   expect(opaque.readView()).toBeUndefined();
   kernel.run(2 * SECOND);
-  expect([untidy, touchy, opaque].map(({ state }) => state)).toEqual([
+  expect([untidy, failingHandler, opaque].map(({ state }) => state)).toEqual([
     'exited',
     'exited',
     'running',

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Node } from '../../../labs/cluster/api/index.ts';
 import { checkAdmission } from '../../../labs/cluster/kubelet/admission.ts';
 import { podMemoryLimitOf } from '../../../labs/cluster/kubelet/memory-limit.ts';
-import { webPod } from './stand-ins.ts';
+import { webPod } from './fakes.ts';
 
 const nodeWith = (taints: object[] = []) =>
   ({

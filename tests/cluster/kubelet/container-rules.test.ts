@@ -8,7 +8,7 @@ import {
 import type { Container, ContainerRuntime } from '../../../labs/cluster/kubelet/runtime/index.ts';
 import { readLog, type LogOptions } from '../../../labs/cluster/kubelet/server/log-file.ts';
 import type { PodSync } from '../../../labs/cluster/kubelet/sync-pod.ts';
-import { webPod } from './stand-ins.ts';
+import { webPod } from './fakes.ts';
 
 it.each([
   [[], [], 'entrypoint cmd'],

@@ -3,7 +3,7 @@ import type { PodStatus } from '../../../labs/cluster/api/index.ts';
 import { Kernel, SECOND } from '../../../labs/cluster/kernel/index.ts';
 import { deadlineUsOf } from '../../../labs/cluster/kubelet/active-deadline.ts';
 import { makePodStatus, type PodStatusInputs } from '../../../labs/cluster/kubelet/pod-status.ts';
-import { webPod } from './stand-ins.ts';
+import { webPod } from './fakes.ts';
 
 const run = (attempt: number, exitCode?: number) => {
   const state = exitCode === undefined ? 'running' : 'exited';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { Kernel } from '../../../labs/cluster/kernel/index.ts';
 import { checkPodDns, dnsMounts } from '../../../labs/cluster/kubelet/dns-files.ts';
 import type { Settings } from '../../../labs/cluster/kubelet/settings.ts';
-import { bareMachine, runPart, webPod } from './stand-ins.ts';
+import { bareMachine, runKubeletTask, webPod } from './fakes.ts';
 
 const NODE = 'nameserver 10.0.0.1\n';
 const SEARCH = 'search shop.svc.cluster.local svc.cluster.local cluster.local';
@@ -84,7 +84,7 @@ it.each([
   [{ dnsPolicy: 'Default' }, [], false],
   [{ hostNetwork: true }, [], false],
 ])('a pod with %j and clusterDNS %j gets MissingClusterDNS: %s', (spec, clusterDns, expected) => {
-  const events = runPart(1, { ...defaults, clusterDns }, function* (context) {
+  const events = runKubeletTask(1, { ...defaults, clusterDns }, function* (context) {
     expect(checkPodDns(context, webPod(spec))).toBeUndefined();
   });
   expect(events.join().startsWith('Warning MissingClusterDNS')).toBe(expected);
@@ -100,7 +100,7 @@ it.each([
   [['10.0.0.7', '10.0.0.8', '10.96.0.10'], false],
   [['10.0.0.7', '10.0.0.8', '10.0.0.9'], true],
 ])('a pod that adds nameservers %j gets DNSConfigForming: %s', (nameservers, isWarned) => {
-  const events = runPart(1, defaults, function* (context) {
+  const events = runKubeletTask(1, defaults, function* (context) {
     checkPodDns(context, webPod({ dnsConfig: { nameservers } }));
   });
   const warning =

@@ -6,7 +6,7 @@ import { NodeLease } from '../../../labs/cluster/kubelet/node-lease.ts';
 import { NodeStatusReporter } from '../../../labs/cluster/kubelet/node-status.ts';
 import { RuntimeHealth } from '../../../labs/cluster/kubelet/runtime-health.ts';
 import { machineOf } from '../../../labs/cluster/machine/index.ts';
-import { runPart } from './stand-ins.ts';
+import { runKubeletTask } from './fakes.ts';
 
 const settings = {
   nodeName: 'worker-1',
@@ -65,7 +65,7 @@ describe('the node lease', () => {
   function run(seconds: number, own: Partial<OneObjectServer<Lease>> = {}, leaseSeconds = 40) {
     const server = Object.assign(new OneObjectServer<Lease>(), own);
     const node = { metadata: { uid: 'node-uid' } } as Node;
-    runPart(seconds, { ...settings, leaseSeconds }, (context) =>
+    runKubeletTask(seconds, { ...settings, leaseSeconds }, (context) =>
       new NodeLease(context, server.client(context.process), () => node).run(),
     );
     return server;
@@ -106,7 +106,7 @@ describe('the node lease', () => {
 describe('the node status', () => {
   function run(seconds: number, own: Partial<OneObjectServer<Node>> = {}, faultAt = Infinity) {
     const server = Object.assign(new OneObjectServer<Node>(), own);
-    const events = runPart(seconds, settings, (context) => {
+    const events = runKubeletTask(seconds, settings, (context) => {
       const { process } = context;
       const fault = () => (process.nowUs >= faultAt * SECOND ? 'broken' : undefined);
       return new NodeStatusReporter(context, server.client(process), fault).run();
@@ -159,7 +159,7 @@ it.each([
   [181, expect.stringContaining('PLEG is not healthy')],
 ])('%i s after the runtime last answered, the node reports %s', (seconds, expected) => {
   const faults: unknown[] = [];
-  runPart(200, settings, function* (context) {
+  runKubeletTask(200, settings, function* (context) {
     const { sockets } = machineOf(context.process);
     const health = new RuntimeHealth(context);
     Object.assign(sockets, { connect: () => ({}) });

@@ -3,12 +3,12 @@ import { Listener, SECOND, sleep } from '../../../labs/cluster/kernel/index.ts';
 import { runProbe } from '../../../labs/cluster/kubelet/probes/probe.ts';
 import type { Container } from '../../../labs/cluster/kubelet/runtime/index.ts';
 import { respond, serveHttp } from '../../../labs/cluster/net/http/http.ts';
-import { runPart } from './stand-ins.ts';
+import { runKubeletTask } from './fakes.ts';
 
 /** Probes a simulated server whose paths are `/STATUS/DELAY_IN_MS`. */
 function probe(path: string, timeoutSeconds?: number): unknown {
   let outcome: unknown;
-  runPart(5, { nodeIp: '10.0.0.31' }, function* (context) {
+  runKubeletTask(5, { nodeIp: '10.0.0.31' }, function* (context) {
     serveHttp(
       context.process,
       Listener.open(context.process, 8080) as Listener,

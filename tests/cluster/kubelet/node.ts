@@ -14,20 +14,20 @@ import { Machine } from '../../../labs/cluster/machine/index.ts';
 const MANIFESTS = '/etc/kubernetes/manifests';
 
 /** Lets a test control how the container behaves. */
-export interface Behaviour {
+export interface ContainerBehaviour {
   /** The HTTP status of /livez. */
   status: number;
   /** If set, the container exits immediately with this code. */
   exitCode: number | undefined;
   /** Whether the container ignores SIGTERM. */
-  isDeaf: boolean;
+  ignoresSigterm: boolean;
 }
 
 /** Returns an HTTP server on port 8080 that follows `behaviour`. */
-function makeServer(behaviour: Behaviour): Program {
+function makeServer(behaviour: ContainerBehaviour): Program {
   return function* (process) {
     yield* process.print('hello from the container\n');
-    if (behaviour.isDeaf) process.onSignal('SIGTERM', 'ignore');
+    if (behaviour.ignoresSigterm) process.onSignal('SIGTERM', 'ignore');
     if (behaviour.exitCode !== undefined) return behaviour.exitCode;
     const listener = Listener.open(process, 8080);
     if (typeof listener === 'string') return 3;
@@ -57,7 +57,7 @@ ${probes}`;
 /** Boots a host with containerd and a standalone kubelet. `files` are its static pod manifests. */
 export function makeNode(files: Readonly<Record<string, string>>) {
   const kernel = new Kernel('kubelet');
-  const behaviour: Behaviour = { status: 200, exitCode: undefined, isDeaf: false };
+  const behaviour: ContainerBehaviour = { status: 200, exitCode: undefined, ignoresSigterm: false };
   const wants = '/etc/systemd/system/multi-user.target.wants';
   const machine = new Machine(kernel, {
     name: 'cp-1',

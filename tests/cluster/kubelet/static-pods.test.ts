@@ -40,7 +40,7 @@ test('starts a pod when its manifest appears, and stops it when it is moved away
 
 test('kills a container that ignores SIGTERM after a 30 s grace period', () => {
   const node = makeNode({ 'web.yaml': manifest() });
-  node.behaviour.isDeaf = true;
+  node.behaviour.ignoresSigterm = true;
   node.run(3);
   node.machine.files.remove(`${node.manifests}/web.yaml`);
   node.run(29.5);
@@ -117,10 +117,10 @@ test('kills a container once its liveness probe reaches failureThreshold', () =>
   const node = makeNode({ 'web.yaml': manifest(liveness) });
   node.run(15);
   const before = node.web()!;
-  const sickUs = node.kernel.nowUs;
+  const failingSinceUs = node.kernel.nowUs;
   node.behaviour.status = 500;
-  while (node.web() === before && node.kernel.nowUs - sickUs < 60 * SECOND) node.run(0.1);
-  const seconds = (node.kernel.nowUs - sickUs) / SECOND;
+  while (node.web() === before && node.kernel.nowUs - failingSinceUs < 60 * SECOND) node.run(0.1);
+  const seconds = (node.kernel.nowUs - failingSinceUs) / SECOND;
   expect(seconds).toBeGreaterThan(20);
   expect(seconds).toBeLessThan(31);
   expect(node.journal().join('\n')).toContain('output="HTTP probe failed with statuscode: 500"');

@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { SECOND, sleep } from '../../../labs/cluster/kernel/index.ts';
 import { killContainer } from '../../../labs/cluster/kubelet/kill-container.ts';
 import type { Container, ContainerRuntime } from '../../../labs/cluster/kubelet/runtime/index.ts';
-import { runPart, webPod } from './stand-ins.ts';
+import { runKubeletTask, webPod } from './fakes.ts';
 
 /** Kills a container whose exec hooks take as many seconds as they say, and exit with that. */
 function kill(podGrace: number | undefined, preStop: object | undefined, graceSeconds?: number) {
   const containers = [{ name: 'c', lifecycle: { preStop } }];
   const pod = webPod({ containers, terminationGracePeriodSeconds: podGrace });
   let stopped: number[] = [];
-  const events = runPart(100, {}, function* (context) {
+  const events = runKubeletTask(100, {}, function* (context) {
     const startUs = context.process.nowUs;
     const runtime = {
       *execSync(_container: Container, [word]: string[]) {

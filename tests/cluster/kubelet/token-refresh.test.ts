@@ -3,7 +3,7 @@ import type { RestClient } from '../../../labs/cluster/client/rest/rest.ts';
 import { SECOND, type Process } from '../../../labs/cluster/kernel/index.ts';
 import { Tokens } from '../../../labs/cluster/kubelet/volumes/tokens.ts';
 import type { Klog } from '../../../labs/cluster/logging/klog.ts';
-import { webPod } from './stand-ins.ts';
+import { webPod } from './fakes.ts';
 
 /** A token manager without jitter, whose server numbers its tokens and grants this lifetime. */
 function setUp(expirationSeconds: number) {

@@ -6,7 +6,7 @@ import { readPodField } from '../../../labs/cluster/kubelet/pod-field.ts';
 import { payloadOf, type Source } from '../../../labs/cluster/kubelet/volumes/payload.ts';
 import { mountsOf, setUpVolumes } from '../../../labs/cluster/kubelet/volumes/volumes.ts';
 import { MountedFiles } from '../../../labs/cluster/machine/mounted-files.ts';
-import { bareMachine, webPod } from './stand-ins.ts';
+import { bareMachine, webPod } from './fakes.ts';
 
 const TIMEOUT = 'failed to sync configmap cache: timed out waiting for the condition';
 const ROOT = '/var/lib/kubelet/pods/uid/volumes/kubernetes.io~';

@@ -32,7 +32,7 @@ const stubborn: Program = function* (process) {
 };
 
 /** Echoes its input with a `> ` prefix. */
-const parrot: Program = function* (process) {
+const echoLines: Program = function* (process) {
   for (let text = yield* process.read(); text !== ''; text = yield* process.read()) {
     yield* process.print(`> ${text}`);
   }
@@ -43,7 +43,7 @@ export const fakePrograms = new Map<string, Program>([
   ['/usr/bin/daemon', daemon],
   ['/usr/bin/broken', broken],
   ['/usr/bin/stubborn', stubborn],
-  ['/bin/bash', parrot],
+  ['/bin/bash', echoLines],
 ]);
 
 /** Builds a unit file. `lines` is added to its [Service] section. */

@@ -48,10 +48,10 @@ export function drill(row: Row, windowUs: number, seed: string): Observation {
   const samples = scene.startProbes();
   scene.run(scene.random.int(PROBED_MIN_US, PROBED_MAX_US));
   const faultUs = scene.nowUs;
-  const strikes = row.strikes(scene.etcdLeader());
-  for (const inject of strikes) scene.inject(inject);
+  const faults = row.faults(scene.etcdLeader());
+  for (const inject of faults) scene.inject(inject);
   scene.run(faultUs + (row.lastsUs ?? windowUs) - scene.nowUs);
-  for (const inject of strikes) scene.repair(inject);
+  for (const inject of faults) scene.repair(inject);
   scene.run(faultUs + windowUs + AFTER_US - scene.nowUs);
   return { windowUs, samples: since(samples, faultUs) };
 }

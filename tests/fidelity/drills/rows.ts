@@ -9,7 +9,7 @@ export interface Row {
   /** The cluster to simulate. Rows that cover both topologies use the stacked one. */
   readonly setup: Setup;
   /** The faults to inject, given the index (0 to 2) of the etcd leader's node. */
-  readonly strikes: (etcdLeader: number) => readonly FaultAction[];
+  readonly faults: (etcdLeader: number) => readonly FaultAction[];
   /** How long the fault lasts. Defaults to the whole window. */
   readonly lastsUs?: number;
 }
@@ -42,58 +42,58 @@ export const rows: readonly Row[] = [
     name: 'stacked: etcd follower',
     recordings: ['stacked/etcd-follower'],
     setup: stacked,
-    strikes: (leader) => killMembers(followers(leader)[0]),
+    faults: (leader) => killMembers(followers(leader)[0]),
   },
   {
     name: 'stacked: etcd leader',
     recordings: ['stacked/etcd-leader'],
     setup: stacked,
-    strikes: (leader) => killMembers(leader),
+    faults: (leader) => killMembers(leader),
   },
   {
     // In both recordings, the node's etcd member had just restarted, so it was a follower.
     name: 'stacked: a whole node',
     recordings: ['stacked/node-1of3'],
     setup: stacked,
-    strikes: (leader) => killNodes(followers(leader)[0]),
+    faults: (leader) => killNodes(followers(leader)[0]),
   },
   {
     name: 'stacked: etcd quorum lost',
     recordings: ['stacked/etcd-quorum-lost'],
     setup: stacked,
-    strikes: (leader) => killMembers(...followers(leader)),
+    faults: (leader) => killMembers(...followers(leader)),
   },
   {
     name: 'external: etcd follower',
     recordings: ['external/etcd-follower'],
     setup: external,
-    strikes: (leader) => killMembers(followers(leader)[0]),
+    faults: (leader) => killMembers(followers(leader)[0]),
   },
   {
     name: 'external: etcd leader',
     recordings: ['external/etcd-leader'],
     setup: external,
-    strikes: (leader) => killMembers(leader),
+    faults: (leader) => killMembers(leader),
   },
   {
     // The recorded node ran the etcd leader: writes in flight failed after 7 s.
     name: 'external: an apiserver and a member',
     recordings: ['external/node-1of3'],
     setup: external,
-    strikes: (leader) => killNodes(leader),
+    faults: (leader) => killNodes(leader),
   },
   {
     name: 'external: etcd quorum lost',
     recordings: ['external/etcd-quorum-lost'],
     setup: external,
-    strikes: (leader) => killMembers(...followers(leader)),
+    faults: (leader) => killMembers(...followers(leader)),
   },
   {
     // The recording's clock starts when the load balancer was restarted with this configuration.
     name: 'external: 1 apiserver, redispatch',
     recordings: ['external/apiserver-1of3-redispatch'],
     setup: { ...external, hasRedispatch: true },
-    strikes: () => [
+    faults: () => [
       kill('lb', 'haproxy'),
       { on: 'lb', unit: 'haproxy', how: 'start', afterUs: SECOND / 20 },
       { on: 0, unit: 'kube-apiserver', how: 'SIGKILL', afterUs: 6 * SECOND },
@@ -103,44 +103,44 @@ export const rows: readonly Row[] = [
     name: 'both: 1 apiserver',
     recordings: ['stacked/apiserver-1of3', 'external/apiserver-1of3'],
     setup: stacked,
-    strikes: () => killServers(0),
+    faults: () => killServers(0),
   },
   {
     name: 'both: 2 apiservers',
     recordings: ['stacked/apiserver-2of3', 'external/apiserver-2of3'],
     setup: stacked,
-    strikes: () => killServers(0, 1),
+    faults: () => killServers(0, 1),
   },
   {
     name: 'both: all apiservers',
     recordings: ['stacked/apiserver-all', 'external/apiserver-all'],
     setup: stacked,
-    strikes: () => killServers(0, 1, 2),
+    faults: () => killServers(0, 1, 2),
   },
   {
     name: 'both: 2 nodes',
     recordings: ['stacked/node-2of3', 'external/node-2of3'],
     setup: stacked,
-    strikes: () => killNodes(0, 1),
+    faults: () => killNodes(0, 1),
   },
   {
     name: 'both: apiserver frozen',
     recordings: ['stacked/apiserver-freeze', 'external/apiserver-freeze'],
     setup: stacked,
-    strikes: () => [{ on: 0, unit: 'kube-apiserver', how: 'SIGSTOP' }],
+    faults: () => [{ on: 0, unit: 'kube-apiserver', how: 'SIGSTOP' }],
     lastsUs: 20 * SECOND,
   },
   {
     name: 'both: apiserver SIGTERM',
     recordings: ['stacked/apiserver-sigterm', 'external/apiserver-sigterm'],
     setup: stacked,
-    strikes: () => [{ on: 0, unit: 'kube-apiserver', how: 'SIGTERM' }],
+    faults: () => [{ on: 0, unit: 'kube-apiserver', how: 'SIGTERM' }],
   },
   {
     name: 'both: balancer killed',
     recordings: ['stacked/lb-killed', 'external/lb-killed'],
     setup: stacked,
-    strikes: () => [{ on: 'lb', unit: 'haproxy', how: 'SIGKILL' }],
+    faults: () => [{ on: 'lb', unit: 'haproxy', how: 'SIGKILL' }],
   },
 ];
 

@@ -18,14 +18,14 @@ const quorum = findLesson('quorum')!;
 /** Opens the saved lab in a build whose `~/script` does something else. Returns the notice. */
 async function visit(script: string, lines: readonly string[] = []): Promise<string> {
   const topology = { ...quorum.topology, files: { '/root/script': script } };
-  const desk = new LabHarness({ ...parts, labs: [{ ...quorum, topology }] });
+  const harness = new LabHarness({ ...parts, labs: [{ ...quorum, topology }] });
   const keeper = new RecordStore('quorum', script);
-  desk.hear = () => keeper.handleReply(desk.replies.at(-1)!);
-  await desk.open(keeper.open());
-  desk.pass(100);
+  harness.onReply = () => keeper.handleReply(harness.replies.at(-1)!);
+  await harness.open(keeper.open());
+  harness.pass(100);
   for (const line of lines) {
-    desk.send({ type: 'type', terminal: 'workstation', text: `${line}\r` });
-    desk.pass(2_000);
+    harness.send({ type: 'type', terminal: 'workstation', text: `${line}\r` });
+    harness.pass(2_000);
   }
   keeper.leave();
   return keeper.note.value;

@@ -31,13 +31,13 @@ function requestFor(format: number, lesson: string, inputs: readonly RecordedInp
 }
 
 async function open(format: number, lesson: string, own: Partial<Parts> = {}): Promise<LabHarness> {
-  const desk = new LabHarness({ ...parts, labs: [quorum, team], ...own });
-  await desk.open(requestFor(format, lesson, [STATUS]));
-  desk.pass(100);
-  return desk;
+  const harness = new LabHarness({ ...parts, labs: [quorum, team], ...own });
+  await harness.open(requestFor(format, lesson, [STATUS]));
+  harness.pass(100);
+  return harness;
 }
 
-const leaderOf = (desk: LabHarness): string => /10\.0\.0\.\d+/.exec(desk.output())![0];
+const leaderOf = (harness: LabHarness): string => /10\.0\.0\.\d+/.exec(harness.output())![0];
 
 it.each([
   [1, 'quorum'],
@@ -45,13 +45,13 @@ it.each([
   [4, 'quorum'],
   [4, 'team/quorum'],
 ])('keeps the leader of a format %i record of %s on any engine', async (format, lesson) => {
-  const desk = await open(format, lesson);
-  expect(formatReplay(desk.all('replayed')[0]!)).toBe('');
+  const harness = await open(format, lesson);
+  expect(formatReplay(harness.all('replayed')[0]!)).toBe('');
   for (const variant of ['a', 'b', 'c', 'd']) {
     const disturbed = await onDisturbedEngine(variant, () => open(format, lesson));
-    expect(leaderOf(disturbed)).toBe(leaderOf(desk));
+    expect(leaderOf(disturbed)).toBe(leaderOf(harness));
   }
-  const { record, seed } = desk.recording();
+  const { record, seed } = harness.recording();
   expect(parseSeed(seed).release).toBeUndefined();
   expect(record[0]?.results).toMatchObject([{ code: 0 }]);
 });
@@ -87,16 +87,16 @@ it('doesn’t replay a long idle stretch on the earlier release as well', async 
 });
 
 it('opens on a host without the frozen builds, and says that details may differ', async () => {
-  const desk = await open(4, 'quorum', { lacksReleases: true });
-  expect(leaderOf(desk)).toMatch(/^10\.0\.0\.1\d$/);
-  expect(formatReplay(desk.all('replayed')[0]!)).toContain('details may differ');
+  const harness = await open(4, 'quorum', { lacksReleases: true });
+  expect(leaderOf(harness)).toMatch(/^10\.0\.0\.1\d$/);
+  expect(formatReplay(harness.all('replayed')[0]!)).toContain('details may differ');
 });
 
 it('reports a failed download instead of replaying the record without its migration', async () => {
   const modules = { ...parts.modules, 'node-packages': () => Promise.reject(new Error('offline')) };
-  const desk = new LabHarness({ ...parts, modules });
-  desk.send({ type: 'open', ...requestFor(4, 'write-scheduler', [typed(9, 'node scheduler.ts')]) });
-  const crash = await vi.waitUntil(() => desk.all('crash')[0] ?? desk.all('replayed')[0], {
+  const harness = new LabHarness({ ...parts, modules });
+  harness.send({ type: 'open', ...requestFor(4, 'write-scheduler', [typed(9, 'node scheduler.ts')]) });
+  const crash = await vi.waitUntil(() => harness.all('crash')[0] ?? harness.all('replayed')[0], {
     timeout: 120_000,
   });
   expect(crash).toMatchObject({ cause: 'no-network' });

@@ -71,15 +71,15 @@ export async function expectSampleOpens(name: string): Promise<void> {
   const saved = { ...head, record: inputs, isOfOtherBuild: true };
   const { migration, seed = head.seed! } = (await startMigration(lab, head.seed, parts)) ?? {};
   const replay = (await migration?.migrate(saved)) ?? saved;
-  await expectWhole(sample, lab, seed, replay, 'today’s engine');
+  await expectRestored(sample, lab, seed, replay, 'today’s engine');
   for (const variant of VARIANTS) {
     await onDisturbedEngine(variant, () =>
-      expectWhole(sample, lab, seed, replay, `disturbed engine ${variant}`),
+      expectRestored(sample, lab, seed, replay, `disturbed engine ${variant}`),
     );
   }
 }
 
-async function expectWhole(
+async function expectRestored(
   sample: Sample & { readonly race: string | undefined },
   lesson: Lab,
   seed: string,

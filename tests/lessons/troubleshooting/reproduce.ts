@@ -16,7 +16,7 @@ export function storeFor(problem: Problem): RecordStore {
 /** Opens the lab that a store asks for. No real time passes on the harness's clock. */
 export async function openLab(store: RecordStore): Promise<LabHarness> {
   const harness = new LabHarness();
-  harness.hear = () => store.handleReply(harness.replies.at(-1)!);
+  harness.onReply = () => store.handleReply(harness.replies.at(-1)!);
   await harness.open(store.open());
   harness.pass(100);
   return harness;

@@ -24,7 +24,7 @@ function placesOf(lab: ObservedLab): unknown[] {
 }
 
 /** Nothing in any view looks broken, overlaps or is clipped. */
-function expectCalm(lab: ObservedLab, views = VIEWS): void {
+function expectNoFaultsDrawn(lab: ObservedLab, views = VIEWS): void {
   const scene = lab.scene();
   for (const view of views) {
     const { boxes, lines } = drawView(view, scene, SIZE);
@@ -46,12 +46,12 @@ describe('building a stacked cluster', () => {
   test('empty hosts are ready at once, and look empty rather than broken', () => {
     expect(lab.session.nowUs).toBeLessThan(SECOND);
     expect(currentFault(lab.scene())).toContain('The hosts are empty');
-    expectCalm(lab);
+    expectNoFaultsDrawn(lab);
     expect(lab.run('ssh cp-1 kubeadm version; true')).not.toContain('not part of this lab');
     // The kubelet now restarts every ten seconds, waiting for its configuration.
     for (const line of [build.configureBalancer, build.install('cp-1')]) lab.run(line);
     expect(lab.wait(12)).toEqual([]);
-    expectCalm(lab);
+    expectNoFaultsDrawn(lab);
     const etcd = detailsOf(lab.scene(), { type: 'component', host: 'cp-1', name: 'etcd' });
     expect(etcd).toMatchObject({ status: { text: 'not set up' }, actions: [] });
   });
@@ -62,7 +62,7 @@ describe('building a stacked cluster', () => {
     expect(lab.run('kubectl describe node cp-1')).toContain('cni plugin not initialized');
     expect(lab.run('kubectl get pods -n kube-system -l k8s-app=kube-dns')).toContain('Pending');
     expect(labelOf(lab, 'cp-1')).toBe('NotReady, no CNI yet');
-    expectCalm(lab, ['architecture', 'workloads']);
+    expectNoFaultsDrawn(lab, ['architecture', 'workloads']);
     lab.run(build.installCni);
     lab.run('kubectl rollout status -n kube-system deployment/coredns');
     expect(lab.run('ssh cp-1 cat /etc/cni/net.d/*')).toContain('"subnet": "10.244.0.0/24"');
@@ -86,7 +86,7 @@ describe('building a stacked cluster', () => {
     expect(lab.scene().cluster?.etcd).toEqual({ members: 2, available: 2, hasQuorum: true });
     expect(labelOf(lab, 'worker-1')).toBe('control plane, Ready');
     expect(labelOf(lab, 'cp-2')).toBe('worker node, Ready');
-    expectCalm(lab);
+    expectNoFaultsDrawn(lab);
     expect(placesOf(lab)).toEqual(places);
   });
 
@@ -109,7 +109,7 @@ describe('building a stacked cluster', () => {
     lab.wait(10);
     expect(labelOf(lab, 'worker-1')).toBe('empty host');
     expect(lab.scene().cluster?.etcd.members).toBe(1);
-    expectCalm(lab);
+    expectNoFaultsDrawn(lab);
   });
 
   test('a component that is stopped after it ran is a fault', () => {
@@ -121,13 +121,13 @@ describe('building a stacked cluster', () => {
 
 test('an etcd host shows its static pod, which waits for the other members', async () => {
   const lab = await openObservedLab('playground/empty-external-3-3-2');
-  expectCalm(lab);
+  expectNoFaultsDrawn(lab);
   for (const line of build.startMember('etcd-1')) lab.run(line);
   lab.wait(10);
   expect(lab.scene().cluster?.etcd).toEqual({ members: 3, available: 1, hasQuorum: false });
   for (const line of build.startMember('etcd-2')) lab.run(line);
   lab.wait(15);
-  expectCalm(lab);
+  expectNoFaultsDrawn(lab);
   lab.perform({ type: 'host', host: 'etcd-2' }, 'Stop etcd');
   lab.wait(10);
   expect(labelOf(lab, 'etcd on etcd-2')).toBe('stopped');

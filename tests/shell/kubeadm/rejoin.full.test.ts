@@ -19,7 +19,7 @@ function retire(): void {
   run('ssh cp-3 kubeadm reset -f; sleep 10; kubectl delete node cp-3');
 }
 
-function expectWhole(): void {
+function expectHealthyCluster(): void {
   expect(run('sleep 20; kubectl get node cp-3')).toMatch(/cp-3 +Ready +control-plane/);
   expect(run('kubectl -s https://cp-3:6443 get namespaces')).toContain('default');
 }
@@ -56,7 +56,7 @@ describe('stacked etcd', () => {
     run('ssh cp-3 kubeadm reset -f');
     expect(run(`${JOIN} --certificate-key $key`)).toContain(JOINED);
     expect(run(MEMBERS).match(/ started, .*false/g)).toHaveLength(3);
-    expectWhole();
+    expectHealthyCluster();
   });
 
   test('after a power cut that leaves a voting member, that member must be removed first', () => {
@@ -66,7 +66,7 @@ describe('stacked etcd', () => {
     const id = `$(${MEMBERS} | grep cp-3 | cut -d, -f1)`;
     run(`ssh cp-1 etcdctl member remove ${id}; kubectl delete node cp-3`);
     expect(run(`${JOIN} --certificate-key $key`)).toContain(JOINED);
-    expectWhole();
+    expectHealthyCluster();
   });
 
   test('the shared certificates can be copied by hand instead of uploaded', () => {
@@ -80,7 +80,7 @@ describe('stacked etcd', () => {
     const printed = run(JOIN);
     expect(printed).toContain(JOINED);
     expect(printed).not.toContain('[download-certs]');
-    expectWhole();
+    expectHealthyCluster();
   });
 });
 
@@ -98,5 +98,5 @@ test('with external etcd, a control-plane node joins without a member of its own
   expect(printed).toContain('Using external etcd - no local stacked instance added');
   expect(printed).toContain(JOINED);
   expect(run('ssh cp-3 ls /etc/kubernetes/manifests')).not.toContain('etcd.yaml');
-  expectWhole();
+  expectHealthyCluster();
 });

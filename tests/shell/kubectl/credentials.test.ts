@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { ApiLab } from '../../cluster/apiserver/harness.ts';
 import { Workstation } from './workstation.ts';
 
-const desk = new Workstation(new ApiLab('credentials').start());
-const say = (line: string): string => desk.run(`{ ${line}; } 2>&1`).stdout;
+const workstation = new Workstation(new ApiLab('credentials').start());
+const say = (line: string): string => workstation.run(`{ ${line}; } 2>&1`).stdout;
 const ALICE = '--client-certificate pki/alice.crt --client-key pki/alice.key';
 const WHOAMI = 'auth whoami -o jsonpath={.status.userInfo.username}';
 

@@ -2,14 +2,14 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { ApiLab } from '../../cluster/apiserver/harness.ts';
 import { Workstation } from './workstation.ts';
 
-let desk: Workstation;
+let workstation: Workstation;
 
 beforeAll(() => {
-  desk = new Workstation(new ApiLab('derived-kinds').start());
+  workstation = new Workstation(new ApiLab('derived-kinds').start());
 });
 
 function say(line: string, stdin?: object): string {
-  const { stderr, stdout } = desk.run(line, stdin && JSON.stringify(stdin));
+  const { stderr, stdout } = workstation.run(line, stdin && JSON.stringify(stdin));
   return stdout + stderr;
 }
 
@@ -32,10 +32,10 @@ describe('events.k8s.io/v1', () => {
 
   it('is listed, selected and watched by its own field names', () => {
     const path = '/apis/events.k8s.io/v1/events?fieldSelector=regarding.name%3Dbig';
-    const { body } = desk.lab.request('GET', `${path}&watch=true&timeoutSeconds=1`);
+    const { body } = workstation.lab.request('GET', `${path}&watch=true&timeoutSeconds=1`);
     const regarding = { name: 'big' };
     expect(JSON.parse(body).object).toMatchObject({ apiVersion: event.apiVersion, regarding });
-    expect(JSON.parse(desk.lab.request('GET', path).body).items).toMatchObject([{ regarding }]);
+    expect(JSON.parse(workstation.lab.request('GET', path).body).items).toMatchObject([{ regarding }]);
   });
 
   it('rejects the core fields, and an event without a time', () => {
@@ -96,6 +96,6 @@ it('binds a pod through the bindings resource', () => {
   say('kubectl create serviceaccount default; kubectl run p --image=nginx');
   const binding = { apiVersion: 'v1', kind: 'Binding', metadata: { name: 'p' } };
   const body = { ...binding, target: { name: 'worker-9' } };
-  desk.lab.request('POST', '/api/v1/namespaces/default/bindings', { body });
+  workstation.lab.request('POST', '/api/v1/namespaces/default/bindings', { body });
   expect(say('kubectl get pod p -o jsonpath={.spec.nodeName}')).toBe('worker-9');
 });

@@ -99,15 +99,15 @@ describe('as a process', () => {
   const openTerminal = () => new TestTerminal(200, new Map(), new Map([...shellPrograms, ...node]));
 
   test('it ends on Ctrl-C and pkill, and gives its memory back', () => {
-    const seat = openTerminal();
+    const terminal = openTerminal();
     // Seventeen programs that all kept their memory would be over the lab's total.
     for (let round = 0; round < 9; round++) {
-      seat.type(`node -e ${TICK}\n`).wait(1.5).type('\u0003');
-      seat.type(`node -e ${TICK} & sleep 1.5; pkill node\n`).wait(3);
+      terminal.type(`node -e ${TICK}\n`).wait(1.5).type('\u0003');
+      terminal.type(`node -e ${TICK} & sleep 1.5; pkill node\n`).wait(3);
     }
-    seat.type('clear; node -p 6*7; pgrep -c node\n').wait(3);
-    expect(seat.text).toMatch(/^42\n0$/m);
-    expect(seat.text).not.toMatch(/^tick|out of memory/m);
+    terminal.type('clear; node -p 6*7; pgrep -c node\n').wait(3);
+    expect(terminal.text).toMatch(/^42\n0$/m);
+    expect(terminal.text).not.toMatch(/^tick|out of memory/m);
   });
 
   test('--watch restarts it when an import is saved, even after an error', () => {

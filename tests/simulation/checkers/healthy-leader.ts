@@ -14,7 +14,7 @@ interface Leadership {
   readonly followers: readonly { readonly machine: Machine; readonly process: Process }[];
   readonly sinceUs: number;
   /** A member had already seen a higher term, so this leader will have to step down. */
-  readonly isDoomed: boolean;
+  readonly hasNewerTerm: boolean;
 }
 
 /**
@@ -41,8 +41,8 @@ export function checkHealthyLeader(): Checker {
 }
 
 function check(cluster: SimulatedCluster, leadership: Leadership): Finding | undefined {
-  const { leader, process, term, followers, sinceUs, isDoomed } = leadership;
-  if (isDoomed || cluster.nowUs - sinceUs < HEALTHY_US) return undefined;
+  const { leader, process, term, followers, sinceUs, hasNewerTerm } = leadership;
+  if (hasNewerTerm || cluster.nowUs - sinceUs < HEALTHY_US) return undefined;
   if (!isHealthy(cluster, leader, process)) return undefined;
   if (!followers.every((follower) => isReachableFollower(cluster, leader, follower)))
     return undefined;
@@ -84,7 +84,7 @@ function observe(
   if (isSame && kept.length >= needed) return { ...before, followers: kept };
   if (followers.length < needed) return undefined;
   const sinceUs = cluster.nowUs;
-  return { leader, process, term, followers, sinceUs, isDoomed: newestTerm > term };
+  return { leader, process, term, followers, sinceUs, hasNewerTerm: newestTerm > term };
 }
 
 function isIn(followers: Leadership['followers'], process: Process): boolean {

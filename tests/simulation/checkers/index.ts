@@ -10,7 +10,7 @@ import { checkLinearizableReads } from './linearizable-reads.ts';
 import { checkLogAgreement } from './log-agreement.ts';
 import { checkOneLeader } from './one-leader.ts';
 import { checkPanics, isStaleMemberIdPanic } from './panics.ts';
-import { checkPast } from './past.ts';
+import { checkHistoricalReads } from './historical-reads.ts';
 import { checkWatches } from './watches.ts';
 
 export type { Checker, Finding } from './checker.ts';
@@ -28,7 +28,7 @@ export function makeCheckers(cluster: SimulatedCluster): Checker[] {
     checkLinearizableReads(),
     checkLinearizability(),
     checkLeases(),
-    checkPast(),
+    checkHistoricalReads(),
     checkAgreement(),
   ];
 }

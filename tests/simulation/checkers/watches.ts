@@ -11,19 +11,19 @@ export function checkWatches(): Checker {
   return { conclude: (_cluster, history) => check(history) };
 }
 
-function check({ told, changes }: History): Finding | undefined {
+function check({ watchEvents, changes }: History): Finding | undefined {
   const remembered = new Map(changes.map((change) => [change.revision, change]));
   const end = changes.at(-1)?.revision ?? 0;
   // A new store is at revision 1, and each change adds one.
   let last = 1;
-  for (const change of told) {
+  for (const change of watchEvents) {
     const { revision } = change;
     if (revision > end) break;
     if (revision !== last + 1) return { rule, what: `${describe(change)} came after ${last}` };
     last = revision;
     const own = remembered.get(revision);
     if (own && describe(own) === describe(change)) continue;
-    const what = `${describe(change)} was told, and is ${own ? describe(own) : 'nowhere'}`;
+    const what = `${describe(change)} was watchEvents, and is ${own ? describe(own) : 'nowhere'}`;
     return { rule, what };
   }
   return undefined;

@@ -41,10 +41,10 @@ export class StackedCluster {
   readonly #writeListeners: ((write: AcceptedWrite) => void)[] = [];
 
   constructor({ seed, workers, clients, bugs, images }: ClusterOptions) {
-    const witness = makeWriteObserver((write) => {
+    const writeObserver = makeWriteObserver((write) => {
       for (const onAccepted of this.#writeListeners) onAccepted(write);
     });
-    const profile = makeProfile(witness, bugs, images);
+    const profile = makeProfile(writeObserver, bugs, images);
     this.lab = new Cluster(makeTopology(workers, clients), seed, profile);
     this.controlPlanes = this.#machines('control-plane');
     this.nodes = [...this.controlPlanes, ...this.#machines('worker')];

@@ -9,9 +9,9 @@ import { slowRace } from './slow-race.ts';
 
 /** Scripted fault scenarios, by name. */
 export const plans: Readonly<Record<string, Omit<SimulationOptions, 'seed'>>> = {
-  'lone-leader': { enemy: followPlan(loneLeader), durationUs: MINUTE },
-  'long-outage': { enemy: followPlan(longOutage), durationUs: OUTAGE_US },
-  'slow-race': { enemy: followPlan(slowRace), durationUs: 3 * MINUTE },
+  'lone-leader': { makeInjector: followPlan(loneLeader), durationUs: MINUTE },
+  'long-outage': { makeInjector: followPlan(longOutage), durationUs: OUTAGE_US },
+  'slow-race': { makeInjector: followPlan(slowRace), durationUs: 3 * MINUTE },
 };
 
 /** A bug that can be enabled in leader election, and how the simulation detects it. */

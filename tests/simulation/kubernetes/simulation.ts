@@ -16,7 +16,7 @@
  * - `client.ts` sends requests, and `tenant.ts` keeps the controllers busy.
  * - `nemesis.ts` picks random faults from `fault.ts`.
  * - `lone-leader.ts`, `slow-race.ts` and `long-outage.ts` are scripted fault scenarios.
- * - `witness.ts` reports the writes that the API servers accept.
+ * - `write-observer.ts` reports the writes that the API servers accept.
  * - `recovery.ts` waits for the recovery, and `checkers/` has one invariant per file.
  *
  * Not covered: membership changes, compaction during a disconnected watch, full or corrupting
@@ -32,7 +32,7 @@ import {
   type TraceEvent,
 } from '../../../labs/cluster/kernel/index.ts';
 import type { ElectionBug } from '../../../labs/cluster/client/leader-election/election-bug.ts';
-import type { Enemy as AnyEnemy } from '../simulation.ts';
+import type { FaultInjector } from '../simulation.ts';
 import type { Violation } from '../violation.ts';
 import { makeCheckers, type Checker, type Finding } from './checkers/index.ts';
 import { clientProgram } from './client.ts';
@@ -44,12 +44,11 @@ import { Tally } from './tally.ts';
 import { tenantProgram } from './tenant.ts';
 
 /** Injects faults. `act` is called at `nextAtUs`, which is `Infinity` when there are no more. */
-export type FaultInjector = AnyEnemy;
 
 export interface SimulationOptions {
   readonly seed: string;
   readonly bugs?: ReadonlySet<ElectionBug>;
-  readonly enemy?: (cluster: StackedCluster) => FaultInjector;
+  readonly makeInjector?: (cluster: StackedCluster) => FaultInjector;
   /** How long the faults and clients run, in virtual time. */
   readonly durationUs?: number;
 }
@@ -156,7 +155,7 @@ class Simulation {
   }
 
   #injectFaults(untilUs: number): void {
-    const injector = this.#options.enemy?.(this.#cluster) ?? new Nemesis(this.#cluster);
+    const injector = this.#options.makeInjector?.(this.#cluster) ?? new Nemesis(this.#cluster);
     while (this.#violation === undefined && this.#cluster.nowUs < untilUs) {
       this.#runTo(Math.min(injector.nextAtUs, untilUs));
       if (this.#violation !== undefined || this.#cluster.nowUs >= untilUs) return;

@@ -15,7 +15,7 @@ import {
 } from '../../../labs/cluster/kernel/index.ts';
 import type { Finding } from '../kubernetes/checkers/checker.ts';
 import { makeBudget, makeDeployment, Server } from './workloads.ts';
-import { findFault, readSnapshot, type ClusterSnapshot } from './world.ts';
+import { findFault, readSnapshot, type ClusterSnapshot } from './convergence.ts';
 
 export interface Report {
   /** The problem found by the latest check. */
@@ -35,8 +35,8 @@ const AT_ONCE_US = 500 * MILLISECOND;
 export function inspectorProgram(servers: readonly string[], report: Report): Program {
   return function* (process) {
     yield* createBudgetedDeployment(process);
-    const world = yield* awaitConvergence(process, report);
-    report.fault = yield* evictAll(process, servers, world);
+    const snapshot = yield* awaitConvergence(process, report);
+    report.fault = yield* evictAll(process, servers, snapshot);
     report.isDone = true;
     return 0;
   };
@@ -53,12 +53,12 @@ function* createBudgetedDeployment(process: Process): Task<void> {
 function* awaitConvergence(process: Process, report: Report): Task<ClusterSnapshot> {
   for (;;) {
     const server = new Server(process, 'lb', 'inspector');
-    const world = yield* readSnapshot(server);
+    const snapshot = yield* readSnapshot(server);
     server.client.close();
-    if (typeof world === 'string') report.fault = { rule: 'the cluster serves again', what: world };
+    if (typeof snapshot === 'string') report.fault = { rule: 'the cluster serves again', what: snapshot };
     else {
-      report.fault = findFault(world);
-      if (report.fault === undefined) return world;
+      report.fault = findFault(snapshot);
+      if (report.fault === undefined) return snapshot;
     }
     yield* sleep(PAUSE_US);
   }

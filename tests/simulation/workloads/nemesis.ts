@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND, type Random } from '../../../labs/cluster/kernel/index.ts';
 import type { StackedCluster } from '../kubernetes/cluster.ts';
 import { beginFault, formatFault, type Fault } from '../kubernetes/fault.ts';
-import type { Enemy } from '../simulation.ts';
+import type { FaultInjector } from '../simulation.ts';
 
 const PAUSE_US = 10 * SECOND;
 const LONGEST_US = 15 * SECOND;
@@ -15,7 +15,7 @@ const programs = [
  * Kills and freezes the controllers and their dependencies, and disrupts links, for a few seconds
  * at a time. `../kubernetes/nemesis.ts` covers longer outages.
  */
-export function makeNemesis(cluster: StackedCluster): Enemy {
+export function makeNemesis(cluster: StackedCluster): FaultInjector {
   const random = cluster.kernel.random.fork('enemy of the loops');
   let nextUs = cluster.nowUs;
   let ends: { readonly atUs: number; readonly end: () => void }[] = [];

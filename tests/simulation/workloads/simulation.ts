@@ -10,8 +10,8 @@
  * The cluster and faults come from `../kubernetes`, which covers leader election, unreachable nodes
  * and long outages. `node tests/simulation/workloads/run.ts SEED` reproduces a run.
  *
- * - `developer.ts` changes the workloads, and `enemy.ts` injects faults.
- * - `checkers.ts` has the invariants, and `world.ts` the conditions on the final state.
+ * - `developer.ts` changes the workloads, and `nemesis.ts` injects faults.
+ * - `checkers.ts` has the invariants, and `convergence.ts` the conditions on the final state.
  * - `inspector.ts` waits for that state and then tests the disruption budgets.
  *
  * Not covered: Jobs, volumes, crashing pods and `--cascade=orphan`.

@@ -6,7 +6,7 @@ import { drawView } from '../../../src/diagram/index.ts';
 import type { Drawing } from '../../../src/diagram/shapes/shapes.ts';
 import { targetId } from '../../../src/diagram/target.ts';
 import { geometryFlaws, touches } from './geometry-flaws.ts';
-import { madeUpScene, type Health } from './made-up-scene.ts';
+import { fakeScene, type Health } from './fake-scene.ts';
 import { SIZES, VIEWS } from './sizes.ts';
 
 const shipped = playgrounds
@@ -29,7 +29,7 @@ const CASES: readonly (readonly [Health, number])[] = [
 
 function flawsOf(topology: TopologySpec): string[] {
   return CASES.flatMap(([health, pods]) => {
-    const scene = madeUpScene(topology, health, pods);
+    const scene = fakeScene(topology, health, pods);
     return VIEWS.flatMap((view) =>
       Object.entries(SIZES).flatMap(([name, size]) => {
         const drawing = drawView(view, scene, size);
@@ -61,7 +61,7 @@ describe.each([...shipped, ...teams].map((one) => [one.name, one] as const))(
     test('keeps hosts and components in place when they fail', () => {
       const places = (health: Health): string[] =>
         VIEWS.flatMap((view) =>
-          drawView(view, madeUpScene(topology, health, 2), SIZES['1366×768'])
+          drawView(view, fakeScene(topology, health, 2), SIZES['1366×768'])
             .boxes.filter(({ kind }) => kind === 'card' || kind === 'component')
             .map(({ height, width, x, y }) => [x, y, width, height].join()),
         );
@@ -77,7 +77,7 @@ test.each(['1366×641', '1366×768', '1920×1080', '390×844'] as const)(
     const tooTall = shipped.flatMap((topology) =>
       VIEWS.map(
         (view) =>
-          [view, drawView(view, madeUpScene(topology, 'healthy', 3), SIZES[name]).height] as const,
+          [view, drawView(view, fakeScene(topology, 'healthy', 3), SIZES[name]).height] as const,
       )
         .filter(([, height]) => height > SIZES[name].height)
         .map(([view, height]) => `${topology.name} ${view}: ${height}`),
@@ -88,7 +88,7 @@ test.each(['1366×641', '1366×768', '1920×1080', '390×844'] as const)(
 
 test.each(VIEWS)('%s shows every worker of a large cluster, and which are down', (view) => {
   const topology = shipped.find(({ name }) => name === 'manifests')!;
-  const scene = madeUpScene(topology, 'healthy', 3);
+  const scene = fakeScene(topology, 'healthy', 3);
   const machines = scene.machines.map((one) => ({ ...one, isOn: one.name !== 'worker-5' }));
   const { boxes } = drawView(view, { ...scene, machines }, SIZES['1366×768']);
   const tones = [1, 2, 3, 4, 5, 6].map(
@@ -110,7 +110,7 @@ test.each([1, 2])('%i of the reader’s programs fit beside kubectl in every clu
       }) as const,
   );
   const flaws = [...shipped, ...teams].flatMap((topology) => {
-    const scene = madeUpScene(topology, 'healthy', 3);
+    const scene = fakeScene(topology, 'healthy', 3);
     return Object.entries(SIZES).flatMap(([name, size]) => {
       const cluster = { ...scene.cluster!, programs };
       const drawing = drawView('architecture', { ...scene, cluster }, size);

@@ -3,10 +3,10 @@ import { stackedTopology } from '../../../labs/topology/spec.ts';
 import { drawView } from '../../../src/diagram/index.ts';
 import { hideComponents, hideServices } from '../../../src/diagram/hide-components.ts';
 import { summarize } from '../../../src/diagram/summary.ts';
-import { madeUpScene } from './made-up-scene.ts';
+import { fakeScene } from './fake-scene.ts';
 import { SIZES } from './sizes.ts';
 
-const scene = madeUpScene(stackedTopology(1, 2), 'healthy', 2);
+const scene = fakeScene(stackedTopology(1, 2), 'healthy', 2);
 const whole = drawView('architecture', scene, SIZES['1366×768']);
 
 test('a component that comes later keeps its place, but has no name and no lines', () => {

@@ -5,10 +5,10 @@ import { drawBox } from '../../../src/diagram/shapes/boxes.ts';
 import { rect, right } from '../../../src/diagram/shapes/geometry.ts';
 import { textWidth } from '../../../src/diagram/shapes/text.ts';
 import { geometryFlaws, touches } from './geometry-flaws.ts';
-import { madeUpScene } from './made-up-scene.ts';
+import { fakeScene } from './fake-scene.ts';
 import { SIZES, VIEWS } from './sizes.ts';
 
-const scene = madeUpScene(stackedTopology(1, 2), 'healthy', 3);
+const scene = fakeScene(stackedTopology(1, 2), 'healthy', 3);
 
 test('Network fits a phone that also shows a notice, with its cards aligned', () => {
   const { boxes, height } = drawView('network', scene, { width: 358, height: 556 });
@@ -23,7 +23,7 @@ test.each(['1366×768', '390×844'] as const)('progress arrows join two boxes at
 });
 
 test('an external etcd member without power is drawn as a cause', () => {
-  const off = madeUpScene(externalTopology(3, 3, 2), 'off', 0);
+  const off = fakeScene(externalTopology(3, 3, 2), 'off', 0);
   const { boxes } = drawView('architecture', off, SIZES['1366×768']);
   expect(boxes.find(({ id }) => id === 'component/etcd-1/etcd')?.tone).toBe('fault');
 });
@@ -61,7 +61,7 @@ test.each(['narrow figure', '390×844'] as const)('a rollout has both ReplicaSet
 });
 
 test('a pod’s name and status are the real ones, or show what is left out', () => {
-  const broken = madeUpScene(stackedTopology(1, 2), 'stopped', 5);
+  const broken = fakeScene(stackedTopology(1, 2), 'stopped', 5);
   const texts = VIEWS.flatMap((view) =>
     Object.values(SIZES).flatMap((size) =>
       drawView(view, broken, size).boxes.flatMap(({ target, texts: [first, second] }) => {
@@ -82,7 +82,7 @@ test('a pod’s name and status are the real ones, or show what is left out', ()
 
 test.each([4, 5, 6, 9])('Workloads fits %i workers on a laptop, with their names', (workers) => {
   const size = SIZES['1366×768'];
-  const wide = madeUpScene(stackedTopology(3, workers), 'healthy', 3);
+  const wide = fakeScene(stackedTopology(3, workers), 'healthy', 3);
   const { boxes, height } = drawView('workloads', wide, size);
   expect(height).toBeLessThanOrEqual(size.height);
   expect(

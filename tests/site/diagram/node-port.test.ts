@@ -3,10 +3,10 @@ import { stackedTopology } from '../../../labs/topology/spec.ts';
 import { drawView } from '../../../src/diagram/index.ts';
 import { centerY } from '../../../src/diagram/shapes/geometry.ts';
 import { geometryFlaws } from './geometry-flaws.ts';
-import { madeUpScene } from './made-up-scene.ts';
+import { fakeScene } from './fake-scene.ts';
 import { SIZES } from './sizes.ts';
 
-const scene = madeUpScene(stackedTopology(1, 2), 'healthy', 2);
+const scene = fakeScene(stackedTopology(1, 2), 'healthy', 2);
 const cases = Object.entries(SIZES).flatMap(([name, size]) =>
   ['worker-1', 'worker-2'].map((via) => ({ name, size, via })),
 );

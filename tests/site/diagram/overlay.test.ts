@@ -5,10 +5,10 @@ import { isHighlighted } from '../../../src/diagram/subjects.ts';
 import type { Target } from '../../../src/diagram/target.ts';
 import { drawTrace } from '../../../src/diagram/trace-overlay.ts';
 import { touches } from './geometry-flaws.ts';
-import { madeUpScene } from './made-up-scene.ts';
+import { fakeScene } from './fake-scene.ts';
 import { SIZES } from './sizes.ts';
 
-const scene = madeUpScene(externalTopology(3, 3, 2), 'healthy', 20);
+const scene = fakeScene(externalTopology(3, 3, 2), 'healthy', 20);
 const size = SIZES['1366×768'];
 const drawing = drawView('architecture', scene, size);
 

@@ -7,7 +7,7 @@ import {
 } from '../../../labs/topology/spec.ts';
 import { drawTopology, summarizeTopology } from '../../../src/diagram/topology.ts';
 import { geometryFlaws } from './geometry-flaws.ts';
-import { madeUpScene } from './made-up-scene.ts';
+import { fakeScene } from './fake-scene.ts';
 
 const topologies = Object.entries({
   single: stackedTopology(1, 2),
@@ -23,15 +23,15 @@ const sizes = [
 const STATUS = /Ready|Running|leader|follower|standby|quorum|healthy|holder|registered|\d up/;
 
 test.each(topologies)('the %s topology looks the same whatever is broken', (_name, topology) => {
-  const healthy = drawTopology(madeUpScene(topology, 'healthy', 0), sizes[0]!);
+  const healthy = drawTopology(fakeScene(topology, 'healthy', 0), sizes[0]!);
   for (const health of ['stopped', 'crashing', 'partitioned', 'off'] as const) {
-    expect(drawTopology(madeUpScene(topology, health, 4), sizes[0]!)).toEqual(healthy);
+    expect(drawTopology(fakeScene(topology, health, 4), sizes[0]!)).toEqual(healthy);
   }
 });
 
 test.each(topologies)('the %s topology names each host and claims no status', (_name, topology) => {
   for (const size of sizes) {
-    const drawing = drawTopology(madeUpScene(topology, 'healthy', 2), size);
+    const drawing = drawTopology(fakeScene(topology, 'healthy', 2), size);
     const summary = summarizeTopology(drawing);
     const texts = drawing.boxes.flatMap((box) => [box.label, ...box.texts.map(({ text }) => text)]);
     const labels = drawing.lines.map(({ label }) => label);

@@ -6,7 +6,7 @@ import type { Drawing } from '../../../src/diagram/shapes/shapes.ts';
 import { isHighlighted } from '../../../src/diagram/subjects.ts';
 import { summarize } from '../../../src/diagram/summary.ts';
 import { geometryFlaws, touches } from './geometry-flaws.ts';
-import { database, deployment, sceneWith, website } from './made-up-workloads.ts';
+import { database, deployment, sceneWith, website } from './fake-workloads.ts';
 import { SIZES } from './sizes.ts';
 
 const LAPTOP_AND_PHONE = ['1366×768', '390×844'] as const;

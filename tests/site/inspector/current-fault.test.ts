@@ -4,9 +4,9 @@ import { stackedTopology } from '../../../labs/topology/spec.ts';
 import { CrashLoops } from '../../../src/lab/narration/crash-loops.ts';
 import { currentFault } from '../../../src/lab/narration/current-fault.ts';
 import { narrate } from '../../../src/lab/narration/narrate.ts';
-import { madeUpScene } from '../diagram/made-up-scene.ts';
+import { fakeScene } from '../diagram/fake-scene.ts';
 
-const healthy = madeUpScene(stackedTopology(3, 2), 'healthy', 0);
+const healthy = fakeScene(stackedTopology(3, 2), 'healthy', 0);
 
 function sceneWith(scheduler: ComponentState['status'], available: number): Scene {
   const cluster = healthy.cluster!;

@@ -4,9 +4,9 @@ import { stackedTopology } from '../../../labs/topology/spec.ts';
 import { CrashLoops } from '../../../src/lab/narration/crash-loops.ts';
 import { LineQueue } from '../../../src/lab/narration/line-queue.ts';
 import { narrate } from '../../../src/lab/narration/narrate.ts';
-import { madeUpScene } from '../diagram/made-up-scene.ts';
+import { fakeScene } from '../diagram/fake-scene.ts';
 
-const base = madeUpScene(stackedTopology(1, 2), 'healthy', 1);
+const base = fakeScene(stackedTopology(1, 2), 'healthy', 1);
 const cluster: ClusterState = base.cluster!;
 
 /** A Deployment and a Service with one pod, after its container has exited this many times. */

@@ -52,23 +52,23 @@ const kinds = {
 
 /** Returns an error message if a list request fails. */
 export function* readSnapshot(server: Server): Task<ClusterSnapshot | string> {
-  const world: Record<string, readonly KubeObject[]> = {};
+  const snapshot: Record<string, readonly KubeObject[]> = {};
   for (const [name, kind] of Object.entries(kinds)) {
     const list = yield* server.of(kind as never).list();
     if (isFailure(list)) return `${name}: ${failureText(list)}`;
-    if ('items' in list) world[name] = list.items;
+    if ('items' in list) snapshot[name] = list.items;
   }
-  return world as unknown as ClusterSnapshot;
+  return snapshot as unknown as ClusterSnapshot;
 }
 
 /** Returns the first way in which the cluster hasn't converged, or undefined if it has. */
-export function findFault(world: ClusterSnapshot): Finding | undefined {
+export function findFault(snapshot: ClusterSnapshot): Finding | undefined {
   return (
-    findDuplicateAddress(world) ??
-    findOrphan(world) ??
-    findUnreconciled(world) ??
-    findWrongEndpoints(world) ??
-    findMiscount(world)
+    findDuplicateAddress(snapshot) ??
+    findOrphan(snapshot) ??
+    findUnreconciled(snapshot) ??
+    findWrongEndpoints(snapshot) ??
+    findMiscount(snapshot)
   );
 }
 
@@ -111,19 +111,19 @@ function findOrphan({
   return undefined;
 }
 
-function findUnreconciled(world: ClusterSnapshot): Finding | undefined {
+function findUnreconciled(snapshot: ClusterSnapshot): Finding | undefined {
   const rule = 'desired state is reached';
-  const silent = world.nodes.find(({ status }) => {
+  const silent = snapshot.nodes.find(({ status }) => {
     return !status?.conditions?.some(({ status: is, type }) => type === 'Ready' && is === 'True');
   });
   if (silent) return { rule, what: `node ${silent.metadata.name} is not ready` };
-  const going = [...world.pods, ...world.deployments, ...world.replicaSets].find(
+  const going = [...snapshot.pods, ...snapshot.deployments, ...snapshot.replicaSets].find(
     ({ metadata }) => metadata.deletionTimestamp !== undefined,
   );
   if (going) return { rule, what: `${going.kind} ${going.metadata.name} is still there` };
-  for (const deployment of world.deployments) {
-    const sets = world.replicaSets.filter((set) => controllerOf(set)?.uid === uidOf(deployment));
-    const pods = world.pods.filter((pod) =>
+  for (const deployment of snapshot.deployments) {
+    const sets = snapshot.replicaSets.filter((set) => controllerOf(set)?.uid === uidOf(deployment));
+    const pods = snapshot.pods.filter((pod) =>
       sets.some((set) => controllerOf(pod)?.uid === uidOf(set)),
     );
     const { replicas = 0, template } = deployment.spec;
@@ -131,13 +131,13 @@ function findUnreconciled(world: ClusterSnapshot): Finding | undefined {
     const right = pods.filter((pod) => isReady(pod) && versionOf(pod.spec.containers) === version);
     const { readyReplicas = 0 } = deployment.status ?? {};
     if ([pods.length, right.length, readyReplicas].every((count) => count === replicas)) continue;
-    const counts = `${pods.length} pods, ${right.length} right, ${readyReplicas} told`;
+    const counts = `${pods.length} pods, ${right.length} right, ${readyReplicas} watchEvents`;
     return { rule, what: `deployment ${deployment.metadata.name} wants ${replicas}: ${counts}` };
   }
-  for (const set of world.daemonSets) {
-    const pods = world.pods.filter((pod) => controllerOf(pod)?.uid === uidOf(set));
+  for (const set of snapshot.daemonSets) {
+    const pods = snapshot.pods.filter((pod) => controllerOf(pod)?.uid === uidOf(set));
     const places = new Set(pods.filter(isReady).map(({ spec }) => spec.nodeName));
-    const open = world.nodes.filter(({ spec }) => !spec?.taints?.length);
+    const open = snapshot.nodes.filter(({ spec }) => !spec?.taints?.length);
     if (pods.length === open.length && places.size === open.length) continue;
     const what = `daemon set ${set.metadata.name}: ${places.size} of ${open.length} nodes`;
     return { rule, what: `${what}, ${pods.length} pods` };

@@ -277,9 +277,9 @@ describe('deletion and status updates', () => {
       '"finalizers":["orphan"]',
     );
     expect(create()).toBe(409);
-    const letGo = [{ op: 'remove', path: '/metadata/finalizers' }];
+    const removeFinalizers = [{ op: 'remove', path: '/metadata/finalizers' }];
     const headers = { 'content-type': 'application/json-patch+json' };
-    expect(lab.request('PATCH', path, { body: letGo, headers }).status).toBe(200);
+    expect(lab.request('PATCH', path, { body: removeFinalizers, headers }).status).toBe(200);
     expect(create()).toBe(201);
   });
 

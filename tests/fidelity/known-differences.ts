@@ -1,11 +1,11 @@
 const order = 'members are listed in the order of their ids, and a new id is random';
 
-const silent = 'the recorded kubelets, which run no containers, tell of none';
+const noKubeletEvents = 'the recorded kubelets, which run no containers, tell of none';
 
-const hollow = 'a recorded pod runs no program, so it is ready at once';
+const noContainers = 'a recorded pod runs no program, so it is ready at once';
 
 /** Known differences between the lab and the recordings, with the reason for each. */
-export const differing: Readonly<Record<string, string>> = {
+export const knownDifferences: Readonly<Record<string, string>> = {
   'etcd-076-member-add': order,
   'etcd-078-member-add-again-while-unstarted': order,
   'etcd-116-f2-get-live-ep-long': 'whose timer fires first at the end, client or server, is random',
@@ -15,11 +15,11 @@ export const differing: Readonly<Record<string, string>> = {
   '020-raw-openapi-v3': 'only --serve publishes OpenAPI for the built-in kinds',
   '044-get-cm-A': "the API server doesn't create its two ConfigMaps in kube-system",
   '305-crd-delete': 'an unknown API group is answered with a Status, not with plain text',
-  '042-get-events-first': silent,
-  '057-get-deploy-now': hollow,
-  '100-events': silent,
-  '134-watch-pods': hollow,
-  '170-apply-ssa-force': hollow,
+  '042-get-events-first': noKubeletEvents,
+  '057-get-deploy-now': noContainers,
+  '100-events': noKubeletEvents,
+  '134-watch-pods': noContainers,
+  '170-apply-ssa-force': noContainers,
   '113-apply-pod-immutable': 'upstream appends the difference of two pods as Go holds them',
   '190-kustomize-missing': 'the folder of the recording had a name of its own',
   '236-quota-deploy-exceed': 'a refused pod keeps its generated name, so the events are merged',

@@ -8,7 +8,7 @@ const rule = 'the past stays as it was';
  * Checks that a read at a past revision returns the value at that revision, and only fails as
  * compacted if that compaction was requested.
  */
-export function checkPast(): Checker {
+export function checkHistoricalReads(): Checker {
   return { conclude: (_cluster, history) => check(history) };
 }
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
 import { ApiLab } from '../../cluster/apiserver/harness.ts';
-import { corruptedJson } from '../../cluster/apiserver/odd-input.ts';
+import { corruptedJson } from '../../cluster/apiserver/malformed-input.ts';
 import { validObjects } from '../../cluster/apiserver/valid-objects.ts';
 import { Workstation } from './workstation.ts';
 

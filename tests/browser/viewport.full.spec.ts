@@ -100,14 +100,14 @@ test('pane dividers move by pointer and keyboard, and survive a reload', async (
   const text = lab.lab.getByRole('separator', { name: 'Text width' });
   const picture = lab.lab.getByRole('separator', { name: 'Diagram height' });
   const widthOfText = async () => (await page.locator('.split-text').boundingBox())?.width ?? 0;
-  const heightOfPicture = async () => (await lab.stage.boundingBox())?.height ?? 0;
+  const diagramHeight = async () => (await lab.stage.boundingBox())?.height ?? 0;
   const focusTextBorder = async (): Promise<void> => {
     await lab.openMore();
     await lab.lab.getByRole('button', { name: 'Resize panes' }).click();
     await expect(picture).toBeFocused();
     await text.focus();
   };
-  const [width, height] = [await widthOfText(), await heightOfPicture()];
+  const [width, height] = [await widthOfText(), await diagramHeight()];
 
   await focusTextBorder();
   await page.keyboard.press('ArrowLeft');
@@ -119,12 +119,12 @@ test('pane dividers move by pointer and keyboard, and survive a reload', async (
   await page.mouse.down();
   await page.mouse.move(x + 200, y - 77, { steps: 4 });
   await page.mouse.up();
-  expect(Math.abs(height - 80 - (await heightOfPicture()))).toBeLessThan(4);
+  expect(Math.abs(height - 80 - (await diagramHeight()))).toBeLessThan(4);
 
   await page.reload();
   await lab.expectPrompt();
   await expect(text).toHaveAttribute('aria-valuenow', '36');
-  expect(Math.abs(height - 80 - (await heightOfPicture()))).toBeLessThan(4);
+  expect(Math.abs(height - 80 - (await diagramHeight()))).toBeLessThan(4);
   await focusTextBorder();
   await page.keyboard.press('Enter');
   expect(await widthOfText()).toBe(width);

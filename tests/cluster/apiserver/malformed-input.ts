@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 const deep = (levels: number): unknown => JSON.parse('['.repeat(levels) + ']'.repeat(levels));
 
 /** Values of unexpected types and sizes, to substitute for valid ones. */
-export const odd = fc.oneof(
+export const unexpectedValue = fc.oneof(
   fc.constantFrom<unknown>(null, '', 'text', 0, -1, 1.5, 1e21, true, [], {}, [null], { a: null }),
   fc.constantFrom('x'.repeat(300_000), '__proto__', 'constructor', '\0', '\ud800', '🎈'),
   fc.integer({ min: 1, max: 2_000 }).map(deep),
@@ -34,7 +34,7 @@ function withChange(object: object, path: readonly string[], value: unknown): ob
 /** Generates an object's JSON with one field changed or added, sometimes truncated. */
 export function corruptedJson(object: object): fc.Arbitrary<string> {
   return fc
-    .tuple(fc.constantFrom(...fieldPathsOf(object)), fc.option(field), odd)
+    .tuple(fc.constantFrom(...fieldPathsOf(object)), fc.option(field), unexpectedValue)
     .map(([place, added, value]) => {
       return JSON.stringify(withChange(object, added === null ? place : [added], value));
     })
@@ -52,7 +52,7 @@ export function operations(object: object): fc.Arbitrary<string> {
     fc.constantFrom('', '/', '/-', '/spec/containers/-', '/spec/containers/9', 'x', '/~2'),
   );
   const op = fc.constantFrom('add', 'remove', 'replace', 'move', 'copy', 'test', 'x');
-  const one = fc.record({ op, path, from: path, value: odd }, { requiredKeys: ['op'] });
+  const one = fc.record({ op, path, from: path, value: unexpectedValue }, { requiredKeys: ['op'] });
   return fc.array(one, { maxLength: 4 }).map((all) => JSON.stringify(all));
 }
 

@@ -101,7 +101,7 @@ export function makeBalancerLab(text = configuration, dead: readonly number[] = 
     run,
     /** Runs a command on the load balancer's host, and returns its output and exit code. */
     command: (line: string) => command(kernel, lb, line),
-    revive: (at: number) => (servers[at] = spawn(machines[at]!, api)),
+    restartServer: (at: number) => (servers[at] = spawn(machines[at]!, api)),
     /** Connects through HAProxy. Returns `answered` or the error, and the seconds it took. */
     ask: (limit = 15) => ask(kernel, client, limit),
     /** Opens a connection through HAProxy and keeps it open. */

@@ -22,7 +22,7 @@ export function bareMachine(kernel: Kernel, files: Record<string, string> = {}):
 }
 
 /** Runs one part of the kubelet alone for some simulated seconds, and returns its events. */
-export function runPart(
+export function runKubeletTask(
   seconds: number,
   settings: object,
   part: (context: KubeletContext) => Task<unknown>,

@@ -2,7 +2,7 @@
 import type * as Protocol from '../../../labs/host/protocol/protocol.ts';
 import type { PodState, Scene, WorkloadState } from '../../../labs/host/protocol/protocol.ts';
 import { stackedTopology } from '../../../labs/topology/spec.ts';
-import { madeUpScene, type Health } from './made-up-scene.ts';
+import { fakeScene, type Health } from './fake-scene.ts';
 
 const namespace = 'default';
 
@@ -13,7 +13,7 @@ export interface Application {
 }
 
 export function sceneWith(workers: number, health: Health, ...parts: Application[]): Scene {
-  const scene = madeUpScene(stackedTopology(1, workers), health, 0);
+  const scene = fakeScene(stackedTopology(1, workers), health, 0);
   const [workloads, pods] = [
     parts.flatMap((one) => one.workloads),
     parts.flatMap((one) => one.pods),

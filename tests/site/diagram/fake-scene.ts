@@ -15,7 +15,7 @@ const STATUSES = [
 ];
 
 /** A cluster with `podsPerNode` pods on each node, where every host has the same health. */
-export function madeUpScene(topology: TopologySpec, health: Health, podsPerNode: number): Scene {
+export function fakeScene(topology: TopologySpec, health: Health, podsPerNode: number): Scene {
   const { machines } = topology;
   const nodes = machines.filter(({ role }) => role === 'worker' || role === 'control-plane');
   const workers = nodes.filter(({ role }) => role === 'worker');
