@@ -4,7 +4,7 @@ import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 
 test(
-  'the front page queues a click, and comes alive without moving',
+  'the front page queues a click, and starts its lab without a layout shift',
   { tag: '@smoke' },
   async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 768 });
@@ -46,7 +46,7 @@ test('the front page fast-forwards to an eviction, restores and resets', async (
   await expect(explanation).toContainText('The cluster is healthy', { timeout: 30_000 });
 });
 
-test('the start button offers to continue, without moving anything', async ({ page }) => {
+test('the start button offers to continue, without a layout shift', async ({ page }) => {
   // On a phone, the front page's cluster doesn't start by itself.
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/');

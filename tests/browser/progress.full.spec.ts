@@ -54,7 +54,9 @@ test('progress is shown, exported, imported and printed', { tag: '@smoke' }, asy
   await expect(page.getByRole('button')).toHaveCount(0);
 });
 
-test('an old tick survives a new step, and full storage offers the export', async ({ page }) => {
+test('an added step keeps a chapter ticked, and full storage offers an export', async ({
+  page,
+}) => {
   await page.goto('/start/');
   await page.evaluate(() => {
     const passed = ['find', 'secret', 'delete-key', 'fill', 'delete-object', 'make-room'];

@@ -72,7 +72,7 @@ test('a reader who doesn’t run the lab is never held up', async ({ page }) => 
   expect(page.workers()).toHaveLength(0);
 });
 
-test('a goal folds its commands away, but not on paper, and not a prediction’s answer', async ({
+test('a goal collapses its commands, except in print or if they answer a prediction', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -182,7 +182,7 @@ test('an answer revealed without a guess survives a reload', async ({ page }) =>
   await expect(results.nth(1)).toHaveClass(/is-revealed/);
 });
 
-test('a typed command is traced, and the trace gives way to what follows', async ({ page }) => {
+test('a typed command is traced, and the next action replaces the trace', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open('/wish/');
   await lab.steps.getByRole('button', { name: 'Hint', exact: true }).click();

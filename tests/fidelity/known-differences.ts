@@ -1,14 +1,14 @@
-const order = 'members are listed in the order of their ids, and a new id is random';
+const order = 'members are sorted by ID, and a new ID is random';
 
-const noKubeletEvents = 'the recorded kubelets, which run no containers, tell of none';
+const noKubeletEvents = 'the recorded kubelets run no containers, so they emit no container events';
 
-const noContainers = 'a recorded pod runs no program, so it is ready at once';
+const noContainers = 'a recorded pod runs no container, so it is ready immediately';
 
 /** Known differences between the lab and the recordings, with the reason for each. */
 export const knownDifferences: Readonly<Record<string, string>> = {
   'etcd-076-member-add': order,
   'etcd-078-member-add-again-while-unstarted': order,
-  'etcd-116-f2-get-live-ep-long': 'whose timer fires first at the end, client or server, is random',
+  'etcd-116-f2-get-live-ep-long': 'the client and server timeouts race',
   '014-raw-metrics-head': 'the API server has no /metrics',
   '018-raw-api-v1': 'pods have no resize subresource',
   '019-raw-root': 'the API server has no /metrics, /openapi or OpenID Connect paths',
@@ -20,10 +20,10 @@ export const knownDifferences: Readonly<Record<string, string>> = {
   '100-events': noKubeletEvents,
   '134-watch-pods': noContainers,
   '170-apply-ssa-force': noContainers,
-  '113-apply-pod-immutable': 'upstream appends the difference of two pods as Go holds them',
-  '190-kustomize-missing': 'the folder of the recording had a name of its own',
+  '113-apply-pod-immutable': 'upstream appends a diff of the two Go structs',
+  '190-kustomize-missing': 'the recording was made in a different directory',
   '236-quota-deploy-exceed': 'a refused pod keeps its generated name, so the events are merged',
   '306-netpol-ingress': 'the lab warns that nothing acts on an Ingress',
   '307-self-heal': 'a real kubelet takes a second longer to see that a pod has ended',
-  'etcd-210-removed-log': 'who hears of a removal first, the others or the removed, is random',
+  'etcd-210-removed-log': 'the removed member may learn of it before or after the others',
 };

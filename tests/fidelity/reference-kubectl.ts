@@ -126,7 +126,11 @@ export class ReferenceKubectl {
 
   #start(name: string, ...flags: string[]): Process {
     const streams = [new NullStream(), new NullStream(), new NullStream()];
-    return this.workstation.spawn({ program: daemons[name]!, argv: [name, ...flags], streams });
+    return this.workstation.spawn({
+      program: daemons[name]!,
+      argv: [name, ...flags],
+      streams,
+    });
   }
 
   #makeNode(name: string, address: string): void {

@@ -3,7 +3,7 @@
  * were recorded on. See `USAGE`, and docs/testing.md for the method.
  *
  * It prints the cases that differ and how many match. The exit code is 1 if a difference has no
- * reason in differing.ts, or a reason has no difference.
+ * reason in known-differences.ts, or a reason has no difference.
  */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
@@ -80,7 +80,7 @@ function judge(recorded: RecordedCase, got: RecordedCase): void {
   const reason = knownDifferences[id];
   // The listed reasons are about the lab's kubectl, so the real one may match anyway.
   if (isSame && (reason === undefined || values.with)) return;
-  const verdict = isSame ? `matches, and is listed: ${reason}` : (reason ?? 'differs');
+  const verdict = isSame ? `matches, but is listed as different: ${reason}` : (reason ?? 'differs');
   process.stdout.write(`${id}: ${verdict}\n`);
   if (isSame || reason === undefined) process.exitCode = 1;
 }

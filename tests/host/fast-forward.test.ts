@@ -60,7 +60,7 @@ describe('in a lab', () => {
     secondsAfter('exit\r', 500);
   });
 
-  it('leaves a program outside the lab the real time that a command waits', () => {
+  it('waits in real time while a program outside the lab is connected', () => {
     const watch = (id: number, agent: string): void => {
       const path = '/api/v1/pods?watch=1';
       const headers = { host: 'localhost:8001', 'user-agent': agent };

@@ -33,7 +33,7 @@ it('does not break a machine that only the other cluster of a chapter has', () =
   session.close();
 });
 
-it('reports a queued command until it is typed, and then leaves the line to the narration', () => {
+it('reports a queued command until it is typed, and then shows the narration again', () => {
   const { session, reply } = openReady();
   const prompt = '\x1b[?2004hroot@workstation:~# ';
   session.runCommand('date');

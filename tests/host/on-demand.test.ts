@@ -80,7 +80,7 @@ describe('a missing module', () => {
     expect([kernel.nowUs, order]).toEqual([SECOND, ['a', 'b', 'other thread', 'input']]);
   });
 
-  it('leaves the lab answering the watchdog during a slow download', async () => {
+  it('lets the lab answer the watchdog during a slow download', async () => {
     loadedModules.delete('awk');
     const harness = await open(quorum, { speed: 1 }, { awk: () => new Promise(() => undefined) });
     enter(harness, AWK);

@@ -21,8 +21,8 @@ it('types a command at a prompt, and reports when a queued one is typed', () => 
 });
 
 it.each([
-  ['follows a line without an end', `"code": 403\r\n}${PROMPT}`],
-  ['has news from the background below it', `${PROMPT}menu   1      0s\r\n`],
+  ['follows output without a newline', `"code": 403\r\n}${PROMPT}`],
+  ['is followed by a background job’s output', `${PROMPT}menu   1      0s\r\n`],
 ])('types at a prompt that %s', (_, output) => {
   const typed: string[] = [];
   const watch = new PromptWatcher((text) => typed.push(text));

@@ -98,7 +98,7 @@ describe('real clients of a served lab', () => {
     expect(items).toMatchObject([{ reason: 'Scheduled', message }]);
   });
 
-  it('see dates of their own clock', async () => {
+  it('see dates that match their own clock', async () => {
     const ageMs = Date.now() - Date.parse((await get(`${PODS}/web`)).metadata.creationTimestamp);
     expect(ageMs).toBeGreaterThan(-10_000);
     expect(ageMs).toBeLessThan(180_000);

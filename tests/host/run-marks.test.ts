@@ -5,7 +5,7 @@ const blocks = ['get', 'stop', 'scale', 'wait', 'start', 'get'];
 
 it.each([
   ['in order', blocks, [0, 1, 2, 3, 4, 5]],
-  ['with one repeated long before its second block', ['get', 'get', 'ls'], [0]],
+  ['when one command appears in two distant blocks', ['get', 'get', 'ls'], [0]],
   ['from the middle', ['start', 'get'], [4, 5]],
   ['out of order', ['wait', 'stop', 'get'], [3, 1, 5]],
 ])('marks the blocks of commands that ran %s', (_, done, marked) => {

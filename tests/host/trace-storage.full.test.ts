@@ -30,7 +30,7 @@ test('claims come before pods, and volumes before scheduling', () => {
   ]);
 });
 
-test('a pod stops before its namesake starts', () => {
+test('a pod stops before its replacement with the same name starts', () => {
   expect(lab.trace('kubectl delete pod db-0', 10).join(' ')).toMatch(
     /stops the container.*StatefulSet controller .* creates a pod.*starts the container/,
   );

@@ -47,7 +47,7 @@ test('a new code avoids resolved causes while any other is left', () => {
 });
 
 test.each(['', '3k7f2', '3k7f2qq', '0k7f2q', '4k7f2q', '3K7F2Q', '3k7f2/'])(
-  '%j is no code of an incident with three causes',
+  '%j is not a valid code for an incident with three causes',
   (code) => expect(isAttemptCode(code, 3)).toBe(false),
 );
 

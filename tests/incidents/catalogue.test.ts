@@ -69,7 +69,7 @@ test('every shortcut is exercised by exactly one wrong fix', () => {
   }
 });
 
-test('every share of the causes has its test file', () => {
+test('every shard of the causes has a test file', () => {
   for (let part = 1; part <= FULL_FILES; part++) {
     expect(linesOf(`causes-${part}.full.test.ts`)).toContain(`proveRest(${part});`);
   }

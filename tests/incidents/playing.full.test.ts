@@ -95,7 +95,7 @@ test('a check ignores the reader’s kubeconfig, survives Ctrl-C, and replays', 
   expect(again.run.status).toEqual(run.status);
 });
 
-test('a slow device hears from the lab throughout the setup, then gets the brief', async () => {
+test('a slow device gets progress reports throughout the setup, then gets the brief', async () => {
   const types: string[] = [];
   let nowMs = 0;
   const clock = { now: () => (nowMs += 50), later: () => undefined };

@@ -83,7 +83,7 @@ test('flags a stale read, with and without using revisions', () => {
 
 test('flags a client whose revisions go backwards', () => {
   const back = [...puts, 'b get x=2 @3 21-22', 'b get x=1 @2 23-24'];
-  expect(runChecker(checkLinearizableReads(), back, changes)).toBe('revisions never go back');
+  expect(runChecker(checkLinearizableReads(), back, changes)).toBe('revisions never decrease');
   expect(runChecker(checkLinearizability(), back, changes)).toBe('registers are linearizable');
 });
 
@@ -98,6 +98,7 @@ test('flags a read that returns the wrong value for its revision', () => {
 test('flags a value that is read before its write started', () => {
   const early = ['a put x=1 @2 0-10', 'b get x=2 @3 12-14', 'a put x=2 @3 20-30'];
   expect(runChecker(checkLinearizability(), early, changes)).toBe('registers are linearizable');
+  expect(runChecker(checkLinearizableReads(), early, changes)).toBe('reads are linearizable');
 });
 
 test('flags a write that is ordered before one that had already finished', () => {
@@ -113,7 +114,7 @@ test('flags a watch that skips, repeats or invents an event', () => {
   const checkReceived = (received: readonly Change[]) =>
     runChecker(checkWatches(), [], changes, { watchEvents: received });
   const [first, second] = changes as [Change, Change];
-  const rule = 'watches tell all once';
+  const rule = 'watches deliver every event once';
   expect(checkReceived([first])).toBeUndefined();
   expect(checkReceived(changes)).toBeUndefined();
   expect(checkReceived([second])).toBe(rule);
@@ -125,7 +126,7 @@ test('flags a historical read with a wrong value or an unrequested compaction', 
   const look = { key: 'x', revision: 2, value: '1', isCompacted: false, compactRevision: 2 };
   const checkLookup = (change: Partial<typeof look>) =>
     runChecker(checkHistoricalReads(), [], changes, { lookups: [{ ...look, ...change }] });
-  const rule = 'the past stays as it was';
+  const rule = 'past revisions never change';
   expect(checkLookup({})).toBeUndefined();
   expect(checkLookup({ value: '2' })).toBe(rule);
   expect(checkLookup({ isCompacted: true })).toBe(rule);
@@ -133,8 +134,8 @@ test('flags a historical read with a wrong value or an unrequested compaction', 
 });
 
 test.each([
-  ['had run out by the clock of the leader before', 1, undefined],
-  ['had not', 2, 'leases last'],
+  ['had expired by the previous leader’s clock', 1, undefined],
+  ['had not', 2, 'leases never expire early'],
 ])('a lease that expires soon after a renewal, and %s', (_what, before, rule) => {
   const checker = checkLeases();
   const seconds = (atUs: number, term: number) => ({ atUs: atUs * 1_000_000, term });

@@ -20,15 +20,15 @@ export function formatFailure(
   { seed, violation, trace }: Failed,
   runner = 'tests/simulation/run.ts',
 ): string {
-  if (violation === undefined) return `seed ${seed}: nothing is wrong`;
+  if (violation === undefined) return `seed ${seed}: no violation`;
   const { rule, atUs, what } = violation;
   const lines = formatTrace(trace).slice(-LINES);
   return [
-    `seed ${seed}, ${seconds(atUs)}: broken: ${rule}`,
+    `seed ${seed}, ${seconds(atUs)}: violated: ${rule}`,
     `  ${what}`,
     `the last ${lines.length} events:`,
     ...lines.map((line) => `  ${line}`),
-    `again: node ${runner} ${seed}`,
+    `to reproduce: node ${runner} ${seed}`,
   ].join('\n');
 }
 

@@ -37,7 +37,7 @@ export function* until(
 ): Plan {
   const untilUs = cluster.nowUs + timeoutUs;
   while (!condition()) {
-    if (cluster.nowUs >= untilUs) throw new Error(`the plan fails: ${what} does not come`);
+    if (cluster.nowUs >= untilUs) throw new Error(`the plan timed out waiting for ${what}`);
     yield MILLISECOND;
   }
 }

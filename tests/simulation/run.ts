@@ -27,6 +27,6 @@ for (const seed of seeds) {
   const { violation, operations, endedAtUs } = outcome;
   const answered = operations.filter(({ endUs }) => endUs !== undefined).length;
   const seen = `${answered}/${operations.length} answered, ${endedAtUs / 1e6} s, ${tookMs} ms`;
-  console.log(`seed ${seed}: ${violation?.rule ?? 'all is well'} (${seen})`);
+  console.log(`seed ${seed}: ${violation?.rule ?? 'no violation'} (${seen})`);
   if (violation && !values.brief) console.log(formatFailure(outcome));
 }

@@ -175,8 +175,8 @@ class Simulation {
     while (this.#violation === undefined && busy() !== undefined) {
       this.#runTo(this.#cluster.nowUs + CHECK_INTERVAL_US);
       if (this.#cluster.nowUs < untilUs) continue;
-      const what = `${busy()?.argv.join(' ')} has not come to its end yet`;
-      this.#note({ rule: 'the cluster serves again', what });
+      const what = `${busy()?.argv.join(' ')} has not finished yet`;
+      this.#note({ rule: 'the cluster serves requests again', what });
     }
   }
 
@@ -192,7 +192,7 @@ class Simulation {
     while (!found.isComplete && this.#violation === undefined) {
       if (cluster.nowUs >= untilUs) {
         const what = `${found.waitsFor ?? 'a member'} has not answered yet`;
-        this.#note({ rule: 'the cluster serves again', what });
+        this.#note({ rule: 'the cluster serves requests again', what });
         return undefined;
       }
       this.#runTo(Math.min(cluster.nowUs + CHECK_INTERVAL_US, untilUs));
@@ -214,7 +214,7 @@ class Simulation {
     while (this.#violation === undefined && kernel.nowUs < atUs) {
       if (!kernel.run(Math.min(atUs, kernel.nowUs + CHECK_INTERVAL_US), STEPS_MAX)) {
         const what = `${STEPS_MAX} steps within ${CHECK_INTERVAL_US / MILLISECOND} ms`;
-        this.#note({ rule: 'time goes on', what });
+        this.#note({ rule: 'virtual time advances', what });
       }
       this.#runPeriodicChecks();
     }

@@ -105,7 +105,7 @@ export class LabDriver {
     this.#type(`${line}\r`);
     let stepUs = MILLISECOND;
     while (session.endedCommands(this.#terminal) === ended) {
-      if (session.nowUs - startUs > COMMAND_TIMEOUT_US) throw new Error(`'${line}' did not end`);
+      if (session.nowUs - startUs > COMMAND_TIMEOUT_US) throw new Error(`'${line}' did not finish`);
       session.advance(session.nowUs + stepUs, Number.MAX_SAFE_INTEGER);
       stepUs = 10 * MILLISECOND;
     }
@@ -129,7 +129,7 @@ export class LabDriver {
 
   #wait(time: string): string[] {
     const match = /^(\d+(?:\.\d+)?)(ms|s)$/.exec(time);
-    if (!match) throw new Error(`'${time}' is no time: write 500ms or 10s`);
+    if (!match) throw new Error(`'${time}' is not a duration: use 500ms or 10s`);
     const forUs = Math.round(Number(match[1]) * (match[2] === 's' ? SECOND : MILLISECOND));
     const session = this.#opened;
     session.advance(session.nowUs + forUs, Number.MAX_SAFE_INTEGER);

@@ -207,7 +207,7 @@ export class RaftDriver {
 
   #deliverAll(): void {
     for (let count = 0; this.#queue.length > 0; count += 1) {
-      if (count > DELIVERIES_MAX) throw new Error('messages without end');
+      if (count > DELIVERIES_MAX) throw new Error('endless message loop');
       this.#receive(this.#queue.shift()!);
     }
   }

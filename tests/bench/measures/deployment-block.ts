@@ -54,6 +54,6 @@ export async function deploymentBlock(replicas: number): Promise<number> {
       allMs += tookMs;
     }
   });
-  if (seen.running !== replicas) throw new Error(`${seen.running} of ${replicas} pods run`);
+  if (seen.running !== replicas) throw new Error(`${seen.running} of ${replicas} pods are running`);
   return Math.round(((longestMs * scaledMs) / allMs) * 10) / 10;
 }

@@ -57,6 +57,6 @@ async function deploy(replicas: number): Promise<{ session: Session; tookMs: num
       session.advance(session.nowUs + 1_000_000, Number.MAX_SAFE_INTEGER);
     }
   });
-  if (running() !== replicas) throw new Error(`${running()} of ${replicas} pods run`);
+  if (running() !== replicas) throw new Error(`${running()} of ${replicas} pods are running`);
   return { session, tookMs };
 }

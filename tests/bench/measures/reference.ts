@@ -61,7 +61,8 @@ function work(clock: (() => number) | void): number {
       const text = JSON.stringify({ name, at, before: store.get(`${name}/${at % 50}`)?.at });
       store.set(`${name}/${at % 50}`, { at, text });
       yield draw(1_000);
-      if ((JSON.parse(text) as { at: number }).at !== at) throw new Error('the work is wrong');
+      if ((JSON.parse(text) as { at: number }).at !== at)
+        throw new Error('the reference workload gave a wrong result');
     }
   }
   const add = (at: number, run: Generator<number, void>): void => {

@@ -78,7 +78,7 @@ async function askUnderPolicy(lab: ContainerPage, edit: (policy: string) => stri
   await lab.ask();
 }
 
-test('a slow boot under the policy of nginx.conf: the reader keeps waiting', async ({
+test('the reader can wait out a slow boot under nginx.conf’s security policy', async ({
   double,
   page,
 }) => {

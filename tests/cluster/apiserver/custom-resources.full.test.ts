@@ -79,7 +79,7 @@ it('keeps spec and status apart, and counts only spec changes as generations', (
   expect(sh(`kubectl patch ct one ${negative}`)).toContain('should be a non-negative integer');
 });
 
-it('takes every patch but a strategic one', () => {
+it('accepts every patch type except strategic merge', () => {
   expect(sh(`kubectl patch ct one -p '{"spec":{"note":"a"}}'`)).toContain(
     'application/strategic-merge-patch+json is not supported by example.com/v1, Kind=CronTab',
   );
@@ -112,7 +112,7 @@ it('serves other versions, and applies a changed schema to stored objects', () =
   send('apply', crd);
 });
 
-it('withholds names that are taken, and treats a kind named Pod as any other', () => {
+it('rejects names that are taken, and treats a kind named Pod as any other', () => {
   send('apply', definition('Pod', undefined, { shortNames: ['ct'] }));
   const reasons = (): string => read('crd pods.example.com', '{.status.conditions[*].reason}');
   expect(reasons()).toBe('ShortNamesConflict NotAccepted');

@@ -139,7 +139,7 @@ export class ApiLab {
   runUntil(holds: () => boolean, seconds = 60): void {
     const endUs = this.kernel.nowUs + seconds * SECOND;
     while (!holds()) {
-      if (this.kernel.nowUs >= endUs) throw new Error(`nothing came within ${seconds} s`);
+      if (this.kernel.nowUs >= endUs) throw new Error(`no result within ${seconds} s`);
       this.kernel.run(this.kernel.nowUs + 1_000);
       this.#checkPanics();
     }

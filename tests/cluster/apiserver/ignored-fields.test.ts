@@ -4,7 +4,7 @@ import { ignoredFields } from '../../../labs/cluster/apiserver/handlers/ignored-
 import { checkIgnoredFields } from '../../../labs/cluster/apiserver/handlers/ignored-fields.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 
-test('whoever sets a field that has no effect in the lab is told so', () => {
+test('setting a field that has no effect in the lab gives a warning', () => {
   const lab = new LabDriver();
   lab.run('! open wish');
   const run = (name: string, securityContext: object): string[] => {

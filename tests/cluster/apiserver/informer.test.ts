@@ -118,8 +118,8 @@ function listen(lab: ApiLab): string[] {
 describe('an informer catches up', () => {
   /** The last column is how many seconds the outage continues after the writes. */
   it.each([
-    ['its server is away', 'apiserver', 30],
-    ['its server has no member, and the others forget', 'etcd', 900],
+    ['its API server is down', 'apiserver', 30],
+    ['its server’s etcd member is down, and history is compacted', 'etcd', 900],
   ] as const)('on changes missed while %s', (_why, part, seconds) => {
     const lab = new ApiLab(`missed ${part}`, 3).start();
     const [first, second] = lab.nodes;

@@ -32,7 +32,7 @@ beforeAll(async () => {
   lab = await openObserved('stacked-1-2');
 });
 
-test('a pod quota holds against a burst, and is released when pods go or end', () => {
+test('a pod quota holds against a burst, and is released when pods are deleted or finish', () => {
   enter('count', '--hard=pods=3,count/deployments.apps=1,configmaps=5');
   sh('kubectl create deployment web --image=nginx --replicas=12; sleep 10');
   expect(sh('kubectl get pods -o name | wc -l')).toBe('3');

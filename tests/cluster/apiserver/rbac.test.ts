@@ -193,7 +193,7 @@ describe('RBAC escalation', () => {
       [rule('get', 'pods', '', ['b'])],
     ],
     ['URLs', [urls('/logs/*')], urls('/logs/a', '/metrics'), [urls('/metrics')]],
-  ])('finds what is not held: %s', (_rule, held, wanted, missing) => {
+  ])('finds the missing permissions: %s', (_rule, held, wanted, missing) => {
     expect(findMissing(held, [wanted])).toEqual(missing);
   });
 

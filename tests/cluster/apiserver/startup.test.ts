@@ -151,7 +151,7 @@ describe('authentication', () => {
       { certificate: { ...alice, usages: ['server auth'] } },
       /failed: x509: certificate specifies an incompatible key usage/,
     ],
-    ['a token that is no JWT', { token: 'junk' }, /err="invalid bearer token"/],
+    ['a token that is not a JWT', { token: 'junk' }, /err="invalid bearer token"/],
     [
       'a token signed with another key',
       { token: `${otherHead}.${claims}.${signature}` },

@@ -132,7 +132,8 @@ const kept = kinds.filter(({ verbs }) => verbs.includes('list'));
 /** A valid object of every stored kind, with the path of its collection. */
 export const validObjects = kept.map((kind) => {
   const own = fields[kind.kind];
-  if (own === undefined) throw new Error(`no valid ${kind.kind} here yet: add what makes one`);
+  if (own === undefined)
+    throw new Error(`no valid ${kind.kind} defined; add one to valid-objects.ts`);
   const object = { apiVersion: groupVersionOf(kind), kind: kind.kind, metadata, ...own };
   return { path: resourcePath(kind, 'default'), object };
 });

@@ -144,7 +144,7 @@ export class TestCluster {
   runUntil(holds: () => boolean, seconds = 30): void {
     const endUs = this.kernel.nowUs + seconds * SECOND;
     while (!holds()) {
-      if (this.kernel.nowUs >= endUs) throw new Error(`nothing came within ${seconds} s`);
+      if (this.kernel.nowUs >= endUs) throw new Error(`no result within ${seconds} s`);
       this.kernel.run(this.kernel.nowUs + 1_000);
     }
   }

@@ -111,7 +111,7 @@ describe('the MVCC store', () => {
     expect(store.watch(request, 4)).toBe('compacted');
     seen.length = 0;
     store.watch(request, 5);
-    expect(seen, 'nothing is known of before').toEqual(['6 DELETE w/a -', '6 PUT w/a -']);
+    expect(seen, 'earlier revisions are compacted').toEqual(['6 DELETE w/a -', '6 PUT w/a -']);
   });
 
   it('runs a transaction as one revision', () => {

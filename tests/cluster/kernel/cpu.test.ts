@@ -40,15 +40,18 @@ test('only heavy work takes virtual time', () => {
   expect(endsAtOnce(makeHost(), 2 * BURST_WORK)).toBe(false);
 });
 
-test.each([1, 20])('%i runaways share one budget and leave small commands alone', (count) => {
-  const host = makeHost();
-  for (let started = 0; started < count; started++) compute(host, 1e8);
-  host.kernel.run(MINUTE);
-  const budget = FULL_SPEED_WORK + MINUTE / SLOWDOWN;
-  expect(host.kernel.cpu.work).toBeGreaterThan(budget);
-  expect(host.kernel.cpu.work).toBeLessThan(1.1 * budget);
-  expect(endsAtOnce(host, 10_000)).toBe(true);
-});
+test.each([1, 20])(
+  '%i runaway processes share one budget and leave small commands alone',
+  (count) => {
+    const host = makeHost();
+    for (let started = 0; started < count; started++) compute(host, 1e8);
+    host.kernel.run(MINUTE);
+    const budget = FULL_SPEED_WORK + MINUTE / SLOWDOWN;
+    expect(host.kernel.cpu.work).toBeGreaterThan(budget);
+    expect(host.kernel.cpu.work).toBeLessThan(1.1 * budget);
+    expect(endsAtOnce(host, 10_000)).toBe(true);
+  },
+);
 
 test('a runaway container is throttled without slowing commands on hosts', () => {
   const host = makeHost();
@@ -58,7 +61,7 @@ test('a runaway container is throttled without slowing commands on hosts', () =>
   expect(endsAtOnce(host, BURST_WORK)).toBe(true);
 });
 
-test('full speed returns only once the runaway is gone', () => {
+test('full speed returns only once the runaway process is gone', () => {
   const host = makeHost();
   compute(host, 1e8);
   host.kernel.run(MINUTE);

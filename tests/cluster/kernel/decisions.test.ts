@@ -39,7 +39,7 @@ it('stops recording a kind that is full, but not other kinds or saved decisions'
   ]);
 });
 
-it('lets a loser stand only at the moment it did in the saved run', () => {
+it('lets a losing candidate campaign only when it did in the saved run', () => {
   const first = open();
   first.clock.nowUs = 7;
   expect([first.decisions.mayStand('e', 'a'), first.decisions.mayStand('e', 'b')]).toEqual([
@@ -54,7 +54,7 @@ it('lets a loser stand only at the moment it did in the saved run', () => {
   expect(decisions.mayStand('e', 'a')).toBe(true);
 });
 
-it('holds an election up for ten seconds at most, and records what held it up', () => {
+it('delays an election by at most ten seconds, and records why', () => {
   const { clock, decisions, recorded } = open([['e', 'dead']]);
   expect(decisions.mayStand('e', 'a')).toBe(false);
   decisions.forgetUnused();

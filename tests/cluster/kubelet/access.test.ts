@@ -47,7 +47,7 @@ it.each([
   ['GET /containerLogs/shop/web/c', 'get proxy', 200],
   ['POST /exec/shop/web/c', 'get proxy', 403],
   ['POST /exec/shop/web/c', 'create proxy', 200],
-])('%s with the right to %s gets %i', (line, right, status) => {
+])('%s with permission to %s gets %i', (line, right, status) => {
   expect(setUp(right).ask(line)).toBe(status);
 });
 
@@ -59,15 +59,18 @@ it.each([
   [{ isAnonymousAllowed: true }, 'bad', 401],
   [{ authorizationMode: 'AlwaysAllow' }, '', 401],
   [{ authorizationMode: 'AlwaysAllow' }, 'good', 200],
-])('with %j, a caller with the token "%s" and no rights gets %i', (settings, token, status) => {
-  expect(setUp('none', settings).ask('GET /pods', token)).toBe(status);
-});
+])(
+  'with %j, a caller with the token "%s" and no permissions gets %i',
+  (settings, token, status) => {
+    expect(setUp('none', settings).ask('GET /pods', token)).toBe(status);
+  },
+);
 
 it.each([
   ['TokenReview', 'get stats', 120],
   ['SubjectAccessReview', 'get stats', 300],
   ['SubjectAccessReview', 'none', 30],
-])('a %s for a caller with the right "%s" is cached for %i s', (kind, right, seconds) => {
+])('a %s for a caller with the permission "%s" is cached for %i s', (kind, right, seconds) => {
   const { ask, process, reviews } = setUp(right);
   const counts = [0, seconds - 1, seconds + 1].map((now) => {
     process.nowUs = now * SECOND;

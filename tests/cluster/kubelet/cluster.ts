@@ -122,7 +122,8 @@ export class SmallCluster {
   until(holds: () => boolean, limit: number): number {
     const startUs = this.kernel.nowUs;
     while (!holds()) {
-      if (this.kernel.nowUs - startUs > limit * SECOND) throw new Error(`not within ${limit} s`);
+      if (this.kernel.nowUs - startUs > limit * SECOND)
+        throw new Error(`timed out after ${limit} s`);
       this.run(0.05);
     }
     return (this.kernel.nowUs - startUs) / SECOND;

@@ -33,7 +33,7 @@ function load(text: string, args: readonly string[] = [], dropIns: Record<string
 }
 
 describe('the kubelet', () => {
-  it.each(['', CONTROL_PLANE_TAINT])("accepts kubeadm's file in silence", (taint) => {
+  it.each(['', CONTROL_PLANE_TAINT])("accepts kubeadm's file without warnings", (taint) => {
     const text = kubeadmKubeletConfiguration(defaultKubeletParameters) + taint;
     expect(load(text)).toMatchObject({ problem: '', log: '' });
   });

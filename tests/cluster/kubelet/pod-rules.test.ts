@@ -102,11 +102,16 @@ describe('pod phase', () => {
     [{ a: 'waiting', b: 'exited 0' }, true, 'ContainerStatusUnknown Completed'],
     [{ init1: 'waiting', init2: 'waiting', a: 'waiting' }, false, 'ContainerStatusUnknown - -'],
     [{ init1: 'exited 1', init2: 'waiting', a: 'waiting' }, false, 'Error - -'],
-  ])('the final status of %j ends the containers whose turn had come', (all, isInit, expected) => {
-    const final = withContainersEnded(podWith(all).status, isInit);
-    const statuses = [...final.initContainerStatuses!, ...final.containerStatuses!];
-    expect(statuses.map(({ state }) => state?.terminated?.reason ?? '-').join(' ')).toBe(expected);
-  });
+  ])(
+    'the final status of %j terminates only the containers that were due to start',
+    (all, isInit, expected) => {
+      const final = withContainersEnded(podWith(all).status, isInit);
+      const statuses = [...final.initContainerStatuses!, ...final.containerStatuses!];
+      expect(statuses.map(({ state }) => state?.terminated?.reason ?? '-').join(' ')).toBe(
+        expected,
+      );
+    },
+  );
 });
 
 describe('pod conditions', () => {

@@ -101,7 +101,7 @@ describe('probes', () => {
     ['a command that fails', { exec: { command: ['false'] } }, false, /probe failed: $/],
     ['a command that succeeds', { exec: { command: ['true'] } }, true, undefined],
     [
-      'a command that there is not',
+      'a command that does not exist',
       { exec: { command: ['nosuch'] } },
       false,
       /errored and resulted in unknown state: .*exec: "nosuch": executable file not found/,

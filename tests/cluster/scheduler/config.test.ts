@@ -45,13 +45,13 @@ it.each<[string, string | undefined, string[], object]>([
   ],
   ['sets leader election', `${HEAD}leaderElection: {leaderElect: false}`, [], { isElected: false }],
   [
-    'gives way to election flags',
+    'is overridden by leader election flags',
     `${HEAD}leaderElection: {leaderElect: false}`,
     ['--leader-elect'],
     { isElected: true },
   ],
   [
-    'warns of what is not simulated',
+    'warns about settings that are not simulated',
     `${HEAD}parallelism: 2\nprofiles: [{plugins: {}}]`,
     [],
     { warnings: ['This lab does not model parallelism, profiles[0].plugins: ignored'] },

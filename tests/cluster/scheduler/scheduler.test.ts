@@ -178,12 +178,12 @@ describe('kube-scheduler', () => {
 
   const pool = { pool: 'web' };
   it.each([
-    ['leaves out a node that the pod does not want', pool, {}, 4],
-    ['counts that node if told to', pool, { nodeAffinityPolicy: 'Ignore' }, 2],
+    ['ignores a node that the pod does not select', pool, {}, 4],
+    ['counts that node with nodeAffinityPolicy Ignore', pool, { nodeAffinityPolicy: 'Ignore' }, 2],
     ['counts a tainted node', {}, {}, 2],
-    ['leaves that node out if told to', {}, { nodeTaintsPolicy: 'Honor' }, 4],
-    ['takes missing domains for empty ones', pool, { minDomains: 3 }, 2],
-    ['counts each version by itself', {}, { matchLabelKeys: ['version'] }, 4],
+    ['ignores that node with nodeTaintsPolicy Honor', {}, { nodeTaintsPolicy: 'Honor' }, 4],
+    ['treats missing domains as empty', pool, { minDomains: 3 }, 2],
+    ['counts each version separately', {}, { matchLabelKeys: ['version'] }, 4],
   ])('spreads pods, and %s', (_name, nodeSelector, more, placed) => {
     for (const name of ['a', 'b']) lab.addNode(name, { labels: pool });
     lab.addNode('c', { taints: [{ key: 'reserved', effect: 'NoSchedule' }] });
@@ -227,7 +227,7 @@ describe('kube-scheduler', () => {
     expect(status).not.toHaveProperty('nominatedNodeName');
   });
 
-  it('keeps the freed room for the preemptor, and releases it when that pod is deleted', () => {
+  it('reserves freed capacity for the preemptor until that pod is deleted', () => {
     lab.addNode('a');
     lab.startScheduler();
     for (const name of ['quick', 'slow']) lab.addBusyPod(name, '1');

@@ -60,7 +60,7 @@ function checkFacts(summaries: Summaries, facts: Facts, recordings: readonly Rec
     expect(slowest).toBeLessThan(facts.slowestFailureS + LATENESS_S);
   }
   expect(measure('apiservers ready')).toBe(measure('apiservers ready', recorded));
-  const isQuiet = (measure('trouble ends') ?? 0) < windowUs / SECOND - QUIET_S;
+  const isQuiet = (measure('disruption ends') ?? 0) < windowUs / SECOND - QUIET_S;
   expect(isQuiet).toBe(facts.worksAfterwards);
 }
 

@@ -83,7 +83,7 @@ class DrillCluster {
   /** @throws If the cluster isn't up within a minute. */
   bringUp(): void {
     while (!this.#isUp()) {
-      if (this.nowUs > UP_WITHIN_US) throw new Error('the cluster does not come up');
+      if (this.nowUs > UP_WITHIN_US) throw new Error('the cluster did not start');
       this.run(SECOND / 10);
     }
     const config = this.#config;
@@ -95,7 +95,7 @@ class DrillCluster {
       return 0;
     });
     this.run(this.random.int(SECOND, SETTLE_US));
-    if (!isMade) throw new Error('the object to probe could not be made');
+    if (!isMade) throw new Error('the object to probe could not be created');
   }
 
   startProbes(): Map<string, Sample[]> {

@@ -40,16 +40,16 @@ const through = ['lb.get', 'lb.list', 'lb.write'] as const;
 const reads = ['lb.get', 'lb.list'] as const;
 
 export const measures: readonly Measure[] = [
-  { name: 'gets that worked, %', resolution: 0.25, of: (all) => all.get('lb.get')?.rate },
-  { name: 'lists that worked, %', resolution: 0.5, of: (all) => all.get('lb.list')?.rate },
-  { name: 'writes that worked, %', resolution: 0.25, of: (all) => all.get('lb.write')?.rate },
+  { name: 'successful gets, %', resolution: 0.25, of: (all) => all.get('lb.get')?.rate },
+  { name: 'successful lists, %', resolution: 0.5, of: (all) => all.get('lb.list')?.rate },
+  { name: 'successful writes, %', resolution: 0.25, of: (all) => all.get('lb.write')?.rate },
   {
-    name: 'trouble begins, s',
+    name: 'disruption begins, s',
     resolution: CLOCK_S,
     of: (all) => least(through.map((name) => all.get(name)?.first_bad)),
   },
   {
-    name: 'trouble ends, s',
+    name: 'disruption ends, s',
     resolution: CLOCK_S,
     of: (all) => most(through.map((name) => all.get(name)?.last_bad)),
   },
@@ -64,7 +64,7 @@ export const measures: readonly Measure[] = [
     of: (all) => most(through.map((name) => all.get(name)?.bad_lat?.[2])),
   },
   {
-    name: 'slowest read that worked, s',
+    name: 'slowest successful read, s',
     resolution: CLOCK_S,
     of: (all) => most(reads.map((name) => all.get(name)?.max_ok)),
   },

@@ -7,12 +7,12 @@ export interface Miss {
 }
 
 const TWO_CORES =
-  'the recorder started all at once on one machine of 2 cores, where each other one costs 0.6 s';
+  'the recorded servers started together on 2 cores, where each extra one adds 0.6 s';
 const RACE =
-  'chance gives one of a write and a get to the dead server; both together fit how long it lasted';
+  'random: the dead server gets either a write or a get, and their sum matches the outage';
 
 const IN_FLIGHT =
-  'chance: one request was on its way when the server died; here it is one in thirty';
+  'random: a request was in flight when the server died, as in one simulated run in thirty';
 
 /**
  * One recorded value in ten falls outside p5 to p95 by chance, and each row has only one to three
@@ -30,35 +30,35 @@ export const misses: readonly Miss[] = [
     what: 'apiservers ready again, s',
     why: "jitter in the client's back-off; 0.02 s beyond p95 and the clock's share",
   },
-  { row: 'stacked: etcd leader', what: 'gets that worked, %', why: RACE },
+  { row: 'stacked: etcd leader', what: 'successful gets, %', why: RACE },
   {
     row: 'stacked: etcd quorum lost',
-    what: 'trouble ends, s',
-    why: 'the second recording was watched for half a second longer than the drills',
+    what: 'disruption ends, s',
+    why: 'the second recording ran for half a second longer than the drills',
   },
-  { row: 'external: an apiserver and a member', what: 'writes that worked, %', why: RACE },
+  { row: 'external: an apiserver and a member', what: 'successful writes, %', why: RACE },
   {
     row: 'external: etcd quorum lost',
     what: 'slowest failure, s',
-    why: "the recorder's 15 s limit rang late, with eighty of its threads waiting",
+    why: "the recorder's 15 s timeout fired late, with eighty of its threads waiting",
   },
-  { row: 'external: 1 apiserver, redispatch', what: 'gets that worked, %', why: IN_FLIGHT },
-  { row: 'external: 1 apiserver, redispatch', what: 'trouble ends, s', why: IN_FLIGHT },
+  { row: 'external: 1 apiserver, redispatch', what: 'successful gets, %', why: IN_FLIGHT },
+  { row: 'external: 1 apiserver, redispatch', what: 'disruption ends, s', why: IN_FLIGHT },
   { row: 'external: 1 apiserver, redispatch', what: 'fails: EOF', why: IN_FLIGHT },
-  { row: 'both: 1 apiserver', what: 'writes that worked, %', why: RACE },
+  { row: 'both: 1 apiserver', what: 'successful writes, %', why: RACE },
   { row: 'both: 2 apiservers', what: 'apiservers ready again, s', why: TWO_CORES },
-  { row: 'both: apiserver SIGTERM', what: 'gets that worked, %', why: RACE },
-  { row: 'both: apiserver SIGTERM', what: 'lists that worked, %', why: RACE },
-  { row: 'both: apiserver SIGTERM', what: 'writes that worked, %', why: RACE },
+  { row: 'both: apiserver SIGTERM', what: 'successful gets, %', why: RACE },
+  { row: 'both: apiserver SIGTERM', what: 'successful lists, %', why: RACE },
+  { row: 'both: apiserver SIGTERM', what: 'successful writes, %', why: RACE },
   {
     row: 'both: apiserver SIGTERM',
-    what: 'trouble ends, s',
+    what: 'disruption ends, s',
     why: 'it depends on where the third failed check falls: 6 s after the loss at the latest',
   },
   {
     row: 'both: apiserver SIGTERM',
     what: 'apiservers ready again, s',
-    why: 'in the stacked recording nobody started it again',
+    why: 'it was never restarted in the stacked recording',
   },
   { row: 'both: all apiservers', what: 'apiservers ready again, s', why: TWO_CORES },
   {

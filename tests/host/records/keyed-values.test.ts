@@ -46,7 +46,7 @@ it('generates the same names, UIDs, addresses and placement after an extra reque
   expect(generatedValues(1)).toEqual(values);
 });
 
-it('spends no name on a dry run or a rejected request, and never reuses a UID', async () => {
+it('doesn’t use up a name on a dry run or a rejected request, and never reuses a UID', async () => {
   const session = await openSession({ lesson: findLesson('wish')! });
   const create = (data: string, flags = ''): string =>
     run(

@@ -95,7 +95,10 @@ it('opens on a host without the frozen builds, and says that details may differ'
 it('reports a failed download instead of replaying the record without its migration', async () => {
   const modules = { ...parts.modules, 'node-packages': () => Promise.reject(new Error('offline')) };
   const harness = new LabHarness({ ...parts, modules });
-  harness.send({ type: 'open', ...requestFor(4, 'write-scheduler', [typed(9, 'node scheduler.ts')]) });
+  harness.send({
+    type: 'open',
+    ...requestFor(4, 'write-scheduler', [typed(9, 'node scheduler.ts')]),
+  });
   const crash = await vi.waitUntil(() => harness.all('crash')[0] ?? harness.all('replayed')[0], {
     timeout: 120_000,
   });

@@ -146,7 +146,7 @@ describe('on a disturbed engine', () => {
     }),
   );
 
-  it('ends every command as it ended before', () => {
+  it('gives every command the same exit status as before', () => {
     expect(codes).toEqual(original.codes);
     expect(report.divergence).toBeUndefined();
   });
@@ -170,7 +170,7 @@ describe('on a disturbed engine', () => {
     expect(hashes[1]).toBe(hashes[0]);
   });
 
-  it('would be another cluster without the record’s decisions', async () => {
+  it('diverges without the record’s saved decisions', async () => {
     const { base } = parseSeed(original.recording.seed);
     const record = original.recording.record.map((input) => ({ ...input, decisions: [] }));
     const bare = await onDisturbedEngine('a', async () =>

@@ -84,7 +84,7 @@ test('a worker and a control-plane node join as recorded', () => {
   expect(run('worker-1', `${JOIN} sha256:${hash}`)).toContain('kubelet.conf already exists');
 });
 
-test('a reset leaves the Node, whose name is taken for as long as it is Ready', () => {
+test('a reset keeps the Node object, whose name can’t be reused while it is Ready', () => {
   expect(run('worker-2', 'kubeadm reset -f > /dev/null; crictl ps -aq | wc -l')).toMatch(/\n0$/);
   expect(run('worker-2', `${JOIN} sha256:${hash}`)).toContain('status "Ready" already exists');
 });

@@ -7,7 +7,7 @@ const say = (line: string): string => workstation.run(`{ ${line}; } 2>&1`).stdou
 const ALICE = '--client-certificate pki/alice.crt --client-key pki/alice.key';
 const WHOAMI = 'auth whoami -o jsonpath={.status.userInfo.username}';
 
-test.each(['true', 'false'])('builds a kubeconfig from nothing, --embed-certs=%s', (embed) => {
+test.each(['true', 'false'])('builds a kubeconfig from scratch, --embed-certs=%s', (embed) => {
   const kubectl = `kubectl --kubeconfig ${embed}/config`;
   const cluster = `--server $S --certificate-authority pki/ca.crt --embed-certs=${embed}`;
   expect(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 
-test('a Deployment, from creation to its third version and back', () => {
+test('a Deployment is created, updated twice and rolled back', () => {
   const lab = new LabDriver();
   const $ = (line: string): string => lab.run(`$ ${line}`).join('\n');
   lab.run('! open stacked');
@@ -41,7 +41,7 @@ test('a Deployment, from creation to its third version and back', () => {
   expect(described).toMatch(/^NewReplicaSet: +shop-\w+ \(\d\/\d replicas created\)$/m);
 });
 
-test('run makes one pod, as a dry run shows it', () => {
+test('kubectl run creates one pod, which matches its dry run', () => {
   const lab = new LabDriver();
   lab.run('! open stacked');
   lab.run('! wait 20s');
@@ -60,7 +60,7 @@ test('run makes one pod, as a dry run shows it', () => {
   expect(lab.run('$ kubectl get service shown -o wide')[1]).toMatch(/ 80\/TCP .* run=shown$/);
 });
 
-test('a DaemonSet is restarted, one machine after the other, and goes back', () => {
+test('a DaemonSet restarts one node at a time, and can be rolled back', () => {
   const lab = new LabDriver();
   lab.run('! open wish');
   lab.run('! wait 20s');

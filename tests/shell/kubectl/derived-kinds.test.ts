@@ -35,7 +35,9 @@ describe('events.k8s.io/v1', () => {
     const { body } = workstation.lab.request('GET', `${path}&watch=true&timeoutSeconds=1`);
     const regarding = { name: 'big' };
     expect(JSON.parse(body).object).toMatchObject({ apiVersion: event.apiVersion, regarding });
-    expect(JSON.parse(workstation.lab.request('GET', path).body).items).toMatchObject([{ regarding }]);
+    expect(JSON.parse(workstation.lab.request('GET', path).body).items).toMatchObject([
+      { regarding },
+    ]);
   });
 
   it('rejects the core fields, and an event without a time', () => {

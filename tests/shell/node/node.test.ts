@@ -98,7 +98,7 @@ describe('as a process', () => {
   const TICK = `"setInterval(() => console.log('tick'), 1000)"`;
   const openTerminal = () => new TestTerminal(200, new Map(), new Map([...shellPrograms, ...node]));
 
-  test('it ends on Ctrl-C and pkill, and gives its memory back', () => {
+  test('it ends on Ctrl-C and pkill, and frees its memory', () => {
     const terminal = openTerminal();
     // Seventeen programs that all kept their memory would be over the lab's total.
     for (let round = 0; round < 9; round++) {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { run } from './run-node.ts';
 
-describe('a runaway', () => {
+describe('a runaway program', () => {
   test.each([
     ['while (true) try { for (;;); } catch {}', 'ran for too long'],
     ['for (;;) await 0', 'ran for too long'],
@@ -13,13 +13,13 @@ describe('a runaway', () => {
     ['for (;;) setTimeout(() => 0, 99)', 'too many timers'],
     ["for (;;) fetch('http://10.0.0.1/')", 'too many open requests'],
     ["eval('('.repeat(1e5))", 'nested too deeply'],
-  ])('%s ends alone', (source, message) => {
+  ])('%s is stopped without affecting anything else', (source, message) => {
     const { err, out } = run(source, 'node a.ts > /dev/null; echo $?; node -p 6*7');
     expect(err).toContain(message);
     expect(out).toBe('1\n42\n');
   });
 
-  test('stops at the same point every time, and pays for its work', () => {
+  test('stops at the same point every time, and is charged for its CPU time', () => {
     const source = "for (let i = 0; ; i++) if (i % 997 === 0) console.log(i + '')";
     const [first, second] = [run(source), run(source)];
     expect(second.out).toBe(first.out);

@@ -10,7 +10,7 @@ export function checkAgreement(): Checker {
         const revision = cluster.viewOf(machine)?.revision ?? 0;
         if (revision === newest && revision >= received) continue;
         const what = `${machine.name} is at revision ${revision}, others at ${newest}`;
-        return { rule: 'members agree in the end', what };
+        return { rule: 'members converge', what };
       }
       return undefined;
     },

@@ -15,7 +15,7 @@ export function checkCommitIndex(): Checker {
         if (before && (commit < before.commit || applied < before.applied)) {
           const was = `${before.commit} (applied ${before.applied})`;
           const what = `${machine.name} went back from ${was} to ${commit} (applied ${applied})`;
-          return { rule: 'commit never goes back', what };
+          return { rule: 'the commit index never decreases', what };
         }
         last.set(process, { commit, applied });
       }

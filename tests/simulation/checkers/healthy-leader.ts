@@ -51,9 +51,9 @@ function check(cluster: SimulatedCluster, leadership: Leadership): Finding | und
   const who = followers.map(({ machine }) => machine.name).join(' and ');
   const well = ((cluster.nowUs - sinceUs) / SECOND).toFixed(1);
   const what =
-    `${leader.name} led in term ${term}, well and heard by ${who} for ${well} s, ` +
+    `${leader.name} led in term ${term}, healthy and connected to ${who} for ${well} s, ` +
     `and is ${view.role}@${view.term} now`;
-  return { rule: 'a healthy leader stays', what };
+  return { rule: 'a healthy leader is not deposed', what };
 }
 
 /** Returns the current reign, which continues `before` if the leader and term are unchanged. */

@@ -2,7 +2,7 @@ import type { Lookup } from '../compactor.ts';
 import type { Change, History } from '../history.ts';
 import type { Checker, Finding } from './checker.ts';
 
-const rule = 'the past stays as it was';
+const rule = 'past revisions never change';
 
 /**
  * Checks that a read at a past revision returns the value at that revision, and only fails as
@@ -19,7 +19,7 @@ function check({ changes, lookups }: History): Finding | undefined {
       if (revision < compactRevision) continue;
       return {
         rule,
-        what: `${key} at revision ${revision} was compacted, and nobody asked for it`,
+        what: `${key} at revision ${revision} was compacted without a request`,
       };
     }
     const was = valueAt(changes, lookup);

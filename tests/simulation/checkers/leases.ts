@@ -39,7 +39,7 @@ export function checkLeases(): Checker {
         if (before && before.atUs + ttlUs <= electedUs + UNNOTICED_US) continue;
         const after = ((gone.atUs - last.atUs) / 1_000_000).toFixed(1);
         const what = `lease ${id} was gone ${after} s after it was renewed for ${ttlUs / 1e6} s`;
-        return { rule: 'leases last', what };
+        return { rule: 'leases never expire early', what };
       }
       return undefined;
     },

@@ -8,10 +8,10 @@ import type { Checker, Finding } from './checker.ts';
  * - A read at revision r, serializable or not, returns the key's last change up to r.
  * - An operation that starts after another has ended has an equal or higher revision, and a put has
  *   a strictly higher one. Serializable reads may be stale and are exempt.
- * - Every change comes from a put that had already been sent.
  *
- * The first two mean that in revision order, each operation takes effect atomically between its
- * request and its response, which is the definition of linearizability.
+ * Together these mean that in revision order, each operation takes effect atomically between its
+ * request and its response, which is the definition of linearizability. A change that no client
+ * sent isn't detected here, unless it's read: `linearizability.ts` then finds no write for it.
  */
 export function checkLinearizableReads(): Checker {
   return {
@@ -54,7 +54,7 @@ function checkRealTime({ operations, changes }: History): Finding | undefined {
     if (isPut ? revision > newest.revision : revision >= newest.revision) continue;
     const rule: Rule =
       newest.operation.client === operation.client
-        ? 'revisions never go back'
+        ? 'revisions never decrease'
         : 'reads are linearizable';
     const before = formatOperation(newest.operation);
     return { rule, what: `${formatOperation(operation)} came at ${revision}, after ${before}` };

@@ -1,7 +1,7 @@
 import type { Change, History } from '../history.ts';
 import type { Checker, Finding } from './checker.ts';
 
-const rule = 'watches tell all once';
+const rule = 'watches deliver every event once';
 
 /**
  * Checks that a watch delivers each change once and in order, even when it moves between members.
@@ -23,7 +23,7 @@ function check({ watchEvents, changes }: History): Finding | undefined {
     last = revision;
     const own = remembered.get(revision);
     if (own && describe(own) === describe(change)) continue;
-    const what = `${describe(change)} was watchEvents, and is ${own ? describe(own) : 'nowhere'}`;
+    const what = `${describe(change)} was delivered, expected ${own ? describe(own) : 'nothing'}`;
     return { rule, what };
   }
   return undefined;

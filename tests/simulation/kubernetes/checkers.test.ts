@@ -60,7 +60,7 @@ test('flags a lost acknowledged write and an applied rejected write', () => {
   expect(runChecker(check, writes, '2 1')).toBe('acknowledged writes survive');
   expect(runChecker(check, writes, '7 1,2,2')).toBe('acknowledged writes survive');
   const refused = [...writes, 'c update x=1,3 @no on 2 31-32'];
-  expect(runChecker(check, refused, '6 1,2,3')).toBe('refused writes do not happen');
+  expect(runChecker(check, refused, '6 1,2,3')).toBe('rejected writes are not applied');
 });
 
 test('flags two updates from the same version, and an update from a stale one', () => {
@@ -71,7 +71,7 @@ test('flags two updates from the same version, and an update from a stale one', 
 });
 
 test('flags a resourceVersion that goes backwards, except in a cached read', () => {
-  const rule = 'resourceVersions never go back';
+  const rule = 'resourceVersions never decrease';
   const check = checkResourceVersions();
   expect(runChecker(check, [...writes, 'b get x=1 @2 31-32'], '5 1,2')).toBe(rule);
   expect(runChecker(check, [...writes, 'b peek x=1 @2 31-32'], '5 1,2')).toBeUndefined();

@@ -29,19 +29,19 @@ export const plantedBugs: readonly PlantedBug[] = [
   {
     bug: 'no-renew-deadline',
     plan: undefined,
-    rule: 'a leader renews or ends',
+    rule: 'a leader renews its Lease or exits',
     seeds: [10, 7, 9, 8],
   },
   {
     bug: 'no-renew-deadline',
     plan: 'lone-leader',
-    rule: 'a leader renews or ends',
+    rule: 'a leader renews its Lease or exits',
     seeds: [1],
   },
   {
     bug: 'ignore-conflicts',
     plan: 'slow-race',
-    rule: 'one holder of a Lease acts',
+    rule: 'only the Lease holder acts',
     seeds: [3, 4, 8, 10],
   },
 ];

@@ -149,7 +149,7 @@ function* checkNodes(lister: Lister, names: readonly string[]): Task<string | un
   }
   const ranges = new Set(nodes.map(({ spec }) => spec?.podCIDR));
   const areTheirOwn = ranges.size === nodes.length && !ranges.has(undefined);
-  return areTheirOwn ? undefined : 'a range of addresses for each node alone';
+  return areTheirOwn ? undefined : 'a distinct pod CIDR for each node';
 }
 
 function* checkPods(lister: Lister, machines: readonly string[]): Task<string | undefined> {

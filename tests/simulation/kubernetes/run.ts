@@ -24,7 +24,7 @@ for (const seed of seeds) {
   const startMs = performance.now();
   const outcome = simulate({ seed, bugs, ...plans[values.plan ?? ''] });
   const tookMs = Math.round(performance.now() - startMs);
-  const how = outcome.violation?.rule ?? 'all is well';
+  const how = outcome.violation?.rule ?? 'no violation';
   console.log(`seed ${seed}: ${how} (${describe(outcome)}, ${tookMs} ms)`);
   if (outcome.violation && !values.brief) {
     console.log(formatFailure(outcome, 'tests/simulation/kubernetes/run.ts'));
@@ -36,6 +36,6 @@ function describe({ operations, recovery, healedAtUs }: Outcome): string {
   const seconds = (atUs: number | undefined): string =>
     atUs === undefined ? '?' : `${((atUs - healedAtUs) / 1e6).toFixed(1)} s`;
   const { servesAtUs, wholeAtUs } = recovery;
-  const when = `serves after ${seconds(servesAtUs)}, whole after ${seconds(wholeAtUs)}`;
+  const when = `serves after ${seconds(servesAtUs)}, recovered after ${seconds(wholeAtUs)}`;
   return `${done}/${operations.length} done, ${when}`;
 }

@@ -119,7 +119,7 @@ class Simulation {
     });
     this.#cluster.onWrite((write) => {
       this.#tally.count(write);
-      for (const { hear } of this.#checkers) if (hear) this.#note(hear(write));
+      for (const { onWrite } of this.#checkers) if (onWrite) this.#note(onWrite(write));
     });
   }
 
@@ -190,12 +190,12 @@ class Simulation {
   #checkRecovery(): Finding | undefined {
     const passedUs = this.#cluster.nowUs - this.#healedAtUs;
     const { servesAtUs, wholeAtUs, waitsFor } = this.#recovery;
-    const what = `${passedUs / SECOND} s after healing there is still to come: ${waitsFor}`;
+    const what = `${passedUs / SECOND} s after the faults ended, still waiting for: ${waitsFor}`;
     if (servesAtUs === undefined && passedUs > SERVES_WITHIN_US) {
-      return { rule: 'the cluster serves again', what };
+      return { rule: 'the cluster serves requests again', what };
     }
     if (wholeAtUs === undefined && passedUs > RECOVERED_WITHIN_US) {
-      return { rule: 'all is whole again', what };
+      return { rule: 'the cluster recovers fully', what };
     }
     return undefined;
   }
@@ -205,7 +205,7 @@ class Simulation {
     while (this.#violation === undefined && kernel.nowUs < atUs) {
       if (!kernel.run(Math.min(atUs, kernel.nowUs + CHECK_INTERVAL_US), STEPS_MAX)) {
         const what = `${STEPS_MAX} steps within ${CHECK_INTERVAL_US / MILLISECOND} ms`;
-        this.#note({ rule: 'time goes on', what });
+        this.#note({ rule: 'virtual time advances', what });
       }
       this.#runPeriodicChecks();
     }

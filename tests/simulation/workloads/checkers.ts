@@ -13,7 +13,7 @@ export function makeCheckers(): Checker[] {
 function checkNodes(): Checker {
   const nodes = new Map<string, string>();
   return {
-    hear({ object, what }) {
+    onWrite({ object, what }) {
       const { nodeName } = (object as Partial<Pod>).spec ?? {};
       const uid = object.metadata?.uid ?? '';
       if (object.kind !== 'Pod' || !nodeName) return undefined;
@@ -35,13 +35,13 @@ const WRITES_MAX = 240;
 function checkCounts(): Checker {
   const times = new Map<string, number[]>();
   return {
-    hear({ acceptedUs, object, what }) {
+    onWrite({ acceptedUs, object, what }) {
       const uid = object.metadata?.uid;
       if (uid === undefined) return undefined;
       const last = (times.get(uid) ?? []).filter((atUs) => acceptedUs - atUs < MINUTE);
       times.set(uid, [...last, acceptedUs]);
       if (last.length < WRITES_MAX) return undefined;
-      const rule = 'an object is not written without end';
+      const rule = 'no object is updated in a hot loop';
       return { rule, what: `${what}: ${last.length + 1} times within a minute` };
     },
   };

@@ -86,7 +86,7 @@ function findDuplicateAddress({ pods, services }: ClusterSnapshot): Finding | un
     if (!address || address === 'None') continue;
     const other = known.get(address);
     if (other !== undefined) {
-      return { rule: 'no address is given twice', what: `${address}: ${other} and ${who}` };
+      return { rule: 'no IP is allocated twice', what: `${address}: ${other} and ${who}` };
     }
     known.set(address, who);
   }
@@ -106,7 +106,7 @@ function findOrphan({
     });
     if (!lost) continue;
     const what = `${kind} ${metadata.name} of ${lost.kind} ${lost.name}, which is gone`;
-    return { rule: 'what has lost its owner goes', what };
+    return { rule: 'orphans are garbage collected', what };
   }
   return undefined;
 }
@@ -131,7 +131,7 @@ function findUnreconciled(snapshot: ClusterSnapshot): Finding | undefined {
     const right = pods.filter((pod) => isReady(pod) && versionOf(pod.spec.containers) === version);
     const { readyReplicas = 0 } = deployment.status ?? {};
     if ([pods.length, right.length, readyReplicas].every((count) => count === replicas)) continue;
-    const counts = `${pods.length} pods, ${right.length} right, ${readyReplicas} watchEvents`;
+    const counts = `${pods.length} pods, ${right.length} correct, ${readyReplicas} ready`;
     return { rule, what: `deployment ${deployment.metadata.name} wants ${replicas}: ${counts}` };
   }
   for (const set of snapshot.daemonSets) {
@@ -163,8 +163,8 @@ function findWrongEndpoints({ pods, services, slices }: ClusterSnapshot): Findin
       return all.toSorted().join(' ');
     });
     if (here === there) continue;
-    const what = `${metadata.name} leads to [${there}], ready are [${here}]`;
-    return { rule: 'a Service leads to its ready pods', what };
+    const what = `${metadata.name} routes to [${there}], but ready pods are [${here}]`;
+    return { rule: 'a Service routes to its ready pods', what };
   }
   return undefined;
 }
@@ -180,7 +180,7 @@ function findMiscount({ budgets, deployments, pods }: ClusterSnapshot): Finding 
     const { disruptionsAllowed = -1 } = budget.status ?? {};
     if (disruptionsAllowed === right) continue;
     const what = `${budget.metadata.name} allows ${disruptionsAllowed}, and ${right} may go`;
-    return { rule: 'budgets are kept', what };
+    return { rule: 'disruption budgets are respected', what };
   }
   return undefined;
 }

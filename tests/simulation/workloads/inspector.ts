@@ -55,7 +55,8 @@ function* awaitConvergence(process: Process, report: Report): Task<ClusterSnapsh
     const server = new Server(process, 'lb', 'inspector');
     const snapshot = yield* readSnapshot(server);
     server.client.close();
-    if (typeof snapshot === 'string') report.fault = { rule: 'the cluster serves again', what: snapshot };
+    if (typeof snapshot === 'string')
+      report.fault = { rule: 'the cluster serves requests again', what: snapshot };
     else {
       report.fault = findFault(snapshot);
       if (report.fault === undefined) return snapshot;
@@ -88,7 +89,7 @@ function* evictAll(
     if (atOnce <= disruptionsAllowed && granted.length >= disruptionsAllowed) continue;
     const went = `${atOnce} went at once, ${granted.length} in all`;
     const what = `${budget.metadata.name} allowed ${disruptionsAllowed}, and ${went}`;
-    return { rule: 'budgets are kept', what };
+    return { rule: 'disruption budgets are respected', what };
   }
   return undefined;
 }

@@ -15,7 +15,7 @@ for (const seed of seeds) {
   const outcome = simulate(seed);
   const tookMs = Math.round(performance.now() - startMs);
   const { settledUs, violation, writes } = outcome;
-  const how = violation === undefined ? 'all is well' : `${violation.rule}: ${violation.what}`;
+  const how = violation === undefined ? 'no violation' : `${violation.rule}: ${violation.what}`;
   const when = `settled after ${(settledUs / 1e6).toFixed(1)} s`;
   console.log(`seed ${seed}: ${how} (${writes} writes, ${when}, ${tookMs} ms)`);
   if (violation && !values.brief) {

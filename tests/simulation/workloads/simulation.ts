@@ -71,7 +71,7 @@ class Simulation {
     });
     this.#cluster.onWrite((write) => {
       this.#writes++;
-      for (const { hear } of this.#checkers) this.#note(hear?.(write));
+      for (const { onWrite } of this.#checkers) this.#note(onWrite?.(write));
     });
   }
 
@@ -118,7 +118,7 @@ class Simulation {
     while (this.#violation === undefined && kernel.nowUs < atUs) {
       if (kernel.run(Math.min(atUs, kernel.nowUs + CHECK_INTERVAL_US), STEPS_MAX)) continue;
       this.#note({
-        rule: 'time goes on',
+        rule: 'virtual time advances',
         what: `${STEPS_MAX} steps within ${CHECK_INTERVAL_US} µs`,
       });
     }
@@ -129,4 +129,7 @@ class Simulation {
   }
 }
 
-const SILENT: Finding = { rule: 'the cluster serves again', what: 'the inspector hears nothing' };
+const SILENT: Finding = {
+  rule: 'the cluster serves requests again',
+  what: 'the inspector got no response',
+};

@@ -49,7 +49,7 @@ describe('one control-plane node', () => {
     run(lab.session, 2);
   });
 
-  test('a healthy cluster has nothing loud in it', () => {
+  test('a healthy cluster shows no warnings or errors', () => {
     for (const view of ['architecture', 'workloads', 'network'] as const) {
       const drawing = draw(view);
       expect(summarize(view, drawing)).toContain('Everything shown is healthy');
@@ -193,7 +193,7 @@ describe('three control-plane nodes', () => {
     expect(leaders('etcd')).toEqual(['cp-1', 'cp-2', 'cp-3'].filter(isLeader));
   });
 
-  test('a firewall in front of a kubelet blocks only the way in', () => {
+  test('a firewall in front of a kubelet blocks only inbound connections', () => {
     lab.sh('iptables -A INPUT -p tcp --dport 10250 -j DROP', 'worker-1');
     expect([status('tunnel-to-worker-1'), status('tunnel-to-worker-2')]).toEqual(['blocked', 'ok']);
     expect(status('connection/worker-1/kubelet/lb/haproxy')).toBe('ok');
@@ -209,7 +209,7 @@ describe('three control-plane nodes', () => {
     lab.session.input({ type: 'fault', fault: { kind: 'mend', ...link } });
   });
 
-  test('the cause is louder than its consequences, and quorum is counted', () => {
+  test('the cause is more prominent than its consequences, and quorum is counted', () => {
     lab.sh('mv /etc/kubernetes/manifests/etcd.yaml .; sleep 25', 'cp-2');
     const faults = draw('architecture').boxes.filter(({ tone }) => tone === 'fault');
     expect(faults.map(({ id }) => id)).toEqual(['component/cp-2/etcd']);

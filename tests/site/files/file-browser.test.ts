@@ -51,7 +51,7 @@ it('records a save, names it in the preview and timeline, and replays it', async
 
 it('takes a saved file along when the lab moves to another runtime', async () => {
   const [from, to] = [new LabHarness(), new LabHarness()];
-  for (const desk of [from, to]) await desk.open({ lesson: 'quorum', speed: 0 });
+  for (const harness of [from, to]) await harness.open({ lesson: 'quorum', speed: 0 });
   const file = { id: 0, machine: 'etcd-2', path: '/srv/a' };
   from.send({ type: 'save-file', ...file, text: 'moved' });
   to.send({ type: 'replay', recording: from.recording() });

@@ -23,7 +23,7 @@ test('a lab that opens broken names its most important fault', () => {
   expect(currentFault(sceneWith('stopped', 1))).toMatch(/^etcd has no quorum: 1 of 3/);
 });
 
-test('a scheduler restart is only news while etcd has quorum', () => {
+test('a scheduler restart is reported only while etcd has quorum', () => {
   const restart = (available: number) =>
     narrate(sceneWith('running', available), sceneWith('crashing', available), new CrashLoops());
   expect(restart(3)).toHaveLength(1);

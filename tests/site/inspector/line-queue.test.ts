@@ -15,7 +15,7 @@ function shown(...lines: readonly Line[]): string[] {
   return texts;
 }
 
-test('a cause stays on screen, and details give way to later news', () => {
+test('a cause stays on screen, and details are replaced by later events', () => {
   expect(shown(line('cause', 'off'), line('detail', 'noise'), line('reaction', 'down'))).toEqual([
     'off',
     'down',

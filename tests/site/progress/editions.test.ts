@@ -76,7 +76,7 @@ test('a stored edition is read', () => {
   expect(isFinished(quorum)).toBe(true);
 });
 
-test('importing neither finishes a lab nor takes its tick away', async () => {
+test('an import doesn’t change whether a lab counts as finished', async () => {
   const exportFile = (): Blob => new Blob([formatProgressFile(exportProgress('').progress, '')]);
   const importFile = async (file: Blob): Promise<boolean> => {
     importProgress(await readProgressFile(file), '', []);

@@ -24,7 +24,7 @@ test('a chapter counts each lab, Your turn and both quiz scores separately', () 
   });
 });
 
-test('labs that join the first count as one, so the chapter is open until all are done', () => {
+test('a chapter’s joined labs count as one, which is unfinished until all are done', () => {
   useStorage({ 'quorate:progress:1:quorum': ['leader', 'write'] });
   const labs = [...quorum.labs, { id: 'second', guided: ['a'], unguided: [], joinsFirst: true }];
   const status = readChapterStatus({ ...quorum, labs }, '');

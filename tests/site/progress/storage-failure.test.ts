@@ -182,7 +182,7 @@ test('a linked lab becomes the reader’s own, and the replaced one a previous r
 test.each([
   ['the linked lab', 'own', 'x'.repeat(1_000)],
   ['the replaced lab', 'x'.repeat(1_000), 'linked'],
-])('the reader’s own lab stays if %s doesn’t fit', (_, own, linked) => {
+])('the reader’s own lab is kept if %s doesn’t fit', (_, own, linked) => {
   new RecordStore('quorum', 'b').exchange(record([own]));
   const before = new Map(storage.texts);
   storage.room = 1_000;

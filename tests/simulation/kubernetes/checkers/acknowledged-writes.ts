@@ -16,7 +16,7 @@ function check({ operations, final }: History): Finding | undefined {
     const times = final.get(name)?.writes.filter((one) => one === write).length ?? 0;
     if (times === (outcome === 'done' ? 1 : 0)) continue;
     const rule =
-      outcome === 'done' ? 'acknowledged writes survive' : 'refused writes do not happen';
+      outcome === 'done' ? 'acknowledged writes survive' : 'rejected writes are not applied';
     return { rule, what: `${formatOperation(operation)}, and is there ${times} times` };
   }
   return undefined;

@@ -14,7 +14,7 @@ export interface Checker {
   /** Called for every trace event. */
   readonly see?: (event: TraceEvent) => Finding | undefined;
   /** Called for every write that an API server accepts. */
-  readonly hear?: (write: AcceptedWrite) => Finding | undefined;
+  readonly onWrite?: (write: AcceptedWrite) => Finding | undefined;
   /** Called every 50 ms of virtual time, and before and after each fault. */
   readonly look?: (cluster: StackedCluster) => Finding | undefined;
   /** Called once, after the cluster has recovered. */

@@ -41,7 +41,7 @@ export function checkLeaseHolder(): Checker {
   const leaderships: Leadership[] = [];
   const clocks = new Clocks();
   return {
-    hear(write) {
+    onWrite(write) {
       const { process, acceptedUs } = write;
       if (process === undefined || write.user !== MANAGER) return undefined;
       if (isOfLease(write)) {
@@ -112,7 +112,7 @@ function checkWrite(
     leadership === undefined
       ? 'nobody'
       : `${nameOf(leadership.process)} since ${seconds(leadership.sinceUs)}`;
-  return { rule: 'one holder of a Lease acts', what: `${asked}, but the holder is ${holder}` };
+  return { rule: 'only the Lease holder acts', what: `${asked}, but the holder is ${holder}` };
 }
 
 function checkBeliefs(
@@ -125,13 +125,13 @@ function checkBeliefs(
     if (!view.isLeader || process.state !== 'running') continue;
     const ranUs = clocks.ranUs(process);
     if (ranUs > LEADS_AFTER_RENEWAL_US) {
-      const what = `${nameOf(process)} leads, ${seconds(ranUs)} of its own after its last renewal`;
-      return { rule: 'a leader renews or ends', what };
+      const what = `${nameOf(process)} leads, ${seconds(ranUs)} of run time after its last renewal`;
+      return { rule: 'a leader renews its Lease or exits', what };
     }
     if (!holder || holder.process === process || clocks.wasJustResumed(process, nowUs)) continue;
     if (nowUs - holder.sinceUs <= OVERLAP_US) continue;
     const since = `${nameOf(holder.process)} holds the Lease since ${seconds(holder.sinceUs)}`;
-    return { rule: 'one holder of a Lease acts', what: `${nameOf(process)} leads, but ${since}` };
+    return { rule: 'only the Lease holder acts', what: `${nameOf(process)} leads, but ${since}` };
   }
   return undefined;
 }

@@ -55,7 +55,7 @@ function checkTime(operations: readonly Operation[]): Finding | undefined {
     const [before, after] = [newest.seen!.revision, later.seen!.revision];
     if (later.write === undefined ? after >= before : after > before) continue;
     const what = `${formatOperation(later)}, after ${formatOperation(newest)}`;
-    return { rule: 'resourceVersions never go back', what };
+    return { rule: 'resourceVersions never decrease', what };
   }
   return undefined;
 }
