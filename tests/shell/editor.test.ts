@@ -26,7 +26,7 @@ describe('keys', () => {
       'cd|ab',
     ],
     [
-      '^W takes a word, twice, and ^Y gives both',
+      '^W twice kills two words, and ^Y restores both',
       `a bb cc${ctrl('W')}${ctrl('W')}x${ctrl('Y')}`,
       'a xbb cc|',
     ],
@@ -223,12 +223,13 @@ describe('completion', () => {
   });
 
   it('completes the common prefix, and lists the candidates on a second Tab', () => {
-    const terminal = new TestTerminal().type('cd /tmp; touch notes-a notes-b; cat no\t');
-    terminal.type(ctrl('U')).type('cd /tmp; touch notes-a notes-b\ncat no').type('\t');
+    const terminal = new TestTerminal().type('cd /tmp; touch notes-a notes-b\ncat no');
+    expect(terminal.screen.bells).toBe(0);
+    terminal.type('\t');
     expect(terminal.lastLine).toBe('root@box:/tmp# cat notes-');
-    const { bells } = terminal.screen;
-    terminal.type('\t\t');
-    expect(terminal.screen.bells).toBeGreaterThan(bells - 1);
+    expect(terminal.screen.bells).toBe(1);
+    terminal.type('\t');
+    expect(terminal.screen.bells).toBe(1);
     expect(terminal.text.endsWith('notes-a  notes-b\nroot@box:/tmp# cat notes-')).toBe(true);
   });
 
