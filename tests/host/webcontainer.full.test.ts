@@ -45,6 +45,8 @@ describe("the WebContainer host's program", () => {
     await there.wait(({ type }) => type === 'record');
     const save = { machine: 'workstation', path: `${HOME}/a.ts`, text: '// saved' };
     there.send({ type: 'save-file', id: 0, ...save });
+    // The file can reach the disk before the reply to the save arrives, so wait for both.
+    await there.wait(({ type }) => type === 'file');
     const file = join(there.folder, 'a.ts');
     await expect.poll(() => readFileSync(file, 'utf8'), { timeout: 60_000 }).toBe('// saved');
 

@@ -17,7 +17,7 @@ describe('the checkers catch a planted bug', () => {
       const found = search(planted);
       expect(found?.violation?.rule).toBe(rule);
       const report = formatFailure(found!);
-      const shown = [`seed ${found!.seed}, `, `broken: ${rule}`, ' → etcd-', '@'];
+      const shown = [`seed ${found!.seed}, `, `violated: ${rule}`, ' → etcd-', '@'];
       for (const part of shown) expect(report).toContain(part);
       const sound = simulate(optionsOf(planted, Number(found?.seed)));
       expect(sound.violation, formatFailure(sound)).toBeUndefined();

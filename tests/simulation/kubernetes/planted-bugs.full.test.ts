@@ -17,7 +17,12 @@ describe('the checkers catch a bug planted in leader election', () => {
       const found = search(planted);
       expect(found?.violation?.rule).toBe(rule);
       const report = formatFailure(found!, 'tests/simulation/kubernetes/run.ts');
-      for (const part of [`seed ${found!.seed}, `, `broken: ${rule}`, ' → cp-', 'again: node ']) {
+      for (const part of [
+        `seed ${found!.seed}, `,
+        `violated: ${rule}`,
+        ' → cp-',
+        'to reproduce: node ',
+      ]) {
         expect(report).toContain(part);
       }
       const sound = simulate(optionsOf(planted, Number(found?.seed)));
