@@ -28,7 +28,8 @@ export function checkOverviews(sources: Source[]): string[] {
     const mains = candidates.filter((path) => texts.has(path));
     if (mains.length === 0) return [`${folder}: no main file; expected ${candidates.join(' or ')}`];
     const hasOverview = mains.some((path) => startsWithOverview(texts.get(path) ?? ''));
-    return hasOverview ? [] : [`${mains[0]}:1: no overview comment at the top of the file`];
+    const problem = `start the file with an overview comment of at least ${minOverviewLines} lines`;
+    return hasOverview ? [] : [`${mains[0]}:1: ${problem}`];
   });
 }
 
