@@ -12,7 +12,7 @@ const lessonFiles = import.meta.glob<Lesson>(
   { import: 'lesson' },
 );
 
-/** The parts of a Kubernetes worker. It downloads only the lesson that it's asked to open. */
+/** The lessons and loaders for a Kubernetes Web Worker, which downloads each lesson on demand. */
 export function kubernetesParts(profile: Profile): Parts {
   return {
     labs: [...playgrounds, ...teamLessons].filter(({ topology }) => topology.profile !== 'etcd'),

@@ -19,13 +19,13 @@ export interface Parts {
   readonly lacksReleases?: true;
   readonly profile: (name: ProfileName) => Promise<Profile>;
   readonly toolbox: (name: ProfileName) => Promise<Toolbox>;
-  /** Loads the observer behind the diagram. Labs that run only etcd have none. */
+  /** Loads the code that reads cluster state for the diagram. etcd-only labs don't need it. */
   readonly observer?: (name: ProfileName) => Promise<Observer> | undefined;
 }
 
 type Observer = (cluster: Cluster) => StateReader;
 
-/** Every part, imported on demand. For Node, where download size doesn't matter. */
+/** All lessons and loaders, for Node, where download size doesn't matter. */
 export const parts: Parts = {
   labs,
   loadLesson: async (id) => (await import('./incident/find-lab.ts')).findIncidentLab(id),

@@ -19,16 +19,19 @@ import { findDivergence, findMissingTarget, resultsOf } from './records/index.ts
 import type * as values from './records/values/index.ts';
 import type { Session } from './session.ts';
 
-/** How often and how long to wait for a command that takes longer than it did. */
+/** The polling interval and the timeout when waiting for a command that is slower in the replay. */
 const POLL_US = 10 * MILLISECOND;
 const TIMEOUT_US = 120 * SECOND;
 
-/** How long an input waits for a decision that preceded it. A kubelet may back off for a minute. */
+/**
+ * How long the replay waits for a recorded decision, such as a pod IP or an election winner, before
+ * it sends the next input. Pod IPs get longest, as a kubelet may back off for a minute.
+ */
 const DECISION_WAITS_US = [
   [/^ip\//, 60 * SECOND],
   [/^(?:etcd-leader|lease)\b/, 10 * SECOND],
 ] as const;
-/** The most that a late decision then gets to take effect, as when a pod joins its Service. */
+/** Extra time for a late decision to take effect, such as for a new pod to join its Service. */
 const SETTLE_US = 5 * SECOND;
 
 /**
@@ -69,7 +72,8 @@ export function* replayTask(
   yield* kernel.runTask(endUs + lateUs, between);
   const guesses = [...(replacer?.guesses ?? [])];
   const replacements = [...guesses, ...(replacer?.replacements ?? [])];
-  // Results inferred from a run in which a typed name was unknown say nothing about the original.
+  // Don't compare exit codes that a migration inferred if any value had to be guessed. Those codes
+  // come from a run in which the typed name didn't exist, so they may differ from the original's.
   const isComparable =
     isOfOtherBuild &&
     missingTarget === undefined &&
@@ -115,7 +119,7 @@ function withValues(
   return { ...result, line };
 }
 
-/** A command that is merely slower in this build gets time to finish before it is judged. */
+/** Compares the saved exit codes with the replay's, after giving slower commands time to finish. */
 function* compareResults(
   session: Session,
   saved: readonly CommandResult[],
@@ -131,7 +135,7 @@ function* compareResults(
   return compare();
 }
 
-/** Waits for the pod starts and elections that the reader saw before going on. */
+/** Waits for the pod starts and elections that had happened before the reader's next input. */
 function* awaitDecisions(
   session: Session,
   decisions: readonly Decision[],

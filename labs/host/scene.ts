@@ -28,7 +28,7 @@ export async function scenesOf(lessonId: string): Promise<ReadonlyMap<string, Sc
   return scenes;
 }
 
-/** A solution's program stops itself, and a figure would draw that as a failure. */
+/** Leaves out stopped programs. Solutions exit on purpose, but a figure would show a failure. */
 function withoutEndedPrograms({ programs = [], ...state }: ClusterState): ClusterState {
   return { ...state, programs: programs.filter(({ status }) => status !== 'stopped') };
 }

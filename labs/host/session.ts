@@ -67,7 +67,9 @@ export class Session {
     this.cluster.machines.get(host)?.files.read(path),
   );
   incident: IncidentRun | undefined;
-  /** Called before an input takes effect, so that it is known even if it hangs the lab. */
+  /**
+   * Called before an input takes effect, so that the page learns of it even if it hangs the lab.
+   */
   beforeInput: ((input: Input) => void) | undefined;
   readonly #start: Seed;
   readonly #log = new InputLog();
@@ -103,7 +105,7 @@ export class Session {
     this.cluster.boot();
   }
 
-  /** Final once the lab has had an input. */
+  /** Includes the decisions made during boot, so the string can change until the first input. */
   get seed(): string {
     return formatSeed({ ...this.#start, decisions: this.#log.bootDecisions });
   }
@@ -330,7 +332,7 @@ export class Session {
     const { kernel } = this.cluster;
     const number = this.record.length;
     if (!this.#overflow) this.#log.addReferences(this.references.referencesOf(input));
-    // A line that is typed key by key is one input.
+    // The keys of one line are merged into one input, so they share one `Cause`.
     if (this.#cause?.inputs[0] === number) this.#cause.count(0, kernel.nowUs);
     else this.#cause = new Cause([number], kernel.nowUs);
     withCause(this.#cause, () => this.#dispatch(input));

@@ -111,7 +111,9 @@ function probesAt(address: string): Probe[] {
   ];
 }
 
-/** Components are stopped cleanly, whereas hosts are powered off. */
+/**
+ * The faults that simulate a failure: components are stopped cleanly, and hosts are powered off.
+ */
 function faultsOf(loss: Loss, layout: Layout): Fault[] {
   const members = layout === 'stacked' ? ['cp-1', 'cp-2'] : ['etcd-1', 'etcd-2'];
   const stop =

@@ -87,7 +87,7 @@ function* ask(
 ): Task<void> {
   yield* sleep(process.random.int(0, LATENESS_MAX_US));
   const dialled = yield* dialTls(process, address, PORT, {
-    // Every API server's certificate has this name, but not the load balancer's address.
+    // Verify this name, because API server certificates don't list the load balancer's address.
     serverName: 'kubernetes',
     authorities,
     certificate,
@@ -111,8 +111,8 @@ function* ask(
 }
 
 /**
- * Examples: `ok`, `500 etcdserver: request timed out`, and for a failed health check, `500
- * etcd,etcd-readiness`.
+ * Summarizes a response in one line, such as `ok` or `500 etcdserver: request timed out`. For a
+ * failed health check, it lists the checks that failed: `500 etcd,etcd-readiness`.
  */
 function describe({ status, body }: HttpResponse): string {
   if (status < 300) return 'ok';

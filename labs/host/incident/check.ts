@@ -29,7 +29,7 @@ const FIX_TIMEOUT_US = 120 * SECOND;
 const RESTART_TIMEOUT_US = 360 * SECOND;
 const RETRY_US = 5 * SECOND;
 const LINE_TIMEOUT_US = 200 * SECOND;
-/** Longer than any request's timeout, so one that's in flight has been counted. */
+/** Longer than any request's timeout, so that requests in flight finish during this wait. */
 const IN_FLIGHT_US = 6 * SECOND;
 
 const BACK_OFF = 'If you’ve just fixed it, check again: crashed pods can take minutes to restart.';
@@ -40,7 +40,7 @@ const RELAPSED = 'An earlier check brought the fault back, so you may need to re
 export interface CheckContext {
   readonly cluster: Cluster;
   readonly scenario: Scenario;
-  /** Lines run here, so the reader's kubeconfig and shell can't affect them. */
+  /** The host that runs the check's commands, out of reach of the reader's kubeconfig and shell. */
   readonly host: Machine;
   readonly customers: RequestHistory;
   readonly api: RequestHistory;
@@ -54,8 +54,9 @@ export class Check {
   /** True while the check itself disturbs the cluster. */
   isRestarting = false;
   /**
-   * Restart lines that failed, and shortcut lines that exited with more than 1. Both would let a
-   * bad fix pass, so tests require that there are none after the reference fix.
+   * The check's own commands that malfunctioned: restart commands that failed, and shortcut tests
+   * that exited with a code above 1. Either could let a bad fix pass, so the tests require this
+   * list to be empty after the reference fix.
    */
   readonly brokenLines: string[] = [];
   readonly #setting: CheckContext;
@@ -135,7 +136,8 @@ export class Check {
     const { kernel } = this.#setting.cluster;
     const deadlineUs = kernel.nowUs + timeoutUs;
     for (;;) {
-      // Expectations take time, in which a late rollout can make requests fail again.
+      // Testing the expectations takes time, and a late rollout can make requests fail meanwhile.
+      // So the requests are checked again afterwards.
       const problem =
         this.#findFailingRequests() ??
         (yield* this.#findUnmetExpectation()) ??
@@ -167,7 +169,7 @@ export class Check {
     return undefined;
   }
 
-  /** Returns the exit code, or undefined if it was killed. */
+  /** Runs a shell line and returns its exit code, or undefined if the shell was killed. */
   *#runLine(line: string): Task<number | undefined> {
     const { cluster, customers, host } = this.#setting;
     const failures = customers.failures - this.#excusedFailures;

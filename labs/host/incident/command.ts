@@ -67,7 +67,10 @@ function* showStatus(process: Process, { api, customers }: IncidentRun): Task<nu
   return 0;
 }
 
-/** The check runs on its own host, so it survives Ctrl-C and a reboot of this one. */
+/**
+ * Starts the check and prints its progress. The check runs on a separate host, so it continues if
+ * the reader presses Ctrl-C or reboots the host that they are using.
+ */
 function* followCheck(process: Process, { check }: IncidentRun): Task<number> {
   check.start();
   for (;;) {
@@ -113,7 +116,7 @@ function* showDebrief(process: Process, run: IncidentRun): Task<number> {
   return 0;
 }
 
-/** The page reports this width whatever its own is, and wraps at word boundaries by itself. */
+/** The terminal width that the web page always reports. The page wraps text by itself. */
 const PAGE_COLUMNS = 190;
 
 /** Prints prose without its backticks, wrapped at word boundaries to fit the terminal. */

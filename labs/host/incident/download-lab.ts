@@ -1,4 +1,4 @@
-/* For the Web Worker, which downloads only the incident it opens. Each file is its own chunk. */
+/* Loads an incident in the Web Worker. Each incident is a separate chunk, fetched on demand. */
 import type { Incident } from '../../incidents/incident.ts';
 import { parseIncidentLabId } from '../protocol/attempt.ts';
 import type { Lab } from '../session.ts';

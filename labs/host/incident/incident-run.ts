@@ -39,12 +39,12 @@ export class IncidentRun {
   readonly scenario: Scenario;
   readonly customers = this.#history('Customer');
   readonly api = this.#history('API');
-  /** Both are set when the reader is paged, before `start` returns. */
+  /** `check` and `brief` are set when the reader is paged, before `start` returns. */
   check!: Check;
   brief!: IncidentBrief;
   hintsShown = 0;
   isSolutionShown = false;
-  /** Replaced on every change. */
+  /** The array is replaced on every change, so that changes can be detected by identity. */
   timeline: readonly TimelineEntry[] = [];
   readonly #cluster: Cluster;
   /** Outages that the check's own restarts caused. They count only if the fix relapses. */
@@ -58,8 +58,8 @@ export class IncidentRun {
   }
 
   /**
-   * Deploys the shop and breaks the cluster. None of it reaches a terminal or the record. That can
-   * take a slow device many seconds, so `between` is called regularly.
+   * Deploys the shop and breaks the cluster. These commands aren't shown in a terminal or recorded.
+   * They can take many seconds on a slow device, so `between` is called regularly.
    */
   static *start(cluster: Cluster, scenario: Scenario, between?: () => void): HostTask<IncidentRun> {
     const run = new IncidentRun(cluster, scenario);
@@ -88,7 +88,7 @@ export class IncidentRun {
     };
   }
 
-  /** What has changed since the last call. */
+  /** Returns a reply for the status and for the timeline, if they changed since the last call. */
   takeReplies(): IncidentReply[] {
     const { status, timeline } = this;
     const sent = this.#sent;
@@ -150,7 +150,8 @@ export class IncidentRun {
 
   #noteCommand({ atUs, code = 0, from: host, kind, what: text }: TraceEvent): void {
     if (kind !== 'command' || this.#isFull || text.trim() === 'incident check') return;
-    // A login is reported when it ends, after the commands typed in it, which name their own host.
+    // Leave out an interactive `ssh HOST`. It would be listed after the commands that were typed in
+    // that session, and those entries already name the host.
     const previous = this.timeline.findLast((entry) => entry.kind === 'command');
     if (/^ssh (\S+@)?(\S+)$/.exec(text.trim())?.[2] === (previous?.host ?? '')) return;
     this.#note({ atUs, kind: 'command', text, host, exitCode: code });

@@ -50,7 +50,10 @@ export function customerTraffic(workers: readonly string[], history: RequestHist
   });
 }
 
-/** Two reads, then two writes, so that each kind reaches every API server of a round robin. */
+/**
+ * Alternates two reads with two writes, so that round-robin load balancing sends both kinds of
+ * request to every API server.
+ */
 export function apiTraffic(kubeconfig: string, history: RequestHistory): Program {
   let config: RestConfig | string | undefined;
   return repeat(API_PERIOD_US, history, function* (process, n) {
@@ -93,7 +96,9 @@ function repeat(periodUs: number, history: RequestHistory, send: Send): Program 
   };
 }
 
-/** Drops the addresses, which would point at the broken host. */
+/**
+ * Shortens an error for the monitor. Addresses are removed, as they would reveal the broken host.
+ */
 function shorten(error: string): string {
   if (/timeout|timed out|deadline/i.test(error)) return 'timed out';
   if (error.includes('x509')) return 'certificate error';

@@ -1,7 +1,10 @@
 import { SECOND } from '../../cluster/kernel/index.ts';
 import { SAMPLES_KEPT, type Sample } from '../protocol/incident.ts';
 
-/** Long enough to reliably detect that one request in three is failing. */
+/**
+ * How long requests must keep succeeding to count as healthy. It's long enough to reliably detect
+ * that one request in three is failing.
+ */
 export const STEADY_US = 30 * SECOND;
 
 /** The results of one kind of request. */
@@ -13,7 +16,7 @@ export class RequestHistory {
   #isFailing = false;
   readonly #onChange: (sample: Sample) => void;
 
-  /** `onChange` gets the first failure of an outage, and a success when it has ended. */
+  /** `onChange` is called with the first failure of an outage, and with a success when it ends. */
   constructor(onChange: (sample: Sample) => void) {
     this.#onChange = onChange;
   }

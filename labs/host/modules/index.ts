@@ -29,7 +29,7 @@ export async function runWithImports<T>(table: ModuleTable, task: HostTask<T>): 
   }
 }
 
-/** Half the size of a whole lab, and most labs never need them. */
+/** These modules are half the size of a whole lab, and most labs never need them. */
 const NEVER_PREFETCHED = ['node', 'node-packages'];
 
 /**

@@ -1,4 +1,4 @@
-/* Choosing an incident on the command line. */
+/* Lists the incidents, and resolves the incident name that was given on the command line. */
 import { allIncidents, findIncident } from '../../incidents/index.ts';
 import { SHOP_SUMMARY } from '../../incidents/shop.ts';
 import { incidentLab } from '../incident/incident-lab.ts';
@@ -14,15 +14,20 @@ export function formatIncidentList(): string {
     .join('');
 }
 
-/** Looks in the same order as `npm run test:lab`, so both mean the same incident by a name. */
+/**
+ * Finds an incident by a name without a prefix. Team incidents take precedence over built-in ones,
+ * as they do in `npm run test:lab`.
+ */
 export function chooseByShortName(name: string, call: string): Lab | string | undefined {
   const id = [`team/${name}`, name].find(findIncident);
   return id === undefined ? undefined : chooseIncident(`incident/${id}`, call);
 }
 
 /**
- * `name` is `incident`, `incident/NAME` or `incident/NAME/CODE`; the rest is chosen at random.
- * `call` is the command that opens a lab. Returns an error message for an unknown name or code.
+ * Picks the attempt to open. `name` is `incident`, `incident/NAME` or `incident/NAME/CODE`, and any
+ * part that is left out is chosen at random. `call` is the command that opens a lab.
+ *
+ * @returns The lab, or an error message for an unknown name or code.
  */
 export function chooseIncident(name: string, call: string): Lab | string {
   const path = name.replace(/^incidents?\/?|\/$/g, '');

@@ -12,9 +12,9 @@ function homeFiles({ topology }: Lesson): [path: string, text: string][] {
 }
 
 /**
- * Copies a lab's files to a folder and says what it did. It never overwrites the reader's work.
+ * Copies a lab's files to a folder, without overwriting the reader's work, and returns a summary.
  *
- * Errors:  throws if the lab has no files or the folder can't be written
+ * @throws If the lab has no files or the folder can't be written.
  */
 export function copyLabFiles(lesson: Lesson, folder: string): string {
   const files = homeFiles(lesson);

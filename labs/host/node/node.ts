@@ -63,7 +63,10 @@ const options = {
   serve: { type: 'boolean' },
 } as const;
 
-/** The `team/` and `incident/` prefixes are optional, and `playground` is its first cluster. */
+/**
+ * Finds a lab by the name on the command line. The `team/` and `incident/` prefixes are optional,
+ * and plain `playground` opens the first playground cluster.
+ */
 function findNamed(id: string): Lesson | string | undefined {
   if (/^incidents?(\/|$)/.test(id)) return chooseIncident(id, call);
   const first = labs.find(({ words }) => words.id.startsWith(`${id}/`));
@@ -113,7 +116,7 @@ function copyFiles(lesson: Lesson, folder: string): boolean {
   }
 }
 
-/** How to run the reader's program from outside, if the lab has one. */
+/** Explains how to run the lab's programming exercise outside the lab. Empty if it has none. */
 function formatRunHint(lesson: Lesson, folder: string | undefined, kubeconfig: string): string {
   const exercise = exerciseOf(lesson);
   if (exercise === undefined) return '';

@@ -1,7 +1,7 @@
 import { findJumpProblem } from '../protocol/calendar.ts';
 import type { LabRequest } from '../protocol/protocol.ts';
 
-/** A parsed line from the control prompt. `words` is text to print. */
+/** A parsed line from the control prompt. The kind `words` carries a message to print. */
 export type PromptCommand =
   | { readonly kind: 'requests'; readonly requests: readonly LabRequest[] }
   | { readonly kind: 'words'; readonly text: string }

@@ -53,7 +53,7 @@ class NodeTerminal {
   constructor(words: LessonText, makeApiHost: MakeApiHost | undefined) {
     this.#words = words;
     this.#api = makeApiHost?.(
-      // Closing the ports cancels their requests, but the lab has already shut down by then.
+      // Closing the ports cancels their open requests. Drop those messages once the lab is down.
       (request) => void (this.#isShutDown || this.#server.receive(request)),
       (text) => this.#printAbovePrompt(text),
     );

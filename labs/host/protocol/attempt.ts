@@ -11,7 +11,7 @@ export function isAttemptCode(code: string, causeCount: number): boolean {
   return CODE.test(code) && parseInt(code[0]!, RADIX) <= causeCount;
 }
 
-/** Counted from 1. */
+/** The position of the cause that an attempt code selects, counted from 1. */
 export function causeNumberOf(code: string): number {
   return (hash(`cause ${code}`) % parseInt(code[0]!, RADIX)) + 1;
 }

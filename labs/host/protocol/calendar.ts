@@ -2,10 +2,13 @@
 
 export const DAY_US = 86_400_000_000;
 
-/** All of a lab's jumps together. About 20 years, which is past the expiry of kubeadm's CAs. */
+/** The limit on the sum of a lab's jumps: about 20 years, which outlasts kubeadm's CAs. */
 export const JUMP_DAYS_MAX = 7_300;
 
-/** Why a lab whose calendar is already `skippedUs` ahead can't jump by `days`, if it can't. */
+/**
+ * Returns an error message if the calendar can't jump ahead by `days`. `skippedUs` is how far it
+ * has jumped already.
+ */
 export function findJumpProblem(days: unknown, skippedUs = 0): string | undefined {
   if (typeof days !== 'number' || !Number.isInteger(days) || days < 1 || days > JUMP_DAYS_MAX) {
     return `A calendar jump must be a whole number of days from 1 to ${JUMP_DAYS_MAX}.`;

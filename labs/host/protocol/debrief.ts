@@ -8,7 +8,7 @@ export function formatOffset(atUs: number, pagedUs: number): string {
   return `${seconds < 0 ? '-' : '+'}${Math.floor(size / 60)}:${String(size % 60).padStart(2, '0')}`;
 }
 
-/** `resolveUrl` makes a page of this site, such as `/kubelet/`, into a full URL. */
+/** `resolveUrl` converts a path on this site, such as `/kubelet/`, to a full URL. */
 export function formatDebrief(
   brief: IncidentBrief,
   timeline: readonly TimelineEntry[],

@@ -3,7 +3,10 @@
 /** The largest file that can be edited or uploaded. */
 export const EDIT_SIZE_MAX = 128 * 1024;
 export const DOWNLOAD_SIZE_MAX = 16 * 1024 * 1024;
-/** All saves in one record. It has to fit in localStorage along with the reader's other labs. */
+/**
+ * The limit on the total size of the files saved in one lab. The lab's record has to fit in
+ * localStorage along with the reader's other labs.
+ */
 export const SAVED_SIZE_MAX = 1024 * 1024;
 export const ENTRIES_MAX = 500;
 export const PATH_LENGTH_MAX = 1_024;
@@ -27,7 +30,10 @@ export interface ReadRequest extends FileLocation {
 export interface SaveRequest extends FileLocation {
   readonly type: 'save-file';
   readonly text: string;
-  /** What the file must contain now, or null if it must not exist. Omit it to overwrite. */
+  /**
+   * The save succeeds only if the file currently has this text, or doesn't exist if this is null.
+   * Omit the field to overwrite unconditionally.
+   */
   readonly expected?: string | null;
 }
 
@@ -68,12 +74,12 @@ export interface FileReply {
   readonly result: FileResult;
 }
 
-/** Absolute and normalized, without control characters. */
+/** True for an absolute, normalized path without control characters. */
 export function isFilePath(path: string): boolean {
   return path.length <= PATH_LENGTH_MAX && /^(?:\/(?!\.\.?(?:\/|$))[^/\p{Cc}]+)+$/u.test(path);
 }
 
-/** Text may contain whitespace, colour codes and the like, but no other control characters. */
+/** True if the text has control characters other than whitespace, colour codes and the like. */
 export function isBinary(text: string): boolean {
   // oxlint-disable-next-line no-control-regex
   return /[\0-\x06\x0e-\x19\x1c-\x1f\x7f]/.test(text);

@@ -5,7 +5,7 @@ import type { ProfileName } from '../../topology/spec.ts';
 
 export type { Link, Verdict } from '../../incidents/incident.ts';
 
-/** Everything that can be published without giving a cause away. */
+/** The details of an incident that can be shown up front, because they don't reveal its cause. */
 export interface IncidentSummary extends Pick<
   Incident,
   'title' | 'ticket' | 'difficulty' | 'components'
@@ -34,16 +34,16 @@ export interface IncidentBrief extends Pick<
   readonly pagedUs: number;
 }
 
-/** One request of the monitor. */
+/** One request sent by the incident's live monitor. */
 export interface Sample {
   readonly atUs: number;
-  /** Missing if it succeeded. Otherwise what a client sees: `HTTP 502`, `timed out`. */
+  /** The error that the client saw, such as `HTTP 502` or `timed out`. Absent on success. */
   readonly error?: string;
 }
 
 export type CheckState =
   | { readonly state: 'idle' }
-  /** `message` says what it's doing, or explains the verdict. */
+  /** `message` describes the check's current stage, or explains its verdict. */
   | { readonly state: 'running' | Verdict; readonly message: string };
 
 export interface TimelineEntry {
@@ -74,5 +74,7 @@ export type IncidentReply =
   /** Sent once, before a replay. `scene` is the cluster at the moment the reader was paged. */
   | { readonly type: 'incident-brief'; readonly brief: IncidentBrief; readonly scene: Scene }
   | { readonly type: 'incident-status'; readonly status: IncidentStatus }
-  /** Sent whenever it changes. Oldest first; it ends when the check passes. */
+  /**
+   * Sent whenever the timeline changes. Entries are oldest first, and stop once the check passes.
+   */
   | { readonly type: 'incident-timeline'; readonly timeline: readonly TimelineEntry[] };

@@ -62,7 +62,7 @@ export type {
 /** Increment this for any change that an older page or lab would misread. */
 export const PROTOCOL_VERSION = 8;
 
-/** The most inputs in a record: hours of typing. Later inputs still work, but aren't saved. */
+/** The limit on recorded inputs, enough for hours of typing. Later inputs work but aren't saved. */
 export const INPUTS_KEPT = 10_000;
 
 /** Anything that changes the cluster. A terminal is named after its host. */
@@ -88,26 +88,28 @@ export interface RecordedInput {
   readonly atUs: number;
   readonly input: Input;
   /**
-   * The terminal was at a prompt, locally or over ssh. For a fault, this refers to the terminal
-   * that was typed into last.
+   * True if the terminal was at a shell prompt, locally or over ssh. A fault has no terminal, so
+   * for a fault this describes the terminal that the reader last typed in.
    */
   readonly isAtPrompt?: true;
   /** The commands that ended between this input and the next. Format 1 has none. */
   readonly results?: readonly CommandResult[];
-  /** What the cluster decided between this input and the next. Added in format 5. */
+  /** Outcomes, such as election winners, between this input and the next. Added in format 5. */
   readonly decisions?: readonly Decision[];
-  /** The generated values in the lines that this input finishes. Added in format 5. */
+  /** Where the reader copied each generated value in this input's lines from. Added in format 5. */
   readonly references?: readonly ValueReference[];
 }
 
 /** Where the reader saw a value that they typed or saved. See records/values/. */
 export interface ValueReference {
   readonly text: string;
-  /** The terminal and the input whose command printed it. If missing, it was in the saved file. */
+  /**
+   * The command that printed the value. Absent if the value was already in the file being saved.
+   */
   readonly output?: { readonly terminal: string; readonly input: number };
-  /** The words that identify its line. */
+  /** The words that identify the line on which the value appeared. */
   readonly context: string;
-  /** Its index among the values of its kind on such lines. */
+  /** The value's index among all values of the same kind on the lines that match `context`. */
   readonly nth: number;
 }
 
@@ -127,13 +129,16 @@ export interface Divergence {
 /** How a replay compares with its record. */
 export interface ReplayReport {
   readonly divergence?: Divergence;
-  /** The first host or zone that a fault named and this cluster lacks. Such faults are skipped. */
+  /**
+   * The first host or zone that a recorded fault names but this cluster doesn't have. The replay
+   * skips such faults.
+   */
   readonly missingTarget?: string;
   /** Generated values that were rewritten: see records/values/. */
   readonly replacements: readonly (readonly [typed: string, used: string])[];
-  /** How many of those, from the first on, are guesses. */
+  /** The first this many entries of `replacements` are guesses. */
   readonly guesses?: number;
-  /** The record predates format 5, and the release that saved it couldn't run it here. */
+  /** The record predates format 5, and migrating it on the release that saved it failed. */
   readonly isUnmigrated?: true;
 }
 
@@ -173,12 +178,15 @@ export interface Recording {
 
 /** A saved run to restore. */
 export interface Replay extends Pick<Recording, 'record' | 'endUs'> {
-  /** Set for a rewind, which works out again which steps had passed by then. */
+  /** Set for a rewind, so that the replay works out which steps had passed at that point. */
   readonly rechecksSteps?: boolean;
   readonly solving?: Solving;
-  /** It was recorded by another build, whose timing may differ: see replay.ts. */
+  /** True if another build made the record, so that timing may differ. See replay.ts. */
   readonly isOfOtherBuild?: boolean;
-  /** Set by the lab for a record from before format 5. 'inferred': it also supplied the results. */
+  /**
+   * The outcome of migrating a record from before format 5, set by the lab. 'inferred' means that
+   * the migration also filled in the commands' exit codes.
+   */
   readonly migration?: 'done' | 'inferred' | 'failed';
 }
 
@@ -204,7 +212,7 @@ export type LabRequest =
   | FileRequest
   /** Virtual seconds per second; 0 pauses. */
   | { readonly type: 'speed'; readonly speed: number }
-  /** Whether waits are fast-forwarded. Until this is sent, only those of solutions are. */
+  /** Turns fast-forwarding of waits on or off. By default it's on only while a solution runs. */
   | { readonly type: 'fast-forward'; readonly isOn: boolean }
   /** Runs the simulation ahead by this much virtual time, as fast as possible. */
   | { readonly type: 'skip'; readonly byUs: number }
@@ -244,7 +252,7 @@ export interface StepResult {
   /** 'current' is the first step that hasn't passed. */
   readonly state: 'passed' | 'current' | 'later';
   readonly why?: string;
-  /** For a later step that isn't checked yet: the unfinished step that it needs. */
+  /** The unfinished step that must pass before this later step is checked. */
   readonly waitsFor?: string;
   /** For an unfinished step with a checklist: how many of its tasks are done. */
   readonly tasksDone?: number;
@@ -260,7 +268,7 @@ export interface ClockState {
   readonly speed: number;
   /** The command line of a program that can't finish because the clock is paused. */
   readonly waiting?: string;
-  /** The wait or skip in progress. `untilUs` is its latest end, if that is known. */
+  /** The wait or skip in progress. `untilUs` is the latest time at which it can end, if known. */
   readonly fastForward?: { readonly fromUs: number; readonly untilUs?: number };
   /** True while a skip or a fast speed is still catching up. */
   readonly isBusy: boolean;
@@ -296,8 +304,8 @@ export type LabReply =
   | { readonly type: 'clock'; readonly clock: ClockState }
   | ({ readonly type: 'record' } & Recording)
   /**
-   * An unsolicited update to the record. It replaces all inputs from number `since` on, because the
-   * last one grows while a line is being typed.
+   * Sent without a request when the record changes. It replaces all inputs from index `since` on,
+   * because the last input keeps growing while the reader types a line.
    */
   | ({ readonly type: 'recorded' } & Omit<Recording, 'skipUs'>)
   /** Replay progress. `inputs` is the number replayed so far. */

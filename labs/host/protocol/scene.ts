@@ -3,14 +3,17 @@ import type { ClusterState } from '../../observers/state/state-shape.ts';
 
 export interface SceneReply {
   readonly type: 'scene';
-  /** Without `cluster`, which can be large and rarely changes. */
+  /** The scene without its `cluster` field, which can be large and rarely changes. */
   readonly scene: Scene;
   /** The fields of `scene.cluster` that have changed. A lab's first reply has all of them. */
   readonly cluster?: Partial<ClusterState>;
   readonly traffic: readonly Traffic[];
 }
 
-/** Returns the scene after a reply. The scene and its cluster keep their identity if unchanged. */
+/**
+ * Applies a reply to the previous scene. An unchanged scene or cluster is returned as the same
+ * object, so that callers can compare by identity.
+ */
 export function applySceneReply(previous: Scene | undefined, reply: SceneReply): Scene {
   const { cluster, scene } = reply;
   if (cluster) return { ...scene, cluster: { ...previous?.cluster, ...cluster } as ClusterState };

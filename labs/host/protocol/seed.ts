@@ -1,7 +1,7 @@
 /*
- * A record's seed names its starting cluster completely: `wish-1;revision=2`. Keeping the tags in
- * the seed means that everything that reopens a lab (a reload, link, rewind or move to another
- * host) passes on one value and can't lose part of it.
+ * A record's seed string fully identifies its starting cluster, as in `wish-1;revision=2`. The
+ * revision and other tags are part of the string, so that code that reopens a lab (for a reload, a
+ * link, a rewind or a move to another host) has only one value to pass on.
  */
 import type { Decision } from '../../cluster/kernel/index.ts';
 
@@ -10,7 +10,7 @@ export const RELEASES = ['49e033c', 'b6f1e498'] as const;
 export type Release = (typeof RELEASES)[number];
 
 export interface Seed {
-  /** What seeds the kernel. Empty for the lesson's own. */
+  /** The seed of the kernel's random numbers. If empty, the lesson's default seed is used. */
   readonly base: string;
   /** The lesson's revision, counted from 1. Undefined for the current one. */
   readonly revision: number | undefined;
@@ -61,7 +61,7 @@ export function isDecision(value: unknown): value is Decision {
   );
 }
 
-/** A damaged list is ignored. The replay then reports whatever turns out differently. */
+/** Ignores a malformed list. The replay then reports any command that ends differently. */
 function parseDecisions(text: string): Decision[] {
   try {
     const list: unknown = JSON.parse(text);

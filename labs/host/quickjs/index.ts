@@ -15,7 +15,7 @@ import { QuickJsSandbox } from './sandbox.ts';
 
 export async function loadNode(): Promise<Program> {
   const binary = await extractBinary();
-  // Node hosts load every module at startup, and most never run a program.
+  // Compile on first use: under Node, every module is loaded at startup but few labs run `node`.
   let compiled: WebAssembly.Module | undefined;
   return makeNode((host) => {
     compiled ??= new WebAssembly.Module(addMeter(binary));
@@ -24,7 +24,8 @@ export async function loadNode(): Promise<Program> {
 }
 
 /**
- * The package embeds its binary without exporting it, so this intercepts it before it's compiled.
+ * Returns the QuickJS WebAssembly binary. The npm package embeds the binary without exporting it,
+ * so this function captures it by temporarily replacing `WebAssembly.instantiate`.
  */
 function extractBinary(): Promise<Uint8Array> {
   const { instantiate } = WebAssembly;

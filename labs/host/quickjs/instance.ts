@@ -20,7 +20,10 @@ const CONSTRUCTORS = 'u';
 const PAGE_BYTES = 65_536;
 const INITIAL_PAGES = 256;
 
-/** The glue's loader is async, but everything we need happens before its first `await`. */
+/**
+ * Creates an instance synchronously. The loader of Emscripten's JavaScript glue code is async, but
+ * everything that we need happens before its first `await`.
+ */
 export function instantiate(compiled: WebAssembly.Module, nowMs: () => number): Instance {
   const memory = new WebAssembly.Memory({
     initial: INITIAL_PAGES,
@@ -34,7 +37,7 @@ export function instantiate(compiled: WebAssembly.Module, nowMs: () => number): 
       const growHeap = system[IMPORT.growHeap] as (bytes: number) => boolean;
       Object.assign(system, {
         [IMPORT.now]: nowMs,
-        // These two fill in an offset from UTC, which is all that QuickJS reads.
+        // QuickJS reads only the UTC offset from these two imports, so report an offset of zero.
         [IMPORT.localTime]: (_time: bigint, tm: number) => write(memory, tm + 36, 0),
         [IMPORT.timeZone]: () => undefined,
         [IMPORT.growHeap](bytes: number) {
@@ -43,7 +46,7 @@ export function instantiate(compiled: WebAssembly.Module, nowMs: () => number): 
         },
       });
       ({ exports } = new WebAssembly.Instance(compiled, imports));
-      // The glue would run the constructors later, in the middle of the program.
+      // Hide the constructors from the glue code, which would run them later, mid-program.
       done({ exports: { ...exports, [CONSTRUCTORS]: () => undefined } });
       return exports;
     },
@@ -77,8 +80,9 @@ const TRACKER_MODULE = new Uint8Array([
 ]);
 
 /**
- * Does what `JS_SetHostPromiseRejectionTracker` does, which the build doesn't export. Without it, a
- * forgotten `await` would hide errors.
+ * Installs a callback for unhandled promise rejections, without which a forgotten `await` would
+ * hide errors. It stands in for `JS_SetHostPromiseRejectionTracker`, which the build doesn't
+ * export.
  */
 export function trackRejections(
   { memory, table }: Instance,

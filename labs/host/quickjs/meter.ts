@@ -39,7 +39,7 @@ class Reader {
     }
   }
 
-  /** Reads a length, and that many bytes. */
+  /** Reads a length-prefixed block, and returns a reader for its contents. */
   sized(): Reader {
     const length = this.number();
     return new Reader(this.bytes.subarray(this.at, (this.at += length)));
@@ -52,7 +52,10 @@ class Reader {
 
 type Bytes = ArrayLike<number>;
 
-/** Also exports the fuel as `fuel`, and the function table as `table`, which may then grow. */
+/**
+ * Returns a copy of the binary that counts fuel. The copy exports the counter as `fuel`, and its
+ * function table, which is made growable, as `table`.
+ */
 export function addMeter(binary: Uint8Array): Uint8Array<ArrayBuffer> {
   const reader = new Reader(binary.subarray(HEADER_BYTES));
   const parts: Bytes[] = [binary.subarray(0, HEADER_BYTES)];
@@ -66,7 +69,8 @@ export function addMeter(binary: Uint8Array): Uint8Array<ArrayBuffer> {
       const [type] = [section.byte(), section.byte()];
       content = [[1, type, 0], encode(section.number())];
     } else if (id === SECTION.global) {
-      // The fuel, which starts full, and a scratch value. They go last so that no index moves.
+      // Add two globals: the fuel counter, which starts full, and a scratch value. They are
+      // appended so that the existing globals keep their indexes.
       fuel = count;
       const mutableI32 = [0x7f, 1, 0x41, ...encode(0x7fffffff), 0x0b];
       content = [encode(count + 2), section.rest(), mutableI32, mutableI32];

@@ -2,10 +2,12 @@ import { QuickJSFFI } from '@jitl/quickjs-singlefile-browser-release-sync/ffi';
 import { LimitReached, type Sandbox, type SandboxHost } from '../../shell/node/sandbox.ts';
 import { instantiate, trackRejections, write, type Instance } from './instance.ts';
 
-/** About 700 calls, and well within the smallest stack that a browser gives a worker. */
+/** Enough for about 700 nested calls, and well within the smallest stack of a browser's worker. */
 const STACK_BYTES = 128 * 1_024;
 
-/** Fuel held back for the interrupt handler, which gets a chance to say where the program was. */
+/**
+ * The share of fuel that is reserved so that the interrupt handler can report the program's line.
+ */
 const RESERVE = 1 / 4;
 
 /** The C interface, with plain numbers in place of its many pointer types. */
@@ -81,7 +83,7 @@ export class QuickJsSandbox implements Sandbox {
       loadModuleSource: (_: unknown, _rt: number, _context: number, path: string) => {
         const loaded = host.load(path);
         if (typeof loaded === 'string') return this.#allocate(loaded);
-        // Leaves the exception pending, which is how a loader reports one.
+        // A module loader reports an error by leaving an exception pending and returning null.
         const fields = JSON.stringify(loaded);
         this.#evaluate(`throw Object.assign(new ${loaded.name}(), ${fields})`);
         return 0;

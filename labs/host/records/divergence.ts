@@ -29,7 +29,10 @@ export function findDivergence(
   return undefined;
 }
 
-/** A lab whose author removed a host without adding a revision can't replay faults on it. */
+/**
+ * Returns the host or zone that an input names but the topology doesn't have. This happens if a
+ * lab's author removed a host without adding a revision.
+ */
 export function findMissingTarget({ machines }: TopologySpec, input: Input): string | undefined {
   if (input.type === 'write-file') {
     return machines.some(({ name }) => name === input.machine) ? undefined : input.machine;
@@ -43,7 +46,10 @@ export function findMissingTarget({ machines }: TopologySpec, input: Input): str
   return targets.find((target) => !machines.some(({ name }) => name === target));
 }
 
-/** Ignores generated values and the end of the line, which may be cut in the middle of one. */
+/**
+ * The key that matches a saved command with its replay. It ignores generated values, which can
+ * differ between runs, and the last word of a truncated line.
+ */
 function keyOf({ line, machine }: CommandResult): string {
   const words = line.replace(/[\w.-]*\d[\w.-]*/g, '#').split(' ');
   const whole = line.endsWith('…') ? words.slice(0, -1) : words;

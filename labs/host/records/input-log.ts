@@ -13,9 +13,9 @@ import {
  */
 const CLOSING = /[\r\n\t\u0003\u0004]/;
 
-/** Enough of a command line to recognize it. */
+/** Recorded command lines are cut to this many characters, which is enough to recognize them. */
 const LINE_LENGTH_MAX = 120;
-/** Bounds a pasted script, or a program that feeds an interactive shell. */
+/** One input can run many commands: a pasted script, or a program that feeds a shell. */
 const RESULTS_PER_INPUT_MAX = 1_000;
 
 /** Identifies the prompt that keys are typed at: see `ScreenTty`. */
@@ -95,13 +95,16 @@ export class InputLog {
     this.#reportedCount = Math.min(this.#reportedCount, index);
   }
 
-  /** Adds a saved input. Its results, decisions and references are recorded again. */
+  /**
+   * Adds a replayed input without its saved results, decisions and references, because the replay
+   * records those again.
+   */
   repeat({ atUs, input, isAtPrompt }: RecordedInput): void {
     this.inputs.push({ atUs, input, ...(isAtPrompt && { isAtPrompt }) });
     this.#openPrompt = undefined;
   }
 
-  /** Stops merging keys into the last input, because another host will continue from its copy. */
+  /** Stops merging keys into the last input. Call it before another host takes over the log. */
   seal(): void {
     this.#openPrompt = undefined;
   }

@@ -5,9 +5,9 @@ import type { Lab } from '../session.ts';
 import type { Migration } from './releases/index.ts';
 
 /**
- * If the seed is that of a record from before format 5, boots the lab on the release that saved it.
+ * If the seed belongs to a record from before format 5, boots the lab on the release that saved it.
  *
- * @returns The seed for today's simulator, and the migration that the record still has to pass.
+ * @returns The seed for the current simulator, and the migration to apply to the record.
  * @throws DownloadError
  */
 export async function startMigration(

@@ -8,8 +8,9 @@ export interface StartingCluster extends Seed {
 }
 
 /**
- * Finds the cluster that a record's seed names, or the lesson's current one. A revision this build
- * doesn't have yet also gets the current one; the replay then reports what differs.
+ * Finds the starting cluster for the lesson revision that a seed names. If the seed names no
+ * revision, or one newer than this build, the current revision is used, and the replay reports any
+ * differences.
  */
 export function startingCluster(lesson: Lesson, seed = ''): StartingCluster {
   const revisions: readonly Revision[] = [...(lesson.earlierRevisions ?? []), lesson];

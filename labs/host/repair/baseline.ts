@@ -11,7 +11,7 @@ const MANIFESTS = staticPodNames.map(manifestPath);
 
 /** Files that the kubeadm guides have the reader edit, or that the kubelet renews by itself. */
 const UNMANAGED = /^\/(etc\/apt|var\/lib\/(apt|dpkg|kubelet\/pki)|root\/\.kube)\//;
-/** A skeleton that the reader completes. The client and the solutions are restored as usual. */
+/** Exercise files, which a repair leaves alone. `kube.ts` and the solutions are still restored. */
 const EXERCISE = /^\/root\/(?!kube\.ts$)[^/]+\.ts$/;
 const REMOVED_BY_RESET = /^\/(etc\/kubernetes|var\/lib\/kubelet)\//;
 
@@ -92,7 +92,7 @@ export class Baseline {
     const command = process.argv.includes('phase') ? undefined : process.argv[1];
     const hasFailed = process.exit?.code !== 0;
     if (command === 'reset' && !hasFailed) {
-      // This includes files that had been moved away, which kubeadm didn't find.
+      // Drop these from the baseline even if the reader had moved them away before the reset.
       for (const path of Object.keys(files)) if (REMOVED_BY_RESET.test(path)) delete files[path];
       this.#unfinished.delete(machine.name);
     } else if ((command === 'init' || command === 'join') && changed.length > 0) {

@@ -3,8 +3,9 @@ import type { RepairAction } from './index.ts';
 import { command, findProcess, machinesToPowerOn, type RepairContext } from './repair-context.ts';
 
 /**
- * Restoring an API server's manifest turns off encryption at rest, and the server then isn't ready
- * while an encrypted Secret remains. Without its key, such a Secret can only be deleted from etcd.
+ * Deletes Secrets that the API server can no longer decrypt. Restoring an API server's manifest
+ * turns off encryption at rest, and the server isn't ready while an encrypted Secret remains.
+ * Without the key, the only fix is to delete the Secret directly from etcd.
  */
 export function* findEncryptionActions(context: RepairContext): Generator<RepairAction> {
   for (const machine of machinesToPowerOn(context)) {

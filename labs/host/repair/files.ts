@@ -41,7 +41,10 @@ export function* findFileActions(context: RepairContext): Generator<RepairAction
   }
 }
 
-/** A drop-in overrides the original unit, so it's moved to /root unless the step needs it. */
+/**
+ * Moves systemd drop-ins to /root, since they override the original unit, unless the step needs
+ * them.
+ */
 function* findDropInActions(context: RepairContext, machine: Machine): Generator<RepairAction> {
   for (const unit of enabledUnits(context, machine)) {
     for (const { path } of machine.systemd.store.read(`${unit}.service`)?.sources.slice(1) ?? []) {
@@ -89,7 +92,8 @@ function findRepair(
 }
 
 /**
- * Ignores the `--initial-cluster` flags, because a replaced etcd member keeps those it joined with.
+ * Normalizes etcd's `--initial-cluster` flags before a file is compared with its original, because
+ * a member that was replaced keeps the flags that it rejoined with.
  */
 function withoutState(text: string): string {
   return text

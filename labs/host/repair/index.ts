@@ -63,7 +63,8 @@ export function* findRepairActions(context: RepairContext): Generator<RepairActi
   const isOutage = kept.some(({ kind }) => kind === 'outage') && isMade;
   if (!isOutage && !isSettled(context)) yield { kind: 'type', terminal: workstation, line: WAIT };
   yield* findStartActions({ ...context, starts: isMade ? starts : starts.slice(0, unmade + 1) });
-  // Checks see the cluster as it was when a command ended.
+  // Many checks read the snapshot taken when the last command ended. If the cluster has changed
+  // since then, run one more command to get a current snapshot.
   const changesCluster = starts.some((start) => !('findProblem' in start));
   if (changesCluster && !wasObserved(view))
     yield { kind: 'type', terminal: workstation, line: 'sleep 1' };

@@ -56,7 +56,10 @@ function peersOf(members: ReturnType<EtcdView['members']>, own: string): string 
   return [...members.map(({ name, peerURLs }) => `${name}=${peerURLs[0]}`), own].join(',');
 }
 
-/** kubeadm lists only the members that existed when a node joined, so a manifest gets `peers`. */
+/**
+ * Returns the command that wipes a member's data and configures it to rejoin. Pass `peers` for a
+ * static pod, because kubeadm's manifest lists only the members that existed when the node joined.
+ */
 function wipeMemberCommand(peers: string | undefined): string {
   const [here, away] = [manifestPath('etcd'), disabledManifestPath('etcd')];
   const flags = `cluster=${peers}\\n    - --initial-cluster-state=existing`;

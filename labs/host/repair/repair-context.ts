@@ -6,7 +6,6 @@ import type { Cluster } from '../../topology/cluster.ts';
 import type { Baseline } from './baseline.ts';
 import type { RepairAction } from './index.ts';
 
-/** The context for choosing a repair action. */
 export interface RepairContext {
   readonly cluster: Cluster;
   readonly baseline: Baseline;

@@ -42,7 +42,9 @@ export function* findUnfreezeActions(context: RepairContext): Generator<RepairAc
   }
 }
 
-/** A host on which `kubeadm init` or `join` failed halfway is reset, so that it can run again. */
+/**
+ * Runs `kubeadm reset` on hosts where `init` or `join` failed halfway, so that it can be retried.
+ */
 export function* findResetActions(context: RepairContext): Generator<RepairAction> {
   for (const machine of managedMachines(context)) {
     if (machine.systemd.isBooted && context.baseline.isUnfinished(machine))
@@ -81,8 +83,8 @@ function startLine(unit: string): string {
 }
 
 /**
- * True if an etcd member still has to start. That needs quorum, so it may need hosts that the step
- * wants down.
+ * True if an etcd service has yet to start. A member needs quorum to start, so the repair may have
+ * to bring up hosts that the step wants powered off.
  */
 export function needsEtcdQuorum(context: RepairContext): boolean {
   return machinesToPowerOn(context).some(

@@ -95,7 +95,10 @@ function daysJumped({ cluster }: RepairContext): number {
   return cluster.kernel.calendar.skippedUs / DAY;
 }
 
-/** Shortens a solution's jumps by the days that the reader has already jumped beyond its start. */
+/**
+ * Shortens the calendar jumps in a solution. If the reader has already jumped further than the
+ * step's starting state requires, the extra days are subtracted.
+ */
 export function withRemainingJumps(
   context: RepairContext,
   solution: readonly (string | Fault)[],
@@ -117,7 +120,8 @@ function isLeading(machine: Machine, program: string): boolean {
 }
 
 /**
- * etcd leadership can be transferred. A Lease moves only if the others are frozen until it expires.
+ * Returns the command that makes a host the leader. etcd can transfer leadership directly. To move
+ * a Lease, the other candidates have to be frozen until it expires.
  */
 function leadLine(
   { cluster }: RepairContext,

@@ -56,7 +56,7 @@ export class Reporter {
     for (const { line, code } of this.#takeCommands()) {
       if (pacer) this.#reply({ type: 'command', line, code });
     }
-    // Checks and scenes must not see a half-finished turn.
+    // While the kernel waits for a module, the cluster is mid-update. Don't check or draw it.
     if (session.isStalled) return;
     for (const piece of session.takeHttp()) this.#reply({ type: 'http', piece });
     if (this.areEndpointsWatched) {
@@ -69,7 +69,7 @@ export class Reporter {
       const steps = session.checkSteps();
       this.#sendIfChanged('steps', JSON.stringify(steps), { type: 'steps', steps });
     }
-    // A paused lab soon stops reporting, so a throttled scene might never be sent.
+    // Don't throttle while paused: reports stop soon, so the final scene might never be sent.
     const isPaused = pacer?.speed === 0 && !pacer.isBusy;
     if (this.isWatched && (isPaused || nowMs - this.#sceneMs >= this.#scenePauseMs)) {
       this.#sceneMs = nowMs;
@@ -85,7 +85,9 @@ export class Reporter {
     this.#sendIfChanged('loading', String(Math.floor(this.#now() / 1_000)), { type: 'loading' });
   }
 
-  /** Call before anything happens in the lab, since the debrief draws the cluster as it is now. */
+  /**
+   * Call this before the first input, because the debrief shows the snapshot that is taken here.
+   */
   reportIncidentBrief(): void {
     const brief = this.#session.incident?.brief;
     if (!brief || !this.state) return;

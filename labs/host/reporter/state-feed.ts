@@ -1,11 +1,11 @@
 import type { StateReader } from '../../observers/state/index.ts';
 import type { ClusterState } from '../../observers/state/state-shape.ts';
 
-/** Reading, copying and drawing a state all take longer with more pods, so it's done less often. */
+/** The delay between updates grows with the pod count, as larger states take longer to process. */
 const PAUSE_PER_POD_MS = 0.4;
 const PAUSE_MAX_MS = 1_000;
 
-/** Turns cluster states into the changes that the page doesn't have yet. */
+/** Reads the cluster's state, and returns only the fields that changed since it was last sent. */
 export class StateFeed {
   readonly read: StateReader;
   #sent: ClusterState | undefined;

@@ -24,8 +24,9 @@ const LOOKALIKES: readonly (readonly [RegExp, string])[] = [
 ];
 
 /**
- * Describes an error by the reader's files and lines. Columns are left out, because stripping types
- * shifts them. `copies` maps each file to the JavaScript that ran in its place.
+ * Formats an error with the file names and line numbers of the reader's source. Columns are left
+ * out, because stripping types shifts them. `copies` maps each source file to the JavaScript file
+ * that ran in its place.
  */
 export function formatError(error: unknown, copies: ReadonlyMap<string, string>): string {
   if (error instanceof SourceError) {
@@ -36,7 +37,7 @@ export function formatError(error: unknown, copies: ReadonlyMap<string, string>)
   }
   if (!(error instanceof Error)) return `Uncaught ${inspect(error)}\n`;
   const stack = (error.stack ?? '').split('\n').flatMap((text) => parsePosition(text, copies));
-  // The mistake is rarely in the client, so show the line that called it.
+  // The mistake is rarely in `kube.ts`, so show the reader's line that called it.
   const culprit = stack.find(({ file }) => basename(file) !== 'kube.ts') ?? stack[0];
   let message = `${error.name}: ${error.message}`;
   if (error.cause instanceof Error && !message.includes(error.cause.message)) {

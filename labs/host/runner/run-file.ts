@@ -10,7 +10,10 @@ import { formatError, SourceError } from './errors.ts';
 const RELATIVE_IMPORT =
   /^(\s*(?:import\s*|(?:import|export)\b[^'"`;]*?\bfrom\s*))(['"])(\.\.?\/.*?)\2/gm;
 
-/** The first module to be evaluated calls this. By then Node has read all the others. */
+/**
+ * Names the global callback that deletes the temporary copies. The first module to be evaluated
+ * calls it, and by then Node has read all the other modules.
+ */
 const LOADED = 'quorate.loaded';
 
 /**
@@ -63,7 +66,7 @@ function compile(file: string, copies: Map<string, string>): string {
     }
     return /^\.m?ts$/.test(extname(target)) ? start + compile(target, copies) : all;
   });
-  // With this, stack traces that the program prints itself name the reader's file.
+  // `sourceURL` makes stack traces name the reader's file instead of the temporary copy.
   writeFileSync(copy, `${code}\n//# sourceURL=${pathToFileURL(file).href}\n`);
   return quoteUrl(copy);
 }

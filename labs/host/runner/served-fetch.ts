@@ -25,8 +25,8 @@ const PROXY = /^http:\/\/(localhost|127\.0\.0\.1):8001$/;
 const STATUSES_WITHOUT_BODY = new Set([204, 205, 304]);
 
 /**
- * Reads the kubeconfig that `--serve` wrote, or returns why it can't. It refuses any other, because
- * KUBECONFIG often names a real cluster, where an exercise would do damage.
+ * Reads the kubeconfig that `--serve` wrote, or returns an error message. Any other kubeconfig is
+ * refused, because KUBECONFIG often names a real cluster, where an exercise would do damage.
  */
 export function readAccess(file: string): Access | string {
   let text: string;
@@ -61,7 +61,7 @@ function parseAccess(text: string): Access | undefined {
       key: Buffer.from(user['client-key-data']!, 'base64'),
     };
   } catch {
-    // It is YAML, or it lacks something that --serve always writes.
+    // Not a kubeconfig from `--serve`: it isn't JSON, or a required field is missing.
     return undefined;
   }
 }
@@ -69,7 +69,7 @@ function parseAccess(text: string): Access | undefined {
 /** Makes `fetch` do the job of `kubectl proxy` for localhost:8001. Other URLs are unaffected. */
 export function useServedLab(access: Access): void {
   const realFetch = globalThis.fetch;
-  // kube.ts would send its requests there instead.
+  // If KUBE_API were set, kube.ts would use that address instead of localhost:8001.
   delete process.env['KUBE_API'];
   globalThis.fetch = async (input, init) => {
     const { origin } = new URL(input instanceof Request ? input.url : input);

@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { hasRawBytes, RAW_BYTE_BASE, utf8 } from '../../cluster/encoding/utf8.ts';
 
-/** Turns a stream of any bytes into the lab's text without loss: see `RAW_BYTE_BASE`. */
+/** Losslessly converts a byte stream to the strings that the lab uses. See `RAW_BYTE_BASE`. */
 export class ByteDecoder {
   /** The start of a character whose other bytes haven't arrived. */
   #held: Buffer = Buffer.alloc(0);
@@ -22,7 +22,10 @@ export class ByteDecoder {
 
 /** The reverse of `ByteDecoder`. */
 export class ByteEncoder {
-  /** The first half of a surrogate pair. On its own, the second could pass for a raw byte. */
+  /**
+   * A high surrogate, held until its pair arrives. A lone low surrogate could be read as a raw
+   * byte.
+   */
   #held = '';
 
   write(chunk: string): Buffer {

@@ -4,20 +4,22 @@ import type { ClockState, HttpChunk, HttpRequest } from '../protocol/protocol.ts
 type Request = Omit<HttpRequest, 'id'>;
 
 /**
- * The drift, in seconds, within which the offset stays fixed, so that a timestamp reads the same
- * from one request to the next. The lab's dates are biased late because they're truncated to whole
- * seconds, and its events should sort after the client actions that caused them.
+ * How many seconds the offset may drift in each direction before it's recalculated. Keeping it
+ * fixed makes a timestamp read the same from one request to the next.
+ *
+ * The range is biased late, because the lab's dates are truncated to whole seconds, and its events
+ * should sort after the client actions that caused them.
  */
 const EARLY_MAX = 0.5;
 const LATE_MAX = 1.5;
 
 const STRING = String.raw`"[^"\\]*(?:\\.[^"\\]*)*"`;
 const DATE = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d`;
-/** Maps whose keys and values belong to the user, whatever they look like. */
+/** Matches maps of user data, which must not be changed even if an entry looks like a timestamp. */
 const USER_MAP = String.raw`"(?:annotations|data|labels|stringData)":\s*\{(?:\s*${STRING}[:,]?)*`;
 const TIME_KEY = String.raw`"(?:\w+(?:Time|Timestamp|At)|time|timeAdded)":\s*"`;
 const TIME_FIELD = new RegExp(`${USER_MAP}|(${TIME_KEY})(${DATE})`, 'g');
-/** A table's dates have no field names: `kubectl get crd` prints one. */
+/** Dates in a Table's cells, as in `kubectl get crd`, have no field name to recognize them by. */
 const TABLE_ROW = /"cells":\s*\[[^\]]*/g;
 const DATE_CELL = new RegExp(`(?<=")${DATE}(?=Z")`, 'g');
 const LOG_LINE = new RegExp(`^${DATE}`, 'gm');
@@ -61,7 +63,9 @@ export class ClockOffset {
     };
   }
 
-  /** What a container prints or serves is passed on unchanged. */
+  /**
+   * Shifts the timestamps in a response, but not in a container's own log text or HTTP responses.
+   */
   #shiftBody(path: string, text: string): string {
     const below = /^\/api\/v1\/(?:namespaces\/[^/]+\/)?\w+\/[^/]+\/(log|proxy)\b/.exec(path)?.[1];
     if (below === undefined) return shiftFields(text, this.#seconds);
@@ -79,7 +83,7 @@ function shiftFields(json: string, seconds: number): string {
     .replace(TABLE_ROW, (row) => row.replace(DATE_CELL, (date) => shift(date, seconds)));
 }
 
-/** Leaves invalid dates for the API server to reject, and Go's zero time as it is. */
+/** Returns invalid dates unchanged, for the API server to reject. Go's zero time is kept too. */
 function shift(date: string, seconds: number): string {
   const ms = Date.parse(`${date}Z`);
   if (!(ms > 0)) return date;

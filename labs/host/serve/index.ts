@@ -42,7 +42,7 @@ const people: readonly Subject[] = [
 export class ApiHost {
   readonly #exchange: Exchange;
   readonly #print: (text: string) => void;
-  /** What else to tell the reader, given the kubeconfig's path. */
+  /** Formats extra instructions to print, given the kubeconfig's path. */
   readonly #formatHint: (file: string) => string;
   readonly #ports = new Map<string, ApiPort>();
   readonly #offset = new ClockOffset();

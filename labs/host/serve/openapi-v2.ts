@@ -47,7 +47,8 @@ function toV2Operation({ parameters = [], requestBody, ...extensions }: Operatio
 }
 
 /**
- * Swagger has no `oneOf`, so quantities become strings. A `$ref` can have a description beside it.
+ * Converts an OpenAPI v3 schema to Swagger 2.0. Swagger has no `oneOf`, so quantities become
+ * strings. A `$ref` needs no `allOf` wrapper to have a description beside it.
  */
 function toV2Schema(schema: Schema): Schema {
   const { additionalProperties, allOf, enum: _words, items, oneOf, properties, ...rest } = schema;
@@ -64,7 +65,7 @@ function toV2Schema(schema: Schema): Schema {
 
 type Part = Buffer | string | undefined;
 
-/** A length-delimited field: a string, or a message made of `parts`. Absent if they all are. */
+/** Encodes a length-delimited protobuf field, or nothing if every part is undefined. */
 function field(number: number, ...parts: readonly Part[]): Buffer {
   const present = parts.filter((part) => part !== undefined);
   if (present.length === 0) return Buffer.alloc(0);
@@ -79,7 +80,7 @@ function varint(value: number): Buffer {
   return Buffer.from([...bytes, rest]);
 }
 
-/** A map is a repeated field of name and value. */
+/** Encodes a map as a repeated protobuf field of name-value pairs. */
 function named<T>(number: number, map: Readonly<Record<string, T>>, encode: (value: T) => Buffer) {
   const entries = Object.entries(map);
   return Buffer.concat(
@@ -87,7 +88,7 @@ function named<T>(number: number, map: Readonly<Record<string, T>>, encode: (val
   );
 }
 
-/** The value of an `x-` key is carried as YAML, of which JSON is a subset. */
+/** Encodes the `x-` extensions. Their values must be YAML, so JSON, a subset of YAML, works. */
 function encodeExtensions(number: number, object: object): Buffer {
   const extensions = Object.entries(object).filter(([key]) => key.startsWith('x-'));
   return named(number, Object.fromEntries(extensions), (value) => field(2, JSON.stringify(value)));

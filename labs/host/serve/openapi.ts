@@ -137,7 +137,7 @@ function addSchema(schemas: Record<string, object>, type: string): void {
   };
 }
 
-/** `kubectl apply` computes its patch from these. Without them it would replace whole lists. */
+/** The extensions that tell `kubectl apply` how to merge a list instead of replacing it. */
 function patchStrategyOf(type: string, field: string): object {
   const { mergeKey, retainsKeys } = mergeRuleOf(type, field);
   const strategy = [mergeKey !== undefined && 'merge', retainsKeys && 'retainKeys'].filter(Boolean);

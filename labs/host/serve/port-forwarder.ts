@@ -49,7 +49,7 @@ export class PortForwarder {
     }
   }
 
-  /** Connects `stream` to a port of the pod. What goes wrong is written to `errors`. */
+  /** Connects `stream` to a port of the pod. Error messages are written to `errors`. */
   open(stream: ByteStream, port: number, errors: ByteStream | undefined): void {
     const number = this.#count++;
     const head = { connection: number, port };
@@ -115,7 +115,7 @@ export class PortForwarder {
     if (parcel.isReset) response?.destroy();
     const { data, isEnd, response: head } = parcel.frame ?? {};
     if (head) {
-      // Node chooses this header, so that it closes the connection if the client asked for that.
+      // Let Node set the Connection header, so that it honours a client's `Connection: close`.
       const headers = Object.entries(head.headers).filter(([name]) => !/^connection$/i.test(name));
       response?.writeHead(head.status, Object.fromEntries(headers));
     }

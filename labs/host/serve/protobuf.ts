@@ -55,7 +55,7 @@ export function* readMessage(bytes: Buffer): Generator<Piece> {
   }
 }
 
-/** An inlined message has its own field numbers, but uses the `shape` of the enclosing struct. */
+/** For an inlined message, `type` supplies the field numbers and `shape` is the outer struct's. */
 function readStruct(type: string, bytes: Buffer, shape = shapeOf(type)): Fields {
   const fields = protoFieldsOf(type);
   const result: Fields = {};
@@ -76,7 +76,7 @@ function readStruct(type: string, bytes: Buffer, shape = shapeOf(type)): Fields 
   return result;
 }
 
-/** List items and map entries arrive one at a time, and are added to `before`. */
+/** Decodes one field. Lists and maps arrive an entry at a time, so each is added to `before`. */
 function readField(type: string, value: Piece[1], before: unknown): unknown {
   const shape = shapeOf(type);
   if (type === 'ExtraValue') return readItems(asBytes(value));

@@ -11,7 +11,7 @@ import { Solver } from '../steps/solver.ts';
 
 /**
  * The ways to act on a lab other than its terminals: faults, external clients and the solver. None
- * is needed until the lab is complete, so this loads with the toolbox and doesn't delay the first
+ * of them is needed during boot, so this class loads with the toolbox and doesn't delay the first
  * prompt.
  */
 export class Controls {

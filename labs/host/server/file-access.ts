@@ -58,7 +58,10 @@ function readPath(machine: Machine, { path, sizeMax }: ReadRequest): FileResult 
   return isSparse || isBinary(text) ? { kind: 'binary' } : { kind: 'file', text };
 }
 
-/** `files.read` merges a file's chunks, which changes the work that later commands are charged. */
+/**
+ * Reads a file without side effects. `files.read` would merge the file's chunks, which changes the
+ * simulated cost of later commands.
+ */
 function peek(machine: Machine, path: string): string {
   return machine.disk.readFrom(path, 0);
 }

@@ -4,10 +4,13 @@ import type { SleepCause } from '../protocol/protocol.ts';
 const INACTIVE_MAX_MS = 10 * 60_000;
 /** Longer than any timer that a chapter waits for, such as a Deployment's progress deadline. */
 const IDLE_MAX_US = 15 * MINUTE;
-/** Lets a short command finish, and a long one run until it's recognized as a wait. */
+/**
+ * The idle limit while the tab is hidden. It's long enough for a short command to finish, and for a
+ * long command to be recognized as a wait.
+ */
 const HIDDEN_IDLE_MAX_US = 15 * SECOND;
 
-/** Decides when an unattended lab's clock stops, because a reload has to replay all of its time. */
+/** Stops an unattended lab's clock, because a reload has to replay all the simulated time. */
 export class IdleLimit {
   #activeMs: number;
   #idleFromUs: number;
@@ -35,7 +38,10 @@ export class IdleLimit {
     this.#idleFromUs = Math.max(this.#idleFromUs, untilUs);
   }
 
-  /** Returning to the tab isn't input, or every glance at it would add to the replay. */
+  /**
+   * Returning to the tab doesn't count as input. If it did, every glance at the lab would add more
+   * simulated time for a reload to replay.
+   */
   setHidden(isHidden: boolean, nowMs: number): void {
     this.#isHidden = isHidden;
     if (isHidden) return;

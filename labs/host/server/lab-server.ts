@@ -84,12 +84,12 @@ export class LabServer {
     reply({ type: 'boot', state: 'booting' });
     const reporter = new Reporter(session, () => this.#clock.now(), reply);
     const whileBooting = (): void => {
-      // The workstation has its prompt long before the cluster is up.
+      // Send output during boot, because the workstation shows a prompt long before the cluster.
       reporter.reportOutput();
       reporter.reportLoading();
     };
     await runWithImports(modules, session.boot(whileBooting));
-    // A Kubernetes cluster isn't drawn until it's installed, or its add-ons would look broken.
+    // A Kubernetes cluster is drawn only after its add-ons are installed, or they'd look broken.
     if (!observer) reporter.report(undefined);
     const guarded = (run: () => void): void => this.#guarded(run);
     const labContext = { session, reporter, clock: this.#clock, reply, guarded };

@@ -1,10 +1,12 @@
 import type { HttpRequest } from '../protocol/protocol.ts';
 import type { HostClock } from './pacer.ts';
 
-/** A program that polls, or is being restarted, has no open request for a while. */
+/** How long a program counts as active after its last request. It may be polling or restarting. */
 const QUIET_MS = 30_000;
 
-/** A person drives these, so they have no control loop that could fall behind. */
+/**
+ * Interactive tools, which are ignored because they have no control loop that could fall behind.
+ */
 const INTERACTIVE = /^(kubectl|k9s|helm|curl)\b/i;
 
 /**

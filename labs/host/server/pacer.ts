@@ -17,7 +17,9 @@ const BUSY_TICK_MS = 12;
 /** How long after a keystroke the reader still counts as typing. */
 const TYPING_MS = 1_500;
 
-/** The most that is fast-forwarded after one action, because a reload has to replay all of it. */
+/**
+ * The most virtual time to fast-forward after one action, because a reload has to replay it all.
+ */
 const FAST_FORWARD_MAX_US = HOUR;
 
 /** A host's real clock and timers, in milliseconds. */
@@ -45,11 +47,13 @@ export class Pacer {
   /** If undefined, only the waits in solutions and incident checks are fast-forwarded. */
   isFastForwardOn: boolean | undefined;
   #wait: Wait | undefined;
-  /** A command, a solution or an outside program needs time to pass, at whatever speed. */
+  /**
+   * True while a command, a solution or an external program is waiting for virtual time to pass.
+   */
   #isWaiting = false;
   /** Disables the idle limit, because external programs may be using the lab unattended. */
   isKeptAwake = false;
-  /** The virtual time to reach; fractions wait for the next tick. */
+  /** The virtual time to run up to. Any fraction of a microsecond carries over to the next tick. */
   #targetUs: number;
   #skipFromUs = 0;
   #skipToUs = 0;
@@ -121,7 +125,9 @@ export class Pacer {
     this.#arm(0);
   }
 
-  /** Call after an input. It ticks faster for a while, so that the effects show promptly. */
+  /**
+   * Call after an input. The pacer then ticks faster for a while, so that effects show promptly.
+   */
   hurry(): void {
     this.#wake();
     this.#typedMs = this.#clock.now();
@@ -182,13 +188,13 @@ export class Pacer {
     const found = mayWait ? (waitForCheck(check) ?? findWait(cluster)) : undefined;
     const hasOutsideProgram = this.outsidePrograms.isActive();
     const isWaiting = found !== undefined || hasOutsideProgram || (mayWait && isSolving);
-    // The slice in which a wait ended still belongs to it.
+    // The slice in which a wait ends still counts as waiting time, not as idle time.
     if (isWaiting || this.#isWaiting) this.#idle.noteWait(nowUs);
     this.#isWaiting = isWaiting;
     const isOn = this.isFastForwardOn ?? (isSolving || check !== undefined);
     const isAllowed = !hasOutsideProgram || found?.process === check;
     const wait = isOn && isAllowed ? found : undefined;
-    // Time that was due at the wait's speed must not spill into what follows it.
+    // When a wait ends, drop its backlog, so that the clock doesn't keep fast-forwarding.
     if (this.#wait && this.#wait.process !== wait?.process) this.#targetUs = nowUs;
     this.#wait = wait;
   }

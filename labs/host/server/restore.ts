@@ -15,7 +15,7 @@ export class Restore {
   readonly #request: OpenRequest;
   readonly #clock: HostClock;
   readonly #send: (reply: LabReply) => void;
-  /** How much of the bar a migration has used. */
+  /** The share of the progress bar, from 0 to 1, that the migration has already filled. */
   #doneShare = 0;
 
   constructor(request: OpenRequest, clock: HostClock, send: (reply: LabReply) => void) {
@@ -24,7 +24,7 @@ export class Restore {
     this.#send = send;
   }
 
-  /** Passes the lab's replies on. */
+  /** Forwards a reply, and rescales replay progress to the part of the bar that remains. */
   readonly reply = (reply: LabReply): void => {
     if (this.#request.replay === undefined) return this.#send(reply);
     if (reply.type === 'replaying') {
@@ -42,7 +42,7 @@ export class Restore {
     const { replay } = request;
     let reportedMs = -Infinity;
     let played = 0;
-    // Each new input is reported at once, so that the page knows which one hangs the lab.
+    // Report each new input at once, so that if one hangs the lab, the page knows which it was.
     const report = (inputs = 0, nowUs = 0): void => {
       if (inputs === played && this.#clock.now() - reportedMs < PROGRESS_MS) return;
       [played, reportedMs] = [inputs, this.#clock.now()];

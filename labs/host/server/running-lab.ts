@@ -151,7 +151,9 @@ export class RunningLab {
     pacer.skip(recording.skipUs);
   }
 
-  /** Not a module of the engine, because a failed download shouldn't end the lab. */
+  /**
+   * Uses a plain `import()` rather than a kernel module, so a failed download can't end the lab.
+   */
   #sendLogs({ source }: LogRequest): void {
     const { reply, session } = this.#context;
     import('./recent-logs.ts')
@@ -168,7 +170,9 @@ export class RunningLab {
     if (result.kind === 'saved') this.#pacer!.hurry();
   }
 
-  /** Reports a command or fault before it runs. Plain keys can wait for the next report. */
+  /**
+   * Sends a command or fault to the page before running it. Other keys wait for the next report.
+   */
   #announce(input: Input): void {
     const { reply, session } = this.#context;
     this.#trace?.noteInput(input);
@@ -219,7 +223,10 @@ export class RunningLab {
     return this.#requestReport;
   }
 
-  /** Later requests wait for the download, so a command sent right after arming is traced. */
+  /**
+   * Loads the tracing code. Later requests are queued during the download, so a command that is
+   * sent right after tracing is turned on is still traced.
+   */
   *#loadTrace(): HostTask<tracing.TraceReport> {
     if (this.#trace) return this.#trace;
     if (!loadedModules.has('trace')) yield 'trace';

@@ -5,7 +5,7 @@ import { newestMember, objectAt, objectsAt } from '../../observers/objects.ts';
 import { takeScene } from '../../observers/scene.ts';
 import { reachability } from '../../observers/state/reachability.ts';
 
-/** What a check can read of the cluster as it is now. */
+/** Builds the read-only view of the current cluster that is passed to a step's check. */
 export function viewLab(cluster: Cluster, commands: readonly CommandRecord[]): LabView {
   return {
     scene: takeScene(cluster),

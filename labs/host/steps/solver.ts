@@ -8,7 +8,7 @@ import { withRemainingJumps } from '../repair/starts.ts';
 const POLL_US = 250 * MILLISECOND;
 /** How many times a repair action is tried before moving on to the next one. */
 const TRIES = 3;
-/** The most ten-second waits for the cluster to settle. */
+/** How many times the solver waits ten seconds for the cluster to settle before it moves on. */
 const WAITS = 24;
 /** The most retries if the step still fails its check after the solution has run. */
 const RETRIES_MAX = 12;
@@ -100,13 +100,16 @@ export class Solver {
   }
 
   #poll(): void {
-    // An input takes effect immediately, so a command can end and re-enter this while it's typed.
+    // Guard against re-entry: a typed command can finish at once and trigger another poll.
     if (this.#isPolling) return;
     this.#isPolling = true;
     this.#keepActing(true);
   }
 
-  /** Each action must see the full effect of the previous one, so a stall suspends the loop. */
+  /**
+   * Takes actions until one has to wait. The loop is suspended while the kernel loads a module,
+   * because each action must see the full effect of the previous one.
+   */
   #keepActing(canAct: boolean): void {
     const { kernel } = this.#session.cluster;
     while (canAct && this.isActive && !kernel.isStalled) canAct = this.#act();

@@ -3,19 +3,19 @@ import { HOUR, SECOND } from '../../cluster/kernel/index.ts';
 import { parseDuration } from '../../shell/procps/duration.ts';
 
 export interface WaitRule {
-  /** How long it runs in real time first, in case it finishes promptly. */
+  /** How long the command runs at normal speed before fast-forwarding, in case it ends quickly. */
   readonly graceUs: number;
-  /** When it ends at the latest, if its arguments say so. */
+  /** The longest that the command can run, if its arguments set a duration or a timeout. */
   readonly limitUs: number | undefined;
-  /** True if it never ends before its limit. */
+  /** True if the command always runs for the whole of `limitUs`, as `sleep` does. */
   readonly isExact: boolean;
 }
 
 const SLEEP_MIN_US = 5 * SECOND;
-/** A longer sleep is meant to block, not to be waited for. */
+/** A longer `sleep` is assumed to be meant to block forever, so it isn't fast-forwarded. */
 const SLEEP_MAX_US = HOUR;
 
-/** Clients that end by themselves, so a slow one is waiting for a result or a timeout. */
+/** Clients that exit without user input. If one runs for long, it's waiting on a server. */
 const CLIENTS = new Set([
   'kubectl',
   'etcdctl',
@@ -54,7 +54,10 @@ export function classifyCommand(argv: readonly string[]): WaitRule | undefined {
   return isEndless(program, args) ? undefined : TIMEOUT_RULE;
 }
 
-/** It starts in real time so that the reader sees components start, and a prompt never ends. */
+/**
+ * kubeadm runs at normal speed for ten seconds, so that the reader sees the components start. It
+ * isn't fast-forwarded at all if it may be waiting at a confirmation prompt.
+ */
 function classifyKubeadm(args: readonly string[]): WaitRule | undefined {
   const mayAsk = args.includes('reset') || args.includes('apply');
   const isConfirmed = args.some((arg) => /^(-f|-y|--force|--yes)$/.test(arg));

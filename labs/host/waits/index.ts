@@ -32,7 +32,7 @@ export function findWait(cluster: Cluster): Wait | undefined {
   return undefined;
 }
 
-/** An incident's check runs outside any terminal. */
+/** Treats an incident's check as a wait. `findWait` misses it, because it runs in no terminal. */
 export function waitForCheck(check: Process | undefined): Wait | undefined {
   return check && activeWait(check, { ...TIMEOUT_RULE, graceUs: 0 });
 }

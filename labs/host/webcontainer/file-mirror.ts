@@ -10,11 +10,11 @@ type Files = Map<string, string>;
 
 const MACHINE = 'workstation';
 const HOME = '/root';
-/** Only source files: a growing log would use up the record's room for saved files. */
+/** Only source files are mirrored. A growing log would exceed the size limit for saved files. */
 const SOURCE_FILE = /\.(m?[jt]s|ya?ml)$/;
 const IGNORED = /^(\..*|node_modules|lab\.mjs|run\.mjs)$/;
 const DEPTH_MAX = 3;
-/** Lists the mirrored files for the next lab process, which a rewind or a restart starts. */
+/** This file lists the mirrored paths, for the new lab process after a rewind or a restart. */
 const INDEX = '.mirrored.json';
 
 /**
@@ -26,7 +26,7 @@ const INDEX = '.mirrored.json';
 export class FileMirror {
   readonly #folder: string;
   readonly #access: FileAccess;
-  /** Each side as of the last sync. */
+  /** The files in the lab and on disk, as of the last sync. */
   #inLab: Files | undefined;
   #onDisk: Files = new Map();
 
@@ -58,7 +58,10 @@ export class FileMirror {
     }
   }
 
-  /** Files left by an earlier lab aren't edits. They're deleted unless this lab has them too. */
+  /**
+   * Treats files left by an earlier lab process as already synced, rather than as new edits. The
+   * sync then deletes those that this lab doesn't have.
+   */
   #start(disk: Files): void {
     const index = join(this.#folder, INDEX);
     const paths = existsSync(index) ? (JSON.parse(readFileSync(index, 'utf8')) as string[]) : [];
@@ -68,7 +71,7 @@ export class FileMirror {
 
   #copyToDisk(path: string, text: string | undefined): void {
     const file = join(this.#folder, path);
-    // Anything else at that path was put there in the shell, and the lab has no copy of it.
+    // Don't overwrite a directory or large file made in the shell: the lab has no copy of it.
     if (existsSync(file) && !isSmallFile(file)) return;
     if (text === undefined) {
       rmSync(file, { force: true });
@@ -99,7 +102,9 @@ export class FileMirror {
     writeFileSync(file, text);
   }
 
-  /** Returns false if the workstation is off, when its files are unknown rather than deleted. */
+  /**
+   * Reads the lab's files. Returns false if the workstation is off, so they aren't seen as deleted.
+   */
   async #readLab(path: string, files: Files): Promise<boolean> {
     const location = { machine: MACHINE, path: path === '' ? HOME : `${HOME}/${path}` };
     const result = await this.#access({ type: 'read-path', ...location, sizeMax: EDIT_SIZE_MAX });
@@ -129,7 +134,9 @@ function mirroredPath(parent: string, name: string, isDirectory: boolean): strin
   return isWanted && !IGNORED.test(name) ? path : undefined;
 }
 
-/** It keeps the extension, so that the next sync saves it in the lab too. */
+/**
+ * The name for a conflicting version. It keeps the extension, so that this file is mirrored too.
+ */
 function conflictPath(path: string): string {
   return path.replace(SOURCE_FILE, '.conflict$&');
 }

@@ -3,7 +3,7 @@ import type { FileResult } from '../protocol/files.ts';
 import type { LabReply, LabRequest } from '../protocol/protocol.ts';
 import { FileMirror } from './file-mirror.ts';
 
-/** Catches edits in the shell, and changes that commands make in the lab. */
+/** How often to look for edits made in the WebContainer's shell or by commands in the lab. */
 const SYNC_MS = 500;
 
 /** Decides when the file mirror runs. It sits between the page and the lab. */
@@ -11,7 +11,7 @@ export class FileSync {
   readonly #send: (request: LabRequest) => void;
   readonly #mirror: FileMirror;
   readonly #pending = new Map<number, (result: FileResult) => void>();
-  /** The page's file requests count up from 0. */
+  /** Our request IDs are negative, so they can't clash with the page's, which count up from 0. */
   #nextId = -1;
   #isReady = false;
   #queue: Promise<void> = Promise.resolve();
@@ -32,13 +32,13 @@ export class FileSync {
 
   /** Passes on a request from the page, in order. */
   forward(request: LabRequest): void {
-    // The page asks for the record before the lab moves out, so it must include the last edit.
+    // Sync first, so that the record has the latest edit if the lab is moving to another host.
     if (request.type === 'ask-record') void this.#sync();
     this.#queue = this.#queue.then(() => this.#send(request));
     if (request.type === 'save-file' || request.type === 'replay') void this.#sync();
   }
 
-  /** Returns true for a reply that isn't meant for the page. */
+  /** Handles a reply from the lab. Returns true if the reply must not be forwarded to the page. */
   take(reply: LabReply): boolean {
     if (reply.type === 'boot' && reply.state === 'ready' && !this.#isReady) {
       this.#isReady = true;

@@ -10,7 +10,7 @@ import { prefetchModules } from '../modules/index.ts';
 import type { Parts } from '../parts.ts';
 import type { LabReply, LabRequest } from '../protocol/protocol.ts';
 
-/** Lets a command that was typed during boot finish before the prefetch competes with it. */
+/** Delays the prefetch, so that it doesn't slow down a command that was typed during boot. */
 const PREFETCH_AFTER_MS = 3_000;
 
 /**

@@ -1,4 +1,4 @@
-// Finds the pod names, ClusterIPs and NodePorts that a record types.
+// Finds the pod names, ClusterIPs and NodePorts in the lines that the reader typed.
 import { nameAlphabet } from '../../../cluster/api/index.ts';
 import type { Position, TypedLine } from './typed-lines.ts';
 
@@ -12,17 +12,22 @@ const POD_NAME = new RegExp(`^[a-z0-9][a-z0-9.-]{0,57}-[${nameAlphabet}]{5}$`);
 /** 10.96.0.0/12 without its first 256 addresses, which are never generated. */
 const CLUSTER_IP = /^10\.(?!96\.0\.)(9[6-9]|10\d|11[01])\.\d+\.\d+$/;
 const NODE_PORT = /^3[012]\d{3}$/;
-/** What precedes a value that the reader chose. */
+/**
+ * Matches the text before a value that the reader chose rather than copied, such as `nodePort:`.
+ */
 const ASSIGNMENT = /(cluster-?ips?|node-?port|value)\W*$/i;
 
-/** Values in one group can stand in for each other. Undefined if `text` can't be generated. */
+/**
+ * The group of values that could replace `text`: ClusterIPs, NodePorts, or pod names with the same
+ * prefix. Undefined if `text` doesn't look like a generated value.
+ */
 export function groupOf(text: string): string | undefined {
   if (CLUSTER_IP.test(text)) return 'ClusterIP';
   if (NODE_PORT.test(text)) return 'NodePort';
   return POD_NAME.test(text) ? text.slice(0, -5) : undefined;
 }
 
-/** Finds the generated values that a record types, and the ones the reader assigned. */
+/** Splits the values in typed lines into those the cluster generated and those the reader chose. */
 export function scanLines(lines: readonly TypedLine[]): {
   typed: GuessableValue[];
   assigned: Set<string>;

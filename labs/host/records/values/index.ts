@@ -1,12 +1,13 @@
 /**
- * Keeps the values that a reader copied into commands and files pointing at the same things when a
- * lab is replayed on another build.
+ * Updates the values that a reader copied into commands and files, such as pod names, when a lab is
+ * replayed on a build that generates different ones.
  *
  * While a lab runs, reference-finder.ts records where the reader saw each generated value: which
- * command printed it, and on what line. The replay reads that place in the new output and types
- * what it finds there. For a format 1 value without a reference, value-guesser.ts makes a guess.
+ * command printed it, and on what line. The replay looks at the same place in the new output, and
+ * types the value that it finds there. For a format 1 value without a reference, value-guesser.ts
+ * makes a guess.
  *
- * This file is the replay's half, which is loaded on demand. Values that are reproduced instead of
+ * This file has the replay code, which is loaded on demand. Values that are reproduced instead of
  * replaced are in labs/cluster/kernel/decisions.ts.
  */
 import type { Cluster } from '../../../topology/cluster.ts';
@@ -24,18 +25,20 @@ interface Use {
 }
 
 export class ValueReplacer {
-  /** From each typed value to this run's, where they differ. */
+  /** Maps each value that the reader typed to the different value that this run uses instead. */
   readonly replacements = new Map<string, string>();
   readonly #finder: ReferenceFinder;
   readonly #guesser: ValueGuesser | undefined;
   readonly #edits = new KeyEdits();
-  /** By the index of the input in which they start. */
+  /**
+   * The places where referenced values were typed, keyed by the index of the input they start in.
+   */
   readonly #uses = new Map<number, Use[]>();
   readonly #resolved = new Map<ValueReference, string>();
   /** Each input's index in the new record, which leaves out faults on hosts that are gone. */
   readonly #newIndexes = new Map<number, number>();
 
-  /** @param guessFrom Given only for a lab whose generated names depend on timing. */
+  /** @param guessFrom The cluster to guess values from, if its generated names depend on timing. */
   constructor(inputs: readonly RecordedInput[], finder: ReferenceFinder, guessFrom?: Cluster) {
     this.#finder = finder;
     const lines = listTypedLines(inputs);
@@ -56,12 +59,15 @@ export class ValueReplacer {
       guessFrom && new ValueGuesser(guessFrom, lines, new Set(references.keys()), this.#edits);
   }
 
-  /** From each typed value to the guess that replaced it. */
+  /** Maps each value that the reader typed to the guess that replaced it. */
   get guesses(): ReadonlyMap<string, string> {
     return this.#guesser?.guesses ?? new Map();
   }
 
-  /** Call with each input in order, once the lab has reached its time. */
+  /**
+   * Returns an input with its copied values replaced. Call it for each input in order, once the lab
+   * has run up to that input's time.
+   */
   rewrite(input: Input, index: number, newIndex: number): Input {
     this.#newIndexes.set(index, newIndex);
     for (const { positions, reference, value } of this.#uses.get(index) ?? []) {

@@ -5,10 +5,10 @@ const PROMPT_MARK = /\x1b\[\?2004([hl])/;
 const COMMAND_OUTPUT_MAX = 64 * 1_024;
 const HISTORY_MAX = 1_024 * 1_024;
 
-/** What a terminal printed from the input that started a command until the next such input. */
+/** What a terminal printed between the start of one command and the start of the next. */
 export interface CommandOutput {
   readonly terminal: string;
-  /** That input's index in the record. */
+  /** The index, in the record, of the input that started the command. */
   readonly input: number;
   text: string;
 }
@@ -17,7 +17,7 @@ export interface CommandOutput {
 export class OutputHistory {
   /** Oldest first. */
   readonly outputs: CommandOutput[] = [];
-  /** Has no entry for a terminal that is at a prompt. */
+  /** The running command's output, by terminal. A terminal that is at a prompt has no entry. */
   readonly #current = new Map<string, CommandOutput>();
   #length = 0;
 
@@ -35,7 +35,9 @@ export class OutputHistory {
     return this.outputs.findLast((one) => one.terminal === terminal && one.input === input);
   }
 
-  /** Lines that were pasted together share one entry. */
+  /**
+   * Finds or creates the entry for an input. Commands that were pasted together share one entry.
+   */
   #outputOf(terminal: string, input: number): CommandOutput {
     const known = this.find(terminal, input);
     if (known) return known;

@@ -3,7 +3,9 @@ import { OutputHistory } from './output-history.ts';
 import { describeLocation } from './shown-values.ts';
 import { findTypedValues, type TypedValue } from './value-kinds.ts';
 
-/** How many values of one input are looked up. Bounds the work and the size of a large paste. */
+/**
+ * The most values to look up per input. This limits the time and space that a large paste takes.
+ */
 const VALUES_PER_INPUT_MAX = 40;
 /** Lines with more characters than this aren't searched. */
 export const LINE_LENGTH_MAX = 4_096;
@@ -17,14 +19,17 @@ export class ReferenceFinder {
   readonly readFile: ReadFile;
   /** The unfinished line in each terminal. */
   readonly #lines = new Map<string, string>();
-  /** Values that can mean only one thing need only one reference. */
+  /** Unique values that already have a reference, and so needn't be looked up again. */
   readonly #known = new Set<string>();
 
   constructor(readFile: ReadFile) {
     this.readFile = readFile;
   }
 
-  /** Call before the input takes effect. Covers the lines that it finishes. */
+  /**
+   * Finds where the reader saw each value in the lines that this input completes. Call it before
+   * the input takes effect.
+   */
   referencesOf(input: Input): ValueReference[] {
     if (input.type === 'type')
       return this.#lookUp(this.#finishLines(input.terminal, input.text), '');
@@ -53,7 +58,10 @@ export class ReferenceFinder {
     });
   }
 
-  /** Uses a unique value's first appearance, since later ones may be errors that quote it. */
+  /**
+   * Finds the command that printed a value. For a unique value it picks the earliest command,
+   * because later output may only be an error message that quotes the value.
+   */
   #findInOutput(value: TypedValue): ValueReference | undefined {
     const { outputs } = this.history;
     const { kind, text } = value;
@@ -69,7 +77,7 @@ export class ReferenceFinder {
   }
 }
 
-/** Returns the text that the keys leave, and for each of its characters the key's index. */
+/** Applies the backspaces in `keys`. `indexes` has each remaining character's index in `keys`. */
 export function applyBackspaces(keys: string): { text: string; indexes: number[] } {
   const indexes: number[] = [];
   for (let at = 0; at < keys.length; at++) {

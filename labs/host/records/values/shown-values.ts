@@ -1,4 +1,6 @@
-// Describes where a value appeared in some text, and finds the value in that place in another run.
+// A generated value, such as a pod name, can differ when a lab is replayed. `describeLocation`
+// records where the value appeared in a command's output or in a file. `valueAt` then reads the new
+// value from the same place in the replay's text.
 import type { ValueReference } from '../../protocol/protocol.ts';
 import type { TypedValue } from './value-kinds.ts';
 
@@ -7,7 +9,10 @@ export type ValueLocation = Pick<ValueReference, 'context' | 'nth'>;
 /** How many of a line's words identify it. */
 const CONTEXT_WORDS_MAX = 6;
 const CONTEXT_WORD_LENGTH_MAX = 80;
-/** How much of the context another line must have, by length. Statuses and ages may differ. */
+/**
+ * A line matches if it contains at least this share of the context's words, weighted by length. An
+ * exact match isn't required, because statuses and ages can differ between runs.
+ */
 const MATCH_SHARE_MIN = 0.6;
 
 interface Shown {
@@ -29,7 +34,7 @@ export function describeLocation(text: string, typed: TypedValue): ValueLocation
   return { context, nth: bestMatches(all, context).indexOf(shown) };
 }
 
-/** Returns what to type instead, which may be the same, or undefined if the place is gone. */
+/** Returns the value at a recorded location in `text`, or undefined if no such location exists. */
 export function valueAt(
   text: string,
   typed: TypedValue,
@@ -42,7 +47,8 @@ export function valueAt(
   );
   if (isUnchanged) return typed.text;
   const value = matches[nth]?.value;
-  // A member ID loses its leading zeros, so a value that is about as long is the whole value.
+  // If the reader typed only a prefix of an ID, cut the new ID to the same length. A difference of
+  // up to two characters doesn't count, because member IDs are printed without leading zeros.
   const isShortened =
     typed.kind.isPrefix && value !== undefined && value.length > typed.text.length + 2;
   return isShortened ? value.slice(0, typed.text.length) : value;
@@ -79,7 +85,7 @@ function wordsOf(line: string): string[] {
   return line.match(/[\w./-]+/g) ?? [];
 }
 
-/** Leaves out ages, counters and IDs, which differ between runs. */
+/** False for ages, counters and IDs, which differ between runs. */
 function isStable(word: string): boolean {
   return word.length <= CONTEXT_WORD_LENGTH_MAX && !/^\d|[0-9a-f]{12}/.test(word);
 }

@@ -1,4 +1,5 @@
-// A record's keystrokes as lines, and changes to them. Over ssh, every key is an input of its own.
+// Reassembles a record's keystrokes into lines, and edits values in those lines. A line can span
+// many inputs, because over ssh every key is recorded separately.
 import type { Input, RecordedInput } from '../../protocol/protocol.ts';
 import { applyBackspaces, LINE_LENGTH_MAX } from './reference-finder.ts';
 
@@ -11,7 +12,7 @@ export interface Position {
 /** A typed line with its backspaces applied, or a line of a saved file. */
 export interface TypedLine {
   readonly text: string;
-  /** One per character. */
+  /** The position in the record of each character of `text`. */
   readonly positions: readonly Position[];
   /** The index of the input that finished the line. */
   readonly end: number;
@@ -23,7 +24,7 @@ interface Keys {
   readonly positions: Position[];
 }
 
-/** In the order in which they were finished. */
+/** Returns the lines that the reader typed or saved, in the order in which they were completed. */
 export function listTypedLines(inputs: readonly RecordedInput[]): TypedLine[] {
   const lines: TypedLine[] = [];
   const unfinished = new Map<string, Keys>();
@@ -56,7 +57,7 @@ export function listTypedLines(inputs: readonly RecordedInput[]): TypedLine[] {
 export class KeyEdits {
   readonly #byInput = new Map<number, Map<number, string>>();
 
-  /** The last position takes whatever is left of a longer value. */
+  /** Puts one character of `value` at each position. The last position gets any that are left. */
   replace(positions: readonly Position[], value: string): void {
     for (const [at, { input, offset }] of positions.entries()) {
       const edits = this.#byInput.get(input) ?? new Map<number, string>();

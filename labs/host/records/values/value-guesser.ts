@@ -6,20 +6,21 @@ import { groupOf, scanLines, type GuessableValue } from './guessable-values.ts';
 import type { KeyEdits, TypedLine } from './typed-lines.ts';
 
 /**
- * The last resort for a pod name, ClusterIP or NodePort in a format 1 record: one that the cluster
- * has never had, and that the migration couldn't trace to any output.
+ * Guesses replacements for the pod names, ClusterIPs and NodePorts in a format 1 record. It's the
+ * last resort, for a value that this cluster has never had and that the migration couldn't trace to
+ * any output.
  *
- * Each such value gets the newest object of its group that has none yet. Typos and deleted objects
- * stay as they were typed.
+ * The guess is the newest value in the same group (see `groupOf`) that isn't already taken. Typos
+ * and references to deleted objects are left as they were typed.
  */
 export class ValueGuesser {
-  /** From the typed value to this cluster's. */
+  /** Maps each value that the reader typed to the value guessed for it in this cluster. */
   readonly guesses = new Map<string, string>();
   readonly #cluster: Cluster;
   readonly #edits: KeyEdits;
   readonly #assigned: ReadonlySet<string>;
   readonly #typed: ReadonlySet<string>;
-  /** Last first. */
+  /** The values that still need a guess, in reverse order, so that the next one is at the end. */
   readonly #pending: GuessableValue[];
   /** Every value this cluster has had so far. */
   readonly #seen = new Set<string>();
@@ -42,7 +43,10 @@ export class ValueGuesser {
       .toReversed();
   }
 
-  /** Call with each input in order, once the cluster has reached its time. */
+  /**
+   * Guesses the values that start in this input. Call it for each input in order, once the cluster
+   * has run up to that input's time.
+   */
   guessAt(input: Input, index: number): void {
     if (input.type !== 'type') return;
     const isDue = (): boolean => startOf(this.#pending.at(-1)) === index;
@@ -64,9 +68,10 @@ export class ValueGuesser {
     if (!live.some((value) => groupOf(value) === group)) return undefined;
     const known = [...this.#seen, ...this.guesses.keys()];
     if (known.includes(text)) return undefined;
-    // There are so few NodePorts that two unrelated ones often look alike.
+    // Leave known values and their typos alone. NodePorts are exempt, because their range is so
+    // small that two unrelated ports often look alike.
     if (group !== 'NodePort' && known.some((value) => isSameOrTypo(text, value))) return undefined;
-    // Of two similar values, the reader typed the wrong one first.
+    // If the reader typed a nearly identical value later, this one was a typo.
     const typed = [...this.#typed];
     const later = typed.slice(typed.indexOf(text) + 1);
     if (later.some((value) => isSameOrTypo(text, value))) return undefined;

@@ -3,7 +3,7 @@ import { nameAlphabet } from '../../../cluster/api/index.ts';
 
 export interface ValueKind {
   readonly pattern: RegExp;
-  /** What must precede a typed value that could otherwise be anything, such as a plain number. */
+  /** For an ambiguous pattern, such as a plain number: what must precede the value when typed. */
   readonly typedAfter?: RegExp;
   /** How the value appears in output, if that differs from `pattern`. */
   readonly shown?: RegExp;
@@ -11,7 +11,7 @@ export interface ValueKind {
   readonly isPrefix?: true;
   /** The same text can belong to something else later, or in another run. */
   readonly isReused?: true;
-  /** Only values with the same result can replace each other. */
+  /** If set, a value can be replaced only by another for which this returns the same string. */
   readonly groupOf?: (value: string) => string;
 }
 
@@ -37,9 +37,9 @@ const kinds: Readonly<Record<string, ValueKind>> = {
     shown: LONG_HEX,
     isPrefix: true,
   },
-  // In the names of backups.
+  // Readers put timestamps in the names of backup files.
   timestamp: { pattern: /(?<!\d)(?:20\d\d-?\d\d-?\d\d[-_T]?\d\d(?:[-:]?\d\d){1,2}|1\d{9})(?!\d)/g },
-  // The hosts' own addresses, in 10.0.0.0/24, are fixed.
+  // Excludes 10.0.0.0/24, because the hosts' addresses are the same in every run.
   ip: {
     pattern: /\b(?!10\.0\.0\.)(?:10|172|192)(?:\.\d{1,3}){2}\.[1-9]\d{0,2}\b/g,
     isReused: true,
