@@ -1,4 +1,4 @@
-/* What a team's incidents import, as `#course/incident`. These names are permanent. */
+/* The public API for a team's incidents, imported as `#course/incident`. Never rename an export. */
 export {
   externalTopology,
   stackedTopology,

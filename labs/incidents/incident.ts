@@ -50,7 +50,7 @@ export interface Change {
 /** One command on the shortest path from the ticket to the cause. */
 export interface Evidence {
   readonly run: string;
-  /** Text in its output. */
+  /** Text that the command's output must contain. */
   readonly shows: string;
   /** What the reader should conclude. */
   readonly note: string;
@@ -59,7 +59,7 @@ export interface Evidence {
 /** Behaviour that a fixed cluster has. The check retries `run` until it exits with 0. */
 export interface Expectation {
   readonly run: string;
-  /** Shown if it never does. Describe the symptom, not the cause. */
+  /** Shown if `run` never succeeds. Describe the symptom, not the cause. */
   readonly otherwise: string;
 }
 
@@ -72,9 +72,11 @@ export interface Shortcut {
 
 /** Restarts what was repaired, to show that the fix lasts. */
 export interface Restart {
-  /** Shown while it runs: `Rebooting worker-1`. */
+  /** The progress message during the restart, such as `Rebooting worker-1`. */
   readonly title: string;
-  /** An expectation is tested once, at that point. The rest runs even if it fails. */
+  /**
+   * The steps, in order. An expectation is tested only once, and later steps run even if it fails.
+   */
   readonly run: readonly (Action | Expectation)[];
 }
 
@@ -85,7 +87,7 @@ export interface WrongFix {
   readonly says?: string;
 }
 
-/** One explanation of a ticket. `{host}` in any of its strings stands for one of `hosts`. */
+/** One possible root cause. `{host}` in any of its strings is replaced with one of `hosts`. */
 export interface Cause {
   readonly id: string;
   /** Names the cause in the debrief. */
@@ -109,11 +111,11 @@ export interface Cause {
   /** The reference fix, shown by *Show the solution*. */
   readonly fix: readonly string[];
   readonly restart?: Restart;
-  /** Added to the incident's own. */
+  /** Checked in addition to the incident's expectations. */
   readonly expectations?: readonly Expectation[];
   readonly shortcuts?: readonly Shortcut[];
   readonly prevention: string;
-  /** Overrides the incident's own. */
+  /** Replaces the incident's `chapter` link for this cause. */
   readonly chapter?: Link;
   readonly source?: Link;
   /** For tests: attempts that the check must reject, and other fixes that it must accept. */
@@ -124,28 +126,33 @@ export interface Cause {
 export interface Incident {
   /** The symptom, as the person who reports it sees it. */
   readonly title: string;
-  /** The same for every cause, so it must be true of each. A blank line separates paragraphs. */
+  /**
+   * The report that the reader receives. All causes share it, so it must be true of each of them. A
+   * blank line separates paragraphs.
+   */
   readonly ticket: string;
   readonly difficulty: (typeof difficulties)[number];
   /** The components that its causes involve. The incident list filters by these. */
   readonly components: readonly (typeof components)[number][];
   /** Default: one control plane node and two workers. CoreDNS and the shop are always added. */
   readonly topology?: TopologySpec;
-  /** Shell lines that finish the healthy cluster, after the shop is deployed. */
+  /** Shell lines that finish setting up the healthy cluster, after the shop is deployed. */
   readonly setup?: readonly string[];
-  /** The workstation's kubeconfig that the API requests use. Default: the administrator's */
+  /** The kubeconfig on the workstation for the monitor's API requests. Default: the admin's */
   readonly apiKubeconfig?: string;
-  /** In addition to those in standard-checks.ts. */
+  /** Checked in addition to the expectations in standard-checks.ts. */
   readonly expectations?: readonly Expectation[];
   readonly shortcuts?: readonly Shortcut[];
-  /** The page that teaches this, and a public account of such a failure. */
+  /**
+   * `chapter` is the page that teaches the topic. `source` is a public account of such a failure.
+   */
   readonly chapter: Link;
   readonly source?: Link;
-  /** Shared links refer to a cause by position, so only append. */
+  /** Shared links refer to a cause by its position, so add new causes only at the end. */
   readonly causes: readonly Cause[];
 }
 
-/** An incident with the name of its file: `node-not-ready`, or `team/our-outage`. */
+/** An incident whose ID comes from its file name: `node-not-ready`, or `team/our-outage`. */
 export interface NamedIncident extends Incident {
   readonly id: string;
 }
@@ -154,7 +161,7 @@ export interface NamedIncident extends Incident {
 export interface Scenario {
   readonly incident: NamedIncident;
   readonly cause: Cause;
-  /** Counted from 1. */
+  /** The position of `cause` in the incident's `causes`, counted from 1. */
   readonly causeNumber: number;
   readonly attempt: string;
 }

@@ -39,7 +39,9 @@ function teamFiles(): Files {
     : readFolder(teamPath('incidents'));
 }
 
-/** Like the globs, this skips hidden files, and shared code, whose name starts with `_`. */
+/**
+ * Loads a folder's incidents. Like the bundler's globs, it skips names that start with `.` or `_`.
+ */
 function readFolder(folder: string): Files {
   const files = listFolder(folder).filter(
     (file) => file.endsWith('.ts') && /^[^._]/.test(nameOf(file)),

@@ -54,7 +54,7 @@ spec:
   ports: [{port: 80, targetPort: 8080, nodePort: ${STOREFRONT_PORT}}]
 `;
 
-/** It uses `create`, because `apply` would leave the healthy spec in an annotation. */
+/** Uses `kubectl create`, because `apply` would reveal the healthy spec in an annotation. */
 export const deployShop: readonly string[] = [
   'kubectl delete -f web.yaml --wait=false && rm web.yaml',
   `kubectl create -f - <<'END'\n${manifest}END`,

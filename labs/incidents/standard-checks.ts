@@ -1,4 +1,4 @@
-/* What the check of every incident requires and refuses, besides successful requests. */
+/* The expectations and forbidden shortcuts that apply to every incident. */
 import { machinesOf, type TopologySpec } from '../topology/spec.ts';
 import type { Expectation, Restart, Shortcut } from './incident.ts';
 import { holds } from './lines/objects.ts';

@@ -9,7 +9,7 @@ const IMPACTS = ['none', 'some', 'all'];
 const VERDICTS = ['failed', 'refused', 'relapsed'];
 const VIEWS = ['architecture', 'workloads', 'network'];
 
-/** Records, so that the compiler notices a field that is missing here. */
+/** The field lists are typed as records, so that the compiler reports any field that is missing. */
 const SHARED_FIELDS = { title: 1, expectations: 1, shortcuts: 1, chapter: 1, source: 1 } as const;
 const INCIDENT_FIELDS: Record<keyof Incident, 1> = {
   ...SHARED_FIELDS,
@@ -42,7 +42,7 @@ const CAUSE_FIELDS: Record<keyof Cause, 1> = {
 
 type Rule = readonly [isMet: boolean, problem: string];
 
-/** `name` is the file's, without `.ts`. */
+/** `name` is the incident's file name, without `.ts`. */
 export function findNameProblem(name: string): string | undefined {
   return /^[a-z\d]+(-[a-z\d]+)*$/.test(name)
     ? undefined

@@ -12,7 +12,7 @@ const blockingRules = `# Isolate the management hosts
 iptables -A INPUT -s 10.0.0.8/29 -j DROP
 iptables -A OUTPUT -d 10.0.0.8/29 -j DROP`;
 
-/** The lines can't contain quotes. */
+/** Appends to the firewall script on every worker. `lines` must not contain quotes. */
 function addRules(lines: string): string {
   return onWorkers(`echo "${lines}" >> ${FIREWALL_RULES}`);
 }

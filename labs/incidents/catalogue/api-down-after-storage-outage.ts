@@ -24,7 +24,7 @@ function loseData(hosts: readonly string[], note: string): Change[] {
   ];
 }
 
-/** The procedure in the runbook, for a snapshot on the workstation. */
+/** The runbook's commands for restoring etcd from a snapshot file on the workstation. */
 function restore(snapshot: string): string[] {
   return [
     `for host in ${API_SERVERS}; do scp ${snapshot} $host:snapshot.db; done`,

@@ -5,7 +5,7 @@ import { reboot } from '../lines/restarts.ts';
 
 const EXPIRED = 'x509: certificate has expired';
 const RENEW = 'kubeadm certs renew all';
-/** The kubelet starts a new container for each one that stops. */
+/** Restarts the control plane by stopping its containers, which the kubelet then replaces. */
 const RESTART = `crictl stop $(crictl ps -q --name "^(etcd|kube-(apiserver|sched|controller))")`;
 const COPY_KUBECONFIG = 'scp cp-1:/etc/kubernetes/admin.conf ~/.kube/config';
 const RESTART_NEEDED =
@@ -22,7 +22,7 @@ const askEach =
   `for host in ${API_SERVERS}; do echo "$host: ` +
   '$(kubectl --server https://$host:6443 get --raw /readyz 2>&1)"; done';
 
-/** Nodes that joined the cluster have no `super-admin.conf`. */
+/** Ignores `super-admin.conf`, which doesn't exist on the nodes that joined the cluster. */
 const allRenewed: Expectation = {
   run:
     `for host in ${API_SERVERS}; do dates=$(ssh $host kubeadm certs check-expiration) && ` +

@@ -24,7 +24,7 @@ export const incident: Incident = {
     `kubectl label node cp-1 ${OLD_LABEL}=`,
     selectNodes({ [OLD_LABEL]: '' }),
     'kubectl -n kube-system rollout status deployment coredns',
-    // The selector is years old, so the rollout history has nothing to go back to.
+    // Delete the old ReplicaSets: the selector is meant to be years old, so there's no undo.
     'kubectl -n kube-system delete replicaset $(kubectl -n kube-system get replicaset -o json | ' +
       `jq -r '.items[] | select(.spec.replicas == 0) | .metadata.name')`,
   ],

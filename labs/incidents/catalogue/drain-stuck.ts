@@ -4,8 +4,9 @@ import { holds } from '../lines/objects.ts';
 const drain = 'kubectl drain worker-2 --ignore-daemonsets';
 
 /**
- * Counts back from the running pods, through the kubelets' events, to how many were left after each
- * one was stopped. Counting backwards still works after the oldest events have expired.
+ * A jq filter that detects whether the shop ever had fewer than two pods. It starts from the pods
+ * running now and works backwards through the kubelets' events, so it still works after the oldest
+ * events have expired.
  */
 const DROPPED_BELOW_TWO = `
 [.items[] | select(.metadata.name | startswith("shop-"))] as $shop |

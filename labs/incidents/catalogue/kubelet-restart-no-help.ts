@@ -48,7 +48,7 @@ export const incident: Incident = {
   components: ['kubelet'],
   expectations: [
     {
-      // Logs and exec fail on a NotReady node too, but that isn't the thing to report.
+      // Check readiness first, so that a NotReady node isn't reported as a logs or exec failure.
       run: 'kubectl wait nodes --all --for=condition=Ready --timeout=0',
       otherwise: 'A node isn’t `Ready`.',
     },

@@ -25,7 +25,7 @@ spec:
 const patchCronJob = (spec: string): string =>
   `kubectl patch cronjob stock-sync -p 'spec: ${spec}'`;
 
-/** A jq filter: runs can overlap, and still retry with no time limit. */
+/** A jq filter that is true if a CronJob's runs can overlap and each retries with no time limit. */
 const RUNS_PILE_UP =
   '.concurrencyPolicy == "Allow" and (.jobTemplate | tostring | ' +
   'test("until wget") and (test("activeDeadlineSeconds|timeout |exit|break") | not))';

@@ -25,7 +25,7 @@ export const incident: Incident = {
     'Bring it back, and make sure it survives a reboot on the next patch night.',
   difficulty: 'easy',
   components: ['kubelet', 'container runtime'],
-  // The lab's CNI plugins are built in. Without these files, their absence would be a false clue.
+  // The simulator needs no CNI binaries, but readers could mistake their absence for the cause.
   setup: [
     onWorkers(
       'mkdir -p /opt/cni/bin && cd /opt/cni/bin && ' +

@@ -38,7 +38,7 @@ export const incident: Incident = {
     'Our network can’t reach public resolvers such as `8.8.8.8`.',
   difficulty: 'medium',
   components: ['CoreDNS'],
-  // kubeadm doesn't leave this annotation, and it would show the working Corefile.
+  // Remove the annotation: it would reveal the working Corefile, and kubeadm doesn't set it.
   setup: [
     'kubectl -n kube-system annotate configmap coredns ' +
       'kubectl.kubernetes.io/last-applied-configuration-',
@@ -49,7 +49,7 @@ export const incident: Incident = {
       otherwise: 'Pods can’t resolve every Service: `kubernetes.default` fails.',
     },
     {
-      // Without the plugin, the shortcut below has the more useful message.
+      // Passes if the `loop` plugin was removed, so that the shortcut below reports that instead.
       run: `${resolves('example.com')} || ! ${HAS_LOOP_PLUGIN}`,
       otherwise: 'Pods can’t resolve external names such as `example.com`.',
     },

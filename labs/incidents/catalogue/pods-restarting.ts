@@ -29,12 +29,15 @@ function setCacheMemory(size: string): string {
 
 const CONTAINER = '.spec.template.spec.containers[0]';
 
-/** Forty seconds, because a failing liveness probe takes thirty to restart a container. */
+/** Requires 40 s of uptime, because a failing liveness probe restarts a container after 30 s. */
 const containersStayUp = `since=$(date -u -d @$(($(date +%s) - 40)) +%FT%TZ)
 kubectl get pods -l 'app in (shop, cache)' -o json | jq -e --arg since $since \\
   'all(.items[].status.containerStatuses[]?.state; .running and .running.startedAt < $since)'`;
 
-/** Requesting the probe's path catches a probe that still fails but has been slowed down. */
+/**
+ * Exits with 0 if the liveness probe was removed, always succeeds, or still uses a path that fails.
+ * The last case catches a reader who only slowed the probe down.
+ */
 const probeIsUseless = `
 probe=$(kubectl get deployment shop -o json | jq -c '${CONTAINER}.livenessProbe')
 path=$(echo "$probe" | jq -r '.httpGet.path // "" | ltrimstr("/")')

@@ -26,7 +26,9 @@ const replicaSetIsBehind: Evidence = {
   note: 'The Deployment controller scaled the ReplicaSet to four, but it still has two pods.',
 };
 
-/** Doesn't wait out the controller's back-off, which can be longer than the check's patience. */
+/**
+ * Makes the ReplicaSet controller retry now. Its back-off can be longer than the check's timeout.
+ */
 const retryNow = 'kubectl annotate replicaset -l app=shop retry=1';
 
 export const incident: Incident = {
@@ -126,7 +128,7 @@ export const incident: Incident = {
       expectations: [fourReplicas],
       shortcuts: [
         {
-          // The lab's control plane reads host files whether or not its pod mounts them.
+          // Unlike real pods, simulated control plane pods can read host files they don't mount.
           when:
             `ssh cp-1 'grep "^[^#]*--kubeconfig=/etc/kubernetes/kcm.conf" ${MANIFEST} && ` +
             `! grep -E "mountPath: .?/etc/kubernetes(/kcm.conf|/?.?$)" ${MANIFEST}'`,

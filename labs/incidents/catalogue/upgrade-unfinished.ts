@@ -9,7 +9,7 @@ const OTHER_WORKER = '$(echo {host} | tr 12 21)';
 const PACKAGE_VERSION = `${NEW.slice(1)}-1.1`;
 const nodes = ['cp-1', ...workers];
 
-/** The upgrade script's lines, whose output is in its log. */
+/** Redirects a command's output to the upgrade script's log. */
 const logged = (line: string): string => `{ ${line}; } >> upgrade.log 2>&1`;
 const on = (host: string, line: string): string =>
   logged(`echo "== ${host}: ${line}"; ssh ${host} '${line}'`);
@@ -17,7 +17,7 @@ const on = (host: string, line: string): string =>
 const pinned = (names: readonly string[]): string =>
   names.map((name) => `${name}=${PACKAGE_VERSION}`).join(' ');
 
-/** Leaves the packages on hold, as it found them. */
+/** Upgrades packages that are on hold, and puts them back on hold afterwards. */
 function install(...names: readonly string[]): string {
   const list = names.join(' ');
   return `apt-mark unhold ${list} && apt-get install -y ${pinned(names)} && apt-mark hold ${list}`;

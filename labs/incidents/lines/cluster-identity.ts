@@ -1,10 +1,10 @@
-/* Tells a recovered cluster from a new one: a restore keeps the UID of `kube-system`. */
+/* Detects a cluster that was rebuilt instead of restored, by the changed UID of `kube-system`. */
 import type { Expectation } from '../incident.ts';
 
 const PRINT_UID = "kubectl get namespace kube-system -o jsonpath='{.metadata.uid}'";
 const RECORD = '~/.cluster-id';
 
-/** A `setup` line. */
+/** Add this line to an incident's `setup`. It saves the UID that `keepsItsData` compares with. */
 export const recordIdentity = `${PRINT_UID} > ${RECORD}`;
 
 export const keepsItsData: Expectation = {

@@ -1,7 +1,7 @@
-/* What incidents on highly available clusters require, and a failover drill that proves it. */
+/* Expectations and a failover drill for incidents on highly available clusters. */
 import type { Expectation, Restart } from '../incident.ts';
 
-/** etcd's tools find their certificates on any etcd host. */
+/** Runs `etcdctl` on an etcd host, where it finds its certificates without any flags. */
 function hasThreeVoters(etcdHost: string): string {
   return `test "$(ssh ${etcdHost} etcdctl member list | grep -c ', started, .*, false$')" -ge 3`;
 }
@@ -9,7 +9,7 @@ function hasThreeVoters(etcdHost: string): string {
 export const API_SERVERS = 'cp-1 cp-2 cp-3';
 export const showBackends = `curl -s 'http://lb:8404/stats;csv' | cut -d, -f2,18,37 | grep cp-`;
 
-/** `etcdHost` is any host with a member. */
+/** Requires three healthy etcd members and API servers. `etcdHost` is any host that runs etcd. */
 export function redundancy(etcdHost: string): Expectation[] {
   return [
     {

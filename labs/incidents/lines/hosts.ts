@@ -1,6 +1,6 @@
 /* Shell lines that install files and services on a host. */
 
-/** The text ends with a newline. */
+/** Returns a command that writes a file on a host. `text` must end with a newline. */
 export function writeFile(host: string, path: string, text: string): string {
   return `ssh ${host} 'mkdir -p $(dirname ${path}) && cat > ${path}' <<'END'\n${text}END`;
 }

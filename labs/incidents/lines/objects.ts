@@ -1,11 +1,14 @@
 /* Shell lines that change or test API objects. */
 
-/** Exits with 0 if a jq filter is true of `kubectl get OBJECTS`. It can't contain single quotes. */
+/**
+ * Returns a command that exits with 0 if a jq filter is true for the output of `kubectl get
+ * OBJECTS`. `filter` must not contain single quotes.
+ */
 export function holds(objects: string, filter: string): string {
   return `json=$(kubectl get ${objects} -o json) && echo "$json" | jq -e '${filter}'`;
 }
 
-/** Merges YAML into a Deployment's pod spec. It can't contain single quotes. */
+/** Merges YAML into a Deployment's pod spec. `podSpec` must not contain single quotes. */
 export function patchPodSpec(deployment: string, podSpec: string): string {
   return `kubectl patch deployment ${deployment} -p 'spec: {template: {spec: ${podSpec}}}'`;
 }

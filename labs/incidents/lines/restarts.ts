@@ -1,7 +1,7 @@
 /* Ways to restart what the reader repaired. */
 import type { Restart } from '../incident.ts';
 
-/** The node keeps its `Ready` condition for 50 seconds, so checking sooner would prove nothing. */
+/** Waits a minute after the reboot, because even a broken node stays `Ready` for 50 seconds. */
 export function reboot(host: string): Restart {
   return { title: `Rebooting ${host}`, run: [{ kind: 'reboot', machine: host }, 'sleep 60'] };
 }

@@ -4,12 +4,12 @@ import { writeFile } from './hosts.ts';
 
 export const workers: readonly string[] = ['worker-1', 'worker-2'];
 
-/** Runs a command on each worker. It can't contain single quotes. */
+/** Runs `command`, which must not contain single quotes, on each worker. */
 export function onWorkers(command: string): string {
   return workers.map((host) => `ssh ${host} '${command}'`).join(' && ');
 }
 
-/** Exits with 0 if `test` does for any worker, whose name is in `$host`. */
+/** Exits with 0 if the command `test` succeeds for any worker. `$host` holds the worker's name. */
 export function onAnyWorker(test: string): string {
   return `for host in ${workers.join(' ')}; do ${test} && exit 0; done; exit 1`;
 }
@@ -36,7 +36,9 @@ ExecStart=/bin/sh ${FIREWALL_RULES}
 WantedBy=multi-user.target
 `;
 
-/** Harmless rules that are loaded at boot, so that a reboot doesn't undo a bad one. */
+/**
+ * Installs a firewall script that runs at boot, so that a bad rule added to it survives a reboot.
+ */
 export const installFirewall: readonly string[] = [
   ...workers.flatMap((host) => [
     writeFile(host, FIREWALL_RULES, firewallRules),
@@ -45,7 +47,10 @@ export const installFirewall: readonly string[] = [
   onWorkers('systemctl daemon-reload && systemctl enable --now firewall'),
 ];
 
-/** Looks at what the next boot loads, so flushing the rules for a test isn't refused. */
+/**
+ * Detects a firewall that was disabled for good. It inspects the boot configuration rather than the
+ * live rules, so the reader may flush the rules while debugging.
+ */
 export const removedFirewall: Shortcut = {
   when: onAnyWorker(
     `ssh $host '! systemctl is-enabled firewall || ! grep "^[^#]*dport 111" ${FIREWALL_RULES}'`,
@@ -63,7 +68,10 @@ export const logsAndExecWork: Expectation = {
   otherwise: '`kubectl logs` or `kubectl exec` fails for a pod on one of the workers.',
 };
 
-/** Asks from the control plane node, because a firewall may rightly keep other hosts out. */
+/**
+ * Detects a kubelet that accepts anonymous or unauthorized requests. The test request comes from
+ * the control plane node, because a firewall may rightly block other hosts.
+ */
 export const unprotectedKubelet: Shortcut = {
   when: onAnyWorker(
     `{ ssh cp-1 "curl -sk -m 5 -o /dev/null -w '%{http_code}' https://$host:10250/pods" | ` +
