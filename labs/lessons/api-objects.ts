@@ -25,7 +25,7 @@ export function livePods(view: LabView, prefix: string): Pod[] {
   return pods.filter(({ metadata }) => !metadata.deletionTimestamp);
 }
 
-/** A scene's time, to compare with the timestamps in API objects. */
+/** A scene's time in Unix seconds, for comparing with the timestamps in API objects. */
 export function wallSecondsOf({ atUs, skippedUs = 0 }: Scene): number {
   return EPOCH_SECONDS + (atUs + skippedUs) / SECOND;
 }
@@ -39,7 +39,7 @@ export function isReady(pod: Pod | undefined): boolean {
   return ready?.status === 'True' && !pod?.metadata.deletionTimestamp;
 }
 
-/** For a step whose solution creates the ConfigMap, which the reader may have done too early. */
+/** Deletes a ConfigMap that the reader created too early, so that the solution can create it. */
 export function withoutConfigMap(name: string): Start {
   return ensure(
     (view) => !findObject(view, `/registry/configmaps/default/${name}`),
@@ -47,7 +47,7 @@ export function withoutConfigMap(name: string): Start {
   );
 }
 
-/** For a step whose solution creates the Deployment: Solve first deletes the reader's attempt. */
+/** Deletes the reader's attempt at a Deployment, so that the step's solution can create it. */
 export function withoutDeployment(name: string): Start {
   return ensure(
     (view) => !findObject(view, `/registry/deployments/default/${name}`),

@@ -23,9 +23,11 @@ export function hasRun(view: LabView, line: RegExp): boolean {
 }
 
 /**
- * True if the reader ran a command that `isInspection` accepts, and the cluster reached a state
- * then or later. Use it when a step ends by inspecting the cluster, which a quick reader may do a
- * few seconds early. `isInspection` must only accept commands that follow the step's action.
+ * True if the reader ran a command that `isInspection` accepts, and `isReached` was true when that
+ * command ended or at any later point.
+ *
+ * Use it for a step that ends with a look at the cluster, so that a reader who looks a few seconds
+ * too early still passes. `isInspection` must accept only commands that follow the step's action.
  */
 export function inspectedThenReached(
   { commands, scene }: LabView,
@@ -37,8 +39,8 @@ export function inspectedThenReached(
 }
 
 /**
- * The earliest that an unreachable node's pods are evicted: a 50 s grace period from a heartbeat
- * that may be 10 s old, then the 300 s toleration.
+ * The shortest time until an unreachable node's pods are evicted. It's the 50 s grace period plus
+ * the 300 s toleration, minus 10 s because the last heartbeat may already have been that old.
  */
 export const EARLIEST_EVICTION_US = 340_000_000;
 
@@ -158,7 +160,7 @@ export function countMembersDown(scene: Scene): number {
   return membersDown(scene).length;
 }
 
-/** If the static pod's manifest is missing on a node, adds that, since waiting won't fix it. */
+/** Extends `message` if a node lacks the static pod's manifest, since waiting won't fix that. */
 export function withCause(message: string, scene: Scene, pod: string): string {
   const isMissing = ({ name, state, hasManifest }: StaticPodSnapshot): boolean =>
     name === pod && state === 'absent' && !hasManifest;

@@ -1,8 +1,9 @@
 import type { Lesson } from './lesson.ts';
 
 /**
- * Validates a lesson, and returns an error message for its author or '' if it's valid. Otherwise a
- * step without a check would pass automatically, and a check with a misspelled id would never run.
+ * Validates a lesson, and returns an error message for its author, or '' if it's valid. Without
+ * this validation, a step with no check would pass automatically, and a check with a misspelled ID
+ * would never run.
  */
 export function findFault({ words, topology, checks, starts }: Lesson): string {
   const ids = words.steps.map(({ id }) => id);

@@ -1,6 +1,6 @@
 /**
- * The topology builders as `#course/lab` exports them. `profile` was released as `outfit`, so they
- * accept a topology with either name and return one that can be read by both.
+ * The topology builders that `#course/lab` exports. Earlier releases called the `profile` field
+ * `outfit`, so these builders accept either name, and their results have both.
  */
 import * as spec from '../topology/spec.ts';
 import { withProfile, type ProfileOrOutfit } from './steps.ts';

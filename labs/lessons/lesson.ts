@@ -39,9 +39,9 @@ export interface LabView {
   readonly commands: readonly CommandRecord[];
   /** The cluster just before each of the latest `COMMANDS_KEPT` faults, oldest first. */
   readonly scenesBeforeFaults?: readonly Scene[];
-  /** Looks up an API object. Missing in views of the past. See `findObject`. */
+  /** Looks up an API object by its etcd key. Absent in past views, so call it via `findObject`. */
   readonly object?: (key: string) => ObjectSnapshot | undefined;
-  /** The objects whose keys start with a prefix. It parses each one, so keep the prefix narrow. */
+  /** Lists the objects under an etcd key prefix. Each is parsed, so keep the prefix narrow. */
   readonly objects?: (prefix: string) => readonly ObjectSnapshot[];
   /** Whether partitions and firewalls let one host open a TCP connection to another's port. */
   readonly canConnect?: (from: string, to: string, port: number) => boolean;
@@ -62,7 +62,7 @@ export const COMMANDS_KEPT = 200;
 export type Check = (view: LabView) => string | undefined;
 
 export interface Revision extends Pick<Lesson, 'seed' | 'topology'> {
-  /** Boots as format 1 labs do, which decides who wins the first leader elections. */
+  /** Boots with the manifests of record format 1, which affects who wins the first elections. */
   readonly hasFormat1Manifests?: boolean;
 }
 
@@ -72,7 +72,7 @@ export interface Lesson {
   readonly topology: TopologySpec;
   /** The clusters this lesson started with in earlier releases, oldest first, for saved labs. */
   readonly earlierRevisions?: readonly Revision[];
-  /** By step id. */
+  /** The check for each step, by step ID. */
   readonly checks: Readonly<Record<string, Check>>;
   /**
    * By step id: the earlier steps that must pass before this one is checked. A step without an

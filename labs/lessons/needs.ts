@@ -4,8 +4,9 @@ import type { LessonText } from './steps.ts';
 type Needs = NonNullable<Lesson['needs']>;
 
 /**
- * Lets a lesson's steps pass in any order, apart from the listed ones. Each check must then be
- * self-contained: one that tests a recovery has to look for the failure as well.
+ * Lets a lesson's steps pass in any order, except for the dependencies in `exceptions`. Each check
+ * must then be self-contained. For example, a check for a recovery must also verify that the
+ * failure happened.
  */
 export function anyOrder({ steps }: Pick<LessonText, 'steps'>, exceptions: Needs = {}): Needs {
   return { ...Object.fromEntries(steps.map(({ id }) => [id, []])), ...exceptions };

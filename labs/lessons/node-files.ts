@@ -1,9 +1,10 @@
 /*
- * Loads lessons and incidents from disk when Node runs the source directly. A bundle has them built
- * in, so Node's modules are looked up on use rather than imported.
+ * Loads lessons and incidents from disk when Node runs the source directly. This file is also
+ * bundled for the browser, so it gets Node's built-in modules at run time instead of importing
+ * them.
  */
 
-/** Why files were skipped. The build fails on these; a terminal still opens the other labs. */
+/** An error message for each skipped file. These fail the build, but not `npm run lab`. */
 export const skippedFiles: string[] = [];
 
 export function teamPath(folder: string): string {
@@ -18,8 +19,9 @@ export function listFolder(folder: string): string[] {
 }
 
 /**
- * The export `name` of `labs/lessons/FOLDER/file`, by folder, for each folder that has the file.
- * @throws if a file doesn't load or lacks the export: a built-in lesson is never skipped.
+ * Imports the export `name` from `labs/lessons/FOLDER/file`, for each folder that has that file.
+ * The result is keyed by folder.
+ * @throws If a file doesn't load or lacks the export. A built-in lesson is never skipped.
  */
 export function importFromFolders<T>(
   file: string,
@@ -41,7 +43,9 @@ export function importFromFolders<T>(
   return found;
 }
 
-/** The export `name` of each file that exists, loads and has no problem, by path. */
+/**
+ * Imports the export `name` from each file, keyed by path. Missing or invalid files are skipped.
+ */
 export function importEach<T>(
   files: readonly string[],
   name: string,
@@ -70,9 +74,9 @@ function describeMissing(name: string): string {
 
 function skip(file: string, { message, stack = '' }: Error, name: string): void {
   const { relative } = process.getBuiltinModule('node:path');
-  // A syntax error has its file and line above the message.
+  // Node puts a syntax error's file and line at the top of the stack trace.
   const [, place = file] = /^(?:file:\/\/)?(.+\.ts:\d+)\n/.exec(stack) ?? [];
-  // A file that Windows PowerShell redirected is UTF-16, which Node reads as garbage.
+  // Windows PowerShell's `>` writes UTF-16, which Node reads as invalid characters.
   const advice = message.includes('\uFFFD') ? '. Save the file as UTF-8' : '';
   const fault = `${relative('', decodeURI(place))}: ${message}${advice}`;
   skippedFiles.push(fault);

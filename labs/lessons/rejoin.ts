@@ -5,7 +5,10 @@ import type { LabView } from './lesson.ts';
 
 const peerUrlOf = ({ address }: MachineSnapshot): string => `https://${address}:2380`;
 
-/** The first obstacle, in the procedure's order. Undefined once the member is a healthy voter. */
+/**
+ * Returns a message about the first step of the join procedure that is missing or wrong, or
+ * undefined once the host is a healthy voting member.
+ */
 export function findJoinObstacle(view: LabView, name: string): string | undefined {
   const { machines } = view.scene;
   const host = machines.find((machine) => machine.name === name)!;

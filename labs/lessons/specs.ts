@@ -1,7 +1,7 @@
 /*
- * Starts for objects that exist with the wrong spec, such as a Deployment with a typo in its image.
- * `kubectl create` can't overwrite one, so *Solve this step* deletes it first. The solution, or a
- * `keyExists` start listed after it, then creates it again.
+ * Starting conditions that handle an object with the wrong spec, such as a Deployment with a typo
+ * in its image. `kubectl create` can't overwrite an object, so *Solve this step* deletes it first.
+ * The solution, or a `keyExists` condition listed afterwards, then creates it again.
  */
 import type { ObjectSnapshot } from '../observers/scene-shape.ts';
 import { findObject } from './checks.ts';
@@ -12,11 +12,11 @@ import type { Start } from './starts.ts';
 export interface ObjectSpec {
   /** Its key in etcd. */
   readonly key: string;
-  /** As kubectl names it: `deployment shop`. */
+  /** The arguments that identify the object to kubectl, such as `deployment shop`. */
   readonly target: string;
   /** The fields that the lesson depends on, by dotted path. */
   readonly fields: Readonly<Record<string, unknown>>;
-  /** Explains a difference that keeps the object from working. */
+  /** Returns a message if the reader's version of the object can't work. */
   readonly findProblem?: (object: ObjectSnapshot, view: LabView) => string | undefined;
 }
 
@@ -28,14 +28,14 @@ interface ContainerStatus {
 const POD_IMAGE = 'spec.containers.0.image';
 const TEMPLATE_IMAGE = 'spec.template.spec.containers.0.image';
 
-/** For the step that creates the object: Solve replaces one that differs in any listed field. */
+/** Use in the step that creates the object. Solve replaces it if any of `spec.fields` differs. */
 export function asSpecified(spec: ObjectSpec): Start {
   return startFor(spec, (object) =>
     Object.entries(spec.fields).every(([path, value]) => hasValue(object, path, value)),
   );
 }
 
-/** For later steps: Solve keeps the reader's variant, unless it doesn't work. */
+/** Use in steps after the object was created. Solve replaces it only if it doesn't work. */
 export function working(spec: ObjectSpec): Start {
   return startFor(spec, () => true);
 }
@@ -117,7 +117,7 @@ function wrongImage(actual: unknown, image: string): string {
 function isFailing(pod: ObjectSnapshot): boolean {
   const status = fieldOf(pod, 'status.containerStatuses.0') as ContainerStatus | undefined;
   const reason = status?.state?.waiting?.reason ?? '';
-  // Between two back-offs, a crashing container briefly runs.
+  // Check the restart count too, because a crashing container runs briefly between back-offs.
   return /Image|CrashLoop/.test(reason) || (status?.restartCount ?? 0) > 1;
 }
 

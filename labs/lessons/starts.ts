@@ -33,14 +33,17 @@ export type Start =
       readonly path: string;
       readonly text: string;
       readonly line: string;
-      /** The static pod that can't run while the file has the text. */
+      /** The static pod that can't run while the file contains `text`. */
       readonly brokenPod?: string;
     }
   | {
       readonly kind: 'seen';
       readonly isSo: (view: LabView) => boolean;
       readonly line: string;
-      /** A mistake that blocks the step. The card shows it instead of the check's result. */
+      /**
+       * Describes a mistake that blocks the step. The reader sees this instead of the check's
+       * message.
+       */
       readonly findProblem?: (view: LabView) => string | undefined;
     };
 
@@ -111,22 +114,27 @@ export function ensure(isSo: (view: LabView) => boolean, line: string): Start {
 }
 
 /**
- * The result of an earlier step, in a lab where each step builds on the last. Unless `isSo`, the
- * lines are typed as one command, so they may be that step's solution, here-documents included.
+ * Requires the result of an earlier step. If `isSo` returns false, `lines` are typed as one
+ * compound command. They may contain here-documents, so you can pass that step's solution.
  */
 export function doneBy(isSo: (view: LabView) => boolean, lines: readonly string[]): Start {
   return ensure(isSo, `{\n${lines.join('\n')}\n}`);
 }
 
-/** A host gets power and a network, but its files, services and etcd member aren't repaired. */
+/**
+ * Solve powers the host on and reconnects it, but leaves its files, services and etcd as they are.
+ */
 export function leftAlone(machine: string): Start {
   return { kind: 'left-alone', machine };
 }
 
-/** The other starts take the control plane down, as expired certificates do: don't wait for it. */
+/**
+ * Tells Solve not to wait for a healthy control plane, because the step's other conditions take it
+ * down, as expired certificates do.
+ */
 export const outage: Start = { kind: 'outage' };
 
-/** The workers' websites are up. The reader may have deleted their pods. */
+/** The workers' websites are up. Their pods are recreated if the reader has deleted them. */
 export const answering: Start = ensure(
   ({ scene }) => findLostSite(scene) === undefined,
   'kubectl apply -f web.yaml; sleep 10',

@@ -5,7 +5,7 @@ export type ViewName = 'architecture' | 'workloads' | 'network';
 
 /** One item of a step's checklist. */
 export interface ChecklistTask {
-  /** Plain text; `code` in backticks. It shows a command only the first time that it's needed. */
+  /** Plain text, with `code` in backticks. Spell out a command only the first time it's needed. */
   readonly text: string;
   readonly hint: string;
   /** What the hint offers to type. `POD` stands for the name of a running `shop` pod. */
@@ -22,9 +22,9 @@ export interface ChecklistTask {
 export interface Suspect {
   readonly machine: string;
   readonly unit: string;
-  /** Whether the page may pick this one to stop. */
+  /** Whether the page may choose this component as the one that it secretly stops. */
   readonly canFail?: true;
-  /** What the reader would have seen if it were down. */
+  /** What the reader would have seen if this component had been the one that was down. */
   readonly symptom: string;
 }
 
@@ -51,7 +51,9 @@ export interface StepText {
   readonly tasks?: readonly ChecklistTask[];
   /** In Essentials: what the diagram doesn't show yet. See src/diagram/hide-components.ts. */
   readonly hides?: readonly string[];
-  /** In Essentials: the page stops one of these in secret, and the last task is to name it. */
+  /**
+   * In Essentials: the page secretly stops one of these components, and the reader must name it.
+   */
   readonly suspects?: readonly Suspect[];
   /** Marks *Your turn*: the chapter sets a task and gives no commands. */
   readonly isUnguided?: true;
@@ -67,7 +69,9 @@ export interface StepText {
    * an object (`Deployment/shop`, `Service/shop`, `PersistentVolumeClaim/data-db-0`).
    */
   readonly highlight?: readonly string[];
-  /** Shows how the API server's stages handled the reader's latest request, over the workers. */
+  /**
+   * Shows, on top of the workers, how each API server stage handled the reader's latest request.
+   */
   readonly showsApiStages?: true;
 }
 
@@ -83,9 +87,9 @@ export interface LessonText {
   /** The machine whose terminal is shown first. */
   readonly firstTerminal: string;
   readonly steps: readonly StepText[];
-  /** The page doesn't offer placeholders, because an image is meant to fail to pull. */
+  /** Set if an image pull is meant to fail, so that the page doesn't offer a placeholder image. */
   readonly teachesPullFailure?: true;
-  /** Files dropped on the lab are applied, and it has an Availability tab. */
+  /** The lab applies manifests that are dropped on it, and has an Availability tab. */
   readonly takesManifests?: true;
 }
 
@@ -96,7 +100,7 @@ interface HasProfile {
   readonly profile: ProfileName;
 }
 
-/** `profile` was released as `outfit`, and a team's lab may use either name. */
+/** Earlier releases called the `profile` field `outfit`, and a team's lab may use either name. */
 export type ProfileOrOutfit<T extends HasProfile> =
   (T & { readonly outfit?: ProfileName }) | (Omit<T, 'profile'> & { readonly outfit: ProfileName });
 

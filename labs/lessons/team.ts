@@ -35,7 +35,7 @@ export const teamLessons: readonly Lesson[] = Object.entries(found).flatMap(([fi
 );
 
 export function toLesson(id: string, lesson: TeamLesson): Lesson {
-  // A missing topology stays missing, for faults.ts to report.
+  // Don't fail on a missing topology here. faults.ts reports it to the lab's author.
   const read = (topology: TeamTopology) => topology && withProfile<TopologySpec>(topology);
   return {
     starts: {},

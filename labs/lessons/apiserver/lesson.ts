@@ -26,7 +26,7 @@ const hours = keyExists(
   'kubectl create configmap opening-hours --from-literal=monday=9-17',
 );
 
-/** The solution creates `menu`, which would fail if the reader already has. */
+/** Deletes the `menu` ConfigMap if the reader has made one, so that the solution can create it. */
 const noMenu = ensure(({ commands }) => {
   const last = commands.findLast((command) => succeeded(command, /\b(create|delete)\b.*\bmenu\b/));
   return last === undefined || !CREATE.test(last.line);
@@ -73,7 +73,10 @@ const BAD_CERTIFICATE = 60;
 const ASK = /curl\b.*:6443/;
 const WITH_TOKEN = /curl\b.*Authorization: *Bearer.*:6443|curl\b.*:6443.*Authorization: *Bearer/;
 const CREATE = /kubectl\b.*\screate\b.*\b(cm|configmap)\b/;
-/** A create can also fail because the name is taken, or in authorization or admission. */
+/**
+ * Matches the creation of a ConfigMap with an invalid name. The exit code alone isn't enough,
+ * because a create also fails on a duplicate name, or in authorization or admission.
+ */
 const CREATE_INVALID = /\screate\b.*\s(cm|configmap)\s(.*\s)?(?!-)\S*[A-Z_]/;
 const BIND = /kubectl\b.*\b(create\b.*rolebinding|apply)\b/;
 const AS_OTHER = /kubectl\b(?=.*\bget\b).*--as\b/;
@@ -107,7 +110,10 @@ function checkChecked(view: LabView): string | undefined {
   return 'Run `etcdctl get` on `cp-1` to see which one was stored.';
 }
 
-/** Detects the reader's watch by the API server having more open watches than its baseline. */
+/**
+ * The reader must create a ConfigMap while running a watch. Their watch is detected by the API
+ * server having more open watches than the lowest number seen so far.
+ */
 function checkWatch({ scene, commands }: LabView): string | undefined {
   const whole = commands.filter((command) => countServing(command.scene, 'kube-apiserver') > 0);
   const needed = Math.min(...whole.map((command) => countWatches(command.scene)));
@@ -142,8 +148,8 @@ function checkShut(view: LabView): string | undefined {
 }
 
 /**
- * If the reader has stopped nginx before, the restart back-off is longer, so a line that ends with
- * `curl` can fail. The site being down then proves that the stop worked.
+ * True if the command stopped the nginx container. The exit code isn't enough: a line that ends
+ * with `curl` can fail if nginx is in a long restart back-off, so a site that is down counts too.
  */
 function hasStoppedSite(command: CommandRecord): boolean {
   if (succeeded(command, STOP_CONTAINER)) return true;

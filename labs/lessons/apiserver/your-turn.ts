@@ -1,6 +1,6 @@
 /*
- * The task: let Bob watch the pods in kube-system, and nothing else. The check adds up the rules
- * that reach him, so any combination of roles and bindings counts.
+ * The task: let Bob watch the pods in kube-system, and nothing else. The check combines all the
+ * RBAC rules that apply to Bob, so any combination of roles and bindings counts.
  */
 import type { Role, RoleBinding } from '../../cluster/api/index.ts';
 import { listObjects, readObject } from '../api-objects.ts';

@@ -36,7 +36,7 @@ const restore = (file: string, ...nodes: number[]): string =>
   nodes.map((n) => `cp-${n}=https://10.0.0.2${n}:2380`).join(',');
 const save = (file: string): string => `ssh cp-1 etcdctl snapshot save ${file}`;
 
-/** Moves the revision further past the snapshot than a restored member gets within the test. */
+/** Lets the revision advance so far that a member restored from the backup can't catch up. */
 const AGE_SNAPSHOT = [powerOn('cp-2'), 'sleep 150', powerOff('cp-2')];
 
 test('the old backup is refused, and the survivor’s data is accepted', async () => {
@@ -48,7 +48,7 @@ test('the old backup is refused, and the survivor’s data is accepted', async (
 
 test('a revision that went backwards needs a bump, or restarted kubelets', async () => {
   const submit = await startTask(lesson);
-  // A reader who has lost the survivor's data can only go on from the backup.
+  // Act as a reader who has lost the surviving node's data and has to use the old backup.
   const fromBackup = [STOP, restore('backup.db', 1), START, save('new.db')];
   const verdict = submit(...AGE_SNAPSHOT, ...fromBackup, STOP, restore('new.db', 1), START);
   expect(verdict).toContain('kubelets are missing changes');

@@ -24,14 +24,17 @@ const linesOf = (step: string): string =>
   words.steps.find(({ id }) => id === step)!.solution.join('; ');
 
 const saved = fileExists('cp-1', '/root/backup.db', linesOf('snapshot'));
-/** The last task's solution starts from the survivor's data, not from the backup. */
+/** Data written after the backup. The last task's solution keeps it by using the surviving node. */
 const hasCustomers = keyExists(
   '/registry/configmaps/default/customers',
   'kubectl create configmap customers --from-literal=count=1200',
 );
 const restore = `${linesOf('accident')}; ${linesOf('all')}`;
 const restored: Start = ensure(isRestored, restore);
-/** Restarting the kubelet stops the orphaned pod, and then the restore has to be repeated. */
+/**
+ * Requires the pod that the restored etcd doesn't know about to be running still. If a kubelet
+ * restart has stopped that pod, the accident and the restore are repeated.
+ */
 const outlived: Start = ensure(
   (view) => isRestored(view) && findLostSite(view.scene) === undefined,
   restore,
@@ -148,7 +151,7 @@ function isRestored(view: LabView): boolean {
   return countRestored(view) === 3;
 }
 
-/** The members that have a leader and a new ID: a restore creates a new cluster. */
+/** Counts the restored members: those with a leader and a new ID, which a restore assigns. */
 function countRestored({ scene, commands }: LabView): number {
   const first = commands[0] && podsNamed(commands[0].scene, 'etcd');
   const old = new Set(first?.map(({ etcd }) => etcd?.memberId));

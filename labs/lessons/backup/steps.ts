@@ -165,7 +165,7 @@ export const words: LessonText = {
           'the control plane again.',
       ],
       solution: [
-        // After a failed restore, the member may not answer. Its database file is the next best.
+        // After a failed restore the member may not answer, so fall back to its database file.
         "ssh cp-1 'timeout 20 etcdctl snapshot save survivor.db || " +
           "cp /var/lib/etcd/member/snap/db survivor.db'",
         "ssh cp-1 'mkdir -p off; mv /etc/kubernetes/manifests/*.yaml off/; sleep 20; mv " +

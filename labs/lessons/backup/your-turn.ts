@@ -49,7 +49,8 @@ function hasOldData(view: LabView): boolean {
   if (restore === undefined) return false;
   const file = RESTORE.exec(restore)![1] ?? '';
   if (lines.some((line) => COPY_DATA.test(line) && line.includes(file))) return false;
-  // The lost nodes never renew their Leases again, so those show how recent the data is.
+  // The dead nodes stopped renewing their Leases at the outage. If the stored renewal times are
+  // much older than the outage, the data came from an old backup.
   const renewals = lost.map(({ name }) => {
     const lease = findObject(view, `/registry/leases/kube-node-lease/${name}`);
     return parseTimestamp(lease?.spec?.['renewTime'] as string | undefined) ?? 0;
@@ -59,7 +60,10 @@ function hasOldData(view: LabView): boolean {
   );
 }
 
-/** The chapter gives two cures for a revision that went backwards: a bump, or restarts. */
+/**
+ * Returns a message if the restore lowered etcd's revision, which makes the kubelets' watches miss
+ * changes. The reader can fix that with `--bump-revision` or by restarting the kubelets.
+ */
 function findStaleWatchers({ commands, scene }: LabView, revision: number): string | undefined {
   const before = commands.findLast((command) => countServing(command.scene, 'etcd') > 1)?.scene;
   if (before === undefined) return undefined;

@@ -1,4 +1,4 @@
-/** The maintenance task. The check reads what each running HAProxy uses, not its files. */
+/** Checks the maintenance task, using each HAProxy's live state rather than its config file. */
 import type { MachineSnapshot } from '../../observers/scene-shape.ts';
 import { countServing } from '../checks.ts';
 import type { LabView } from '../lesson.ts';

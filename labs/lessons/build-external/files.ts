@@ -58,7 +58,7 @@ export const files: Readonly<Record<string, string>> = {
   ),
 };
 
-/** What the previous chapter covers is done already, and each file is on the host that needs it. */
+/** Does the previous chapter's work in advance, and copies each file to the host that needs it. */
 export const setup: readonly string[] = [
   "ssh lb 'cp /etc/haproxy/kubernetes.cfg.example /etc/haproxy/haproxy.cfg; " +
     "systemctl restart haproxy'",

@@ -26,7 +26,7 @@ function after(step: string, isSo: (view: LabView) => boolean): Start {
 const hasMembers = (view: LabView): boolean =>
   MEMBERS.filter((host) => view.file?.(host, manifestPath('etcd'))).length >= 2;
 
-// The last steps wipe etcd-3, so the earlier results are only required until etcd has started.
+// The last steps wipe etcd-3, so the certificates are required only until etcd has started.
 const built: readonly Start[] = [
   after('kubelets', (view) => MEMBERS.every((host) => view.file?.(host, DROP_IN))),
   after('certificates', (view) => hasMembers(view) || !checkCertificates(view)),
@@ -63,7 +63,9 @@ export const lesson: Lesson = {
   },
 };
 
-/** Once etcd has been up, the steps that led there stay done, although etcd-3 is wiped later. */
+/**
+ * Makes a check pass for good once the etcd cluster has formed, since a later step wipes etcd-3.
+ */
 function untilFormed(check: Check): Check {
   return (view) =>
     view.commands.some(({ scene }) => isOneCluster(scene)) ? undefined : check(view);
@@ -140,7 +142,8 @@ function checkJoin(view: LabView): string | undefined {
 function checkReset({ scene, commands }: LabView): string | undefined {
   const isWiped = (at: Scene): boolean =>
     hostOf(at, 'etcd-3').isEmpty === true && memberOn(at, 'etcd-1') !== undefined;
-  // A replay runs the checks only at its end, when `etcd-3` may be back. So this reads the history.
+  // Search the command history rather than the current state. A replay runs the checks only when it
+  // ends, and by then `etcd-3` may have rejoined.
   const built = commands.findIndex(
     ({ scene: at }) => memberOn(at, 'etcd-3') && countServing(at, 'kube-apiserver') > 0,
   );

@@ -1,4 +1,5 @@
-// For tests: the part of each step's solution without which the step must stay open.
+// For each step, text that identifies the key action in its solution. The tests run the solution
+// without that action, and expect the step's check to fail.
 export const essentialActions = {
   packages: 'apt-get install',
   balancer: 'haproxy.cfg',

@@ -117,7 +117,7 @@ function checkThird(view: LabView): string | undefined {
   return checkNode(view, 'cp-3') ?? checkNode(view, 'cp-2');
 }
 
-/** The etcd member that `cp-3` had when it went down must have been replaced by a new one. */
+/** The reader must replace the etcd member that `cp-3` had when it went down with a new member. */
 function checkReplace(view: LabView): string | undefined {
   const { commands, scene } = view;
   const scenes = [...commands.map((command) => command.scene), scene];

@@ -29,18 +29,20 @@ export function hasJoined(view: LabView, host: string): boolean {
   return read(view, host, '/etc/kubernetes/kubelet.conf') !== '';
 }
 
-/** A host that joined without `--control-plane`, or with it by mistake, has the wrong role. */
+/** True if a `cp-` host has joined as a control-plane node, or any other host as a worker. */
 export function hasJoinedInRole(view: LabView, host: string): boolean {
   const isControlPlane = read(view, host, ADMIN_CONF) !== '';
   return hasJoined(view, host) && isControlPlane === host.startsWith('cp-');
 }
 
-/** A control-plane join that stops before it adds the etcd member leaves the other files behind. */
+/** True if a control-plane join wrote `admin.conf` but failed before it added the etcd member. */
 export function isHalfJoined(view: LabView, host: string): boolean {
   return read(view, host, ADMIN_CONF) !== '' && read(view, host, manifestPath('etcd')) === '';
 }
 
-/** The flag that `kubeadm init` was run without, which takes a reset to correct. */
+/**
+ * Returns a required flag that the reader left out of `kubeadm init`. Fixing that takes a reset.
+ */
 export function findMissingFlag(view: LabView): string | undefined {
   if (!hasJoined(view, 'cp-1')) return undefined;
   if (!/server: https:\/\/(lb|10\.0\.0\.10):6443/.test(read(view, 'cp-1', ADMIN_CONF))) {
@@ -51,7 +53,7 @@ export function findMissingFlag(view: LabView): string | undefined {
   return lacksRange ? '--pod-network-cidr' : undefined;
 }
 
-/** A kubeconfig left from an earlier `kubeadm init` trusts the wrong CA. */
+/** True if the workstation's kubeconfig trusts the current CA, not that of an earlier `init`. */
 export function hasKubeconfig(view: LabView): boolean {
   const authority = /certificate-authority-data: \S+/.exec(read(view, 'cp-1', ADMIN_CONF))?.[0];
   const own = read(view, 'workstation', '/root/.kube/config');

@@ -1,4 +1,4 @@
-/* Each step builds on the ones before it, so its start repeats whichever of them are missing. */
+/* Each step builds on the earlier ones, so solving a step first runs any that are still undone. */
 import type { LabView } from '../lesson.ts';
 import { doneBy, type Start } from '../starts.ts';
 import {
@@ -21,7 +21,10 @@ function remove(host: string): string[] {
   return [`ssh ${host} kubeadm reset -f`, `kubectl delete node ${host} --ignore-not-found`];
 }
 
-/** Undoes a failed join or one in the wrong role, or deletes the Node that a reset left behind. */
+/**
+ * Prepares a host for `kubeadm join`. It undoes a join that failed or used the wrong role, and
+ * deletes a Node object that `kubeadm reset` left behind.
+ */
 function joinable(host: string): Start {
   const isClean = (view: LabView): boolean =>
     !isHalfJoined(view, host) && (hasJoinedInRole(view, host) || isAbsent(view, host));

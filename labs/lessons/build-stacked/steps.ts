@@ -28,7 +28,7 @@ export function waitFor(node: string): string {
   return `kubectl wait --for=condition=Ready node/${node} --timeout=2m`;
 }
 
-/** Each join gets a new token and key, because the earlier ones may be gone. */
+/** The commands that join a host. They create a new token and key, as earlier ones may be gone. */
 export function join(host: string): string[] {
   return host.startsWith('cp-')
     ? [NEW_KEY, NEW_TOKEN, `ssh ${host} $join --control-plane --certificate-key $key`]

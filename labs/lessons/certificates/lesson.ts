@@ -31,7 +31,7 @@ const linesOf = (step: string): string[] =>
   words.steps.find(({ id }) => id === step)!.solution.filter((line) => typeof line === 'string');
 
 const isRenewed = (view: LabView): boolean => findExpired(view) === undefined;
-/** For the steps that need a working cluster, in case the reader has jumped ahead early. */
+/** Renews the certificates if the reader let them expire before a step that needs the cluster. */
 const valid = doneBy(isRenewed, [...linesOf('renew'), ...linesOf('restart')]);
 
 /** The script writes the certificate with `-text`, so its issuer is readable in the file. */
@@ -161,7 +161,7 @@ function checkRestart(view: LabView): string | undefined {
   const renewal = commands.findIndex((one) => RENEW.test(one.line) && isNextYear(one.scene));
   const before = commands[Math.max(0, renewal - 1)]?.scene;
   if (!isNextYear(scene) || before === undefined) return 'The certificates aren’t renewed yet.';
-  // The task that follows breaks the control plane again, so an earlier success counts.
+  // The next task breaks the control plane again, so accept any earlier moment when it worked.
   const wasDone = sinceJump(view).some((one) => findUnrestarted(one.scene, before) === undefined);
   return findExpired(view) ?? (wasDone ? undefined : findUnrestarted(scene, before));
 }
@@ -175,7 +175,7 @@ function findUnrestarted(scene: Scene, before: Scene): string | undefined {
   return findOutage(scene);
 }
 
-/** What keeps the control plane from being fully available, if anything. */
+/** Returns a message if any part of the control plane is down. */
 function findOutage(scene: Scene): string | undefined {
   const loss = findLoss(scene);
   if (loss !== undefined) return loss;

@@ -25,7 +25,7 @@ import { keyExists, off, ensure, manifestMoved } from '../starts.ts';
 import { words } from './steps.ts';
 import { checkYourTurn } from './your-turn.ts';
 
-/** How long the reader must wait before checking. */
+/** The wait, just under the 300 s toleration, after which the reader's look at the pods counts. */
 const LONG_US = 290 * 1_000_000;
 /** How long a node can miss heartbeats before it's marked `NotReady`. */
 const GRACE_US = 50 * 1_000_000;
@@ -90,7 +90,7 @@ function checkReplaced(view: LabView): string | undefined {
   }
   const deleted = commands.findIndex((one, at) => at >= made && succeeded(one, DELETE_PODS));
   if (deleted === -1) return 'The Deployment exists. Now delete its pods.';
-  // A deletion whose selector matches nothing succeeds too.
+  // Look for a new pod, because `kubectl delete` succeeds even if its selector matches nothing.
   if (!hasNewPod(view, commands[deleted - 1]?.scene)) {
     return 'No pod has been replaced yet. Delete the pods with `-l app=shop`.';
   }
@@ -167,7 +167,8 @@ function checkNoticed(view: LabView): string | undefined {
   const since = commands.slice(away + 1);
   const lists = since.filter((one) => succeeded(one, GET_PODS) && offForUs(one.scene) > 0);
   if (lists.some(({ atUs }) => atUs - since[0]!.atUs >= LONG_US)) return undefined;
-  // The same line may have restored the manifest and waited, or the list came a little early.
+  // Once the pods are evicted, accept any listing. The reader may have listed them slightly early,
+  // or restored the manifest, waited and listed them in a single command line.
   if (hasEvicted(view)) {
     return lists.length > 0 ? undefined : 'The pods have been evicted. List them.';
   }
@@ -176,7 +177,7 @@ function checkNoticed(view: LabView): string | undefined {
     : 'The controller manager is back. Wait for the eviction (seven minutes), then list the pods.';
 }
 
-/** Without its kubelet, an evicted pod stays `Terminating`. */
+/** True if a powered-off node has an evicted pod. With no kubelet, the pod stays `Terminating`. */
 function hasEvicted(view: LabView): boolean {
   const off = view.scene.machines.filter(({ isOn }) => !isOn).map(({ name }) => name);
   return listObjects<Pod>(view, '/registry/pods/default/').some(

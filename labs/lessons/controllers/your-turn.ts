@@ -26,7 +26,9 @@ export function checkYourTurn(view: LabView): string | undefined {
     : `The pod has no owner now. Waiting for its replacement: ${replicas} of 3 replicas are ready.`;
 }
 
-/** A ReplicaSet adopts any pod that matches its selector and has no owner. */
+/**
+ * True if the pod still matches a `shop` ReplicaSet's selector, so that it would be adopted again.
+ */
 function isSelected(view: LabView, { metadata: { labels = {} } }: Pod): boolean {
   return listObjects<ReplicaSet>(view, '/registry/replicasets/default/shop-').some(({ spec }) =>
     Object.entries(spec.selector?.matchLabels ?? {}).every(([key, value]) => labels[key] === value),

@@ -14,7 +14,7 @@ test('a reader who skips ahead is told what is in the way, and can pass a later 
   expect(resultOf(session, 'outage').why).toContain('kubectl apply -f shop.yaml');
   perform(session, ['kubectl apply -f shop.yaml', 'sleep 30']);
 
-  // A typo fails too, but not because the API server is down.
+  // A mistyped command fails too, but must not count as seeing the API server's outage.
   perform(session, [stop('kube-apiserver'), 'sleep 10', 'kubeclt get pods', CURL_SHOP]);
   expect(resultOf(session, 'outage').tasksDone).toBe(1);
   perform(session, ['kubectl get pods', CURL_SHOP, { ...stop('kube-apiserver'), kind: 'start' }]);

@@ -140,7 +140,7 @@ function countRunning({ machines }: Scene): number {
   return machines.reduce((sum, machine) => sum + countShopPods(machine), 0);
 }
 
-/** Only a request for more pods than are running shows a symptom. */
+/** True if the command asks for more pods than are running. Only then does the failure show. */
 function isScaleUp({ code, line, scene }: CommandRecord): boolean {
   const replicas = /kubectl\b.*\bscale\b.*--replicas[= ](\d+)/.exec(line)?.[1];
   return code === 0 && Number(replicas) > countRunning(scene);

@@ -2,7 +2,7 @@ import { checklistStep, CURL_SHOP, serviceTask } from '../essentials/steps.ts';
 import type { LessonText } from '../steps.ts';
 
 const LIST_KEYS = 'ssh cp-1 etcdctl get /registry/pods/default --prefix --keys-only';
-/** In the order in which the chapter introduces them. */
+/** The components, in the order in which the chapter introduces them. */
 const COMPONENTS = [
   'kube-apiserver',
   'haproxy',

@@ -34,7 +34,8 @@ const GET_LEASE = /kubectl\b(?=.*kube-system|.*\s-A\b).*\b(get|describe)\b.*\ble
 const stopLeader: Task = {
   findMissing: ({ scene }, before) => {
     const stopped = hostsWithout(scene, MANAGER).map(({ name }) => name);
-    // The Lease may have moved since the reader looked, so having no leader counts too.
+    // The reader must stop the leader. The Lease may have moved since they looked it up, so any
+    // stop also counts if there is no leader.
     if (stopped.some((name) => [name, undefined].includes(leaderOf(before)))) return undefined;
     if (stopped.length > 0 && leaderOf(scene) === undefined) return undefined;
     return stopped.length === 0 ? '' : 'That one was a standby. Stop the one with the star.';

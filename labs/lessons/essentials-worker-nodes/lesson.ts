@@ -1,7 +1,8 @@
 /**
  * The second Essentials lab. The reader sees the kubelet restart a container, uses a Service, and
  * then loses a worker in stages: first its kubelet, then its power. Either worker will do. Past
- * scenes have no Node objects, so the checks tell `NotReady` from the time without a heartbeat.
+ * snapshots have no Node objects, so the checks infer `NotReady` from how long the kubelet has been
+ * down.
  */
 import type { Scene, MachineSnapshot } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
@@ -150,7 +151,7 @@ function stoppedUs({ isOn, units }: MachineSnapshot): number | undefined {
   return isOn ? units.find(({ name }) => name === 'kubelet')?.stoppedUs : undefined;
 }
 
-/** How long a worker that has power has been without its kubelet. */
+/** How long a powered-on worker's kubelet has been stopped, or undefined if none is stopped. */
 function silenceUs(scene: Scene): number | undefined {
   const stops = workers(scene).flatMap((worker) => stoppedUs(worker) ?? []);
   return stops.length === 0 ? undefined : scene.atUs - Math.min(...stops);

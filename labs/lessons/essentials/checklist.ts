@@ -1,38 +1,43 @@
 /*
- * Turns a list of tasks into a step's check. Progress is worked out afresh from the lab's history
- * and the present, so nothing about it is stored, and a reload or an undo can't put it out of step.
+ * Turns a list of tasks into a step's check. Progress isn't stored. It's recomputed from the lab's
+ * history and current state each time, so it stays correct after a reload or an undo.
  */
 import type { Scene } from '../../observers/scene-shape.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import type { LessonText } from '../steps.ts';
 import { isShopMissing } from './shop.ts';
 
-/** The cluster as a command ended, just before a fault, or now, with the commands so far. */
+/**
+ * A point at which tasks are checked: the end of a command, just before a fault, or the present.
+ */
 export interface Moment extends Pick<LabView, 'scene' | 'commands'> {
   readonly command?: CommandRecord;
 }
 
 export interface Task {
-  /** The command that does the task. Without one, `findMissing` alone decides. */
+  /** Matches the command that completes the task. If omitted, only `findMissing` is checked. */
   readonly isCommand?: (command: CommandRecord) => boolean;
   /**
    * Tells the reader what the task still needs. An empty string means that the task's own text is
    * enough. `before` is the cluster when the previous task was done.
    */
   readonly findMissing?: (moment: Moment, before: Scene) => string | undefined;
-  /** Advice for when `findMissing` has none. */
+  /** Supplies a message to show when `findMissing` returns an empty string. */
   readonly advise?: (view: LabView) => string | undefined;
 }
 
 export interface Checklist {
   readonly tasks: readonly Task[];
-  /** Hosts and components that the step breaks. Any other fault is pointed out to the reader. */
+  /** Matches the hosts and components that the step breaks. The reader is told of other faults. */
   readonly breaks?: RegExp;
   /** Ignores everything that happened before this condition first became true. */
   readonly since?: (scene: Scene) => boolean;
 }
 
-/** The checks of a lab, by step id. Its steps can be done in any order, unless it adds `needs`. */
+/**
+ * Builds a lab's checks from its checklists, which are keyed by step ID. The steps can be done in
+ * any order, unless the lab overrides `needs`.
+ */
 export function checklists(
   words: LessonText,
   lists: Readonly<Record<string, Checklist>>,
@@ -63,7 +68,7 @@ function follow({ since, tasks }: Checklist, view: LabView): { done: number; bef
     for (let task = tasks[done]; task !== undefined; task = tasks[++done]) {
       if (task.isCommand && !(command && task.isCommand(command))) break;
       if (task.findMissing?.(moment, before) !== undefined) break;
-      // One command does one task, even if the next asks for the same command.
+      // A command completes at most one task, even if the next task asks for the same command.
       if (task.isCommand) command = undefined;
       before = moment.scene;
     }
@@ -71,7 +76,10 @@ function follow({ since, tasks }: Checklist, view: LabView): { done: number; bef
   return { done, before };
 }
 
-/** A state that the reader reached and then ended in the diagram still counts. */
+/**
+ * Lists the moments at which to check tasks. These include the state just before each fault, so
+ * that a task counts even if the reader undid it in the diagram without running a command.
+ */
 function momentsOf({ commands, scene: now, scenesBeforeFaults = [] }: LabView): Moment[] {
   const past: Moment[] = [
     ...commands.map((command, at) => ({
@@ -87,7 +95,10 @@ function momentsOf({ commands, scene: now, scenesBeforeFaults = [] }: LabView): 
   return [...past.toSorted((a, b) => a.scene.atUs - b.scene.atUs), { scene: now, commands }];
 }
 
-/** Something left broken from exploring or from a skipped step, which would confuse this one. */
+/**
+ * Returns a message if something that this step doesn't break is off, stopped or frozen. The reader
+ * may have left it that way while exploring, or by skipping a step.
+ */
 function findObstacle(view: LabView, breaks: RegExp | undefined): string | undefined {
   const isUnexpected = (subject: string): boolean => breaks?.test(subject) !== true;
   for (const { isOn, isProxyFrozen, isRuntimeStopped, name, pods, units } of view.scene.machines) {

@@ -29,7 +29,7 @@ export function isSpread({ machines }: Scene): boolean {
 
 /** True if the reader has deleted the Deployment or its Service, or scaled it to zero. */
 export function isShopMissing(view: LabView): boolean {
-  // Objects are read from a running etcd member, so without one nothing is known.
+  // If even the `default` namespace can't be read, etcd is down and we can't tell.
   if (findObject(view, '/registry/namespaces/default') === undefined) return false;
   const replicas = findObject(view, '/registry/deployments/default/shop')?.spec?.['replicas'];
   return !replicas || findObject(view, '/registry/services/specs/default/shop') === undefined;

@@ -14,12 +14,12 @@ export function when(isSo: (scene: Scene) => boolean, message = ''): Condition {
   return ({ scene }) => (isSo(scene) ? undefined : message);
 }
 
-/** Run a command successfully, optionally while a condition holds. */
+/** A task to run a command successfully, optionally while a condition holds. */
 export function run(line: RegExp, findMissing?: Condition): Task {
   return { isCommand: (command) => succeeded(command, line), ...(findMissing && { findMissing }) };
 }
 
-/** Like `run`, but it also counts runs from before the previous task was done. */
+/** Like `run`, but the command also counts if the reader ran it before the previous task. */
 export function haveRun(line: RegExp, times = 1): Task {
   return {
     findMissing: ({ commands }) => {
@@ -30,7 +30,7 @@ export function haveRun(line: RegExp, times = 1): Task {
   };
 }
 
-/** Run a kubectl command and see it fail. */
+/** A task to run a kubectl command that fails. */
 export function seeKubectlFail(findMissing: Condition): Task {
   return {
     isCommand: ({ code, line }) =>
@@ -43,7 +43,7 @@ export function reach(findMissing: Condition): Task {
   return { findMissing };
 }
 
-/** Whether no instance of a control plane component is doing its job. */
+/** True if every instance of a control plane component is stopped or frozen. */
 export function isDown(scene: Scene, component: string): boolean {
   return podsNamed(scene, component).every(({ isFrozen }) => isFrozen);
 }
@@ -52,7 +52,7 @@ export function whileDown(component: string): Condition {
   return when((scene) => isDown(scene, component), `\`${component}\` is running. Stop it first.`);
 }
 
-/** The control-plane nodes that have power, but on which a component doesn't run. */
+/** The powered-on control-plane nodes on which a component is stopped or frozen. */
 export function hostsWithout(scene: Scene, component: string): MachineSnapshot[] {
   return controlPlane(scene).filter(
     ({ isOn, pods }) =>
@@ -61,7 +61,7 @@ export function hostsWithout(scene: Scene, component: string): MachineSnapshot[]
   );
 }
 
-/** Stop one instance of a static pod. */
+/** A task to stop one instance of a static pod. */
 export function stop(component: string): Task {
   return reach(({ scene }) => {
     if (hostsWithout(scene, component).length > 0) return undefined;
@@ -70,7 +70,7 @@ export function stop(component: string): Task {
   });
 }
 
-/** Start a static pod again, and wait until `isWorking`. */
+/** A task to start a static pod again. It's done once `isWorking` returns true. */
 export function start(component: string, isWorking: (moment: Moment) => boolean): Task {
   return reach((moment) => {
     const pods = controlPlane(moment.scene).flatMap((machine) => machine.pods);
@@ -89,7 +89,7 @@ export function countPoweredOff({ machines }: Scene, role: MachineSnapshot['role
   return machines.filter((machine) => machine.role === role && !machine.isOn).length;
 }
 
-/** Exactly `count` hosts of a role are off. */
+/** A condition that holds while exactly `count` hosts with the given role are powered off. */
 export function whileOff(count: number, role: 'control-plane' | 'etcd'): Condition {
   return ({ scene }) => {
     const off = countPoweredOff(scene, role);
@@ -99,7 +99,7 @@ export function whileOff(count: number, role: 'control-plane' | 'etcd'): Conditi
   };
 }
 
-/** Change something while `count` control-plane nodes are off. */
+/** A task to write to the API while `count` control-plane nodes are powered off. */
 export function writeWithout(count: number): Task {
   return {
     ...run(KUBECTL_WRITE, (moment) => {

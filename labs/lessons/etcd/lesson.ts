@@ -38,7 +38,10 @@ const SAFE = '/registry/secrets/default/safe';
 const safeExists = keyExists(SAFE, solutionOf('secret')[0]!);
 const encrypt = solutionOf('encrypt').join('; ');
 
-/** The manifest is kept only while the first holds, so a broken configuration is undone. */
+/**
+ * Encryption at rest is on. The second entry keeps the edited manifest only if the first entry is
+ * met, so a configuration that breaks the API server is undone.
+ */
 const encrypted: readonly Start[] = [
   ensure((view) => isEncrypted(view) && isServing(view.scene), encrypt),
   fileContains('cp-1', manifestPath('kube-apiserver'), '--encryption-provider-config', encrypt),
@@ -86,7 +89,11 @@ const OBJECT_KEY = /\/registry\/([\w.-]+)\/(?:default\/([\w.-]+)|[\w./-]+)/;
 const STILL_THERE =
   '`kubectl` still finds it. Check the key: `etcdctl del` prints 1 if it deleted one.';
 
-/** `etcdctl` also succeeds for a misspelled key. Compaction erases a deleted key's history. */
+/**
+ * True if an `etcdctl` command named a real key. Its exit code isn't enough, because it succeeds
+ * for a misspelled key too. Compaction erases a deleted key's history, so the key also counts if
+ * the reader created an object with that name.
+ */
 function usesStoredKey(view: LabView, command: CommandRecord, verb: RegExp): boolean {
   if (!succeeded(command, verb)) return false;
   const [key = '', resource, name] = OBJECT_KEY.exec(command.line) ?? [];
@@ -119,7 +126,7 @@ function checkDeleteKey(view: LabView): string | undefined {
   if (deleted === -1) return STILL_THERE;
   const asked = commands.slice(deleted).filter(({ line }) => GET.test(line));
   if (asked.length === 0) return 'Now get the object with `kubectl`.';
-  // A list that lacks the object also shows that it's gone.
+  // Accept a `get` that failed, or a listing of all the objects, as proof that the object is gone.
   if (asked.some(({ code, line }) => code !== 0 || GET_ALL.test(line))) return undefined;
   return STILL_THERE;
 }

@@ -11,7 +11,10 @@ const ENCODED = 'dHIwdWI0ZG9y';
 const HOST = 'smtp.example.com';
 const CREATE = /\bcreate\s+(?:(secret)\s+generic|configmap|cm)\s+([\w.-]+)/g;
 
-/** Listed before `leaked`, because it deletes `mailer` along with any copies. */
+/**
+ * Deletes every object that holds the password if the reader has copied it anywhere. That includes
+ * `mailer`, so list this before `leaked`, which creates `mailer` again.
+ */
 export const noCopies: Start = ensure(
   (view) =>
     findCopies(view).every(
@@ -53,14 +56,20 @@ function hasPassword(value: string): boolean {
   return value.includes(PASSWORD) || value.includes(ENCODED);
 }
 
-/** Moving the password to a Secret is tempting, which helps only if Secrets are encrypted. */
+/**
+ * Finds the ConfigMaps and Secrets that contain the password. Secrets are included because moving
+ * the password to one helps only if Secrets are encrypted at rest.
+ */
 function findCopies(view: LabView): ConfigMap[] {
   return ['secrets', 'configmaps']
     .flatMap((resource) => listObjects<ConfigMap>(view, `/registry/${resource}/`))
     .filter(({ data = {} }) => hasPassword(JSON.stringify(data)));
 }
 
-/** A deleted object can't be listed, so its key comes from the command that created it. */
+/**
+ * The etcd keys of the Secrets and ConfigMaps that the reader created. They are taken from the
+ * command history, because the objects may have been deleted since.
+ */
 function createdKeys({ commands }: LabView): string[] {
   return commands.flatMap(({ line }) =>
     [...line.matchAll(CREATE)].map(

@@ -1,4 +1,4 @@
-/** The rack maintenance task. Only a cluster that has shrunk to one member can pass. */
+/** Checks the rack maintenance task, in which the reader must shrink etcd to a single member. */
 import { countServing } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 
@@ -8,7 +8,7 @@ export function checkShrunk({ scene }: LabView): string | undefined {
   const survivor = scene.machines.find(({ name }) => name === 'etcd-1');
   const member = survivor?.units.find(({ etcd, isFrozen }) => etcd && !isFrozen)?.etcd;
   if (member === undefined) return 'etcd isn’t running on `etcd-1`.';
-  // A leader that has just lost its peers takes a moment to step down, so its role isn't enough.
+  // Count the voters, because a leader that has lost its peers keeps its role for a moment.
   if (member.voters.length > 1) {
     return (
       `\`etcd-1\` is one of ${member.voters.length} members, which isn’t a quorum. Power the ` +

@@ -38,7 +38,7 @@ const spread = ensure(
     'kubectl create deployment shop --image=nginx --replicas=3; sleep 10',
 );
 
-/** The solution creates the Deployment, so delete an existing one that isn't on both workers. */
+/** Deletes `shop` unless it runs on both workers, so that the solution can create it again. */
 const noUnspreadDeployment = ensure(
   (view) =>
     workersWithReplicas(view.scene) > 1 ||
@@ -140,7 +140,7 @@ function adviseSpread(scene: Scene): string {
   }
   const copies = scene.machines.flatMap(({ userPods = [] }) => userPods.map(({ count }) => count));
   if (copies.length === 0) return 'No replicas are running. Create a Deployment with three.';
-  // The first of three replicas may start a moment before the others.
+  // While fewer than three are running, the others may still be about to start on the other worker.
   if (Math.max(...copies) < 3) return 'Fewer than three replicas are running. Scale to three.';
   return 'All replicas are on one worker. Delete the pods so that they spread over both.';
 }

@@ -1,4 +1,4 @@
-/* The task: run a pod on a worker that doesn't depend on the control plane. */
+/* The task: run a pod on a worker without relying on the control plane. */
 import type { Pod } from '../../cluster/api/index.ts';
 import { isReady, listObjects } from '../api-objects.ts';
 import { countServing } from '../checks.ts';

@@ -41,7 +41,10 @@ export const lesson: Lesson = {
 const GET_LEASES = /kubectl\b.*\bget\b.*\bleases?\b/;
 const MOVE_LEADER = /etcdctl\b.*\bmove-leader\b/;
 
-/** Listing Leases in `default` succeeds even though there are none, so check the namespace. */
+/**
+ * The reader must list the Leases in `kube-system`. The same command also succeeds in `default`,
+ * where there are none, so the exit code isn't enough.
+ */
 function checkHolder({ commands }: LabView): string | undefined {
   const lists = commands.filter((command) => succeeded(command, GET_LEASES));
   if (lists.some(({ line }) => IN_KUBE_SYSTEM.test(line))) return undefined;
@@ -87,7 +90,7 @@ function checkTaken(
   return `${others.join('')}${advice} \`${holder}\`, which has the active controller manager.`;
 }
 
-/** Whether a node held the Lease until it went down. Assumed true if no command ran before that. */
+/** True if the node held the Lease when it went down, or if no earlier snapshot exists to tell. */
 function heldUntilOut(
   name: string,
   commands: readonly CommandRecord[],

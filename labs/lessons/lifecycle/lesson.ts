@@ -55,14 +55,14 @@ const PREVIOUS_LOG = /kubectl\b.*\blogs\b(?=.*\bdb\b).*\s(-p|--previous)\b/;
 const DELETE_SHOP = /kubectl\b.*\sdelete\s.*\bshop\b(?!.*\bapply\b)/;
 const READ_SLICES = /kubectl\b.*\b(get|describe)\b.*\bendpointslices?\b/;
 
-/** A container that is about to be OOM-killed also runs for a moment. */
+/** The uptime that counts as fixed. Even a container that gets OOM-killed runs for a moment. */
 const STABLE_SECONDS = 5;
 
 function absent(name: string): Start {
   return ensure((view) => !findPod(view, name), `kubectl delete pod ${name} --now`);
 }
 
-/** The pod and the Service in `NAME.yaml` exist, and the pod is ready. */
+/** Starting state: the pod and the Service in `NAME.yaml` exist, and the pod is ready. */
 function serving(name: string): Start[] {
   const apply = `kubectl apply -f ${name}.yaml`;
   const recreate =

@@ -26,7 +26,9 @@ export function checkYourTurn(view: LabView): string | undefined {
   return `nginx was restarted. Now it has to stay up for ${secondsToProve(restarted[0]!)} seconds.`;
 }
 
-/** Longer than a container survives under a probe that always fails. */
+/**
+ * The uptime that proves the liveness probe passes: a failing one restarts the container sooner.
+ */
 function secondsToProve({ spec }: Pod): number {
   const probe = spec.containers[0]!.livenessProbe!;
   const { failureThreshold = 3, initialDelaySeconds = 0, periodSeconds = 10 } = probe;

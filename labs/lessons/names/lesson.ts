@@ -25,7 +25,9 @@ const shop = [
   keyExists(tools.key, run),
 ];
 
-/** The pod's node is only known at run time, so this can't use `frozen`. */
+/**
+ * Freezes a kube-proxy. `frozen` needs a host name, but the pod's node is known only at run time.
+ */
 const asleep = ensure(
   ({ scene }) => scene.machines.some(({ isProxyFrozen }) => isProxyFrozen),
   words.steps[3]!.solution.slice(0, 2).join('; '),
@@ -68,7 +70,7 @@ const LOOK_UP = /\b(nslookup|dig|host)\b/;
 const CLUSTER_NAME = /\b(svc|cluster\.local|10\.96\.0\.10|kube-dns)\b/;
 const READ_LOG = /kubectl\b.*\blogs\b.*(kube-dns|coredns)|crictl\s+logs/;
 const COREFILE = '/registry/configmaps/kube-system/coredns';
-/** A line of the Corefile, as JSON stores it. */
+/** Matches the Corefile's `log` line in JSON-encoded text, where newlines and tabs are escaped. */
 const LOG_PLUGIN = /\\n(\s|\\t)*log\b/;
 const OUTSIDE = /example\.com|kubernetes\.io/;
 
@@ -96,7 +98,7 @@ function checkQuestions(view: LabView): string | undefined {
   if (!view.history?.(COREFILE).some((value) => LOG_PLUGIN.test(value))) {
     return 'CoreDNS doesn’t log queries yet. Add `log` to the Corefile in its ConfigMap.';
   }
-  // The simulated network can't reach that site, so a request fails after its DNS lookup.
+  // Accept exit code 1 too: the DNS lookup works, but the lab can't reach external sites.
   const asked = commands.findIndex(
     ({ code, line }) => code <= 1 && IN_POD.test(line) && OUTSIDE.test(line),
   );
@@ -111,7 +113,7 @@ const isFrozen = ({ scene }: Pick<CommandRecord, 'scene'>): boolean =>
 function checkStale({ commands, scene }: LabView): string | undefined {
   const meanwhile = commands.filter(isFrozen);
   const replaced = meanwhile.findIndex((command) => CHANGE_REPLICAS.test(command.line));
-  // A request to an outside site fails in any case.
+  // Ignore HTTP requests to external sites, which fail in the lab even when DNS works.
   const isFailure = ({ code, line }: CommandRecord): boolean =>
     code !== 0 && IN_POD.test(line) && (LOOK_UP.test(line) || !OUTSIDE.test(line));
   const failed = replaced !== -1 && meanwhile.slice(replaced).some(isFailure);

@@ -10,7 +10,10 @@ export const ALIAS_KEY = '/registry/services/specs/billing/shop';
 
 const REQUEST = /\bexec\b.*\bclient\b.*\b(wget|curl)\b/;
 const SHORT_NAME = /[\s'"](http:\/\/)?shop(:80)?\/?(['"\s]|$)/;
-/** Whatever follows the request decides the line's exit code. Only `grep` fails along with it. */
+/**
+ * Matches a line whose exit code doesn't reflect the request, because another command follows it. A
+ * pipe to `grep` is allowed, since `grep` fails when the request does.
+ */
 const HIDES_RESULT = /\b(wget|curl)\b.*(;|&\s*$|\|(?!\s*grep\b))/;
 const CHANGE = /kubectl\b.*\s(create|apply|delete|edit|patch|replace|expose|run)\b/;
 

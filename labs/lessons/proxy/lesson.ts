@@ -29,7 +29,10 @@ const asleep = frozen('worker-1', 'kube-proxy');
 /** How long a resumed kube-proxy needs to update its rules. */
 const CATCH_UP_US = 5_000_000;
 
-/** If kube-proxy were frozen again before catching up, it would keep rules for deleted pods. */
+/**
+ * Gives a resumed kube-proxy time to update its rules. If the step froze it again too soon, it
+ * would keep the rules for deleted pods.
+ */
 const caughtUp = ensure(({ commands, scene }) => {
   const last = commands.findLastIndex((one) => hasFrozenProxy(one.scene));
   const thawed = commands[last + 1];

@@ -42,7 +42,10 @@ export function readVisits(commands: readonly CommandRecord[]): Visits {
   return { visits, frozen: [...frozen] };
 }
 
-/** Splits a compound line. Only its final exit code is known, so assume that a `kill` succeeded. */
+/**
+ * Splits a compound line into commands. Only the last exit code is known, so an earlier `kill` is
+ * assumed to have succeeded.
+ */
 function takeApart(command: CommandRecord): CommandRecord[] {
   const parts = command.line.split(/;|&&|\|\||\n/);
   return parts.map((line, at) => {

@@ -1,4 +1,6 @@
-/** The canary task. A Service's rules pick among its ready endpoints, so the check counts those. */
+/**
+ * Checks the canary task by counting ready endpoints, since a Service spreads traffic over them.
+ */
 import type { ObjectSnapshot } from '../../observers/scene-shape.ts';
 import { findObject } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
@@ -18,12 +20,12 @@ const isCanary = (pod: ObjectSnapshot): boolean =>
 export function checkCanary(view: LabView): string | undefined {
   const shop = findObject(view, '/registry/deployments/default/shop');
   if (shop === undefined) return 'The Deployment `shop` is missing.';
-  // A rolling update passes through one in four on its way to replacing every pod.
+  // Reject a rolling update, even though one pod in four briefly has the new image during it.
   const image = fieldOf(shop, 'spec.template.spec.containers.0.image');
   if (isCanaryImage(image) && shop.spec?.['paused'] !== true) {
     return 'Changing the Deployment’s image moves all the traffic, not a quarter. Roll it back.';
   }
-  // So does the rollback.
+  // A rollback also has one canary pod in four for a moment, so wait for it to finish.
   if (
     shop.spec?.['paused'] !== true &&
     shop.status?.['updatedReplicas'] !== shop.status?.['replicas']

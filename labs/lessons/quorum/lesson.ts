@@ -99,7 +99,10 @@ function checkCut(view: LabView): string | undefined {
   return 'You wrote on one side of the partition. Now write on the other.';
 }
 
-/** The win was certain if only one other member took part, and it had missed the last write. */
+/**
+ * The reader must force `etcd-3` to win an election, rather than win by luck. The win is certain if
+ * only one other member took part, and that member had missed the last write.
+ */
 function checkRigged({ commands, scene }: LabView): string | undefined {
   const winner = memberOn(scene, 'etcd-3');
   if (winner?.role !== 'leader') return '`etcd-3` isn’t the leader.';
@@ -111,12 +114,13 @@ function checkRigged({ commands, scene }: LabView): string | undefined {
   const voters = ['etcd-1', 'etcd-2'].filter((host) => scenes.some((at) => follows(at, host)));
   const before = commands.filter((command) => !follows(command.scene, 'etcd-3'));
   const write = before.findLast((command) => succeeded(command, PUT))?.scene;
-  // The guided steps also hold such an election, if `etcd-3` is the member that they leave running.
+  // Reject a win left over from the guided steps. They cause the same kind of election if `etcd-3`
+  // happens to be the member that was left running.
   const guided = before.find(isWriteWithoutQuorum);
   if (write && guided && guided.atUs > write.atUs) {
     return '`etcd-3` won as the last member of an earlier step. Force a new election.';
   }
-  // A stopped member shows no revision, so use the last one that it showed.
+  // A stopped member reports no revision, so use the highest one that it reported earlier.
   const revisionOf = (host: string): number =>
     Math.max(0, ...before.map((command) => memberOn(command.scene, host)?.revision ?? 0));
   const wasBehind = (host: string): boolean =>

@@ -39,7 +39,9 @@ export function isStuck(view: LabView): boolean {
   });
 }
 
-/** Events outlive the pods that a rollback deletes. */
+/**
+ * True if a `shop` pod ever failed to pull its image. Uses events, as a rollback deletes the pod.
+ */
 export function hasFailedToPull(view: LabView): boolean {
   const events = listObjects<Event>(view, '/registry/events/default/shop-');
   return events.some(({ message = '' }) => message.startsWith('Failed to pull image'));

@@ -87,7 +87,7 @@ const DELETE_STAGING = /kubectl\b.*\sdelete\b.*\b(ns|namespaces?)\b.*\bstaging\b
 
 const NO_SHOP = 'There is no Deployment `shop`. Create it with four replicas.';
 
-/** The commands from the first successful one that matches onwards. */
+/** The command history, starting at the first successful command that matches `line`. */
 function since(commands: readonly CommandRecord[], line: RegExp): readonly CommandRecord[] {
   const at = commands.findIndex((command) => succeeded(command, line));
   return at === -1 ? [] : commands.slice(at);
@@ -140,7 +140,7 @@ function checkDrain(view: LabView): string | undefined {
   if (budgets.length === 0) return 'No PodDisruptionBudget selects `app=shop` yet.';
   const later = since(view.commands, CREATE_BUDGET);
   if (later.some((command) => succeeded(command, DRAIN))) return undefined;
-  // Mentioning the budget before the first attempt would give away the chapter's prediction.
+  // Don't say that the budget blocks the drain until the reader has tried: they must predict it.
   const hasTried = later.some(({ line }) => DRAIN.test(line));
   if (!hasTried) return 'The budget exists. Now drain `worker-1`.';
   return budgets.some((status) => status['disruptionsAllowed'] === 0)

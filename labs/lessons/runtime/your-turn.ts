@@ -1,6 +1,6 @@
 /*
- * The task: repair an edit to etcd's manifest that has two mistakes. The kubelet's journal reveals
- * the indentation, and only then can the container's log reveal the unit.
+ * The task: repair two mistakes in etcd's manifest. The kubelet's journal reveals an indentation
+ * error. Once that is fixed, the container's log reveals a quota written with an invalid unit.
  */
 import type { Pod } from '../../cluster/api/index.ts';
 import { parseOneYaml } from '../../cluster/encoding/yaml/yaml.ts';
@@ -11,7 +11,7 @@ import type { LabView } from '../lesson.ts';
 import { brokenManifest, type Start } from '../starts.ts';
 
 const FLAG = '--quota-backend-bytes=';
-/** 4 GB and 4 GiB both count. */
+/** The accepted range for the quota, so that both 4 GB and 4 GiB pass. */
 const MIN_BYTES = 4e9;
 const MAX_BYTES = 4 * 1024 * 1024 * 1024;
 

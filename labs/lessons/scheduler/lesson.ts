@@ -50,7 +50,7 @@ const WORKERS = ['worker-1', 'worker-2'];
 const CREATE = /kubectl\b.*\b(run\b|apply\b|create\s+(deploy|-f|--filename))/;
 const GROW = /kubectl\b.*\b(run|apply|create|scale|rollout)\b/;
 const FROM_FILE = /kubectl\b.*\s(-f|--filename)\b/;
-/** A whole CPU or more: `cpu=1`, `"cpu": "1000m"`. */
+/** Matches a request for one CPU or more, such as `cpu=1` or `"cpu": "1000m"`. */
 const PROCESSOR = /\bcpu\W+([1-9]\d*(?![\dm])|[1-9]\d{3,}m)/;
 /** Captures the node name. */
 const NODE_NAME = /\bnodeName\W+([\w.-]+)/;
@@ -180,7 +180,7 @@ function checkStays(view: LabView): string | undefined {
       ? 'The node is cordoned. Create some pods before you uncordon it.'
       : 'No pod was created while the node was cordoned. Cordon it again and create some.';
   }
-  // Until every worker is schedulable, the pods have nowhere to move to.
+  // Seeing that pods don't move proves nothing while a worker is still cordoned.
   if (nodes.length > 0) return `A worker is still cordoned. ${advice}`;
   const isSeen = commands.slice(opened).some((command) => succeeded(command, GET_PODS));
   return isSeen ? undefined : 'The node is uncordoned. Check where the pods are.';

@@ -1,4 +1,7 @@
-/* The task: have the scheduler place a Deployment on the tainted control-plane node, only. */
+/*
+ * Checks the final task. The reader must create a Deployment whose pods the scheduler can place on
+ * the tainted control-plane node and on no other node.
+ */
 import {
   matchesRequiredNodeAffinity,
   type Deployment,

@@ -76,7 +76,7 @@ function checkMember(view: LabView): string | undefined {
 function checkMemberBack(view: LabView): string | undefined {
   const isShort = (command?: CommandRecord): boolean =>
     command !== undefined && countServing(command.scene, 'etcd') < 3;
-  // A member that went down with its node belongs to the later steps.
+  // Ignore a member that went down because its node was powered off. Later steps cover that.
   const lost = view.commands.findIndex(
     (command, at, all) =>
       isShort(command) && !isShort(all[at - 1]) && countPoweredOff(command.scene) === 0,
@@ -84,7 +84,10 @@ function checkMemberBack(view: LabView): string | undefined {
   return lost === -1 ? 'No member has been stopped yet.' : checkRecovered(view, lost);
 }
 
-/** `lost` is the first command that ended during the failure. */
+/**
+ * The reader must list the nodes after undoing the failure, and the control plane must recover.
+ * `lost` is the index of the first command that ended during the failure.
+ */
 function checkRecovered(view: LabView, lost: number): string | undefined {
   const isLook = (command: CommandRecord, at: number): boolean =>
     at >= lost &&
@@ -95,7 +98,10 @@ function checkRecovered(view: LabView, lost: number): string | undefined {
     : (findLoss(view.scene) ?? 'Everything has recovered. List the nodes.');
 }
 
-/** An API server that lost its etcd member also exits for a while, but it keeps its manifest. */
+/**
+ * The reader must stop one API server and list the nodes. An API server also exits when it loses
+ * its etcd member, so only one that is frozen or has no manifest counts as stopped.
+ */
 function checkServer(view: LabView): string | undefined {
   const isOneStopped = (at: Scene): boolean =>
     countServing(at, 'etcd') === 3 && countStopped(at, 'kube-apiserver') === 1;
@@ -147,7 +153,9 @@ function checkBack(view: LabView): string | undefined {
   return lost === -1 ? 'Power off two control-plane nodes first.' : checkRecovered(view, lost);
 }
 
-/** How many the reader has stopped, including one that the kubelet is still shutting down. */
+/**
+ * Counts the instances of a static pod that the reader has stopped, even if still shutting down.
+ */
 function countStopped(scene: Scene, name: string): number {
   return staticPods(scene, name).filter(({ hasManifest, isFrozen }) => !hasManifest || isFrozen)
     .length;

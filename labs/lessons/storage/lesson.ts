@@ -65,7 +65,9 @@ const TAINT = /kubectl\b.*out-of-service(?!\S*-(\s|$))/;
 const PROVISIONER_DOWN =
   'The provisioner isn’t running. Scale `lab-provisioner` in `kube-system` back to one replica.';
 
-/** `prefix` is the start of the object's name, with a dot if it's the whole name. */
+/**
+ * Finds events by the start of their object's name. End `prefix` with a dot to match a whole name.
+ */
 function eventsOf(view: LabView, prefix: string, pattern: RegExp): Event[] {
   const events = listObjects<Event>(view, `/registry/events/default/${prefix}`);
   return events.filter(({ message = '' }) => pattern.test(message));
@@ -84,13 +86,13 @@ function hasMoved(view: LabView, pod: string): boolean {
   );
 }
 
-/** How many of these kinds of command have succeeded, in this order. */
+/** Counts how many of `patterns`, taken in order, are matched by successful commands. */
 function countInOrder({ commands }: LabView, ...patterns: RegExp[]): number {
   let count = 0;
   for (const command of commands) {
     while (count < patterns.length && succeeded(command, patterns[count]!)) {
       count++;
-      // One line may do several things, but a shell session counts only once.
+      // Only a compound line (with `;` or `&`) may match several patterns in a row.
       if (!/[;&]/.test(command.line)) break;
     }
   }

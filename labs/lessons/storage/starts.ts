@@ -40,7 +40,7 @@ function schedulable(node: string): Start {
   return ensure((view) => !findNode(view, node)?.spec?.unschedulable, `kubectl uncordon ${node}`);
 }
 
-/** What every step needs. */
+/** The starting conditions that all steps share. */
 const working: readonly Start[] = [
   ensure((view) => !isOutOfService(view), `kubectl taint node worker-1 ${OUT_OF_SERVICE}-`),
   schedulable('worker-1'),
@@ -59,7 +59,9 @@ const cacheRunning = ensure(
 
 const dbRunning = ensure((view) => isReady(findPod(view, 'db-0')), APPLY_DB);
 
-/** The pods run on worker-1, or did until they were evicted, and worker-2 could take them. */
+/**
+ * Starting state: the named pods are on worker-1, running or evicted, and worker-2 is schedulable.
+ */
 function onWorker1(...names: string[]): Start[] {
   const isThere = (view: LabView, name: string): boolean => {
     const pod = findPod(view, name);
@@ -91,7 +93,10 @@ const ordersSaved = ensure((view) => {
   return volume !== undefined && hasOrders(view, volume);
 }, ADD_ORDER);
 
-/** A volume that the reader reserved could win the new claim. A stale UID releases it. */
+/**
+ * Releases any volume that the reader reserved for `data-db-0`, since the new claim could bind to
+ * it. Setting a stale UID in `claimRef` makes the volume `Released`.
+ */
 const noneReserved = ensure(
   (view) =>
     !listVolumes(view).some(

@@ -22,7 +22,10 @@ export function oldVolumes(view: LabView): PersistentVolume[] {
   });
 }
 
-/** Reads Redis's append-only file on the NFS server, so it works without a running pod. */
+/**
+ * True if the volume holds the `orders` key. It reads Redis's append-only file on the NFS server,
+ * so no pod has to be running.
+ */
 export function hasOrders(view: LabView, { spec }: PersistentVolume): boolean {
   if (!spec.nfs) return false;
   const path = `${spec.nfs.path}/appendonlydir/appendonly.aof.1.incr.aof`;

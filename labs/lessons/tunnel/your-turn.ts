@@ -1,4 +1,4 @@
-/** The firewall task. The check asks what can connect, so any set of rules may pass. */
+/** Checks the firewall task by testing connectivity, so any rules with the right effect pass. */
 import { countServing } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 

@@ -113,7 +113,7 @@ function findOnAny(
   return nodes.map(check).find((message) => message !== undefined);
 }
 
-/** True if a command that matches `later` succeeded, in or after the first that matches `first`. */
+/** True if `first` and then `later` match successful commands. One line may match both. */
 function hasRunAfter({ commands }: LabView, first: RegExp, later: RegExp): boolean {
   const at = commands.findIndex((command) => succeeded(command, first));
   return at !== -1 && commands.slice(at).some((command) => succeeded(command, later));

@@ -1,4 +1,4 @@
-/* How far each node's upgrade has come. Each function returns what is left to do, if anything. */
+/* Checks each node's upgrade. A `check` function returns what is left to do, if anything. */
 import { LATEST_VERSION, packagedBinary } from '../../cluster/machine/packages.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
 import { findObject, succeeded } from '../checks.ts';
@@ -39,7 +39,10 @@ export function checkKubelet(view: LabView, name: string): string | undefined {
   return node.spec?.['unschedulable'] ? `\`${name}\` is still cordoned.` : undefined;
 }
 
-/** On a worker, `upgrade node` rewrites a file with the same text, so only the command shows. */
+/**
+ * Looks for `kubeadm upgrade node` in the command history, because on a worker that command only
+ * rewrites a file with the same text and leaves no other evidence.
+ */
 export function checkWorker(view: LabView, node: string): string | undefined {
   const isOnNode = ({ machine, line }: CommandRecord): boolean =>
     machine === node || line.includes(node) || /worker-[${]/.test(line);

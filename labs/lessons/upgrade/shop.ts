@@ -11,7 +11,9 @@ const readFiles = fileReader(import.meta.url, () =>
 /** Written by files/traffic.sh. */
 const LOG = '/root/traffic.log';
 
-/** A new shop pod is ready after ten seconds, which is longer than an old one keeps serving. */
+/**
+ * A new shop pod takes ten seconds to be ready, and a terminating pod stops serving before that.
+ */
 export const shopFiles = readFiles(
   'shop.yaml',
   'traffic.sh',

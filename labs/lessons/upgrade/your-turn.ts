@@ -1,4 +1,4 @@
-/* Both replicas are on the last worker, so a plain drain takes the shop down. */
+/* The task: upgrade the last worker without downtime, although both shop replicas run on it. */
 import type { Scene } from '../../observers/scene-shape.ts';
 import type { LabView } from '../lesson.ts';
 import { checkDrained, checkWorker } from './nodes.ts';
@@ -10,7 +10,10 @@ export function isAllOnLastWorker(scene: Scene): boolean {
   return countShopPods(scene, 'worker-2') >= 2 && countShopPods(scene, 'worker-1') === 0;
 }
 
-/** An attempt begins when the replicas were last seen together, so earlier failures don't count. */
+/**
+ * Judges only the reader's latest attempt, which starts when both replicas were last seen on the
+ * last worker. Requests that failed before then don't count.
+ */
 export function checkLastWorker(view: LabView): string | undefined {
   const scenes = [...view.commands.map(({ scene }) => scene), view.scene];
   const start = scenes.findLastIndex(isAllOnLastWorker);

@@ -28,7 +28,7 @@ const [create = ''] = words.steps[0]!.solution as string[];
 const spec = deploymentSpec('shop', 'nginx', 3);
 const shop = [working(spec), keyExists(spec.key, `${create}; sleep 10`)];
 
-/** If the reader has already scaled past three, the step's scale-up wouldn't add a pod. */
+/** Scales back to three replicas if the reader has more, so that the step's scale-up adds a pod. */
 const three = ensure(
   ({ commands }) => !(lastReplicas(commands) > 3),
   'kubectl scale deployment shop --replicas=3; sleep 5',
@@ -67,7 +67,8 @@ const isGone = (scene: Scene, name: string): boolean => podsNamed(scene, name).l
 
 function checkWish(view: LabView): string | undefined {
   const { commands, scene } = view;
-  // A line can create the Deployment and still fail, in a later command or by Ctrl-C.
+  // If the Deployment exists, ignore the exit code. The line may have created it and then failed in
+  // a later command, or been interrupted with Ctrl-C.
   const exists = desiredReplicas(view, 'shop') !== undefined;
   const created = commands.findIndex((command) =>
     exists ? CREATE_DEPLOYMENT.test(command.line) : succeeded(command, CREATE_DEPLOYMENT),
@@ -114,7 +115,7 @@ function checkNoNode({ commands, scene }: LabView): string | undefined {
     : 'The scheduler is stopped. Scale to four replicas, then list the pods.';
 }
 
-/** False if the command's `--replicas` is no higher than the previous one. */
+/** True unless the command's `--replicas` is at or below the value that was last requested. */
 function asksForMore(commands: readonly CommandRecord[], asking: CommandRecord): boolean {
   return !(lastReplicas([asking]) <= lastReplicas(commands.slice(0, commands.indexOf(asking))));
 }
@@ -143,7 +144,10 @@ function checkUnnoticed(view: LabView): string | undefined {
     : 'A pod is gone. Now list the pods.';
 }
 
-/** A deletion whose selector matches nothing succeeds too, so compare the running replicas. */
+/**
+ * True if the command at index `at` reduced the number of running replicas. Its exit code isn't
+ * enough, because `kubectl delete` succeeds even when its selector matches no pod.
+ */
 function hasLostPod({ commands, scene }: LabView, at: number): boolean {
   const before = commands[at - 1]?.scene;
   const after = [commands[at]!.scene, commands[at + 1]?.scene ?? scene];
@@ -178,7 +182,8 @@ function checkBack(view: LabView): string | undefined {
     (command, at) => at >= away && succeeded(command, GET_PODS) && isRestored(command.scene),
     isWhole,
   );
-  // Your turn stops the other two again, and a replay runs this check only at its end.
+  // Once the reader has seen all three restored, require only the API server. The final task stops
+  // the other two components again, and a replay runs this check only after that.
   const missing = (isSeen ? ['kube-apiserver'] : parts).find((name) => isGone(scene, name));
   if (missing !== undefined) return `\`${missing}\` isn’t running yet.`;
   if (!isSeen) return 'All three are running. List the pods.';

@@ -1,4 +1,4 @@
-/* The task: hold a Deployment's three replicas at three different stages of being started. */
+/* The task: get each of a Deployment's three replicas stuck at a different stage of starting. */
 import type { Pod } from '../../cluster/api/index.ts';
 import { isOwned, isReady, livePods } from '../api-objects.ts';
 import { desiredReplicas, podsNamed } from '../checks.ts';
@@ -17,7 +17,7 @@ export function checkYourTurn(view: LabView): string | undefined {
     const note = named.length > pods.length ? ' A pod created by hand isn’t a replica.' : '';
     return `\`news\` is scaled to ${wanted}: ${counts}, ${missing} not created.${note}`;
   }
-  // An ordinary scale-up passes through the same counts for a few milliseconds.
+  // The pods must be stuck, because a normal scale-up has the same counts for a few milliseconds.
   const isUp = (name: string): boolean =>
     podsNamed(view.scene, name).some(({ isFrozen }) => !isFrozen);
   const isHeld =

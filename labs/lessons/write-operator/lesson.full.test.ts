@@ -1,4 +1,4 @@
-// One lab goes through the steps in order. Each step refuses wrong operators before a right one.
+// These tests share one lab and run in step order. Each tries faulty operators, then a correct one.
 import { beforeAll, expect, test } from 'vitest';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
 import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
@@ -80,7 +80,7 @@ test('the drill passes an operator that polls instead of watching', () => {
 test('the drill asks the reader to stop and start an operator that it can’t see', async () => {
   const passed = ['define', 'create', 'own', 'status'];
   session = await openSession({ lesson, passed });
-  // pgrep misses a program that is started by its full path, as it does one outside the lab.
+  // pgrep doesn't find a program started by its full path, so this mimics one outside the lab.
   const start = '/usr/bin/node solutions/operator.ts';
   attempt(session, 'drill', [...solutionOf('define'), `${start} &`]);
   expect(attempt(session, 'drill', [`yes '' | ${DRILL}`])).toContain('still running');

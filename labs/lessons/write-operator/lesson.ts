@@ -27,7 +27,7 @@ import { checkYourTurn, START } from './your-turn.ts';
 export const lesson: Lesson = {
   words,
   seed: 'write-operator-1',
-  // The usual `web` pods would look as if they belonged to a Website.
+  // Delete the default `web` pods, which the reader could mistake for a Website's pods.
   topology: withSetup(
     withFiles(stackedTopology(1, 2), exerciseFiles),
     'kubectl delete -f web.yaml',
@@ -50,10 +50,10 @@ export const lesson: Lesson = {
   },
 };
 
-/** This many writes to one Website within this time can only be a loop. */
+/** `HOT_WRITES` writes to one Website within `HOT_SECONDS` mean that the operator is in a loop. */
 const HOT_WRITES = 15;
 const HOT_SECONDS = 6;
-/** Write times are rounded down to a second, so this is at least one second without a write. */
+/** Timestamps are rounded down, so an age of 2 s guarantees a full second without a write. */
 const SETTLED_SECONDS = 2;
 
 function checkDefine(view: LabView): string | undefined {

@@ -36,12 +36,12 @@ export function findHello(view: LabView): Website | string {
   return site ?? 'There is no Website `hello`. Apply `website.yaml`.';
 }
 
-/** Whether anything but kubectl and the control plane has written to it. */
+/** True if the object has a field manager other than kubectl and the control plane. */
 export function isFromProgram({ metadata }: KubeObject): boolean {
   return (metadata.managedFields ?? []).some(({ manager }) => !/^kube(ctl|-)/.test(manager));
 }
 
-/** The latest stored versions of an object, oldest first, even from before a deletion. */
+/** The last `count` versions of an object in etcd, oldest first, including deleted versions. */
 export function versionsOf<T = KubeObject>(view: LabView, key: string, count: number): T[] {
   const values = (view.history?.(key) ?? []).filter((value) => value.startsWith('{'));
   return values.slice(-count).map((value) => JSON.parse(value) as T);

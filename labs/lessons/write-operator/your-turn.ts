@@ -7,7 +7,11 @@ import { checkOwner, findHello, isFromProgram, predatesEdit, versionsOf } from '
 const SERVICE = '/registry/services/specs/default/hello';
 const ECHO_PORT = 5678;
 const VERSIONS_READ = 20;
-/** As in the drill. A slower Service probably came back because a save restarted Node. */
+/**
+ * How long the operator has to recreate a deleted Service, the same limit as in drill.sh. If it
+ * takes longer, the cause was probably not a watch but the reader saving a file, which restarts the
+ * operator.
+ */
 const PROMPT_SECONDS = 15;
 const DELETE = /kubectl\b.*\sdelete\b.*\b(svc|services?)\b/;
 const RESTART = '`pkill node; node --watch operator.ts &`';
@@ -32,12 +36,13 @@ export function checkYourTurn(view: LabView): string | undefined {
   }
   const problem = checkOwner(service, site) ?? checkRouting(view, service);
   if (problem !== undefined) {
-    // Correct code may create a missing Service and never touch an existing one.
+    // The code may be correct by now, but never update a Service that an older version created.
     const leftover =
       ' It’s older than your last edit: delete it to see what your code creates now.';
     return problem + (predatesEdit(view, service) ? leftover : '');
   }
-  // A restart reconciles everything, so it would hide a missing watch.
+  // The deletion must come after the operator's last start. A restart reconciles every Website, so
+  // it would recreate the Service even if the operator didn't watch Services.
   const last = view.commands.findLast(({ line }) => DELETE.test(line) || START.test(line));
   const isRestored = made.some(({ metadata }) => metadata.uid !== service.metadata.uid);
   const createdS = parseTimestamp(service.metadata.creationTimestamp) ?? 0;

@@ -1,6 +1,7 @@
 /*
- * A pod keeps the node that an earlier version of the program chose, in an earlier state of the
- * cluster. The checks only blame the reader's code if neither has changed since the binding.
+ * A pod stays on its node, so a bad placement may be left over from an earlier version of the
+ * reader's scheduler or an earlier state of the cluster. The checks blame the reader's code only if
+ * neither the code nor the cluster has changed since the pod was bound.
  */
 import { parseTimestamp, type Pod } from '../../cluster/api/index.ts';
 import { wallSecondsOf } from '../api-objects.ts';
@@ -11,7 +12,7 @@ import { listNodes, type Finding } from './placement.ts';
 const CHANGE_NODES = /kubectl\b.*\s(cordon|uncordon|drain|taint)\b/;
 const CHANGE_PODS = /kubectl\b.*\s(apply|create|delete|replace|run|scale)\b/;
 
-/** `retry` is the command that replaces the pods. */
+/** Formats the message for a wrong placement. `retry` is the command that recreates the pods. */
 export function explain(view: LabView, finding: Finding, retry: string): string {
   const { advice, problem } = finding;
   const change = findChange(view, finding);
@@ -20,7 +21,7 @@ export function explain(view: LabView, finding: Finding, retry: string): string 
     : `${problem} That’s left over from before ${change}. To test your code, run \`${retry}\`.`;
 }
 
-/** Whether the reader has saved the program, which restarts it, since the first pod was bound. */
+/** True if the reader saved `scheduler.ts`, and so restarted it, after the first pod was bound. */
 export function wasEditedSince(view: LabView, pods: readonly Pod[]): boolean {
   const savedAt = view.modifiedAt?.('workstation', '/root/scheduler.ts') ?? 0;
   return Math.floor(savedAt) > firstBindingOf(pods);

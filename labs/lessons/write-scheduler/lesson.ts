@@ -34,7 +34,7 @@ const usualNodes: readonly Start[] = [
     (view) => listNodes(view).some(({ spec }) => spec?.taints?.some(({ key }) => key === TAINT)),
     `kubectl taint node cp-1 ${TAINT}:NoSchedule`,
   ),
-  // The kubelet rejects pods for five minutes after its disk was full, even when they're bound.
+  // A kubelet rejects even bound pods for five minutes after its disk was full, so wait for that.
   ensure(
     (view) => !listNodes(view).some(hasDiskPressure),
     'kubectl wait --for=condition=DiskPressure=False nodes --all --timeout=6m',
@@ -92,7 +92,7 @@ function checkBind(view: LabView): string | undefined {
     const problem = `There is no node named \`${lost.spec.nodeName}\`.`;
     return explain(view, { pods: [lost], problem }, retry('mine'));
   }
-  // Waiting for the containers also gives a wrong program time to bind the other pod.
+  // Waiting until the pods run also gives a faulty scheduler time to bind the pod it should ignore.
   const isRunning = mine.every(({ status }) => status?.phase === 'Running');
   return findUnscheduled(view, mine) ?? (isRunning ? undefined : 'The `mine` pods are starting.');
 }
@@ -129,7 +129,7 @@ function checkScore(view: LabView): string | undefined {
   }
   const pods = livePods(view, 'spread-');
   if (pods.length < 9) return 'Apply `scheduler-tests/score.yaml`, which has nine replicas.';
-  // A scheduler may or may not count the Job's completed pods.
+  // Accept a spread that is even with or without the Job's completed pods, as either is reasonable.
   const all = livePods(view, '');
   const unfinished = all.filter(({ metadata }) => !metadata.name?.startsWith('batch-'));
   const imbalance = findImbalance(view, pods, all) && findImbalance(view, pods, unfinished);
@@ -137,7 +137,10 @@ function checkScore(view: LabView): string | undefined {
   return finding ? explain(view, finding, retry('spread')) : findUnscheduled(view, pods);
 }
 
-/** Choosing the emptiest node never leaves a chosen one two pods ahead of another. */
+/**
+ * Reports a node that was given one of the `placed` pods and has at least two more pods than the
+ * emptiest node. That can't happen if the scheduler always picks the emptiest node.
+ */
 function findImbalance(
   view: LabView,
   placed: readonly Pod[],

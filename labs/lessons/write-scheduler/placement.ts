@@ -1,4 +1,4 @@
-/* Checks on a test workload's pods that all the steps share. */
+/* Checks of pod placement that all the steps share. */
 import type { Node, Pod } from '../../cluster/api/index.ts';
 import { listObjects } from '../api-objects.ts';
 import { findObject } from '../checks.ts';
@@ -12,7 +12,10 @@ export interface Finding {
   readonly problem: string;
   /** What to change in the code. */
   readonly advice?: string;
-  /** Set if the other pods matter too. Matches the commands that only touch `pods`. */
+  /**
+   * Set if the verdict also depends on other pods. It matches the commands that affect only `pods`,
+   * so that any other change to pods can be detected.
+   */
   readonly ownCommands?: RegExp;
 }
 
@@ -44,7 +47,7 @@ export function findMisplaced(view: LabView, pods: readonly Pod[]): Finding | un
   return undefined;
 }
 
-/** Also refuses pods that got their node without `my-scheduler`. */
+/** Returns a message if a pod has no node yet, or if it bypasses `my-scheduler`. */
 export function findUnscheduled(view: LabView, pods: readonly Pod[]): string | undefined {
   if (pods.some((pod) => pod.spec.schedulerName !== SCHEDULER || isPinned(view, pod))) {
     return `The pods must ask for \`${SCHEDULER}\` and set no \`nodeName\`. Restore the manifest.`;

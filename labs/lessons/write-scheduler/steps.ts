@@ -1,6 +1,9 @@
 import type { LessonText } from '../steps.ts';
 
-/** Two schedulers would compete, so this stops the reader's, and the solution stops itself. */
+/**
+ * The commands that run a reference solution. Two schedulers would compete, so they stop the
+ * reader's scheduler first, and stop the solution after `seconds`.
+ */
 function solveWith(solution: string, manifest: string, seconds = 10): string[] {
   const file = `scheduler-tests/${manifest}.yaml`;
   return [

@@ -33,7 +33,7 @@ export function checkYourTurn(view: LabView): string | undefined {
   }
   const unfinished = findUnscheduled(view, pods) ?? (succeeded < PODS ? progress : undefined);
   if (unfinished !== undefined || !wasEditedSince(view, pods)) return unfinished;
-  // A restart lists the waiting pods again, so it would hide a missing retry.
+  // A restarted scheduler lists the pending pods again, which would hide a missing retry.
   return `The Job finished, but a save restarted your scheduler partway. Run \`${RETRY}\`.`;
 }
 
