@@ -53,7 +53,7 @@ testMistakes(lesson, [
   },
 ]);
 
-test('a duplicate name doesn’t count as an invalid one', async () => {
+test('a create that fails on a duplicate name doesn’t pass the validation step', async () => {
   const { run } = await openLab(lesson);
   const create = (name: string): string => `kubectl create configmap ${name} --from-literal=A_B=c`;
   const read = 'ssh cp-1 etcdctl get /registry/configmaps --prefix --keys-only';

@@ -10,7 +10,7 @@ import { openSession } from '../../host/open-session.ts';
 import { playStep, playUpTo } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
 
-test('step forgotten can be solved after a kubelet kills the untracked pod', async () => {
+test('step "forgotten" can be solved after a kubelet kills the untracked pod', async () => {
   const session = await openSession({ lesson });
   playUpTo(session, 'forgotten', () => undefined);
   const restart = type('ssh worker-2 systemctl restart kubelet; sleep 30')[0]!;
@@ -39,14 +39,14 @@ const save = (file: string): string => `ssh cp-1 etcdctl snapshot save ${file}`;
 /** Lets the revision advance so far that a member restored from the backup can't catch up. */
 const AGE_SNAPSHOT = [powerOn('cp-2'), 'sleep 150', powerOff('cp-2')];
 
-test('the old backup is refused, and the survivor’s data is accepted', async () => {
+test('the last task refuses the old backup and accepts the surviving node’s data', async () => {
   const submit = await startTask(lesson);
   const bumped = `${restore('backup.db', 1)} --bump-revision 1000000000 --mark-compacted`;
   expect(submit(...AGE_SNAPSHOT, save('new.db'), STOP, bumped, START)).toContain('is older than');
   expect(submit(STOP, restore('new.db', 1), START)).toBe('passed');
 });
 
-test('a revision that went backwards needs a bump, or restarted kubelets', async () => {
+test('after a restore lowers the revision, the task passes once the kubelets restart', async () => {
   const submit = await startTask(lesson);
   // Act as a reader who has lost the surviving node's data and has to use the old backup.
   const fromBackup = [STOP, restore('backup.db', 1), START, save('new.db')];

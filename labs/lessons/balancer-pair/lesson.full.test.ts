@@ -4,7 +4,7 @@ import { openLab } from '../../../tests/lessons/step-cases.ts';
 import { testAttempts } from '../../../tests/lessons/your-turn.ts';
 import { lesson } from './lesson.ts';
 
-test('powering off the standby isn’t a failover', async () => {
+test('powering off the standby load balancer doesn’t count as a failover', async () => {
   const { run } = await openLab(lesson);
   expect(run('taken-over', { kind: 'power-off', machine: 'lb-2' }, GET_NODES)).toContain(
     'the standby',

@@ -42,7 +42,7 @@ testNearMisses(lesson, [
   },
 ]);
 
-test('step returned stays open while the website still responds', async () => {
+test('step "returned" doesn’t pass while the website still responds', async () => {
   const session = await openSession({ lesson });
   const runAfter = (kind: 'power-on' | 'power-off', line: string): CommandRecord => {
     session.input({ type: 'fault', fault: { kind, machine: 'lb' } });

@@ -10,7 +10,7 @@ import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
 
-test('access must go to the group, and be read-only', async () => {
+test('the user step passes only if the group is given read-only access', async () => {
   const { run, session } = await openLab(lesson);
   const { solution } = session.lesson.words.steps.find(({ id }) => id === 'user')!;
   const bind = (name: string, flags: string): string =>
@@ -43,7 +43,7 @@ testAttempts(lesson, [
   },
 ]);
 
-test('Solve renews first for a reader who jumped a year too early', async () => {
+test('Solve renews the certificates first if the reader let them expire too early', async () => {
   const session = await openSession({
     lesson,
     passed: ['authorities'],
@@ -53,7 +53,7 @@ test('Solve renews first for a reader who jumped a year too early', async () => 
   expect(explainUnpassedStep(session, 'user')).toBe('');
 });
 
-test('a year that passes after a renewal doesn’t count as an expiry', async () => {
+test('the expiry step doesn’t pass if the certificates were renewed in time', async () => {
   const session = await openSession({
     lesson,
     passed: ['authorities', 'user', 'san'],

@@ -58,7 +58,7 @@ testMistakes(lesson, [
   },
 ]);
 
-test('a selector that matches no pod replaces none', async () => {
+test('deleting with a selector that matches no pod doesn’t pass the replacement step', async () => {
   const { run } = await openLab(lesson);
   const deleteAndList = (app: string): string =>
     `kubectl delete pods -l app=${app}; kubectl get po`;

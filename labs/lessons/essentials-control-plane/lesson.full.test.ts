@@ -5,7 +5,7 @@ import { openSession } from '../../host/open-session.ts';
 import { CURL_SHOP } from '../essentials/steps.ts';
 import { lesson } from './lesson.ts';
 
-test('a reader who skips ahead is told what is in the way, and can pass a later step', async () => {
+test('a reader who skips ahead is told what blocks the step, and can still pass it', async () => {
   const session = await openSession({ lesson });
   const stop = (unit: string) => ({ kind: 'stop', machine: 'cp-1', unit }) as const;
   perform(session, [stop('kube-scheduler'), 'sleep 5']);

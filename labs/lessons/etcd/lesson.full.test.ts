@@ -43,7 +43,7 @@ testNearMisses(lesson, [
   },
 ]);
 
-test('a misspelled key is neither read nor deleted', async () => {
+test('reading or deleting a misspelled key doesn’t pass the step', async () => {
   const { run } = await openLab(lesson);
   const etcdctl = (verb: string, name: string): string =>
     `ssh cp-1 etcdctl ${verb} /registry/configmaps/default/${name}`;

@@ -32,7 +32,7 @@ const sizes: Readonly<Record<string, Size>> = {
 };
 
 /* Every playground cluster is healthy when it opens, and has the size that its ID implies. */
-describe.each(choices)('$id', ({ id, profile, title }) => {
+describe.each(choices)('the playground $id', ({ id, profile, title }) => {
   const lab = findLesson(`playground/${id}`);
 
   test('is a lab without steps', () => {

@@ -5,7 +5,7 @@ import { lesson } from './lesson.ts';
 
 const etcd = (verb: string, n: number): string => `ssh etcd-${n} systemctl ${verb} etcd; sleep 3`;
 
-test('the guided steps don’t rig the election of Your turn', async () => {
+test('an election that etcd-3 won during the guided steps doesn’t pass Your turn', async () => {
   const { run } = await openLab(lesson);
   const put = 'etcdctl put course x';
   const lines = [etcd('stop', 2), put, etcd('stop', 1), put, etcd('start', 2)];

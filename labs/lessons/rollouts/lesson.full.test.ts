@@ -9,7 +9,7 @@ import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
 
-test('two successful updates aren’t a rollback', async () => {
+test('two successful updates don’t count as a rollback', async () => {
   const { run } = await openLab(lesson);
   const update = (tag: string): string =>
     `kubectl set image deploy/shop nginx=nginx:${tag}; sleep 20`;

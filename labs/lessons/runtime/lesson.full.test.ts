@@ -45,7 +45,7 @@ testSolveAfter(lesson, [
   },
 ]);
 
-test('the request has to go to the node whose runtime is stopped', async () => {
+test('a request counts only if it goes to the node whose runtime is stopped', async () => {
   const { run } = await openLab(lesson);
   const stop = 'ssh worker-1 systemctl stop containerd';
   expect(run('no-runtime', stop, 'curl worker-2')).toContain('on that node');

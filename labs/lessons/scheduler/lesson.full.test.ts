@@ -123,7 +123,7 @@ test('after a cordon, the advice is to create pods before uncordoning', async ()
   expect(run('stays', DEPLOY_SHOP)).toContain('Now run `kubectl uncordon worker-1`');
 });
 
-test('pods stay put only once both workers are schedulable again', async () => {
+test('step "stays" passes only once both workers are uncordoned', async () => {
   const { run } = await openLab(lesson);
   expect(run('stays', 'kubectl cordon worker-1 worker-2')).toContain('Both workers are cordoned');
   run('stays', DEPLOY_SHOP);

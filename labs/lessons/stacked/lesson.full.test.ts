@@ -66,7 +66,7 @@ testAttempts(lesson, [
   },
 ]);
 
-test('the card names each obstacle in turn', async () => {
+test('the rejoin task reports each obstacle in turn until the member is back', async () => {
   const run = await startTask(lesson);
   const onCp3 = (line: string): string => `ssh cp-3 "${line}"; sleep 15`;
   const wipe = onCp3('rm -rf /var/lib/etcd/member');

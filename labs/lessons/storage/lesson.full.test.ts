@@ -54,7 +54,7 @@ testAttempts(lesson, [
   },
 ]);
 
-test('step force-delete passes from its link once the node is powered off', async () => {
+test('step "force-delete", opened by its link, passes once the node is powered off', async () => {
   const session = await openSession({ lesson });
   playUpTo(session, 'force-delete', () => undefined);
   const force = 'kubectl delete pod db-0 --force; sleep 15';

@@ -125,7 +125,7 @@ testMistakes(lesson, [
   { step: 'visitor', command: CREATE_WITH_TYPO, advice: TYPO_ADVICE },
 ]);
 
-test('the suggested command fixes the typo', async () => {
+test('the command that the check suggests for a mistyped image fixes the step', async () => {
   const session = await openAfter(lesson, 'wish', CREATE_WITH_TYPO);
   const [, fix] = /Run `(.+)`/.exec(adviceOf(session)!)!;
   followText(session, [{ run: { command: `${fix}; sleep 30; kubectl get pods` } }], 0);
@@ -140,7 +140,7 @@ test('another image that works is accepted, and Solve keeps it', async () => {
   expect(session.commands.filter(({ line }) => line.includes('delete'))).toEqual([]);
 });
 
-test('the card says so when Solve gives up', async () => {
+test('the step’s card tells the reader when Solve has given up', async () => {
   const taint = 'kubectl taint nodes worker-1 worker-2 closed=yes:NoSchedule';
   const session = await openAfter(lesson, 'wish', taint);
   playStep(session, 'wish');

@@ -17,7 +17,7 @@ beforeAll(async () => {
 
 const STOP = 'pkill node; sleep 1';
 
-test('the skeleton and a handmade Deployment don’t count', () => {
+test('the create step rejects the unedited skeleton and a handmade Deployment', () => {
   expect(attempt(session, 'create', ['node operator.ts &'])).toContain('no Deployment `hello`');
   const byHand = 'kubectl create deployment hello --image=nginx';
   expect(attempt(session, 'create', [byHand])).toContain('made with kubectl');
@@ -42,7 +42,7 @@ test('a missing or mistyped owner reference is reported', () => {
 const WATCH_DEPLOYMENTS = '/kube.watch(Deployment/d';
 const TIMESTAMP = 's/observedGeneration:/lastUpdateTime: new Date().toISOString(), &/';
 
-test('a missing status, a missing watch and a hot loop are told apart', () => {
+test('a missing status, a missing watch and a hot loop each get their own advice', () => {
   const clear = `kubectl patch site hello --subresource=status --type=merge -p '{"status":null}'`;
   expect(attempt(session, 'status', [clear])).toContain('no `status.readyReplicas`');
   const scale = solutionOf('status')[1]!;
@@ -66,7 +66,7 @@ test.each([
   expect(attempt(session, 'drill', [start, DRILL, STOP])).toContain(advice);
 });
 
-test('a failed drill isn’t held against an operator that was started since', () => {
+test('an operator started after a failed drill isn’t blamed for that failure', () => {
   expect(attempt(session, 'drill', [runEdited(''), STOP])).toContain('since the last drill');
 });
 
