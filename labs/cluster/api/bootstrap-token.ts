@@ -4,7 +4,7 @@ import type { Secret } from './kinds/secret.ts';
 import { parseTimestamp } from './timestamp.ts';
 
 export const BOOTSTRAP_SECRET_TYPE = 'bootstrap.kubernetes.io/token';
-/** Followed by the token ID. The Secrets are in kube-system. */
+/** A token's Secret is in kube-system, and its name is this prefix plus the token ID. */
 export const BOOTSTRAP_SECRET_PREFIX = 'bootstrap-token-';
 /** Captures the ID and the secret. */
 export const BOOTSTRAP_TOKEN_PATTERN = /^([a-z0-9]{6})\.([a-z0-9]{16})$/;
@@ -24,7 +24,7 @@ export function readTokenField({ data }: Secret, field: BootstrapTokenField): st
   return decodeBase64(data?.[field] ?? '') ?? '';
 }
 
-/** Seconds since 1970: Infinity without an expiration, and 0 if it can't be parsed. */
+/** Returns the expiry time in Unix seconds: Infinity if none is set, and 0 if it's malformed. */
 export function tokenExpiresAt(secret: Secret): number {
   const text = readTokenField(secret, 'expiration');
   return text === '' ? Infinity : (parseTimestamp(text) ?? 0);

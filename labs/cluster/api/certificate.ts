@@ -117,7 +117,7 @@ export function verify(
   return authority ? undefined : 'unknown authority';
 }
 
-/** A certificate without extended key usages, as `openssl x509 -req` signs it, allows all. */
+/** A certificate with no extended key usages (the `openssl x509 -req` default) allows any use. */
 export function allowsClientAuth({ usages }: Certificate): boolean {
   return usages.length === 0 || usages.includes('client auth');
 }

@@ -40,7 +40,7 @@ export function normalizeObject(object: Partial<KubeObject>, kind: Kind): KubeOb
   return hasSpec ? { ...whole, spec: object.spec ?? {} } : whole;
 }
 
-/** Every list and every map of an object's metadata is `omitempty`. */
+/** Drops empty lists and maps, because Go marks all of them `omitempty` in ObjectMeta. */
 function withoutEmpty(metadata: KubeObject['metadata']): KubeObject['metadata'] {
   const isEmpty = (value: unknown): boolean =>
     typeof value === 'object' && value !== null && Object.keys(value).length === 0;

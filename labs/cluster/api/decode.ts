@@ -165,7 +165,7 @@ function isFields(json: unknown): json is Fields {
   return typeof json === 'object' && json !== null && !Array.isArray(json);
 }
 
-/** Keeps a key like `__proto__`, which an assignment would lose. */
+/** Uses `Object.fromEntries`, because a plain assignment would lose a key named `__proto__`. */
 function mapFields(json: Fields, change: (value: unknown) => unknown): Fields {
   return Object.fromEntries(Object.entries(json).map(([key, value]) => [key, change(value)]));
 }
@@ -222,7 +222,7 @@ function timeType(layout: string): CustomUnmarshaler {
 const time = timeType('2006-01-02T15:04:05Z07:00');
 const microTime = timeType('2006-01-02T15:04:05.000000Z07:00');
 
-/** Types with a custom unmarshaler that aren't listed here accept any JSON. */
+/** A type that has a custom unmarshaler in Go but no entry here accepts any JSON. */
 const customUnmarshalers: Readonly<Record<string, CustomUnmarshaler>> = {
   'resource.Quantity': {
     validate: (json) => {

@@ -30,7 +30,7 @@ export function withGoFieldOrder<T extends object>(object: T): T {
   ) as T;
 }
 
-/** Puts the fields listed in `order` first. */
+/** Puts the fields listed in `order` first, and passes each value through `shape`. */
 function arrange(
   fields: Fields,
   order: ReadonlySet<string>,

@@ -15,7 +15,7 @@ export interface Column<T extends KubeObject = KubeObject> {
   readonly type?: 'string' | 'integer' | 'number' | 'boolean' | 'date';
   readonly format?: string;
   readonly description: string;
-  /** 0 is always printed, 1 with `-o wide`. */
+  /** A column with priority 0 is always printed. Priority 1 needs `-o wide`. */
   readonly priority?: number;
   cell(object: T, nowSeconds: number): Cell;
 }
@@ -30,9 +30,7 @@ export interface Subresource {
   readonly rule?: SubresourceRule;
 }
 
-/**
- * Update rules for a subresource that owns a part of the object that ordinary updates can't change.
- */
+/** Update rules for a subresource that is the only way to change some part of an object. */
 export interface SubresourceRule {
   /** Resets everything except the subresource's own part to the values in `old`. */
   prepare(draft: KubeObject, old: KubeObject): void;
@@ -53,7 +51,9 @@ export interface Kind<T extends KubeObject = KubeObject> {
   readonly group: string;
   readonly version: string;
   readonly kind: string;
-  /** Its name in the type tables, where another group or version has a kind of the same name. */
+  /**
+   * The kind's name in the type tables. Set when another group or version uses the same kind name.
+   */
   readonly typeName?: string;
   readonly plural: string;
   readonly singular: string;
@@ -82,9 +82,14 @@ export interface Kind<T extends KubeObject = KubeObject> {
   readonly deprecation?: string;
   /** If unset, stored objects never expire. */
   readonly ttlSeconds?: number;
-  /** Most labs never have one, so its watch cache starts at the first request, not at boot. */
+  /**
+   * Starts the kind's watch cache at the first request instead of at boot. For rarely used kinds.
+   */
   readonly isCachedOnDemand?: boolean;
-  /** The on-demand module with the kind's rules. Until `loadKind` has run, it has only names. */
+  /**
+   * The on-demand module that holds the kind's rules. Until `loadKind` imports it, the kind has its
+   * names but no columns, defaults or validation.
+   */
   readonly module?: RulesModule;
   /** Replaces the type table for CRDs and custom resources. */
   readonly schema?: {
@@ -93,7 +98,7 @@ export interface Kind<T extends KubeObject = KubeObject> {
   };
   /** Set only for custom resources. */
   readonly customListKind?: string;
-  /** Where `/scale` finds the replicas, if not in `spec.replicas`. */
+  /** How `/scale` reads and writes the replica count, for kinds that don't use `spec.replicas`. */
   readonly scale?: {
     read(object: KubeObject): KubeObject;
     write(object: KubeObject, replicas: number): KubeObject;
@@ -207,7 +212,7 @@ export type KindRules<T extends KubeObject = KubeObject> = Omit<KindSpec<T>, key
 
 const incomplete = new Map<Kind, KindNames>();
 
-/** Makes a kind that has only names until `completeKind` adds its rules. */
+/** Creates a placeholder kind with only its names. `completeKind` adds the rules later. */
 export function declareKind<T extends KubeObject>(names: KindNames): Kind<T> {
   const checkName = (): never => {
     throw new Error(`Call loadKind before validating a ${names.kind}.`);

@@ -75,7 +75,7 @@ function checkRequirement(
   return errors;
 }
 
-/** The pod selector of a workload. A ReplicationController's is a plain map of labels. */
+/** Returns a workload's pod selector, converting a ReplicationController's plain label map. */
 export function selectorOf({ kind, spec }: { kind?: string; spec?: object }): MetaSelector {
   const { selector = {} } = (spec ?? {}) as { selector?: object };
   return kind === 'ReplicationController' ? { matchLabels: { ...selector } } : selector;

@@ -1,7 +1,7 @@
 /**
- * Several API servers parse each etcd value, and several informers each watch event. This cache
- * lets them share one result. A hit equals a fresh parse, so it can't change what a lab does, as
- * long as callers never modify what they get.
+ * The size of the parse cache. Every API server parses the same etcd values, and many informers
+ * parse the same watch events, so the cache lets them share one result. This is safe as long as
+ * callers never modify that result.
  */
 const ENTRIES_MAX = 64;
 /** Texts with more characters than this aren't cached, to bound memory use. */
@@ -18,7 +18,7 @@ export function parseShared(text: string): unknown {
   return value;
 }
 
-/** Saves the receivers of `text` from parsing it. `value` must be plain, read-only JSON. */
+/** Caches `value` as the result of parsing `text`. It must be plain JSON and never be modified. */
 export function shareParsed(text: string, value: unknown): void {
   if (text.length > LENGTH_MAX) return;
   values.set(text, value);

@@ -1,7 +1,7 @@
 /*
- * What each stage of the API server did with one request. An observer asks for a log before the
- * request arrives, and each stage then writes its own entry. Other requests have no log, and
- * nothing in the cluster reads one, so a lab runs the same either way.
+ * Records what each stage of the API server did with one request, for display in the UI. A request
+ * has a log only if an observer asked for one before it arrived. Nothing in the cluster reads these
+ * logs, so they can't change how a lab runs.
  */
 
 export const API_STAGES = [
@@ -29,7 +29,9 @@ export class StageLog {
     return this.#entries;
   }
 
-  /** A write that is retried repeats its stages, so an entry replaces those from its stage on. */
+  /**
+   * Adds an entry, dropping any for this or a later stage, because a retried write repeats them.
+   */
   note(stage: ApiStage, outcome: StageEntry['outcome'], detail: string): void {
     const isEarlier = (entry: StageEntry): boolean =>
       API_STAGES.indexOf(entry.stage) < API_STAGES.indexOf(stage);

@@ -154,7 +154,6 @@ export function tooLargeResourceVersion(asked: number, current: number): Status 
   return failure(504, 'Timeout', message, { causes: [cause], retryAfterSeconds: 1 });
 }
 
-/** The response to a successful request that returns no object. */
 export function succeeded(): Status {
   return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 };
 }

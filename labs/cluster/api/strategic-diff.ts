@@ -75,8 +75,9 @@ function diffList(
   if (mergeKey === '') return diffSet(key, before, after, options);
   const keyOf = (item: Json): Json => mergeKeyValueOf(item, mergeKey);
   const of = itemType(innerType(type, key));
-  // Items that share a key (53/UDP and 53/TCP) pair up from the end, because upstream's sort
-  // reverses equal items. That keeps its known bugs when only one of them is added or removed.
+  // Items with the same merge key (53/UDP and 53/TCP) are paired starting from the end, because
+  // upstream's sort reverses equal items. This reproduces upstream's known bugs when only one such
+  // item is added or removed.
   const unpaired = before.toReversed();
   const changed: Json[] = [];
   for (const item of after.toReversed()) {

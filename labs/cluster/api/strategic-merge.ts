@@ -108,7 +108,7 @@ function mergeInOrder(
   merged[field] = inOrder(items, mergeKey, order as Json[], before as Json[]);
 }
 
-/** A patch must list its items in the order of its own `$setElementOrder`. */
+/** Throws unless the patch lists its items in the same order as its `$setElementOrder`. */
 function checkOrder(patch: Json[], order: Json[], mergeKey: string): void {
   if (order.length === 0) return;
   const keys = order.map((item) => mergeKeyValueOf(item, mergeKey));
@@ -121,7 +121,7 @@ function checkOrder(patch: Json[], order: Json[], mergeKey: string): void {
   }
 }
 
-/** Returns a list item's merge key value. Scalars have the merge key '' and are their own key. */
+/** Returns a list item's merge key value. In a list of scalars (merge key ''), that's the item. */
 export function mergeKeyValueOf(item: Json, mergeKey: string): Json {
   if (mergeKey === '') return item;
   return isFields(item) ? (item[mergeKey] ?? null) : null;
@@ -140,7 +140,7 @@ function mergeItems(type: string, mergeKey: string, before: Json[], patch: Json[
   if (mergeKey === '') return [...new Set([...before, ...patch])];
   const isReplaced = patch.some((item) => isFields(item) && item['$patch'] === 'replace');
   let items = isReplaced ? [] : [...before];
-  // Deletions come first wherever they are listed, and remove every item with their key.
+  // Apply deletions first, wherever the patch lists them. Each removes all items with its key.
   for (const item of [...patch.filter(isDeletion), ...patch.filter((one) => !isDeletion(one))]) {
     if (!isFields(item)) throw new MergeError('list element types are not identical');
     const directive = item['$patch'];

@@ -24,11 +24,11 @@ export interface MergeRule {
   readonly retainsKeys?: boolean;
 }
 
-/** The type of an object that a schema describes instead of the table. */
+/** The type name for objects that have an OpenAPI schema instead of an entry in the type table. */
 export const UNSTRUCTURED = 'unstructured';
 
 const shapes = new Map<string, Shape>();
-/** By struct, then by field. */
+/** Merge rules, keyed by struct name and then by field name. */
 const rules = new Map<string, Map<string, MergeRule>>();
 const NO_RULE: MergeRule = {};
 const table = new Map<string, string>();
@@ -54,7 +54,7 @@ export function mergeRuleOf(type: string, field: string): MergeRule {
   return (rules.get(type) ?? rules.get(resolve(type)))?.get(field) ?? NO_RULE;
 }
 
-/** Resolves type aliases. */
+/** Follows type aliases (`= Other` in the type table) to the underlying type. */
 function resolve(type: string): string {
   const fields = readTable().get(type);
   return fields?.startsWith('= ') ? resolve(fields.slice(2)) : type;

@@ -34,13 +34,13 @@ export function withAnnotations<T extends KubeObject>(object: T, added: Record<s
   return { ...object, metadata: { ...object.metadata, annotations } };
 }
 
-/** The old annotation still overrides the field. Returns '' for no class. */
+/** Returns the storage class name, or '' for none. The legacy annotation overrides the field. */
 export function classNameOf(object: PersistentVolume | PersistentVolumeClaim): string {
   const annotated = annotationOf(object, 'volume.beta.kubernetes.io/storage-class');
   return annotated ?? object.spec.storageClassName ?? '';
 }
 
-/** True for a claim that names no class, not even the empty one. */
+/** True if `storageClassName` is unset. An explicit '' asks for no class instead of the default. */
 export function wantsDefaultClass(claim: PersistentVolumeClaim): boolean {
   return claim.spec.storageClassName === undefined && classNameOf(claim) === '';
 }

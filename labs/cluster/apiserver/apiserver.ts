@@ -190,7 +190,6 @@ function* stopSignal(process: Process): Task<void> {
   yield* wait(stopped.changed);
 }
 
-/** Waits up to `DRAIN_US` for in-flight requests to finish. */
 function* drain(server: ApiServer): Task<void> {
   const endUs = server.process.nowUs + DRAIN_US;
   while (server.openRequests > 0 && server.process.nowUs < endUs) {

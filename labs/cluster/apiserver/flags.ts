@@ -11,7 +11,7 @@ import { selectPlugins, type PluginSelection } from './admission/selection.ts';
 import { apiserverFlags } from './flag-table.ts';
 import { listUnmodelled, SKIPPED_MODES } from './startup/unmodelled.ts';
 
-/** Flags that name a file which must exist, although the lab ignores its contents. */
+/** Flags that name a file. The lab checks that the file exists, but ignores its contents. */
 const OTHER_FILE_FLAGS = [
   'authentication-config',
   'oidc-ca-file',
@@ -25,7 +25,6 @@ const OTHER_FILE_FLAGS = [
 
 export type OtherFileFlag = (typeof OTHER_FILE_FLAGS)[number];
 
-/** The API server's configuration, parsed from its flags. */
 export interface ApiServerConfig {
   readonly advertiseAddress: string;
   readonly bindAddress: string;
@@ -49,12 +48,12 @@ export interface ApiServerConfig {
   readonly otherFiles: Readonly<Record<OtherFileFlag, string>>;
   readonly serviceAccountIssuers: readonly string[];
   readonly apiAudiences: readonly string[];
-  /** Signs service account tokens. `serviceAccountKeyFiles` verify them. */
+  /** The private key that signs service account tokens. `serviceAccountKeyFiles` verify them. */
   readonly serviceAccountSigningKeyFile: string;
   readonly serviceAccountKeyFiles: readonly string[];
   readonly tokenAuthFile: string;
   readonly allowsBootstrapTokens: boolean;
-  /** The EncryptionConfiguration, or '' for none. */
+  /** The path of the EncryptionConfiguration, or '' for none. */
   readonly encryptionFile: string;
   readonly reloadsEncryption: boolean;
   /** The client certificate presented to kubelets, and the CA that verifies theirs. */

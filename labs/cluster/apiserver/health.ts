@@ -128,7 +128,6 @@ function listChecks(
   return [...lines, ...warnings].join('');
 }
 
-/** Evaluates a check that depends only on local state. */
 function passesLocalCheck(check: string, state: HealthState): boolean {
   if (check === 'informer-sync') return state.areInformersSynced;
   if (check === 'shutdown') return !state.isShuttingDown;
@@ -144,7 +143,7 @@ function readAll(path: string, name: string): string[] {
 
 /**
  * Probes etcd at most once a second, and returns the cached result in between. Each probe has its
- * own client, so after an outage one can reconnect seconds before the other.
+ * own etcd client, so after an outage the probes can recover seconds apart.
  *
  * Source: factory/etcd3.go `newETCD3ProberMonitor`
  */

@@ -254,7 +254,6 @@ export class ApiServer {
     return { areInformersSynced, areHooksDone: this.#areHooksDone, isShuttingDown };
   }
 
-  /** Dispatches an authorized request to its handler. */
   *#route(request: ApiRequest): Task<ApiReply> {
     const { info } = request;
     const review = info.isResourceRequest ? findReview(info) : undefined;

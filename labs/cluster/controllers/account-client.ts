@@ -11,7 +11,7 @@ import { RestClient, RestError, type RestOptions } from '../client/rest/rest.ts'
 import { HOUR, type Task, type Wait } from '../kernel/index.ts';
 
 const NAMESPACE = 'kube-system';
-/** Tokens last an hour and are renewed after 80% of it. */
+/** Tokens last an hour, and are renewed when 80% of that time has passed. */
 const RENEW_US = 0.8 * HOUR;
 
 /**
@@ -70,7 +70,6 @@ export class AccountClient extends RestClient {
     this.#shared.close();
   }
 
-  /** Requests a new token, and returns the error, if any. */
   *#renew(): Task<string | undefined> {
     const accounts = new ResourceClient<ServiceAccount>(this.#own, serviceAccountKind, NAMESPACE);
     const found = yield* accounts.get(this.#name);

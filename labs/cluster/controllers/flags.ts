@@ -94,7 +94,7 @@ export function parseFlags(argv: readonly string[], version?: string): ManagerOp
     ...readElectionFlags(flags),
     controllers: flags.list('controllers'),
     hasAccounts: flags.is('use-service-account-credentials'),
-    // client-go reads zero as its own defaults.
+    // client-go treats 0 as unset, and uses its own defaults.
     qps: flags.number('kube-api-qps') || 5,
     burst: flags.number('kube-api-burst') || 10,
     serviceAccountKeyFile: flags.text('service-account-private-key-file'),

@@ -59,7 +59,6 @@ export interface ControllerManagerView {
   readonly leader: string;
 }
 
-/** This instance's leader election state. */
 interface Role {
   isLeader: boolean;
   candidate: Candidate | undefined;

@@ -23,7 +23,10 @@ type Trigger = readonly [Kind, (object: KubeObject) => boolean];
 
 const anyCsr: Trigger = [csrKind, () => true];
 const anyToken: Trigger = [secretKind, (secret: Secret) => secret.type === BOOTSTRAP_SECRET_TYPE];
-/** The last token may have been deleted while no controller manager was running. */
+/**
+ * Also start the bootstrap signer if cluster-info has signatures. They need removing if the last
+ * token was deleted while no controller manager was running.
+ */
 const anySignature: Trigger = [
   configMapKind,
   ({ metadata, data = {} }: ConfigMap) =>

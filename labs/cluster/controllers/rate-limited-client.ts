@@ -27,7 +27,7 @@ export class TokenBucket {
   }
 }
 
-/** Shared by all of a process's clients, as the log's own rate limit is. */
+/** Limits how often throttling is logged. All clients in a process share one instance. */
 export interface ThrottleLog {
   readonly log: Klog;
   nextAtUs: number;

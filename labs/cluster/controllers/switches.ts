@@ -5,7 +5,7 @@ const canonicalNames: ReadonlyMap<string, string> = new Map(
   controllerNames.flatMap((names) => names.map((name) => [name, names[0]!] as const)),
 );
 
-/** `*` doesn't include these. */
+/** Controllers that `--controllers=*` doesn't enable. */
 const offByDefault = ['bootstrap-signer-controller', 'token-cleaner-controller'];
 
 function nameOf(word: string): string | undefined {

@@ -17,7 +17,10 @@ import {
 const FORWARD_TIMEOUT_US = 5 * SECOND;
 const READ_TIMEOUT_S = 2;
 const SERVERS_MAX = 15;
-/** Ends a forwarding loop that a real server would follow until it ran out of memory. */
+/**
+ * The lab's limit on concurrent queries. It stops a forwarding loop, which would make a real server
+ * run out of memory.
+ */
 const LAB_CONCURRENT_MAX = 2_000;
 
 /**

@@ -13,8 +13,8 @@ import {
 const DEFAULT_TTL = 3_600;
 
 /**
- * Answers from entries in the Corefile and a hosts file, which the lab reads only once. Without
- * `fallthrough`, every other name in the plugin's zones fails.
+ * The hosts plugin answers from entries in the Corefile and in a hosts file. The lab reads that
+ * file only once. Without `fallthrough`, queries for any other name in the plugin's zones fail.
  *
  * Source: coredns plugin/hosts
  */

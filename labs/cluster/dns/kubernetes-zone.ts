@@ -29,7 +29,7 @@ interface Target {
   readonly port: number | undefined;
 }
 
-/** The cluster as the plugin's options expose it. */
+/** The cluster's objects, plus the plugin options that control which records are served. */
 interface View {
   readonly names: ClusterListers;
   readonly ttl: number;
@@ -88,7 +88,7 @@ export function kubernetesPlugin(
         : recordsOf(view, question, zone);
       if (found === undefined && fallsThrough(directive, question.name))
         return yield* next(request);
-      // Before the first sync, a name that seems to be missing may well exist.
+      // Before the first sync the name may exist but not be cached, so don't answer NXDOMAIN.
       if (found === undefined && !names.hasSynced) return SERVFAIL;
       const alias = found?.find(({ type }) => type === 'CNAME');
       if (alias && question.type !== 'CNAME') {

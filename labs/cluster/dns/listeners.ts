@@ -103,7 +103,8 @@ export class Listeners {
       .filter(({ zone }) => isInZone(name, zone))
       .sort((a, b) => b.zone.length - a.zone.length);
     const { nowUs: startUs, random: shared } = this.#process;
-    // The loop plugin's probe must not shift the random numbers of recorded labs.
+    // The loop plugin's HINFO probe gets its own random generator, so that it doesn't change the
+    // random sequence that saved labs replay.
     const random = question.type === 'HINFO' ? shared.fork(`probe/${startUs}`) : shared;
     const request = { id, question: { ...question, name }, from, startUs, random };
     yield* sleep(random.int(LEAST_WORK_US, MOST_WORK_US));

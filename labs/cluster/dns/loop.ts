@@ -8,7 +8,10 @@ const TIMEOUT_S = 2;
 const SIGHTINGS_MAX = 2;
 const HELP = 'https://coredns.io/plugins/loop#troubleshooting';
 
-/** Asks its own server for a random name at startup, and exits if that query keeps coming back. */
+/**
+ * Detects forwarding loops. At startup it queries its own server for a random name, and exits
+ * CoreDNS if that query keeps coming back.
+ */
 export function loopPlugin({ process, zones: [zone = '.'], port, onStart }: PluginContext): Plugin {
   const random = process.random.fork(`loop/${process.nowUs}`);
   const label = (): string => `${random.int(1e8, 9e8)}${random.int(1e9, 4e9)}`;

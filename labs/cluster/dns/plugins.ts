@@ -9,7 +9,7 @@ export function loadbalancePlugin(): Plugin {
     function* (request) {
       const answer = yield* next(request);
       if (answer.answers.length < 2) return answer;
-      // A CNAME stays ahead of the addresses it leads to.
+      // Keep CNAME records ahead of the addresses they resolve to.
       const left = answer.answers.filter(({ type }) => type !== 'CNAME');
       const answers = answer.answers.filter(({ type }) => type === 'CNAME');
       while (left.length > 0) {

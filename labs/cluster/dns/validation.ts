@@ -9,7 +9,9 @@ type Check = (setting: Setting) => string | undefined;
 interface Syntax {
   readonly args?: Check;
   readonly options?: Readonly<Record<string, Check>>;
-  /** Options, or options with a first argument, that are valid but have no effect in the lab. */
+  /**
+   * Valid options that have no effect in the lab. An entry may include the option's first argument.
+   */
   readonly ignored?: readonly string[];
   readonly unknown?: Check;
   readonly isRepeatable?: boolean;
@@ -191,7 +193,7 @@ function validateOptions({ options }: Directive, syntax: Syntax): string | undef
   let hasFallthrough = false;
   for (const option of options) {
     if (syntax.ignored?.includes(option.name)) continue;
-    // hosts takes unknown lines as entries, but only before `fallthrough`.
+    // The hosts plugin accepts unknown lines as host entries, but only before `fallthrough`.
     const unknown: Check = hasFallthrough ? unknownProperty : (syntax.unknown ?? unexpected);
     const error = (checks.get(option.name) ?? unknown)(option);
     if (error) return error;

@@ -1,7 +1,7 @@
 import type { PrivateKey } from '../api/index.ts';
 import { sha256 } from './sha256.ts';
 
-/** The lab's stand-in for a public key in DER: what its PEM block holds, once decoded. */
+/** The lab's stand-in for a DER-encoded public key: the JSON that its PEM block decodes to. */
 export function encodePublicKeyDer({ keyId }: PrivateKey): string {
   return JSON.stringify({ keyId });
 }

@@ -1,6 +1,6 @@
 /**
- * Files and streams hold text. A byte that isn't valid UTF-8 is kept as this plus its value: a lone
- * surrogate, which no real text contains.
+ * Files and streams in the lab hold strings, not bytes. A byte that isn't valid UTF-8 is stored as
+ * the code point `RAW_BYTE_BASE + byte`. That's a lone surrogate, which real text never contains.
  *
  * Source: PEP 383, `surrogateescape`
  */

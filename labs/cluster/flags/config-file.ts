@@ -4,7 +4,7 @@ import { parseOneYaml } from '../encoding/yaml/yaml.ts';
 export interface ConfigSchema {
   readonly apiVersion: string;
   readonly kind: string;
-  /** The source location by which the real program's errors name its scheme. */
+  /** The Go source location that the real program's errors print as the name of its scheme. */
   readonly scheme: string;
   /** Fields that have an effect in the lab, separated by whitespace. */
   readonly simulated: string;
@@ -15,7 +15,7 @@ export interface ConfigSchema {
 export interface ConfigFile {
   /** The simulated fields that are set. */
   readonly values: ReadonlyMap<string, unknown>;
-  /** Fields that ask for something the lab doesn't simulate. */
+  /** The fields that are set but that the lab doesn't simulate. */
   readonly ignored: readonly string[];
   /** The strict decoder's error, if there are unknown fields. */
   readonly strictError: string | undefined;
@@ -66,7 +66,7 @@ function isObject(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** kubeadm writes out every field with its zero value, which stands for the default. */
+/** Treats zero values as unset, because kubeadm writes a zero value for every field it defaults. */
 function isUnset(value: unknown): boolean {
   if (!value || value === '0s' || value === '0') return true;
   return typeof value === 'object' && Object.values(value).every(isUnset);

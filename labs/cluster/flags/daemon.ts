@@ -2,14 +2,16 @@ import { parseDuration } from './duration.ts';
 import { formatNames, listFlags, type FlagTable } from './flag-table.ts';
 import { parseBool, parseFlags, type ParsedFlags } from './pflag.ts';
 
-/** Describes a daemon's command-line flags. */
 export interface Daemon {
   readonly program: string;
   /** All flags that the real program has. */
   readonly table: FlagTable;
   /** The flags that the lab simulates, with their defaults. */
   readonly modelled: Readonly<Record<string, string>>;
-  /** Unsimulated flags, with the values that the lab's own nodes pass. These cause no warning. */
+  /**
+   * Flags that aren't simulated, each with the value that the lab's own nodes use. Passing that
+   * value causes no warning.
+   */
   readonly usual: Readonly<Record<string, string>>;
 }
 
@@ -32,7 +34,7 @@ export interface DaemonFlags {
   readonly warning: string | undefined;
 }
 
-/** The program exits instead of starting, with `--help` or `--version` output or a usage error. */
+/** Output that the program prints instead of starting: `--help`, `--version` or a usage error. */
 export type EarlyExit = { readonly stdout: string } | { readonly problem: string };
 
 /**
@@ -75,7 +77,7 @@ export function parseDaemonFlags(
   };
 }
 
-/** Source: cmd/kube-apiserver/app/server.go `Args`, which the other components repeat */
+/** Source: cmd/kube-apiserver/app/server.go `Args`. The other components have the same check. */
 export function rejectPositionalArgs(program: string, args: readonly string[]): string | undefined {
   if (args.every((arg) => arg === '')) return undefined;
   const given = args.map((arg) => JSON.stringify(arg)).join(' ');

@@ -1,4 +1,4 @@
-/** What differs between the kubelet configurations that kubeadm writes. */
+/** The values that vary in the KubeletConfiguration that kubeadm writes. */
 export interface KubeletParameters {
   readonly clientCaFile: string;
   readonly clusterDns: string;
@@ -14,15 +14,18 @@ export const defaultKubeletParameters: KubeletParameters = {
   criSocket: 'unix:///var/run/containerd/containerd.sock',
 };
 
-/** Added on prebuilt control-plane nodes, where no pod may land before kubeadm would taint them. */
+/**
+ * Appended to the kubelet config of prebuilt control plane nodes. They register already tainted, so
+ * no pod is scheduled there in the time before kubeadm would add the taint.
+ */
 export const CONTROL_PLANE_TAINT = `registerWithTaints:
 - effect: NoSchedule
   key: node-role.kubernetes.io/control-plane
 `;
 
 /**
- * The KubeletConfiguration that kubeadm writes. It lives here because the kubelet also recognises
- * this text, and skips downloading its validation code for it.
+ * The KubeletConfiguration that kubeadm writes. The kubelet imports it too: when its config file is
+ * exactly this text, it skips loading the validation code.
  */
 export function kubeadmKubeletConfiguration(parameters: KubeletParameters): string {
   return `apiVersion: kubelet.config.k8s.io/v1beta1

@@ -1,6 +1,7 @@
 /**
- * Every field of KubeletConfiguration v1beta1: its path, its Go type, its flag (or `-`), and then
- * `*` if the lab simulates it, or else the value that the lab behaves as if it had.
+ * Every field of KubeletConfiguration v1beta1, one per line: its path, its Go type, its flag (or
+ * `-`) and its status. The status is `*` if the lab simulates the field. Otherwise it's the fixed
+ * value that matches the lab's behaviour.
  *
  * Source: kubernetes/website config-api/kubelet-config.v1beta1.md; cmd/kubelet/app/options
  */

@@ -5,7 +5,7 @@ import { fieldTable } from './kubelet-field-table.ts';
 export interface Field {
   readonly type: string;
   readonly flag: string | undefined;
-  /** `*` for a simulated field, or else the value that the lab behaves as if it had. */
+  /** `*` if the field is simulated. Otherwise, the fixed value that matches the lab's behaviour. */
   readonly assumed: string;
 }
 

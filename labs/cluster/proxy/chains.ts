@@ -117,7 +117,10 @@ function externalLinesOf(rule: ServiceRule, pods: AddressRange | undefined): Lin
   return lines;
 }
 
-/** Each rule's probability is 1 over the backends left (1/3, 1/2, 1), so all are equally likely. */
+/**
+ * Builds the rules that pick a backend. Each rule matches with probability 1/n, where n is the
+ * number of backends left (1/3, 1/2, 1), so all backends are equally likely.
+ */
 function choiceOf(
   { affinitySeconds, name }: ServiceRule,
   chain: string,

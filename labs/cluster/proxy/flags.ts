@@ -19,7 +19,7 @@ export interface ProxyOptions {
   readonly kubeconfig: string;
   /** The node name. If empty, the hostname is used. */
   readonly node: string;
-  /** The pod CIDR, which tells pod traffic from external traffic. */
+  /** The pod CIDR, used to distinguish pod traffic from external traffic. */
   readonly clusterRange: AddressRange | undefined;
   readonly minSyncUs: number;
   readonly hasLocalhostNodePorts: boolean;
@@ -29,7 +29,7 @@ export interface ProxyOptions {
   readonly strictError: string | undefined;
 }
 
-/** The command line parsed, but the configuration is unusable. */
+/** The flags are valid, but the resulting configuration isn't. */
 export interface InvalidConfig {
   readonly failure: string;
 }

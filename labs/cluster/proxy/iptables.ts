@@ -20,7 +20,10 @@ export interface NodeState {
   readonly hasLocalhostNodePorts?: boolean;
   readonly addresses: readonly string[];
   readonly random: Random;
-  /** By rule and client IP. It outlives the rules, which are replaced whenever endpoints change. */
+  /**
+   * Session affinity entries, keyed by rule and client IP. They're kept outside the rules, which
+   * are replaced whenever endpoints change.
+   */
   readonly sticky: Map<string, AffinityEntry>;
   nowUs(): number;
 }

@@ -60,7 +60,7 @@ function* run(process: Process, options: ProxyOptions, log: Klog): Task<string> 
   const sticky: NodeState['sticky'] = new Map();
   const picksSeed = backendPicksSeed(process);
   let written: readonly ServiceRule[] | undefined;
-  // Two syncs may follow each other at once (`burstSyncs`); a third waits for `minSyncPeriod`.
+  // Allow a burst of two syncs (`burstSyncs`). A third must wait for `minSyncPeriod`.
   let [earlierUs, lastUs] = [-minSyncUs, -minSyncUs];
   for (;;) {
     if (unwritten === 0) yield* wait(changed.changed);
@@ -95,7 +95,10 @@ function write(
 
 export const proxyImages = releaseImages(NAME, kubeProxy);
 
-/** Seeds the choice of each connection's backend. A replay reuses the saved lab's process ID. */
+/**
+ * Returns the seed for choosing each connection's backend. The seed includes the process ID, so a
+ * replay uses the ID recorded in the saved lab in order to choose the same backends.
+ */
 function backendPicksSeed({ argv, host, kernel, pid }: Process): string {
   const own = `${host.bootCount}/${pid}`;
   const start = kernel.decisions.decide(`backend-picks/${host.name}`, own, () => true);

@@ -24,7 +24,6 @@ export interface ServiceRule {
   readonly protocol: string;
   readonly externalIPs: readonly string[];
   readonly backends: readonly Backend[];
-  /** The backends on this node. */
   readonly localBackends: readonly Backend[];
   /** The ClientIP session affinity timeout, or undefined without affinity. */
   readonly affinitySeconds: number | undefined;
@@ -67,7 +66,7 @@ function ruleOf(
       (one) => (one.name ?? '') === name && (one.protocol ?? 'TCP') === protocol,
     )?.port;
     if (target === undefined) return [];
-    // Further addresses of an endpoint have no defined meaning, and kube-proxy skips them.
+    // Like kube-proxy, use only an endpoint's first address. Any others have no defined meaning.
     return (endpoints ?? []).flatMap(({ addresses, conditions = {}, nodeName = '' }) =>
       addresses.slice(0, 1).map((address) => ({ address, port: target, nodeName, conditions })),
     );

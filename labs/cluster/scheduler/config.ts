@@ -11,7 +11,7 @@ import { SCHEDULER_NAME } from './scheduler.ts';
 export interface SchedulerConfig {
   /** The file's leader election settings as flags. Flags on the command line override them. */
   readonly flags: readonly string[];
-  /** Replaces `--kubeconfig`, even if it's empty. */
+  /** The file's kubeconfig path. It overrides `--kubeconfig`, even when empty. */
   readonly kubeconfig: string;
   readonly schedulerNames: readonly string[];
   readonly warning: string | undefined;

@@ -26,7 +26,7 @@ export interface SchedulerOptions extends ElectionOptions {
   readonly securePort: number;
   /** An unschedulable pod is retried after this long, even without a relevant event. */
   readonly forgottenUs: number;
-  /** The values of `spec.schedulerName` it's responsible for. */
+  /** The `spec.schedulerName` values that this scheduler handles. */
   readonly schedulerNames: readonly string[];
   /** Log lines about settings that have no effect in the lab. */
   readonly warnings: readonly string[];

@@ -22,7 +22,10 @@ export interface Decision {
   readonly rejections: ReadonlyMap<string, Rejection>;
 }
 
-/** A nominated node that still fits wins without scoring, so the preemption isn't wasted. */
+/**
+ * Filters and scores the nodes for one pod. If the pod still fits its nominated node, that node
+ * wins without scoring, so that the earlier preemption isn't wasted.
+ */
 export function decide(cycle: Cycle, nominatedNode?: string): Decision {
   const judged = judgeAll(cycle);
   const filter = createFilter(cycle, judged);
@@ -44,8 +47,9 @@ export function decide(cycle: Cycle, nominatedNode?: string): Decision {
 }
 
 /**
- * Nominated pods of equal or higher priority hold their place on a node. The pod must also fit
- * without them, because they may end up elsewhere and so can't satisfy its pod affinity.
+ * Builds the node filter for a pod. The pod must fit alongside any pods of equal or higher priority
+ * that are nominated to the node. It must also fit without them, because they may end up elsewhere
+ * and so can't be relied on for pod affinity.
  *
  * Source: `RunFilterPluginsWithNominatedPods`
  */
@@ -64,7 +68,9 @@ export function createFilter(cycle: Cycle, judged: readonly Judged[] = judgeAll(
   };
 }
 
-/** The same attempt with a what-if version of one node. */
+/**
+ * Returns a copy of the cycle with one node replaced, to test a hypothetical change to that node.
+ */
 export function replaceNode(cycle: Cycle, node: NodeInfo): Cycle {
   return { ...cycle, nodes: cycle.nodes.map((old) => (old.name === node.name ? node : old)) };
 }

@@ -79,7 +79,6 @@ export class NodeInfo {
     if (pod && this.#pods.delete(uid)) this.#count(pod, -1);
   }
 
-  /** A copy of the node with additional pods. */
   with(pods: readonly Pod[]): NodeInfo {
     return new NodeInfo(this.node, [...this.pods, ...pods]);
   }

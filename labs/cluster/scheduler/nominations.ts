@@ -1,7 +1,7 @@
 import type { Pod } from '../api/index.ts';
 
 /**
- * Pending pods that are waiting for their victims to exit, with the node each was promised.
+ * Tracks the nominated node of each pod that is waiting for its preemption victims to exit.
  *
  * Source: pkg/scheduler/backend/queue/nominator.go
  */
@@ -21,7 +21,7 @@ export class Nominations {
     return this.#byUid.get(uid)?.node ?? '';
   }
 
-  /** '' clears the nomination. Returns true if that releases room on a node. */
+  /** Sets the nominated node, or clears it for ''. Returns true if that frees room on a node. */
   set(pod: Pod, node: string): boolean {
     const { uid = '' } = pod.metadata;
     const before = this.nodeOf(pod);

@@ -26,7 +26,7 @@ export interface Cycle {
 
 /** The scheduler's view of claims, volumes and classes. See volumes/index.ts. */
 export interface Volumes {
-  /** Why the pod's claims rule out every node. */
+  /** Returns the reason if the pod's claims make it unschedulable on every node. */
   preFilter(pod: Pod): string | undefined;
   checkExclusive(cycle: Cycle): FilterFailure | undefined;
   filter(pod: Pod, node: NodeInfo): FilterFailure | undefined;
@@ -53,9 +53,9 @@ export interface PodEvaluator {
 export interface Plugin {
   readonly name: string;
   readonly weight: number;
-  /** The events that requeue a pod this plugin rejected. */
+  /** The cluster events that requeue a pod after this plugin has rejected it. */
   readonly wakes: readonly ClusterEvent[];
-  /** True if a change to one node can change the verdict on another. */
+  /** True if a change to one node can change this plugin's result for other nodes. */
   readonly spansNodes?: boolean;
   judge(cycle: Cycle): PodEvaluator;
 }

@@ -29,7 +29,9 @@ export interface NoPreemption {
 export const PREEMPTION_REASON = 'PreemptionByScheduler';
 const NOT_HELPFUL = unschedulableAndUnresolvable('Preemption is not helpful for scheduling');
 const NO_VICTIMS = unschedulableAndUnresolvable('No preemption victims found for incoming pod');
-/** Makes every priority positive, so that another victim never lowers the sum. */
+/**
+ * Added to each victim's priority to make it non-negative, so that more victims never cost less.
+ */
 const PRIORITY_OFFSET = 0x8000_0000;
 
 /** Finds the node where deleting lower-priority pods makes room at the lowest cost. */
@@ -74,8 +76,8 @@ function isBeingPreempted({ metadata, status }: Pod): boolean {
 }
 
 /**
- * Removes every lower-priority pod, then puts back as many as possible: first those a budget
- * protects, then the most important.
+ * Chooses the victims on one node. It removes every lower-priority pod, then adds back as many as
+ * still fit, starting with those a PodDisruptionBudget protects and then the most important.
  */
 function selectVictims(
   cycle: Cycle,

@@ -36,7 +36,10 @@ export class SchedulingQueue {
   readonly #process: Process;
   readonly #active = new Map<string, QueuedPod>();
   readonly #unschedulable = new Map<string, QueuedPod>();
-  /** Preemptors whose victims are still being deleted. Another attempt would pick more. */
+  /**
+   * UIDs of pods whose preemption victims are still being deleted. These pods aren't retried yet,
+   * because another attempt would choose more victims.
+   */
   readonly #held = new Set<string>();
   readonly #changed = new Condition();
 

@@ -21,8 +21,8 @@ export function affectsScheduling(old: Node, node: Node): boolean {
 }
 
 /**
- * One plugin that might change its verdict is enough. The attempt may fail on another plugin, and
- * the pod's event then names that reason.
+ * Whether a change could make any plugin that rejected the pod accept it. The retry may still fail
+ * on a different plugin, in which case the pod's event reports the new reason.
  */
 export function shouldRequeue(
   { event, node, old }: Change,

@@ -43,7 +43,7 @@ const CYCLE_US = MILLISECOND;
 const FLUSH_US = 30 * SECOND;
 /** The message of plugins/dynamicresources `PostFilter`, which runs before preemption. */
 const NO_CLAIMS = 'no new claims to deallocate';
-/** That plugin's message if another plugin's `PreFilter` has rejected the pod. */
+/** The dynamicresources plugin's message when another plugin's `PreFilter` has rejected the pod. */
 const NO_STATE = 'not found';
 
 /**
@@ -142,7 +142,8 @@ export class Scheduler {
     if (!this.#names.includes(pod.spec.schedulerName ?? SCHEDULER_NAME)) return;
     if (pod.metadata.deletionTimestamp !== undefined) return this.#dequeue(pod);
     if (pod.spec.schedulingGates?.length) return;
-    // A new leader restores nominations from pod status. From then on, its own state is newer.
+    // Read the nomination from the pod's status only when first seeing the pod, as a new leader
+    // does. After that, the scheduler's own record is more recent.
     if (!old) this.#nominate(pod, pod.status?.nominatedNodeName ?? '');
     this.#queue.set(pod, isRelabelled || !isSame(old?.spec, pod.spec));
   }
@@ -158,7 +159,7 @@ export class Scheduler {
     this.#nominate(pod, '');
   }
 
-  /** To other pods, a nomination that ends looks like a pod leaving the node. */
+  /** Sets or clears a nomination. If that frees room, pods are requeued as for a pod deletion. */
   #nominate(pod: Pod, node: string): void {
     if (this.#nominations.set(pod, node)) this.#requeue({ event: 'pod-deleted' });
   }
@@ -181,7 +182,8 @@ export class Scheduler {
 
   *#schedule(popped: QueuedPod): Task<void> {
     if (this.#shouldSkip(popped.pod)) return;
-    // An update since the pod was popped has queued it again. This attempt covers that update.
+    // The pod may have been updated and requeued since it was popped. Schedule its latest version,
+    // and drop the duplicate queue entry.
     const pod = this.#latest(popped.pod)!;
     const queued = { ...popped, pod };
     this.#queue.delete(pod);
@@ -218,7 +220,7 @@ export class Scheduler {
     const { name, namespace, uid } = pod.metadata;
     const own =
       feasible.length === 1 ? best[0]! : kernel.keyed.of(`node/${uid}`, random).pick(best);
-    // A DaemonSet's pod names its node, so there is nothing to record.
+    // A DaemonSet pod is pinned to its node, so the choice needn't be recorded for replays.
     if (controllerOf(pod)?.kind === 'DaemonSet') return own;
     const find = (wanted: string) => feasible.find((node) => node.name === wanted);
     const key = `node/${namespace}/${name}`;
@@ -255,7 +257,9 @@ export class Scheduler {
     return known?.metadata.deletionTimestamp !== undefined || !known || this.#snapshot.has(pod);
   }
 
-  /** The pod's latest cached version, or undefined if it was deleted or replaced by a namesake. */
+  /**
+   * The pod's latest cached version, or undefined if it was deleted or recreated with a new UID.
+   */
   #latest({ metadata: { name = '', namespace, uid } }: Pod): Pod | undefined {
     const known = this.#pods.lister.get(name, namespace);
     return known?.metadata.uid === uid ? known : undefined;
@@ -305,7 +309,7 @@ export class Scheduler {
     const outranked = (this.#nominations.byNode.get(node) ?? []).filter((other) => {
       return priorityOf(other) < priorityOf(pod);
     });
-    // Clear lower-priority nominations. Those pods' next attempts update their status.
+    // Clear the nominations of lower-priority pods. Their next attempt updates their status.
     for (const other of outranked) this.#nominations.set(other, '');
     this.#queue.wake((other) =>
       outranked.some(({ metadata }) => metadata.uid === other.pod.metadata.uid),

@@ -36,7 +36,6 @@ export class Snapshot {
     return [...this.#pods.values()].some((pods) => pods.has(uid));
   }
 
-  /** Adds or updates a bound or assumed pod. */
   setPod(pod: Pod): void {
     const { nodeName = '' } = pod.spec;
     const pods = this.#pods.get(nodeName) ?? new Map<string, Pod>();

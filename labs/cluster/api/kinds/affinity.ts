@@ -40,10 +40,7 @@ export interface Affinity {
   podAntiAffinity?: PodAffinity;
 }
 
-/**
- * A topology spread constraint: how evenly pods must be spread across zones, nodes or other
- * domains.
- */
+/** Limits how unevenly pods may be spread across zones, nodes or other topology domains. */
 export interface SpreadConstraint {
   maxSkew: number;
   topologyKey: string;

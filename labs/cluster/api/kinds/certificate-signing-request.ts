@@ -30,7 +30,7 @@ export interface CertificateSigningRequest extends KubeObject {
     signerName?: string;
     expirationSeconds?: number;
     usages?: string[];
-    /** The API server sets these four to the identity of the creator. */
+    /** The API server fills `username`, `uid`, `groups` and `extra` from the creator's identity. */
     username?: string;
     uid?: string;
     groups?: readonly string[];
@@ -118,7 +118,7 @@ function prepareForApproval(draft: Csr, old: Csr): void {
   draft.status = { ...old.status, conditions: draft.status?.conditions ?? [] };
 }
 
-/** A signer can't approve or deny. */
+/** Keeps the stored approval conditions, so that a signer can't approve or deny via `/status`. */
 function prepareForStatus(draft: Csr, old: Csr): void {
   copyField(old, draft, 'spec');
   const conditions = [

@@ -75,7 +75,6 @@ function checkRestartPolicy(container: Container, at: string): FieldError[] {
 
 const NOT_EPHEMERAL = 'cannot be set for an Ephemeral Container';
 
-/** Fields that are forbidden on ephemeral containers. */
 const ephemeralForbiddenFields = [
   ...(['ports', 'resources', 'resizePolicy', 'restartPolicy', 'restartPolicyRules'] as const),
   ...(['livenessProbe', 'readinessProbe', 'startupProbe', 'lifecycle'] as const),
@@ -156,7 +155,6 @@ function checkPorts({ ports = [] }: Container, at: string): FieldError[] {
   return errors;
 }
 
-/** Rejects duplicate host ports across the containers. */
 function checkHostPorts(containers: readonly Container[], path: string): FieldError[] {
   const taken = new Set<string>();
   return containers.flatMap(({ ports = [] }, index) =>

@@ -13,7 +13,7 @@ import { checkJobSpec } from './job-validation.ts';
 import { setTemplateDefaults } from './pod-defaults.ts';
 import { templateColumns } from './pod-template.ts';
 
-/** The lab has no time zone database, so it checks only the form of a name. */
+/** The lab has no time zone database, so it checks only that a zone name looks valid. */
 const AREAS = 'Africa|America|Antarctica|Asia|Atlantic|Australia|Etc|Europe|Indian|Pacific|US';
 const TIME_ZONE = new RegExp(`^(UTC|GMT|[CEW]ET|(${AREAS})/[\\w/+-]+)$`);
 

@@ -118,7 +118,7 @@ export function isEstablished({ status }: CustomResourceDefinition): boolean {
   return conditions.some((one) => one.type === 'Established' && one.status === 'True');
 }
 
-/** What a client needs to call one version of a custom resource. */
+/** Builds the `Kind` that a client uses to call one version of a custom resource. */
 export function customKindOf(crd: CustomResourceDefinition, version: string): Kind {
   const { group, scope } = crd.spec;
   const names = crd.status?.acceptedNames?.kind ? crd.status.acceptedNames : crd.spec.names;
@@ -132,7 +132,10 @@ export function customKindOf(crd: CustomResourceDefinition, version: string): Ki
   });
 }
 
-/** One served version, which is enough to reach every object. Undefined if none is served. */
+/**
+ * Returns the `Kind` of the first served version, or undefined if none is served yet. Every version
+ * exposes the same objects, so one is enough.
+ */
 export function servedKindOf(crd: CustomResourceDefinition): Kind | undefined {
   const version = isEstablished(crd) ? crd.spec.versions.find(({ served }) => served) : undefined;
   return version && customKindOf(crd, version.name);

@@ -166,7 +166,7 @@ function compareKinds(a: Kind, b: Kind): number {
   return rank(a) - rank(b) || (a.plural < b.plural ? -1 : Number(a.plural > b.plural));
 }
 
-/** Sorted in discovery order. */
+/** The built-in kinds, in the order that discovery lists them. */
 export const kinds: readonly Kind[] = [
   configMapKind,
   endpointsKind,
@@ -205,10 +205,10 @@ export const kinds: readonly Kind[] = [
   ...inertKinds,
 ].sort(compareKinds);
 
-/** What discovery lists. A group's preferred version comes first. */
+/** The built-in and derived kinds that discovery lists, with preferred versions first. */
 export const listedKinds: readonly Kind[] = [...kinds, ...derivedKinds].sort(compareKinds);
 
-/** Everything that has a URL, including what discovery doesn't list. */
+/** Every kind that the API server serves, including the one hidden from discovery. */
 export const servedKinds: readonly Kind[] = [...listedKinds, usageMarkerKind];
 
 export function findResource(group: string, version: string, plural: string): Kind | undefined {
@@ -223,7 +223,10 @@ export function kindOf({ apiVersion, kind: name }: KubeObject): Kind | undefined
   });
 }
 
-/** An object's type in the type table. A custom kind has none, even if it is named `Service`. */
+/**
+ * Returns the name of an object's type in the type table. Custom resources get `UNSTRUCTURED`, even
+ * if their kind has a built-in name such as `Service`.
+ */
 export function typeNameOf({ apiVersion, kind }: Pick<KubeObject, 'apiVersion' | 'kind'>): string {
   const known = kindOf({ apiVersion, kind, metadata: {} });
   const isTyped = known ? known !== crdKind : !apiVersion.includes('.');

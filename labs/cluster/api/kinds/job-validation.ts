@@ -140,8 +140,8 @@ function checkResized({ completions, parallelism }: JobSpec, old: JobSpec): Fiel
 }
 
 /**
- * The template's scheduling constraints and resources are mutable while the Job is suspended and
- * has no active pods.
+ * A Job's scheduling constraints and resources may change only while it is suspended and has no
+ * active pods.
  *
  * Source: strategy.go `shouldAllowMutablePodTemplate`
  */

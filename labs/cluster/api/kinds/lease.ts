@@ -9,7 +9,7 @@ export interface Lease extends KubeObject {
   spec?: {
     holderIdentity?: string;
     leaseDurationSeconds?: number;
-    /** This and `renewTime` have microsecond precision. */
+    /** `acquireTime` and `renewTime` have microsecond precision. */
     acquireTime?: string;
     renewTime?: string;
     leaseTransitions?: number;

@@ -95,7 +95,9 @@ export const nodeKind: Kind<Node> = defineKind<Node>({
   ],
 });
 
-/** The `metadata.taints` path in errors matches upstream: core/validation `validateNodeTaints`. */
+/**
+ * Errors name `metadata.taints` instead of `spec.taints`, as upstream's `validateNodeTaints` does.
+ */
 function checkTaints(taints: readonly Taint[]): FieldError[] {
   const pairs = new Set<string>();
   return taints.flatMap((taint, index) => {

@@ -34,7 +34,6 @@ export const persistentVolumeClaimKind: Kind<PersistentVolumeClaim> =
     module: 'storage-kinds',
   });
 
-/** The names of the claims that a pod's volumes refer to. */
 export function claimNamesOf({ spec }: { readonly spec: PodSpec }): string[] {
   return spec.volumes?.flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? []) ?? [];
 }

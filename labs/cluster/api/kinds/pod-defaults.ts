@@ -20,7 +20,7 @@ export function setTemplateDefaults({ spec }: Pick<Pod, 'spec'>): void {
   spec.dnsPolicy ??= 'ClusterFirst';
   spec.securityContext ??= {};
   spec.schedulerName ??= 'default-scheduler';
-  // `serviceAccount` is a deprecated alias, and loses if the two disagree.
+  // `serviceAccount` is a deprecated alias. If the two differ, `serviceAccountName` wins.
   const account = spec.serviceAccountName || spec.serviceAccount;
   if (account) Object.assign(spec, { serviceAccountName: account, serviceAccount: account });
   for (const volume of spec.volumes ?? []) setVolumeDefaults(volume);

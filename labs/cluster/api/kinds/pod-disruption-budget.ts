@@ -7,7 +7,7 @@ import { matchesLabels } from '../selector.ts';
 import { ageColumn, budgetDescriptions as about, nameColumn } from './column-table.ts';
 import { checkAtMost100Percent } from './field-checks.ts';
 
-/** Limits how many of an application's pods voluntary disruptions can take down at once. */
+/** Limits how many of an application's pods can be down at once due to evictions. */
 export interface PodDisruptionBudget extends KubeObject {
   spec?: {
     minAvailable?: number | string;
@@ -20,7 +20,7 @@ export interface PodDisruptionBudget extends KubeObject {
 
 export interface BudgetStatus {
   observedGeneration?: number;
-  /** Eviction times, by pod name, of evicted pods whose deletion the controller hasn't seen yet. */
+  /** Maps pod name to eviction time, until the controller sees that the pod was deleted. */
   disruptedPods?: Record<string, string>;
   disruptionsAllowed: number;
   currentHealthy: number;

@@ -57,7 +57,6 @@ export function checkWorkload(
   return errors;
 }
 
-/** Applies pod validation to a pod template. */
 export function checkTemplate(
   { metadata = {}, spec }: PodTemplate,
   at = 'spec.template',

@@ -50,7 +50,6 @@ function checkHostNetwork({ containers, hostNetwork }: PodSpec): FieldError[] {
   );
 }
 
-/** Validates the enum fields. */
 function checkEnums({ dnsPolicy, preemptionPolicy, restartPolicy }: PodSpec): FieldError[] {
   const preemptions = ['PreemptLowerPriority', 'Never'];
   return [
@@ -156,7 +155,7 @@ function checkUpdate(spec: PodSpec, old: PodSpec): FieldError[] {
   return isKept ? errors : [...errors, forbiddenField('spec', ONLY_THESE)];
 }
 
-/** An update may add tolerations, but may change only `tolerationSeconds` of existing ones. */
+/** An update may add tolerations. In an existing one, only `tolerationSeconds` may change. */
 function checkKeptTolerations(spec: PodSpec, old: PodSpec): FieldError[] {
   const withoutTime = ({ tolerationSeconds: _seconds, ...rest }: Toleration): object => rest;
   const present = (spec.tolerations ?? []).map(withoutTime);

@@ -134,7 +134,7 @@ export const serviceKind: Kind<Service> = defineKind<Service>({
   },
 });
 
-/** The cluster has only IPv4. A headless Service without a selector may have any family. */
+/** The cluster is IPv4-only. Headless Services without a selector are exempt from this check. */
 function checkFamilies(spec: ServiceSpec): FieldError[] {
   if (spec.type === 'ExternalName' || (spec.clusterIP === 'None' && !spec.selector)) return [];
   if (spec.ipFamilyPolicy === 'RequireDualStack') {

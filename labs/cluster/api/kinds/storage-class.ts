@@ -1,7 +1,7 @@
 import { declareKind, type Kind } from '../kind.ts';
 import type { KubeObject } from '../object.ts';
 
-/** Names the provisioner that creates volumes for a claim, and their settings. */
+/** Names the provisioner that creates volumes for claims, and the settings of those volumes. */
 export interface StorageClass extends KubeObject {
   provisioner?: string;
   parameters?: Record<string, string>;

@@ -3,8 +3,8 @@ import { isDnsSubdomain } from '../name-rule.ts';
 import { ageColumn, nameColumn } from './column-table.ts';
 
 /**
- * Records that an on-demand kind has been written to. Components watch this one collection instead
- * of dozens of empty ones. It isn't listed in discovery.
+ * A marker object, created on the first write to a kind that loads on demand. Components watch
+ * these markers instead of watching dozens of empty collections. Discovery doesn't list this kind.
  *
  * Real Kubernetes has no such kind and watches every collection from the start.
  */

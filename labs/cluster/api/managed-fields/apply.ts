@@ -7,7 +7,6 @@ import { intersection, isEmpty, pathsOf, union, without, type FieldSet } from '.
 import { isEntryOf, makeEntry, setEntries, type Writer } from './track-write.ts';
 import { mergeApplied, pruneFields } from './merge-applied.ts';
 
-/** A server-side apply request. */
 export interface Applied {
   readonly object: KubeObject;
   readonly by: Writer;

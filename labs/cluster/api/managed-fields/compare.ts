@@ -164,7 +164,7 @@ function collectValue(
   const grain = granularityOf(type, struct, field);
   if (grain.is === 'fields' && isFields(value)) {
     const isBare = Object.keys(value).length === 0;
-    // Go always has structs such as `spec`, so an empty one has no owner.
+    // Structs such as `spec` always exist in Go, so no manager owns an empty one.
     if (isBare) return alwaysThere.test(type) ? undefined : {};
     return collect(value, type, grain.typeOf, skipped, grain.isMap);
   }

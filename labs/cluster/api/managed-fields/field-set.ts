@@ -90,7 +90,6 @@ export function covers(set: FieldSet | undefined, other: FieldSet): boolean {
   return true;
 }
 
-/** Whether the two sets intersect. */
 export function intersects(set: FieldSet, other: FieldSet): boolean {
   for (const name in other) {
     const [one, two] = [set[name], other[name]!];

@@ -4,7 +4,7 @@ import { parseQuantity } from '../quantity.ts';
 /** Quantities by resource name, such as `{ cpu: '500m' }`. */
 export type Amounts = Readonly<Record<string, string>>;
 
-/** In thousandths. */
+/** Parses a quantity into thousandths of a unit. An invalid quantity counts as 0. */
 export function valueOf(quantity = '0'): bigint {
   return parseQuantity(quantity) ?? 0n;
 }
@@ -53,7 +53,10 @@ export function pickAmounts(amounts: Amounts, isKept: (name: string) => boolean)
   return Object.fromEntries(Object.entries(amounts).filter(([name]) => isKept(name)));
 }
 
-/** The containers and sidecars together, or the peak during initialization if that is higher. */
+/**
+ * Returns a pod's total requests or limits: the sum over its containers and sidecars, or the peak
+ * during initialization if that is higher.
+ */
 export function totalOf(spec: PodSpec, side: 'requests' | 'limits'): Amounts {
   const of = ({ resources }: Container): Amounts => resources?.[side] ?? {};
   const larger = (x: bigint, y: bigint): bigint => (x > y ? x : y);

@@ -9,7 +9,7 @@ export function requirementsOf({ spec }: ResourceQuota): ScopeRequirement[] {
   return [...listed, ...(spec.scopeSelector?.matchExpressions ?? [])];
 }
 
-/** Whether an object counts against a quota. One without scopes covers every object. */
+/** Whether an object counts against a quota. A quota without scopes covers every object. */
 export function isInScope(quota: ResourceQuota, object: KubeObject): boolean {
   return requirementsOf(quota).every((requirement) => {
     if (object.kind === 'Pod') return matchesPod(requirement, object as Pod);
@@ -45,7 +45,7 @@ function matchesName({ operator, values = [] }: ScopeRequirement, name = ''): bo
   return values.includes(name) === (operator === 'In');
 }
 
-/** Looks through the required and preferred terms of both affinity and anti-affinity. */
+/** Whether any pod affinity or anti-affinity term sets `namespaces` or `namespaceSelector`. */
 function namesNamespaces(value: unknown): boolean {
   if (Array.isArray(value)) return value.some(namesNamespaces);
   if (!isFields(value)) return false;

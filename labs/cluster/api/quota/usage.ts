@@ -6,7 +6,9 @@ import { canonicalAmounts, totalOf, type Amounts } from './amounts.ts';
 
 const COMPUTE = /^(cpu|memory|ephemeral-storage)$/;
 
-/** The quota resources of a kind, besides `count/RESOURCE`, which every kind has. */
+/**
+ * The resource names that a quota can limit for each kind, besides the generic `count/RESOURCE`.
+ */
 const specialNames: Readonly<Record<string, RegExp>> = {
   pods: /^(pods|(\w+\.)?(cpu|memory|ephemeral-storage|hugepages-.+)|requests\..+\/.+)$/,
   services: /^services(\.nodeports|\.loadbalancers)?$/,
@@ -41,7 +43,10 @@ export function usageOf(kind: Kind, object: KubeObject, nowSeconds = 0): Amounts
   }
 }
 
-/** A pod that is stuck terminating on a lost node must not block its replacement forever. */
+/**
+ * A pod past its deletion grace period counts as ended. Otherwise a pod stuck on a lost node would
+ * hold its quota forever and block its replacement.
+ */
 function hasEnded({ metadata, status }: Pod, nowSeconds: number): boolean {
   if (status?.phase === 'Succeeded' || status?.phase === 'Failed') return true;
   const deletedAt = parseTimestamp(metadata.deletionTimestamp) ?? Infinity;
@@ -52,7 +57,7 @@ function podUsage({ spec }: Pod): Amounts {
   return { pods: '1', ...computeUsage(totalOf(spec, 'requests'), totalOf(spec, 'limits')) };
 }
 
-/** Translates a container's resource names into those of a quota. */
+/** Converts requests and limits to quota resource names, such as `requests.cpu`. */
 export function computeUsage(requests: Amounts = {}, limits: Amounts = {}): Amounts {
   const usage: Record<string, string> = {};
   for (const [name, quantity] of Object.entries(requests)) {

@@ -1,4 +1,4 @@
-// The objects that CSI drivers and their sidecars would use.
+// Rules for the CSI kinds, which CSI drivers and their sidecars use on a real cluster.
 import { required } from '../field-error.ts';
 import { nameColumn } from '../kinds/column-table.ts';
 import {

@@ -1,4 +1,4 @@
-// Dynamic resource allocation.
+// Rules for the kinds of Dynamic Resource Allocation (DRA).
 import { column, countAt, defineRules, fieldColumn, read, type PathRules } from './paths.ts';
 
 function requestRules(spec: string): PathRules {

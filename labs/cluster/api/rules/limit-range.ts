@@ -49,7 +49,7 @@ export const limitRangeRules: KindRules<LimitRange> = {
     }),
 };
 
-/** The default limit falls back to the maximum, and the request to that limit or the minimum. */
+/** Defaults a container's limit to `max`, and its request to that limit or else to `min`. */
 function setItemDefaults(item: LimitRangeItem): void {
   if (item.type === 'Container') {
     item.default = { ...item.max, ...item.default };

@@ -1,5 +1,5 @@
-// Rules for kinds that no component reads, and that therefore have no TypeScript interface. The
-// object was decoded against its schema, so a field that is present has the right type.
+// Helpers for writing rules by field path. They serve the kinds that no component reads, which have
+// no TypeScript interface. Objects are decoded first, so any field present has the right type.
 import { required, type FieldError } from '../field-error.ts';
 import type { Cell, Column, KindRules } from '../kind.ts';
 import { ageColumn, nameColumn } from '../kinds/column-table.ts';
@@ -19,7 +19,10 @@ export function countAt(object: object, path: string): number {
   return read<unknown[]>(object, path)?.length ?? 0;
 }
 
-/** The paths that `spec.rules[].host` stands for. A step that ends in `?` is skipped if absent. */
+/**
+ * Expands a pattern such as `spec.rules[].host` into one path per list item. A step that ends in
+ * `?` is optional: if the object lacks it, no paths are returned for it.
+ */
 export function expand(object: object, pattern: string): string[] {
   const match = /^(.*?)(\[\]|\?)(.*)$/.exec(pattern);
   if (!match) return [pattern];

@@ -1,4 +1,4 @@
-// Two older kinds that hold a pod template.
+// Rules for ReplicationController and PodTemplate.
 import { required } from '../field-error.ts';
 import type { KindRules } from '../kind.ts';
 import { nameColumn } from '../kinds/column-table.ts';
@@ -34,7 +34,7 @@ export const replicationControllerRules: KindRules<ReplicationController> = {
     if (Object.keys(spec.selector ?? {}).length === 0) spec.selector = { ...labels };
     metadata.labels ??= { ...labels };
   },
-  // Unlike a ReplicaSet's, the selector can be changed.
+  // A ReplicationController's selector is mutable, unlike a ReplicaSet's.
   validate: ({ spec }) => [
     ...checkNotNegative(spec.replicas, 'spec.replicas'),
     ...checkNotNegative(spec.minReadySeconds, 'spec.minReadySeconds'),

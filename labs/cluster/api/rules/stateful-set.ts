@@ -111,7 +111,10 @@ function checkClaimTemplates({ volumeClaimTemplates = [] }: Spec): FieldError[] 
   );
 }
 
-/** Containers may mount the volumes that the controller will add to each pod. */
+/**
+ * Adds a volume for each claim template, as the controller will, so that validation accepts mounts
+ * of those volumes.
+ */
 function withClaimVolumes({ template, volumeClaimTemplates = [] }: Spec): PodTemplate {
   const names = new Set(volumeClaimTemplates.map(({ metadata }) => metadata.name ?? ''));
   const volumes = [

@@ -109,7 +109,10 @@ export function checkClaimSpec(spec: ClaimSpec, at: string): FieldError[] {
   ];
 }
 
-/** The binder may fill in the volume and the class, once. A bound claim may ask for more space. */
+/**
+ * A claim's spec is immutable, except that an unset volume name or class may be filled in, and a
+ * bound claim may request more storage.
+ */
 function checkClaimUpdate(spec: ClaimSpec, old: PersistentVolumeClaim): FieldError[] {
   const isBound = old.status?.phase === 'Bound';
   const fixedPart = (one: ClaimSpec): object => ({

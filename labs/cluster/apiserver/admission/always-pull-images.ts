@@ -14,7 +14,8 @@ export const alwaysPullImages: Plugin = {
     if (subresource !== '') return undefined;
     const containers = containersOf(object as Pod);
     const known = old ? containersOf(old as Pod).map(({ image }) => image) : [];
-    // The pull policy is immutable, so rewriting it would block every update of an older pod.
+    // Skip updates that add no new image. The pull policy is immutable, so changing it would make
+    // every update of a pod that predates this plugin fail.
     if (containers.every(({ image }) => known.includes(image))) return undefined;
     for (const container of containers) container.imagePullPolicy = 'Always';
     return undefined;

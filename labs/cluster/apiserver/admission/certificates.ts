@@ -13,7 +13,7 @@ import { deny, type Admission, type Plugin } from './plugin.ts';
 
 const kinds = [csrKind.kind];
 
-/** Approvers trust these fields, so the client's values are replaced. */
+/** Overwrites a new CSR's requester fields with the authenticated user, as approvers trust them. */
 export const csrRequester: Plugin = {
   name: 'CSR requester',
   kinds,
@@ -58,7 +58,7 @@ export const certificateSubjectRestriction: Plugin = {
   },
 };
 
-/** The user needs the verb on this signer, or on all signers of its domain. */
+/** Requires the `approve` or `sign` permission on the CSR's signer, or on `DOMAIN/*`. */
 function checkSigner(admission: Admission, verb: 'approve' | 'sign'): Status | undefined {
   const { object, admissionContext, user } = admission;
   const signer = (object as CertificateSigningRequest).spec?.signerName ?? '';

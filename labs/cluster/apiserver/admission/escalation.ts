@@ -39,7 +39,10 @@ export const escalation: Plugin = {
   },
 };
 
-/** The garbage collector must be able to update any role. Source: `IsOnlyMutatingGCFields` */
+/**
+ * Blanks the fields that the garbage collector changes, so that its updates skip the escalation
+ * check. Source: `IsOnlyMutatingGCFields`
+ */
 function withoutGcFields(object: KubeObject): KubeObject {
   const metadata = { ...object.metadata, ownerReferences: [], finalizers: [], managedFields: [] };
   return { ...object, metadata };
@@ -54,7 +57,7 @@ function checkRole(admission: Admission): Status | undefined {
   const { kind, name, namespace, object, old } = admission;
   if (mayAll(admission, 'escalate', kind.plural, name, namespace)) return undefined;
   const refusal = checkHeld(admission, (object as Role).rules ?? []);
-  // An aggregation rule can collect any other role's permissions.
+  // An aggregation rule can pull in any role's permissions, so using one requires cluster-admin.
   const aggregates = [object, old].some((role) => (role as ClusterRole)?.aggregationRule);
   if (refusal || !aggregates || !checkHeld(admission, fullAuthority)) return refusal;
   return deny(admission, 'must have cluster-admin privileges to use the aggregationRule');

@@ -81,7 +81,7 @@ export function* admit(
     const before = stages && mutating.includes(plugin) && JSON.stringify(object);
     const refusal = yield* plugin.admit(admission);
     if (refusal) {
-      // Upstream, the escalation check belongs to RBAC.
+      // Report an escalation under the authorization stage, because upstream checks it in RBAC.
       if (plugin === escalation)
         stages?.note('authorization', 'refused', 'You can’t grant more than you have');
       else stages?.note(stage, 'refused', describeRefusal(plugin, refusal));
@@ -90,7 +90,7 @@ export function* admit(
     if (before && before !== JSON.stringify(object)) changedBy.push(plugin.name);
   }
   stages?.note(stage, 'passed', describePass(phase, changedBy));
-  // Components write all the time, and nobody reads their warnings.
+  // Skip warnings for system components, which write constantly and never show them.
   if (phase === 'afterValidation' && !user.name.startsWith('system:')) {
     warnings.push(...checkIgnoredFields(typeNameOf(object), object, old));
     warnings.push(...(kind.schema?.warningsOf?.(object) ?? []));

@@ -11,8 +11,8 @@ import { deny, type Plugin } from './plugin.ts';
 const permanentNamespaces = new Set(['default', 'kube-system', 'kube-public']);
 
 /**
- * Rejects writes to missing namespaces, creates in terminating ones, and deletion of the system
- * namespaces.
+ * Rejects writing to a missing namespace, creating objects in a terminating namespace, and deleting
+ * a system namespace.
  *
  * Source: apiserver admission/plugin/namespace/lifecycle
  */
@@ -33,7 +33,6 @@ export const namespaceLifecycle: Plugin = {
   },
 };
 
-/** The 403 for creating an object in a terminating namespace. */
 export function namespaceTerminating(of: GroupResource, name: string, namespace: string): Status {
   const what = `unable to create new content in namespace ${namespace}`;
   const refusal = forbidden(of, name, `${what} because it is being terminated`);

@@ -9,7 +9,7 @@ import type { CacheOf } from '../authorization/index.ts';
 import { storageKey, type Storage } from '../storage/storage.ts';
 import type { AdmissionContext } from './plugin.ts';
 
-/** How admission plugins reach kinds whose watch cache may not have started. */
+/** Lets admission plugins read and write on-demand kinds, whose watch cache may not be running. */
 export function onDemandAccess(
   storage: Storage,
   cacheOf: CacheOf,

@@ -20,15 +20,15 @@ export interface AdmissionContext {
   /** Lists a kind's objects from the watch cache. */
   listKnown<T extends KubeObject>(kind: Kind<T>): readonly T[];
   /**
-   * Lists an on-demand kind in one namespace, or in all for ''. It reads etcd, but only if the
-   * cluster has used the kind.
+   * Lists the objects of an on-demand kind in one namespace, or in all namespaces if that's ''. It
+   * skips the etcd read if the cluster has never had an object of the kind.
    */
   listUsed<T extends KubeObject>(
     kind: Kind<T>,
     namespace: string,
     deadlineUs: number,
   ): Task<readonly T[] | Status>;
-  /** Writes a status as the server itself. Returns undefined if the object has changed. */
+  /** Writes an object with a new status straight to etcd. Returns undefined on a conflict. */
   writeStatus(
     kind: Kind,
     object: KubeObject,
@@ -49,7 +49,6 @@ export interface Admission {
   readonly name: string;
   /** The incoming object or, for a delete, the stored one. */
   readonly object: KubeObject;
-  /** The stored object, if there is one. */
   readonly old: KubeObject | undefined;
   /** The request's deadline, in virtual time. */
   readonly deadlineUs: number;

@@ -84,7 +84,7 @@ function surgePods(kind: string, object: KubeObject): number {
   return surge > 0 ? Math.min(Math.ceil(surge), replicas) : 0;
 }
 
-/** True if the object's pods already count as those of its owner or its scale target. */
+/** True if the object's pods are already counted under its owner or its scale target. */
 function isCountedElsewhere(kind: string, object: KubeObject): boolean {
   if (kind === 'ReplicaSet') return controllerOf(object)?.kind === 'Deployment';
   return kind === 'HorizontalPodAutoscaler';
@@ -103,7 +103,7 @@ function requestedByOthers({ kind: own, name, namespace, admissionContext }: Adm
     for (const object of objects) {
       const { metadata } = object;
       if (kind === own.kind && metadata.name === name && metadata.namespace === namespace) continue;
-      // An object written straight to etcd was never validated.
+      // The count may not be a number, because an object written straight to etcd skips validation.
       if (!isCountedElsewhere(kind, object)) total += Number(requestedPods(kind, object)) || 0;
     }
   }

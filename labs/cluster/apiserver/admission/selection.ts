@@ -22,7 +22,7 @@ export interface PluginSelection {
   readonly enabled: ReadonlySet<string>;
   /** Why the API server refuses to start. */
   readonly errors: readonly string[];
-  /** A log line for the named plugins that the lab doesn't have. */
+  /** A log line about plugins that the flags name but the lab doesn't simulate. */
   readonly warning: string | undefined;
 }
 

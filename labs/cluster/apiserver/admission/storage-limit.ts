@@ -3,19 +3,19 @@ import { deny, type Admission, type Plugin } from './plugin.ts';
 
 export const PODS_MAX = 3_000;
 
-/** The limit applies to each kind separately. */
+/** The default maximum number of objects per kind. */
 const OBJECTS_MAX = 5_000;
 const OBJECTS_MAX_BY_KIND: Readonly<Record<string, number>> = {
   Pod: PODS_MAX,
   Event: 20_000,
-  // Each of these adds other objects, or work on every node.
+  // These kinds have lower limits, because each object creates other objects or work on every node.
   CustomResourceDefinition: 200,
   Namespace: 500,
   Node: 500,
   Service: 500,
 };
 
-/** For all objects as stored in etcd. Events have a separate allowance of the same size. */
+/** The maximum total size of all objects in etcd. Events have a separate limit of the same size. */
 const STORED_MIB_MAX = 16;
 
 /**

@@ -73,8 +73,9 @@ export function authentication(
 }
 
 /**
- * A real server tries the front proxy's CA first, so under kubeadm a bad certificate is reported
- * twice. Adds the reasons for a failure to `errors`.
+ * Authenticates a client certificate, adding the reasons for a failure to `errors`. A real server
+ * tries the front proxy's CA before the client CA, so under kubeadm it reports a bad certificate
+ * twice.
  */
 function readCertificate(
   peer: Certificate,

@@ -49,9 +49,9 @@ export interface Claims {
 }
 
 export interface TokenSettings {
-  /** All are accepted, and the first goes into new tokens. */
+  /** Tokens from any of these issuers are accepted. New tokens name the first. */
   readonly issuers: readonly string[];
-  /** A token for the API must name one of these. */
+  /** To authenticate to the API server, a token must have one of these audiences. */
   readonly audiences: readonly string[];
   /** Key IDs. Simulated keys have no other content. */
   readonly signingKey: string;
@@ -151,7 +151,10 @@ export class TokenAuthenticator {
     return authenticateBootstrapToken(token, this.#cacheOf, wallSeconds(this.#process));
   }
 
-  /** A token from another issuer isn't a service account token, so no reason is given for it. */
+  /**
+   * Decodes a JWT and checks its signature. A token from an unknown issuer is rejected without a
+   * detailed reason, because it isn't a service account token at all.
+   */
   #read(token: string): Claims | LegacyClaims | AuthenticationFailure {
     const claims = decodeJwt(token) as Claims | LegacyClaims | null | undefined;
     if (![...this.#settings.issuers, LEGACY_ISSUER].includes(claims?.iss ?? '')) return refuse();
@@ -159,7 +162,10 @@ export class TokenAuthenticator {
     return fault === undefined ? claims! : refuse(fault);
   }
 
-  /** A token from a Secret is valid while the Secret holds it. Source: serviceaccount/legacy.go */
+  /**
+   * A legacy token is valid only while its Secret still contains it. Source:
+   * serviceaccount/legacy.go
+   */
   #authenticateLegacy(
     token: string,
     claims: LegacyClaims,

@@ -26,14 +26,13 @@ export interface Decision {
   readonly isAllowed: boolean;
   /** The authorizer's explanation, or '' if it gave none. */
   readonly reason: string;
-  /** What allowed the request: `role cluster-admin`. */
+  /** What allowed the request, for example `role cluster-admin`. */
   readonly allowedBy?: string;
 }
 
 export const ALLOWED: Decision = { isAllowed: true, reason: '' };
 export const noOpinion: Decision = { isAllowed: false, reason: '' };
 
-/** Fills in omitted attributes with empty values. */
 export function makeAttributes(
   user: User,
   asked: Partial<Omit<Attributes, 'user'>> & Pick<Attributes, 'verb'>,

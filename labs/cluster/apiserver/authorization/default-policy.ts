@@ -140,7 +140,6 @@ function metaOf(
   };
 }
 
-/** Builds all the default roles and bindings from the policy tables. */
 export function readDefaults(): { readonly roles: Role[]; readonly bindings: RoleBinding[] } {
   const entries = [...readTable(clusterRoleTable), ...readTable(roleTable)];
   const roles = entries.map(({ role }) => role);

@@ -86,7 +86,6 @@ export function describeDenial({ path, resource, subresource, verb }: Attributes
   return `No role lets you ${verb} ${target}`;
 }
 
-/** Builds the 403 Status for a denied request. */
 export function forbiddenStatus(attributes: Attributes, reason: string) {
   const { group, isResourceRequest, name, path, resource, user, verb } = attributes;
   const why = reason === '' ? '' : `: ${reason}`;

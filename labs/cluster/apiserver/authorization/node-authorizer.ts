@@ -25,7 +25,6 @@ function no(reason: string): Decision {
   return { isAllowed: false, reason };
 }
 
-/** Authorizes a node's request for one resource type. */
 type Judge = (node: string, attributes: Attributes) => Decision;
 
 /**
@@ -131,8 +130,8 @@ export class NodeAuthorizer {
   }
 
   /**
-   * Looks up the volume through its claim. The kubelet's previous request has already started the
-   * claims' watch cache on this server.
+   * Finds the volume through its claim. The claims' watch cache starts on demand, but is running by
+   * now because the kubelet's previous request started it.
    */
   #usesVolume(node: string, volumeName: string): boolean {
     return this.#cacheOf(persistentVolumeClaimKind)

@@ -15,8 +15,8 @@ export function allows(rule: PolicyRule, attributes: Attributes): boolean {
 }
 
 /**
- * `*` matches every resource and subresource. Followed by `/scale`, for example, it matches that
- * subresource of any resource.
+ * `*` matches every resource and subresource. A `*` followed by a subresource, such as `/scale`,
+ * matches that subresource of any resource.
  */
 function coversResource(owned: readonly string[], resource: string): boolean {
   if (hasOrAll(owned, resource)) return true;
@@ -71,7 +71,10 @@ function toNames(name: string): Pick<PolicyRule, 'resourceNames'> {
   return { resourceNames: [name] };
 }
 
-/** `part` has one group and resource, or one path. */
+/**
+ * Whether `owned` allows the verb on `part`, a single-resource or single-path rule from
+ * `splitRule`.
+ */
 function covers(owned: PolicyRule, part: PolicyRule, verb: string): boolean {
   if (!hasOrAll(owned.verbs, verb)) return false;
   const path = part.nonResourceURLs?.[0];

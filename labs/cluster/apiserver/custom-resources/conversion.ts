@@ -8,8 +8,8 @@ import {
 import type { Transformer } from '../storage/transformer.ts';
 
 /**
- * Stores objects under the storage version, and reads them as `kind`. Reading also prunes and
- * defaults, so a changed schema applies to objects that were written before the change.
+ * Converts objects to the storage version on write, and to `kind`'s version on read. Reads also
+ * prune unknown fields and apply defaults, so a schema change affects existing objects too.
  */
 export function conversionTransformer(
   inner: Transformer,

@@ -21,7 +21,8 @@ import { checkValue } from './validate-value.ts';
 import { decodeWithinLimits, validateWithinLimits } from './within-limits.ts';
 
 /**
- * The rules for one version of a custom resource, in the form that built-in kinds have.
+ * Builds the `Kind` for one version of a custom resource, so that the generic registry can serve
+ * it.
  *
  * Source: apiextensions-apiserver pkg/registry/customresource
  */

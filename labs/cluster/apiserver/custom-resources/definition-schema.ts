@@ -13,7 +13,9 @@ const flag: Schema = { type: 'boolean' };
 const integer: Schema = { type: 'integer' };
 const number: Schema = { type: 'number' };
 const anything: Schema = { 'x-kubernetes-preserve-unknown-fields': true, nullable: true };
-/** Go's zero values, which let validation name a missing field instead of failing to read it. */
+/**
+ * Required fields default to Go's zero value, so validation reports a missing one without throwing.
+ */
 const neededText: Schema = { ...text, default: '' };
 const neededFlag: Schema = { ...flag, default: false };
 
@@ -22,7 +24,7 @@ const struct = (properties: Record<string, Schema>): Schema => ({ type: 'object'
 const each = (names: string, schema: Schema): Record<string, Schema> =>
   Object.fromEntries(names.split(' ').map((name) => [name, schema]));
 
-/** The schema of a schema. It contains itself, so its recursive fields are added afterwards. */
+/** Describes a CRD's `openAPIV3Schema` field. The recursive properties are added further down. */
 const schemaProps = struct({
   ...each('id $schema $ref description type format title pattern', text),
   ...each('x-kubernetes-list-type x-kubernetes-map-type', text),
@@ -108,7 +110,9 @@ export const definitionOutline = JSON.parse(
   }),
 ) as Schema;
 
-/** Unlike a custom resource, a definition with a value of the wrong type can't be decoded. */
+/**
+ * Decodes a CRD. A wrong type fails here, whereas in a custom resource it fails validation later.
+ */
 export function decodeDefinition(json: unknown): Decoded<Partial<KubeObject>> | string {
   const decoded = decodeCustom(definitionSchema, json);
   if (typeof decoded === 'string') return decoded;

@@ -1,4 +1,4 @@
-// The only file of this folder that every lab downloads.
+// This file is always loaded. It imports the rest of the folder on demand.
 import {
   crdKind,
   findResource,
@@ -17,7 +17,7 @@ import type { Transformer } from '../storage/transformer.ts';
 import type { WatchCache } from '../watch/cache.ts';
 import type * as extension from './index.ts';
 
-/** What custom resources need from their API server. */
+/** The parts of the API server that the custom resource code uses. */
 export interface ServerDependencies {
   readonly process: Process;
   readonly client: EtcdClient;
@@ -27,7 +27,7 @@ export interface ServerDependencies {
   makeRegistry(this: void, storage: Storage, cache: WatchCache): Registry;
 }
 
-/** Loads the code for custom resources once the cluster has had a definition. */
+/** Loads the custom resource code on demand, once the first CRD has been created. */
 export class CustomResourceGate {
   loaded: extension.CustomResources | undefined;
   readonly #parts: ServerDependencies;
@@ -44,7 +44,7 @@ export class CustomResourceGate {
     if (!this.#isUsed() && !info.path.startsWith(`/openapi/v3/apis/${crdKind.group}`))
       return undefined;
     yield* this.#load();
-    // Until the definitions are listed, a resource that exists would be reported as missing.
+    // Wait for the CRD cache to fill, or an existing custom resource could get a 404.
     yield* this.#parts.builtIn.get(crdKind)!.cache.start(deadlineUs);
     return this.loaded;
   }

@@ -42,7 +42,7 @@ interface Version extends Published {
 }
 
 interface Installed {
-  /** Changes whenever the versions have to be built again. */
+  /** When this value changes, the CRD's registries must be rebuilt. */
   readonly fingerprint: string;
   readonly versions: readonly Version[];
 }
@@ -71,7 +71,9 @@ export class CustomResources {
     return versions.map(({ registry }) => registry.cache);
   }
 
-  /** For the lab's storage limit, which counts all custom objects' bytes with the definitions. */
+  /**
+   * Reports usage for the lab's storage limit. The CRD kind's bytes include all custom resources.
+   */
   usageOf(kind: Kind): { count: number; bytes: number } | undefined {
     if (kind.customListKind)
       return this.caches.find((one) => one.kind === kind) ?? { count: 0, bytes: 0 };

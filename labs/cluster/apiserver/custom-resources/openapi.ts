@@ -26,7 +26,9 @@ export function describeCustomApi(path: string, all: readonly Published[]): obje
 
 const GVK = 'x-kubernetes-group-version-kind';
 
-/** Clients look for `fieldValidation` here to learn that the server checks fields itself. */
+/**
+ * Advertises the `fieldValidation` parameter, which tells clients that the server validates fields.
+ */
 function operationsOf({ group, version, kind, plural, isNamespaced }: Kind): [string, object] {
   const scope = isNamespaced ? '/namespaces/{namespace}' : '';
   const about = { [GVK]: { group, version, kind } };

@@ -37,7 +37,7 @@ function compile(pattern: string): RE2JS {
     throw new LimitError('pattern too long', PATTERN_MAX, 'characters');
   }
   const regex = compiled.get(pattern) ?? RE2JS.compile(pattern);
-  // Charged on a hit too, so that one lab's timing doesn't depend on what another has compiled.
+  // Charge for cache hits too, so that a lab's timing doesn't depend on what earlier labs cached.
   charge(regex.programSize());
   if (compiled.size >= CACHED_MAX) compiled.clear();
   compiled.set(pattern, regex);

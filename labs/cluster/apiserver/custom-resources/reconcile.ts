@@ -10,7 +10,7 @@ import type { Registry } from '../registry/registry.ts';
 import { CLEANUP_FINALIZER } from './definition-kind.ts';
 import { statusOf } from './status.ts';
 
-/** Writes a definition's status if it is out of date. False if that has to be retried. */
+/** Updates a CRD's status if it's out of date. Returns false if the caller should retry. */
 export function* syncStatus(
   process: Process,
   definitions: Registry,
@@ -31,7 +31,8 @@ export function* syncStatus(
     internalContext(process),
   );
   if (isStatus(result)) return result.code === 404;
-  // The next definition's names are checked against the cache, which must have these by then.
+  // Wait for the cache to see this write, because the next CRD's names are checked against the
+  // cache.
   yield* definitions.cache.waitFresh(Number(result.metadata.resourceVersion));
   return true;
 }

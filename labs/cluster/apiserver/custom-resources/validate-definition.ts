@@ -64,7 +64,7 @@ export function checkDefinition(
   return errors;
 }
 
-/** A warning for each feature that the definition uses and the lab doesn't have. */
+/** Returns a warning for each feature in the CRD that the lab doesn't simulate. */
 export function checkUnmodelled({ spec }: CustomResourceDefinition): string[] {
   const schemas = spec.versions.flatMap(({ schema }) => [
     ...schemasIn(schema?.openAPIV3Schema ?? {}, ''),
@@ -139,7 +139,8 @@ function checkVersions({ spec: { versions } }: CustomResourceDefinition): FieldE
 }
 
 function checkVersion(version: CustomVersion, at: number, all: CustomVersion[]): FieldError[] {
-  // Upstream validates its internal type, which hoists whatever all versions have in common.
+  // Upstream's internal type moves a field up to `spec` if it's the same in all versions, and
+  // errors use that path.
   const pathOf = (field: keyof CustomVersion, hoisted: string = field): string =>
     all.every((other) => isSame(other[field], version[field]))
       ? `spec.${hoisted}`

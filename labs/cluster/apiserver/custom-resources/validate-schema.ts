@@ -15,7 +15,7 @@ const TYPES = ['array', 'boolean', 'integer', 'number', 'object', 'string'];
 const LIST_TYPES = ['atomic', 'set', 'map'];
 const INT_OR_STRING = [{ type: 'integer' }, { type: 'string' }];
 
-/** Where a schema is: at the root, a field, an array's items, or inside `anyOf` and the like. */
+/** A schema's position: the root, a field, an array's items, or a junctor such as `anyOf`. */
 type Level = 'root' | 'field' | 'item' | 'junctor';
 
 const MUST_HAVE_TYPE = {
@@ -56,7 +56,7 @@ export function* schemasIn(
  */
 export function checkSchema(root: Schema, rootPath: string): FieldError[] {
   const all = [...schemasIn(root, rootPath)];
-  // This pair is the one place where a junctor may name a type.
+  // `anyOf` may specify types only in the standard int-or-string pattern.
   const exempt = new Set(
     all.flatMap(([{ anyOf }]) => (isSame(anyOf, INT_OR_STRING) ? anyOf! : [])),
   );

@@ -1,4 +1,5 @@
-// The reader writes both the schema and the object, so reaching a lab limit is a client error.
+// The learner writes both the schema and the object, so exceeding one of the lab's limits is
+// reported as a client error.
 import { forbiddenField, type FieldError } from '../../api/index.ts';
 import { limitMessage } from '../../kernel/index.ts';
 

@@ -22,7 +22,7 @@ export interface Conversion {
   fromStored(object: KubeObject): KubeObject;
   /** Fields that this version can't express are kept from `old`, the stored object. */
   toStored(object: KubeObject, old?: KubeObject): KubeObject;
-  /** Rules for new objects that only this version has. */
+  /** Extra validation on create that applies only to this version. */
   checkNew?(object: KubeObject): FieldError[];
   toStoredSelector?(fieldSelector: string): string;
 }

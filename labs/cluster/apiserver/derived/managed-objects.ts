@@ -26,10 +26,10 @@ const AUTOMANAGED = 'kube-aggregator.kubernetes.io/automanaged';
 const IP_MANAGER = 'ipaddress.kubernetes.io/managed-by';
 
 /**
- * Stores the objects of a kind that the API server manages itself, and deletes the stale ones.
+ * Creates the objects of a kind that the API server manages itself, and deletes stale ones.
  *
- * Unlike upstream, this runs before each request for the kind, so that other labs don't pay for it
- * at boot. A watch therefore sees a new IPAddress only after another request triggers a sync.
+ * Unlike upstream, this runs before each request for the kind, which keeps boot fast in labs that
+ * never use it. A watch therefore sees a new IPAddress only after another request triggers a sync.
  */
 export function* syncManagedObjects(
   kind: Kind,
@@ -66,7 +66,7 @@ function draftsOf(kind: Kind, { customKinds, registries }: DerivedContext): Draf
     const services = registries.get(serviceKind)!.cache.list('');
     return services.flatMap(({ object }) => ipAddressOf(object as Service));
   }
-  // On a real cluster, these are as old as the first namespace.
+  // Backdate these objects to kube-system's creation, because a real cluster creates them at boot.
   const namespaces = registries.get(namespaceKind)!;
   const first = namespaces.cache.get(namespaces.key('', 'kube-system'));
   const time = first?.object.metadata.creationTimestamp ?? '';

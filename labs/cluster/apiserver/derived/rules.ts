@@ -15,7 +15,7 @@ function fieldOf(part: unknown, name: string): unknown {
   return (part as Readonly<Record<string, unknown>> | undefined)?.[name];
 }
 
-/** An APIService with a Service behind it never gets a condition: the lab has no aggregator. */
+/** The lab has no aggregator, so an APIService backed by a Service always shows `Unknown`. */
 function availabilityOf({ status }: KubeObject): string {
   const conditions = (fieldOf(status, 'conditions') ?? []) as { type: string; status: string }[];
   return conditions.find(({ type }) => type === 'Available')?.status ?? 'Unknown';
@@ -31,7 +31,7 @@ function between(...columns: Column[]): Column[] {
   return [nameColumn, ...columns, ageColumn];
 }
 
-/** The other derived kinds are complete from the start. */
+/** Only the derived kinds whose rules load on demand are listed here. */
 export const kindRules: Readonly<Record<string, KindRules>> = {
   APIService: {
     checkName: isPathSegment,

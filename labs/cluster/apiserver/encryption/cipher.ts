@@ -4,7 +4,7 @@ import { hash32, Random } from '../../kernel/index.ts';
 
 const TAG_LENGTH = 8;
 
-/** Returns a checksum and the scrambled text, both printable because the lab's etcd holds text. */
+/** Encrypts text as a checksum plus base64, because the lab's etcd can store only text. */
 export function seal(secret: string, text: string): string {
   const tag = tagOf(secret, text);
   return tag + btoa(scramble(secret, tag, atob(encodeBase64(text))));

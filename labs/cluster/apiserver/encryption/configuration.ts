@@ -65,7 +65,7 @@ function fieldsOf(value: unknown): JsonFields {
   return isFields(value) ? value : {};
 }
 
-/** Collects every problem in the file while it reads it. */
+/** Parses the configuration, collecting all errors instead of stopping at the first. */
 class Reader {
   readonly errors: FieldError[] = [];
   readonly unknown: string[] = [];

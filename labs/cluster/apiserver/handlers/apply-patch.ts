@@ -95,7 +95,7 @@ function readApplied(
     // Upstream returns the same message with status 500.
     return failure(422, '', `failed to create typed patch object (${what}): ${object}`);
   }
-  // Decoding with a schema also fills in defaults, which the applier must not come to own.
+  // Decoding with a schema adds defaults. Use the raw JSON, so the field manager doesn't own them.
   const applied = kind.schema
     ? { ...json, apiVersion, kind: called, metadata: object.metadata }
     : object;

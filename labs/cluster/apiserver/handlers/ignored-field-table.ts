@@ -1,10 +1,11 @@
 /*
- * Settings that change a real cluster's behaviour and that no component of the lab acts on.
- * Remove an entry when a component starts to read it.
+ * Settings that change a real cluster's behaviour but have no effect in the lab. Remove an entry
+ * when a component starts to read it.
  *
- * Not listed: fields that are only informational upstream too, such as `appProtocol`, and fields
- * that only qualify a listed one. Nor are `privileged` and `capabilities.add`, because a container
- * in the lab already has every permission.
+ * These are left out on purpose:
+ * - fields that are only informational upstream too, such as `appProtocol`
+ * - fields that only modify a listed field
+ * - `privileged` and `capabilities.add`, because lab containers already have every permission
  */
 
 const container = 'resizePolicy volumeDevices';

@@ -13,7 +13,7 @@ const harmlessValues: ReadonlyMap<string, string | undefined> = new Map(
 
 type Setting = readonly [path: string, value: unknown];
 
-/** A warning for each setting that this write adds or changes and that has no effect in the lab. */
+/** Returns a warning for each new or changed setting that has no effect in the lab. */
 export function checkIgnoredFields(type: string, object: KubeObject, old?: KubeObject): string[] {
   const before = new Map(findIgnored(type, old, ''));
   return findIgnored(type, object, '')

@@ -12,7 +12,7 @@ import type { Task } from '../../kernel/index.ts';
 import type { ApiRequest } from '../pipeline/request.ts';
 import type { Registry } from '../registry/registry.ts';
 
-/** Gets a kind that is cached on demand ready for a request. */
+/** Prepares an on-demand kind before a request for it is handled. */
 export function* prepareKind(
   { kind, cache }: Registry,
   request: ApiRequest,
@@ -31,7 +31,8 @@ export function* prepareKind(
 }
 
 /**
- * The UsedKind marker is stored before the object, so that a crash can't leave an object unwatched.
+ * Creates the kind's UsedKind marker, which tells components to start watching the kind. The marker
+ * is stored before the object, so that a crash in between can't leave an unwatched object.
  */
 function* markUsed(marks: Registry, kind: Kind, deadlineUs: number): Task<Status | undefined> {
   const name = qualifiedResourceOf(kind);

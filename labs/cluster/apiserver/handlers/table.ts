@@ -8,7 +8,8 @@ import {
 import type { ApiRequest } from '../pipeline/request.ts';
 
 /**
- * The suffix is the `includeObject` parameter. Without one, rows carry only the object's metadata.
+ * The part after the slash is the `includeObject` parameter. With plain `Table`, each row carries
+ * only its object's metadata.
  */
 type TableView = 'Table' | 'Table/Object' | 'Table/None';
 type View = 'object' | TableView | 'PartialObjectMetadata' | 'PartialObjectMetadataList';
@@ -34,7 +35,6 @@ export function readView({ head, query }: ApiRequest): View | undefined {
   return query.get('watch') ? 'object' : undefined;
 }
 
-/** Converts one object to the requested format. */
 export function viewObject(view: View, kind: Kind, object: KubeObject, nowSeconds: number): object {
   if (isTable(view)) return tableOf(view, kind, [object], metaOf(object), nowSeconds, true);
   return view === 'object' ? object : partial(object);

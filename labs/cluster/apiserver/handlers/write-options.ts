@@ -14,7 +14,6 @@ import type { ApiRequest } from '../pipeline/request.ts';
 /** How unknown and duplicate fields are handled. */
 export type FieldValidation = 'Ignore' | 'Warn' | 'Strict';
 
-/** The query options of a create, update or patch request. */
 export interface WriteOptions {
   readonly isDryRun: boolean;
   readonly validation: FieldValidation;

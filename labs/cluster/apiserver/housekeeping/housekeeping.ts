@@ -107,8 +107,8 @@ export function* renewIdentityLease(process: Process, leases: Registry): Task<vo
 }
 
 /**
- * Deletes all Events after a calendar jump. Their one-hour etcd leases would have run out in the
- * gap, but etcd counts a lease in monotonic time.
+ * Deletes all Events when the simulated date jumps ahead. Their one-hour etcd leases should have
+ * expired in the skipped time, but etcd times leases with the monotonic clock, which doesn't jump.
  */
 export function* expireEventsAfterJumps(client: EtcdClient): Task<never> {
   const { process } = client;

@@ -82,7 +82,8 @@ export class KubernetesService {
     if (known && isSame({ ...known, ...content }, known)) return;
     if (!known) {
       const made = yield* registry.create(wanted, internalContext(this.#process));
-      // If another server created it first, its list may be incomplete, so go on to update it.
+      // If another server created the object first, its endpoints may be incomplete, so update it
+      // below.
       if (!isStatus(made) || made.reason !== 'AlreadyExists') return;
     }
     const change = (current: KubeObject): KubeObject => ({ ...current, ...content });

@@ -37,7 +37,7 @@ export interface ApiRequest {
   readonly deadlineUs: number;
   /** Sent to the client in the `Warning` header. */
   readonly warnings: string[];
-  /** Converts what a watch sends, where the client asked for a version that isn't stored. */
+  /** Converts each watched object, if the client asked for a version other than the stored one. */
   readonly convert?: (object: object) => object;
   /** Set if an observer wants to know what each stage does with the request. */
   readonly stages?: StageLog | undefined;

@@ -41,7 +41,7 @@ export function send(request: ApiRequest, answer: Exclude<ApiReply, 'abort' | { 
   stream.send(`http/${answer.status}`, { response, data, isEnd: true });
 }
 
-/** Sends the headers of a streaming response. */
+/** Sends only the headers, for a response whose body is streamed afterwards. */
 export function sendHead(request: ApiRequest, contentType = 'application/json'): boolean {
   const { stream } = request;
   const headers = {

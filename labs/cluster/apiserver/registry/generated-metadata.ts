@@ -27,18 +27,18 @@ export class GeneratedMetadata {
   }
 
   uid(): string {
-    // Events are numerous and named after their timestamp, so a key would gain nothing.
+    // Events skip keyed randomness: there are many, and their timestamped names make useless keys.
     if (this.#kind.kind === 'Event') return makeUuid(this.#process.random);
     this.#uid = this.#claim('uid', this.#draft.metadata.name ?? '');
     return makeUuid(this.#uid.random);
   }
 
-  /** Frees the values of a dry run, or of a request that failed with this HTTP status. */
+  /** Frees the name and UID for reuse, after a dry run or a request that failed with `status`. */
   release(status = 200): void {
     // After a timeout, the object may have been stored anyway.
     if (status >= 500) return;
     this.#uid?.release();
-    // A name that is taken would collide again on the retry.
+    // After a 409, keep the name reserved so that the retry generates a different one.
     if (status !== 409) this.#name?.release();
   }
 
@@ -52,7 +52,7 @@ export class GeneratedMetadata {
   }
 }
 
-/** Draws a Service's ClusterIP and NodePorts, each as a number below the given one. */
+/** Returns the random number source used to allocate a Service's cluster IP and node ports. */
 export function addressPicker(process: Process, { metadata }: KubeObject): Picker {
   const { decisions, keyed } = process.kernel;
   const random = keyed.of(`addresses/${metadata.uid}`, process.random);
@@ -71,7 +71,10 @@ function isSuffix(text: string): boolean {
   return /^[a-z0-9]{5}$/.test(text);
 }
 
-/** A DaemonSet creates its pods concurrently, so each is keyed by its node, not by arrival. */
+/**
+ * Returns the node that a DaemonSet pod targets, or ''. A DaemonSet creates its pods concurrently,
+ * so their names are derived from the node instead of the order in which the requests arrive.
+ */
 function targetNode({ spec }: KubeObject): string {
   const affinity = (spec as Pod['spec'] | undefined)?.affinity?.nodeAffinity;
   const terms = affinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms;

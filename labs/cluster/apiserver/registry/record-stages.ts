@@ -22,9 +22,9 @@ export function recordValidation(
 }
 
 /**
- * Records what the storage layer answered, unless a stage has already ended the request.
+ * Records the etcd stage's result, unless an earlier stage has already rejected the request.
  *
- * @param done What a success did to the key: `Saved`.
+ * @param done The word that describes a success, such as `Saved`.
  */
 export function recordStorage(
   { stages, isDryRun }: Noted,

@@ -43,7 +43,6 @@ export interface CallContext {
   readonly manager?: string;
   /** Set for server-side apply, which has already computed `managedFields`. */
   readonly isApplied?: boolean;
-  /** Collects warnings for the client. */
   readonly warnings?: string[];
   readonly stages?: StageLog | undefined;
 }
@@ -284,7 +283,6 @@ export class Registry {
     return this.#process.kernel.keyed.of(key, this.#process.random);
   }
 
-  /** Runs read-modify-write, retrying on conflicts up to `UPDATE_ATTEMPTS_MAX` times. */
   *#guaranteedUpdate(
     namespace: string,
     name: string,

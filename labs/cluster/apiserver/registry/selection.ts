@@ -12,7 +12,6 @@ import {
 } from '../../api/index.ts';
 import type { ApiRequest } from '../pipeline/request.ts';
 
-/** The namespace and selectors that filter a list or watch. */
 export interface Selection {
   readonly namespace: string;
   readonly labels: LabelSelector;

@@ -74,7 +74,6 @@ function checkDuration(seconds: number): Status | undefined {
 
 type Bound = Pick<Claims['kubernetes.io'], 'pod' | 'secret'>;
 
-/** Resolves and validates `spec.boundObjectRef`. */
 function* findBound(
   { spec = {} }: TokenRequest,
   { deadlineUs, info, user }: ApiRequest,

@@ -15,7 +15,7 @@ export interface LoadedFiles extends ServerFiles {
   readonly serving: () => Certificate;
 }
 
-/** The context that the real server puts before the error when a flag's file is missing. */
+/** The real server's error prefix for a missing file, by flag. */
 const missingFileContexts: Readonly<Partial<Record<OtherFileFlag, (path: string) => string>>> = {
   'audit-policy-file': (path) => `loading audit policy file: failed to read file path "${path}": `,
 };
@@ -102,7 +102,7 @@ function readTokenSettings({ files }: FileReader, config: ApiServerConfig): Toke
 
 function readKubeletAccess({ files }: FileReader, config: ApiServerConfig): KubeletAccess | string {
   const { kubeletTls, kubeletAddressTypes: addressTypes } = config;
-  // client-go presents no certificate unless it has both halves.
+  // client-go presents a client certificate only if both the certificate and its key are set.
   const isPair = kubeletTls.certFile !== '' && kubeletTls.keyFile !== '';
   const paths = isPair ? kubeletTls : { ...kubeletTls, certFile: '', keyFile: '' };
   const read = readCredentials((path) => files.read(path), paths);
@@ -111,7 +111,7 @@ function readKubeletAccess({ files }: FileReader, config: ApiServerConfig): Kube
   return { certificate: read.certificate, authorities, addressTypes };
 }
 
-/** The lab ignores what these files contain, but a missing one stops the server all the same. */
+/** The lab ignores the contents of these files, but still refuses to start if one is missing. */
 function findMissingFile(
   { files }: FileReader,
   { otherFiles }: ApiServerConfig,

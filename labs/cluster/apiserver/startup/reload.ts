@@ -3,10 +3,10 @@ import { SECOND, type Process } from '../../kernel/index.ts';
 const RECHECK_US = SECOND;
 
 /**
- * Loads a file's contents, or returns why it can't. The returned function follows later changes.
- * After a bad change it reports the error once and keeps the last good value.
+ * Calls `load` and returns a getter for the latest value, or an error message if the first load
+ * fails. If a reload fails, the getter reports the error once and keeps the last good value.
  *
- * It rereads on use instead of watching, so an idle server does no work.
+ * The getter reloads when called instead of watching the file, so an idle server does no work.
  *
  * Source: apiserver server/dynamiccertificates
  */

@@ -3,13 +3,13 @@ import type { DaemonFlags } from '../../flags/index.ts';
 /** Authorization modes that a real server has and the lab skips. */
 export const SKIPPED_MODES: readonly string[] = ['ABAC', 'Webhook'];
 
-/** The lab always behaves as with these values, whereas the real defaults differ. */
+/** The lab always behaves as if these flags had these values, which aren't upstream's defaults. */
 const FIXED: Readonly<Record<string, string>> = {
   'allow-privileged': 'true',
   'service-cluster-ip-range': '10.96.0.0/12',
 };
 
-/** Warns about settings that have no effect in the lab, including the absence of a flag. */
+/** Returns warnings for settings that the lab ignores, and for omitted flags listed in `FIXED`. */
 export function listUnmodelled(flags: DaemonFlags): string[] {
   const modes = flags
     .list('authorization-mode')

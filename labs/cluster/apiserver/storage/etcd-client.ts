@@ -36,7 +36,8 @@ export function dialEtcd(
 }
 
 /**
- * grpc-go numbers channels and their subchannels from one counter.
+ * Logs connection failures in grpc-go's format. As in grpc-go, channels and subchannels take their
+ * IDs from one shared counter.
  *
  * Source: grpc-go clientconn.go `createTransport`
  */

@@ -90,7 +90,7 @@ export class Storage {
     return stored ?? unknownError(describeGarbage(kv));
   }
 
-  /** Like `decodeStored`, but decrypts the value first, or returns why it can't. */
+  /** Decrypts and parses a stored value. Returns an error message if decryption fails. */
   decode(kv: KeyValue, parse?: (text: string) => unknown): Stored | string | undefined {
     const plain = this.#transformer.fromStorage(kv.key, kv.value);
     if ('error' in plain) return plain.error;
@@ -244,7 +244,6 @@ function describeGarbage({ value }: KeyValue): string {
   return `couldn't get version/kind; ${why}`;
 }
 
-/** Sets the object's `resourceVersion` from its etcd revision. */
 export function withRevision(object: KubeObject, revision: number, bytes: number): Stored {
   const metadata = { ...object.metadata, resourceVersion: String(revision) };
   return { object: { ...object, metadata }, revision, bytes };
@@ -254,7 +253,7 @@ function internalError(why: string): Status {
   return failure(500, 'InternalError', `Internal error occurred: ${why}`);
 }
 
-/** The key that made a list fail because it couldn't be decrypted. */
+/** If a list failed because a value couldn't be decrypted, returns that value's etcd key. */
 export function unreadableKeyOf({ message = '' }: Status): string | undefined {
   return /unable to transform key "(.*?)"/.exec(message)?.[1];
 }

@@ -212,7 +212,6 @@ const TWO_BUDGETS = failure(
 );
 
 const REFUSED = "Cannot evict pod as it would violate the pod's disruption budget.";
-/** The Retry-After value, in seconds. */
 const RETRY_AFTER_SECONDS = 10;
 
 /** The disruption controller hasn't observed the budget's latest generation yet. */

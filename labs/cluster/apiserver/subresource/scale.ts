@@ -27,7 +27,6 @@ const inSpec: NonNullable<Kind['scale']> = {
   write: (object, replicas) => ({ ...object, spec: { ...object.spec, replicas } }),
 };
 
-/** Reads or updates an object's replica count. */
 export function* handleScale(registry: Registry, request: ApiRequest): Task<ApiReply> {
   const { info, deadlineUs, stages, user } = request;
   const { name, namespace } = info;

@@ -24,7 +24,6 @@ import type { CacheOf } from '../authorization/index.ts';
 import type { ApiReply, ApiRequest, RequestInfo } from '../pipeline/request.ts';
 import type * as handlers from './handlers.ts';
 
-/** The API server's settings for connecting to kubelets. */
 export interface KubeletAccess {
   /** The client certificate presented to kubelets. */
   readonly certificate: Certificate | undefined;

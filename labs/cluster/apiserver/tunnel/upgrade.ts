@@ -71,7 +71,6 @@ export function* serveUpgrade(request: ApiRequest, context: TunnelContext): Task
   };
 }
 
-/** The kubelet's URL path for each subresource. */
 const paths: Readonly<Record<string, string>> = {
   attach: 'attach',
   exec: 'exec',

@@ -72,7 +72,7 @@ const BACKOFF_MAX_US = 30 * SECOND;
 export class WatchCache {
   readonly kind: Kind;
   watchers = new Watchers();
-  /** Set while a value that can't be decrypted keeps the cache from filling. */
+  /** The etcd key of a value that can't be decrypted, which prevents the cache from filling. */
   unreadableKey: string | undefined;
   readonly lines = new EventLines();
   readonly #process: Process;
@@ -103,14 +103,14 @@ export class WatchCache {
     if (this.#isStarted) this.#thread = process.go(this.#run());
   }
 
-  /** Starts a cache that is filled on demand, and gives it time to become ready. */
+  /** Starts an on-demand cache, and waits until the deadline for its first list. */
   *start(deadlineUs: number): Task<void> {
     if (!this.#isStarted) this.#thread = this.#process.go(this.#run());
     this.#isStarted = true;
     if (this.#listRevision === 0) yield* this.waitReady(deadlineUs);
   }
 
-  /** For a custom resource whose definition has changed or is gone. */
+  /** Stops the cache for good. Used when a custom resource's CRD changes or is deleted. */
   stop(): void {
     this.#isStarted = true;
     this.#thread?.cancel();

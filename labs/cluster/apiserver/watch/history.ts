@@ -2,7 +2,7 @@ import { MINUTE } from '../../kernel/index.ts';
 
 const CHANGES_MAX = 1_024;
 const BYTES_MAX = 8 * 1_048_576;
-/** Without an age limit, a kind that rarely changes would keep growing for days. */
+/** Older changes are dropped. Otherwise a rarely changed kind's history would grow for days. */
 const AGE_MAX_US = 60 * MINUTE;
 /** This many changes are kept regardless of age. */
 const CHANGES_MIN = 16;

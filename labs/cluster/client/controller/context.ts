@@ -15,7 +15,7 @@ export interface ControllerSettings {
     { readonly cluster: AddressRange; readonly prefixLength: number } | undefined;
   /** The cluster's CA certificate, in PEM format. */
   readonly rootCa: string;
-  /** The key that signs token Secrets. Both are '' if there is none. */
+  /** The path and ID of the key that signs token Secrets. Both are '' if there is no key. */
   readonly serviceAccountKeyFile: string;
   readonly serviceAccountKeyId: string;
   /** The CA that signs CertificateSigningRequests, and the longest validity it grants. */
@@ -34,21 +34,25 @@ export interface ControllerContext {
   readonly informers: SharedInformers;
 }
 
-/** Adds the state that persists between reconciles. */
+/** The controller context, plus the state that persists between reconciles. */
 export interface WatchContext<S = unknown> extends ControllerContext {
   /** The result of the controller's `createState`. */
   readonly state: S;
   readonly expectations: Expectations;
 }
 
-/** Adds the key that a worker took from the queue. */
+/** The context for reconciling one work queue key. */
 export interface KeyContext<S = unknown> extends WatchContext<S> {
   readonly key: string;
-  /** Like returning `requeueAfterUs`, but also applies if the reconcile fails later on. */
+  /**
+   * Requeues the key after a delay. Unlike returning `requeueAfterUs`, this survives a later error.
+   */
   requeueAfter(delayUs: number): void;
 }
 
-/** Adds the object being reconciled, which owns the pods and events created along the way. */
+/**
+ * The context for reconciling one object. Created pods and recorded events refer to that object.
+ */
 export interface ReconcileContext<S = unknown> extends KeyContext<S> {
   readonly object: KubeObject;
   readonly kind: Kind;

@@ -4,18 +4,21 @@ import type { ControllerContext, ControllerSettings } from './context.ts';
 import { startReconciler, type Reconciler } from './reconciler.ts';
 
 /**
- * A controller run by the controller manager. Only timer-driven ones implement `start` directly.
+ * A controller run by the controller manager. Most are built with `defineController`; only
+ * timer-driven controllers implement `start` themselves.
  */
 export interface Controller {
-  /** As in `--controllers`: `node-lifecycle-controller`. */
+  /** The name used in `--controllers`, such as `node-lifecycle-controller`. */
   readonly name: string;
-  /** The service account in kube-system that it writes with, if not the manager's own user. */
+  /**
+   * The controller's service account in kube-system. If unset, it uses the manager's credentials.
+   */
   readonly account?: string;
   /** Multiplies `--kube-api-qps` and `--kube-api-burst` for a controller that needs more. */
   readonly rateFactor?: { readonly qps: number; readonly burst: number };
   /** The component named in its events, if that isn't `name`. */
   readonly eventSource?: string;
-  /** For a controller that also depends on flags other than `--controllers`. */
+  /** Whether the controller should run, if that depends on flags besides `--controllers`. */
   readonly isOn?: (
     settings: Pick<ControllerSettings, 'nodeRanges' | 'serviceAccountKeyFile' | 'signingFiles'>,
   ) => boolean;

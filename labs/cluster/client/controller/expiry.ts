@@ -7,8 +7,8 @@ import type { ControllerContext } from './context.ts';
 const RETRY_SECONDS = 5;
 
 /**
- * Deletes each object of a kind when it expires, including after a calendar jump. `expiresAt`
- * returns seconds since 1970, or Infinity to keep the object.
+ * Deletes each object of a kind when it expires, even if the simulated date jumps ahead.
+ * `expiresAt` returns Unix seconds, or Infinity to keep the object.
  */
 export function* deleteWhenExpired<T extends KubeObject>(
   { client, informers, process }: ControllerContext,

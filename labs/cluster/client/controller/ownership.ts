@@ -58,7 +58,10 @@ export function controllerRef(owner: KubeObject, kind: Kind): OwnerReference {
   };
 }
 
-/** The key of the object's controlling owner, if that is a cached `kind` with a matching UID. */
+/**
+ * Returns the cache key of the object's controlling owner. Returns undefined unless the owner is of
+ * this kind and is in the cache with the same UID.
+ */
 export function ownerKey<T extends KubeObject>(
   object: KubeObject,
   kind: Kind<T>,
@@ -127,7 +130,6 @@ function* release<T extends KubeObject>(
   yield* objects.patch(metadata.name ?? '', patch, 'strategic');
 }
 
-/** The `metadata` of a strategic merge patch that removes a finalizer. */
 export function withoutFinalizer(finalizer: string): object {
   return { '$deleteFromPrimitiveList/finalizers': [finalizer] };
 }

@@ -15,14 +15,19 @@ export type ReconcileResult = { readonly requeueAfterUs: number | undefined } | 
 export interface Reconciler<T extends KubeObject, S = undefined> {
   /** The controller's name, as in `--controllers` and in the log. */
   readonly name: string;
-  /** The kind that is reconciled. Each change that passes `when` queues the object's key. */
+  /**
+   * The kind to reconcile. Each change accepted by the `when` predicate queues the object's key.
+   */
   readonly for?: Kind<T>;
   readonly when?: Predicate<T, S>;
   /** How long a change to a `for` object waits before it's queued. */
   readonly delayUs?: (change: Change<T>) => number;
-  /** Kinds whose changes queue their controlling owner and count towards its expectations. */
+  /**
+   * The kinds that this controller creates. A change to such an object queues its owner and updates
+   * the owner's expectations.
+   */
   readonly owns?: readonly Kind[];
-  /** Whether an orphan of an owned kind queues the objects whose `spec.selector` matches it. */
+  /** If true, an orphaned object of an `owns` kind queues every owner whose selector matches it. */
   readonly adopts?: boolean;
   readonly watches?: readonly Watch<S>[];
   /** How long changes from `owns` and `watches` are collected before a reconcile. */
@@ -73,7 +78,10 @@ export function* startReconciler<T extends KubeObject, S = undefined>(
   process.go(requeueAfterJumps(process, queue));
 }
 
-/** A key that waits for a date, such as a CronJob's next run, may be due after a calendar jump. */
+/**
+ * Queues all delayed keys when the simulated date jumps ahead, because a key that is waiting for a
+ * date, such as a CronJob's next run, may now be due.
+ */
 function* requeueAfterJumps({ kernel }: Process, queue: WorkQueue): Task<never> {
   for (;;) {
     yield* wait(kernel.calendar.jumped);

@@ -19,7 +19,7 @@ export function servicesOf({ metadata }: Pod, { informers }: ControllerContext):
 }
 
 /**
- * The pod's port for a Service port. Undefined if the Service names a port that the pod lacks.
+ * Resolves a Service port's `targetPort` on a pod. Returns undefined for an unknown port name.
  *
  * Source: pkg/api/v1/pod `FindPort`
  */

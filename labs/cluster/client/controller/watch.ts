@@ -18,8 +18,8 @@ export interface Watch<S = unknown> {
 }
 
 /**
- * Reconciles the keys that `toKeys` returns for a changed object. If its labels changed, the old
- * version is mapped too, so that whatever used to select it finds out.
+ * Reconciles the keys that `toKeys` returns for a changed object. After a label change, `toKeys`
+ * also runs on the old version, so that objects which no longer select it are reconciled too.
  */
 export function watch<T extends KubeObject, S = unknown>(
   kind: Kind<T>,
@@ -37,7 +37,6 @@ export function watch<T extends KubeObject, S = unknown>(
   };
 }
 
-/** A predicate that passes only these types of change. */
 export function on(...types: readonly Change<unknown>['type'][]): Predicate<unknown> {
   return ({ type }) => types.includes(type);
 }

@@ -15,7 +15,7 @@ const RETRY_MAX_US = 1_000 * SECOND;
 /** Queue capacity, well above the object count of a large lab. */
 const KEYS_MAX = 100_000;
 
-/** Wraps a queued key in an object so that `keepCause` can attach a cause to it. */
+/** A queued key. It's an object because `keepCause` can't attach a cause to a plain string. */
 interface Waiting {
   readonly key: string;
 }
@@ -40,7 +40,6 @@ export class WorkQueue {
   readonly #delayed = new Map<string, { readonly atUs: number; readonly stop: CancelWait }>();
   readonly #changed = new Condition();
 
-  /** The back-off for a failing key starts at `retryMinUs` and is capped at `retryMaxUs`. */
   constructor(process: Process, retryMaxUs = RETRY_MAX_US, retryMinUs = RETRY_MIN_US) {
     this.#process = process;
     this.#retryMinUs = retryMinUs;
@@ -108,7 +107,6 @@ export class WorkQueue {
     this.#failures.delete(key);
   }
 
-  /** Waits for the next key. */
   *get(): Task<string> {
     for (;;) {
       const waiting = this.#queue.shift();

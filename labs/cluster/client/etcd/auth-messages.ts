@@ -23,7 +23,7 @@ export interface AuthRequests {
     readonly name: string;
     readonly password?: string;
     readonly noPassword?: boolean;
-    /** Replaces `password` once a member has received the request. */
+    /** The member that receives the request replaces `password` with this hash. */
     readonly hashedPassword?: string;
   };
   readonly auth_user_get: { readonly name: string };

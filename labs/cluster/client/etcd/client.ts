@@ -13,7 +13,7 @@ export interface EtcdClientOptions {
   /** Receives zap log lines, such as `retrying of unary invoker failed`. */
   readonly log?: (line: string) => void;
   readonly loggerName?: string;
-  /** Called once per channel, for the function that logs its failed connections. */
+  /** Creates the function that logs failed connections. It's called once per gRPC channel. */
   readonly logConnections?: () => (target: string, error: string) => void;
   /** Used if the first endpoint is `https://` or has no scheme. */
   readonly tls?: Credentials | undefined;
@@ -207,7 +207,7 @@ export class EtcdClient {
 
   /**
    * Retries a call until it succeeds, the deadline passes or a retry would be unsafe. Reads can be
-   * retried. Writes are retried only if they were never sent or a learner rejected them.
+   * retried. A write is retried only if it was never sent, or an etcd learner member rejected it.
    *
    * Source: clientv3/retry_interceptor.go `unaryClientInterceptor`, `isSafeRetry`
    */
@@ -267,7 +267,10 @@ export class EtcdClient {
     return this.endpoints.length > 1 && message === etcdError('notSupportedForLearner').message;
   }
 
-  /** Drops the token if a new one may fix the error. Source: clientv3 `shouldRefreshToken` */
+  /**
+   * Drops the auth token if logging in again could fix the error. Source: clientv3
+   * `shouldRefreshToken`
+   */
   #maybeForgetToken({ message }: RpcError): boolean {
     const isStale = STALE.some((name) => etcdError(name).message === message);
     if (!isStale || this.#options.login === undefined) return false;
@@ -276,7 +279,7 @@ export class EtcdClient {
   }
 
   /**
-   * Waits only after a quorum of endpoints has been tried.
+   * Returns the delay before a retry. The client pauses only after trying a quorum of endpoints.
    *
    * Source: clientv3/utils.go `roundRobinQuorumBackoff`
    */

@@ -9,7 +9,10 @@ const SIMILAR_US = 600 * SECOND;
 /** The token bucket that limits events per object. Source: `defaultSpamBurst` */
 const BURST_MAX = 25;
 const REFILL_US = 300 * SECOND;
-/** After this long, the rate limit has refilled and the event itself has expired from etcd. */
+/**
+ * Idle entries are evicted after this long. By then the token bucket is full again, and the event
+ * has expired from etcd.
+ */
 const IDLE_MAX_US = BURST_MAX * REFILL_US;
 
 /**
@@ -27,7 +30,6 @@ export class EventCorrelator {
   readonly #similar = new LruCache<{ readonly messages: Set<string>; lastUs: number }>();
   readonly #budgets = new LruCache<{ left: number; atUs: number }>();
 
-  /** The number of entries in all three caches. */
   get size(): number {
     return this.#known.size + this.#similar.size + this.#budgets.size;
   }

@@ -60,7 +60,7 @@ export class Informer<T extends KubeObject> implements ReflectorStore<T> {
       },
       store: this,
       typeName: `*${kind.version}.${kind.kind}`,
-      // A real component's log would never name the lab's own kind.
+      // Don't log for the lab's own UsedKind, which a real component's log would never mention.
       ...(log && kind.group !== usageMarkerKind.group && { log }),
       ...(name !== undefined && { name }),
     });
@@ -77,7 +77,6 @@ export class Informer<T extends KubeObject> implements ReflectorStore<T> {
     this.#reflector.close();
   }
 
-  /** Waits for the initial list to be cached. */
   *synced(): Task<void> {
     while (!this.#hasSynced) yield* wait(this.#changed.changed);
   }

@@ -29,7 +29,7 @@ export class Lister<T extends KubeObject> {
     return this.#objects.get(namespace ? `${namespace}/${name}` : name);
   }
 
-  /** Invalidates the sorted keys. The informer calls this when it adds or deletes an object. */
+  /** The informer calls this when it adds or deletes an object. */
   invalidateKeys({ metadata }: T): void {
     this.#keys.delete('');
     this.#keys.delete(metadata.namespace ?? '');

@@ -13,7 +13,6 @@ import { pathWithQuery, RestError, type RestClient } from '../rest/rest.ts';
 import { RestWatch } from '../rest/watch.ts';
 
 export interface ReflectorStore<T extends KubeObject> {
-  /** Replaces the store's entire contents. */
   replace(objects: readonly T[]): void;
   apply(type: 'ADDED' | 'MODIFIED' | 'DELETED', object: T): void;
 }
@@ -25,7 +24,7 @@ export interface ReflectorOptions<T extends KubeObject> {
   /** Label and field selectors. */
   readonly query?: Readonly<Record<string, string>>;
   readonly store: ReflectorStore<T>;
-  /** Failures are logged as client-go logs them, with the Go name of the type: `*v1.Pod`. */
+  /** Receives failures in client-go's format, which includes `typeName`, such as `*v1.Pod`. */
   readonly log?: Pick<Klog, 'error'>;
   readonly typeName?: string;
   /** The reflector's name in log lines. */
@@ -153,7 +152,7 @@ export class Reflector<T extends KubeObject> {
   #logFailure(failed: Status | RestError): void {
     const isInitial = this.#revision === undefined;
     const isRefused = failed instanceof RestError && failed.cause === 'ECONNREFUSED';
-    // client-go retries these without a message at the default verbosity.
+    // client-go retries after these errors without logging them at the default verbosity.
     if (hasCode(failed, 410, 429) || (isRefused && !isInitial)) return;
     const { log, name: reflector = SHARED, typeName: type = '' } = this.#options;
     const text = isInitial
@@ -162,7 +161,10 @@ export class Reflector<T extends KubeObject> {
     log?.error('reflector.go:204', 'Failed to watch', text, { reflector, type });
   }
 
-  /** client-go reports the error of its fallback list, which fails just as the watch did. */
+  /**
+   * Rewrites a failed watch's error to show the URL of a list request. client-go falls back to a
+   * list, which fails the same way, and logs that error instead.
+   */
   #asList(failed: Status | RestError): string {
     if (!(failed instanceof RestError)) return failureText(failed);
     const { client, path, query } = this.#options;

@@ -8,11 +8,9 @@ import { LeaderElector, type ElectionTimes } from './leader-election.ts';
 import { ResourceClient } from '../rest/resource.ts';
 import { RestClient, type RestConfig } from '../rest/rest.ts';
 
-/** The leader election settings of one component. */
 export interface CandidateOptions {
   /** The component's name, such as `kube-controller-manager`. */
   readonly program: string;
-  /** The Lease used as the lock. */
   readonly lock: { readonly namespace: string; readonly name: string };
   readonly times: ElectionTimes;
   readonly bugs?: ReadonlySet<ElectionBug> | undefined;

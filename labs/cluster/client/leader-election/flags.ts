@@ -2,7 +2,6 @@ import type { DaemonFlags } from '../../flags/index.ts';
 import { SECOND } from '../../kernel/index.ts';
 import { electionTimes, type ElectionTimes } from './leader-election.ts';
 
-/** The parsed `--leader-elect*` flags. */
 export interface ElectionOptions {
   readonly isElected: boolean;
   readonly election: ElectionTimes;

@@ -38,7 +38,7 @@ export const electionTimes: ElectionTimes = {
   renewDeadlineUs: 10 * SECOND,
   retryUs: 2 * SECOND,
 };
-/** 1.2, in tenths. Source: client-go leaderelection.go `JitterFactor` */
+/** client-go's `JitterFactor` of 1.2, expressed in tenths. */
 const JITTER_TENTHS = 12;
 
 /** Returns an error message if the times are invalid. Source: client-go `NewLeaderElector` */
@@ -176,7 +176,10 @@ export class LeaderElector {
     return true;
   }
 
-  /** A replay lets the candidate that won in the saved lab go first. */
+  /**
+   * Whether this candidate may take the Lease. When a saved lab is replayed, the original winner
+   * gets to go first, so that the election has the same result.
+   */
   #mayTake(): boolean {
     const { host, kernel } = this.#process;
     return this.isLeader || kernel.decisions.mayStand(`lease/${this.#options.name}`, host.name);
@@ -221,7 +224,6 @@ export class LeaderElector {
     return { holderIdentity, ...renewal, acquireTime: now, leaseTransitions: transitions };
   }
 
-  /** True if the observed Lease hasn't expired. */
   #isHeld(): boolean {
     const seconds = this.#observed?.spec?.leaseDurationSeconds;
     const leaseUs = seconds === undefined ? this.#times.leaseUs : seconds * SECOND;

@@ -1,9 +1,9 @@
 /**
  * Kinds that most labs never use, such as StatefulSet or Ingress.
  *
- * Only their names are in the first download. `loadKind` adds the schema and rules of one. Nothing
- * watches them at boot: before the first write to such a kind, the API server stores a UsedKind
- * named after it, and components watch those to learn when to start an informer.
+ * The initial bundle has only their names, and `loadKind` loads a kind's schema and rules. Nothing
+ * watches these kinds at boot. Before the first write to one, the API server stores a UsedKind
+ * object named after it. Components watch UsedKind objects to learn when to start an informer.
  *
  * Real components, by contrast, watch every kind that they handle from the start.
  */
@@ -18,7 +18,10 @@ import {
 import { Condition, loadModule, wait, type Task } from '../../kernel/index.ts';
 import type { SharedInformers } from '../informer/shared-informers.ts';
 
-/** Call it before decoding, merging, validating or printing an object of any kind. */
+/**
+ * Loads an on-demand kind's schema and rules, and does nothing for other kinds. Call it before
+ * decoding, merging, validating or printing an object.
+ */
 export function* loadKind(kind: Kind | undefined): Task<void> {
   if (kind?.module === undefined) return;
   addTypes((yield* loadModule('more-types')).moreTypeTable);
@@ -26,7 +29,7 @@ export function* loadKind(kind: Kind | undefined): Task<void> {
   completeKind(kind, kindRules[kind.kind]!);
 }
 
-/** Calls back once for each of these kinds, when the cluster first uses it. */
+/** Calls `onUsed` once per kind, when the cluster first stores an object of that kind. */
 export function onKindUsed(
   informers: SharedInformers,
   kinds: readonly Kind[],

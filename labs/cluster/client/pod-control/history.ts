@@ -21,8 +21,8 @@ export interface History {
 }
 
 /**
- * Makes `template` the revision with the highest number. After a rollback, that renumbers an
- * existing revision.
+ * Ensures that the ControllerRevision for `template` exists and has the highest revision number.
+ * After a rollback, the existing ControllerRevision is renumbered.
  *
  * Source: daemon/update.go `constructHistory`; stateful_set_control.go `getStatefulSetRevisions`
  */
@@ -56,7 +56,7 @@ export function* syncHistory(
     data,
     revision,
   });
-  // The previous reconcile may have created it, and the cache hasn't caught up.
+  // AlreadyExists is fine: the cache may not show the revision that the last reconcile created.
   if (!isStatus(made) || made.reason !== 'AlreadyExists') unwrap(made);
   return { hash, old };
 }

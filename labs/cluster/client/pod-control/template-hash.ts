@@ -11,7 +11,8 @@ export const HASH_LABEL = 'pod-template-hash';
  * Source: controller_utils.go `ComputeHash`; apimachinery util/rand `SafeEncodeString`
  */
 export function templateHash(template: PodTemplate, collisions = 0): string {
-  // Hashing the deprecated alias too would rename the pods that saved labs refer to.
+  // Leave out the deprecated `serviceAccount` alias. Including it would change the hashes, and so
+  // the pod names that saved labs refer to.
   const { serviceAccount: _alias, ...spec } = template.spec;
   const digits = String(hash32(`${encodeJson({ ...template, spec })}${collisions || ''}`));
   return [...digits].map((digit) => nameAlphabet[digit.charCodeAt(0) % 27]).join('');

@@ -45,11 +45,11 @@ export function readDelegationFlags(flags: DaemonFlags): DelegationOptions {
 }
 
 /**
- * Loads the files that the options name, and returns the error that stops the component, if any.
+ * Sets up delegated authentication and authorization. Returns a fatal error message, if any.
  *
- * Without a front proxy CA on disk, the component asks the API server for it. Under kubeadm neither
- * component exits when the API server is down: the controller manager has the file, and the
- * scheduler tolerates the failure.
+ * If no front proxy CA file is given, the component fetches the CA from the API server. Under
+ * kubeadm, an API server outage isn't fatal here: the controller manager has the file, and the
+ * scheduler tolerates a failed lookup.
  *
  * Source: apiserver server/options/authentication.go and authorization.go, `ApplyTo`
  */

@@ -127,7 +127,6 @@ export function decodeResponse<R>({ status, body }: HttpResponse): R | Status {
   return failure(status, status === 429 ? 'TooManyRequests' : 'InternalError', why);
 }
 
-/** Opens a watch on a collection, or returns the error if the request fails. */
 export function* openWatch<T extends KubeObject>(
   client: RestClient,
   path: string,
@@ -146,7 +145,6 @@ export function* openWatch<T extends KubeObject>(
   return decodeResponse<never>({ status: head.response?.status ?? 0, headers: {}, body });
 }
 
-/** The error message of a failed call, or undefined if it succeeded. */
 export function errorOf(result: Result<unknown>): string | undefined {
   return isFailure(result) ? failureText(result) : undefined;
 }

@@ -47,7 +47,7 @@ export interface RestConfig {
   /** The client certificate. */
   readonly certificate?: Certificate;
   readonly token?: string;
-  /** Reads the file that `token` came from, which the kubelet refreshes. */
+  /** Rereads the token from its file, which the kubelet refreshes periodically. */
   readonly readToken?: () => string | undefined;
   /** The name to verify in the server's certificate. Defaults to the host in `server`. */
   readonly serverName?: string;

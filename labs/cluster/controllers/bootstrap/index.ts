@@ -1,9 +1,10 @@
 /*
  * The two controllers for bootstrap tokens, which kubeadm turns on with `--controllers`.
  *
- * The bootstrap signer signs the kubeconfig in kube-public/cluster-info once with each token, so a
- * joining node that knows a token can tell that the cluster knows it too. The token cleaner deletes
- * expired tokens, and the garbage collector then deletes what they own, such as kubeadm-certs.
+ * The bootstrap signer signs the kubeconfig in kube-public/cluster-info with each token. A joining
+ * node checks the signature with its token, and so knows that it has reached the right cluster. The
+ * token cleaner deletes expired tokens, and the garbage collector then deletes the objects they
+ * own, such as the kubeadm-certs Secret.
  *
  * Source: pkg/controller/bootstrap/bootstrapsigner.go, tokencleaner.go
  */
@@ -70,6 +71,6 @@ function* sign(info: ConfigMap, { client, informers, process }: ControllerContex
   if (isSame(data, old)) return;
   const maps = new ResourceClient(client, configMapKind, info.metadata.namespace);
   const result = yield* maps.update({ ...info, data });
-  // After a conflict, the newer version triggers another reconcile.
+  // Ignore a conflict, because the other write will trigger another reconcile.
   if (!isStatus(result) || result.code !== 409) unwrap(result);
 }

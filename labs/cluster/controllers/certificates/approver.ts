@@ -14,7 +14,7 @@ import { checkKubeletClient, requestOf } from './signer-rules.ts';
 
 const REVIEWS = '/apis/authorization.k8s.io/v1/subjectaccessreviews';
 
-/** Approves a kubelet's client certificate. A refusal is retried, since RBAC may change. */
+/** Approves a kubelet's client CSR if RBAC allows it. A denial is retried, as RBAC may change. */
 export function* approve(
   csr: CertificateSigningRequest,
   { client, process }: ControllerContext,

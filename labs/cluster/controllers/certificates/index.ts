@@ -6,8 +6,8 @@
  * signer (signer.ts) issues a certificate for each approved request to a built-in signer, and the
  * cleaner deletes old requests.
  *
- * Not simulated: a separate CA for each signer. The cleaner acts on time, whereas the real one
- * polls once an hour.
+ * Not simulated: a separate CA for each signer. Our cleaner deletes a request as soon as it
+ * expires, whereas the real one polls once an hour.
  *
  * Source: pkg/controller/certificates/{approver,signer,cleaner}
  */
@@ -29,7 +29,7 @@ const retry = { minUs: 200_000 };
 
 export const starters = {
   approving: (context: ControllerContext, name: string): Task<void> =>
-    // The real approver reports a refusal only at higher verbosity.
+    // Log nothing, because the real approver logs failures only at higher verbosity.
     startReconciler(context, { name, for: csrKind, retry, reconcile: approve, logError() {} }),
   signing: (context: ControllerContext, name: string): Task<void> =>
     startReconciler(context, { name, for: csrKind, retry, reconcile: sign }),

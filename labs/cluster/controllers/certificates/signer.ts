@@ -16,9 +16,11 @@ import { readCredentials } from '../../net/tls/files.ts';
 import { wallSeconds } from '../../net/tls/tls.ts';
 import { requestOf, signerRules } from './signer-rules.ts';
 
-/** Certificates start early, to allow for clock skew. */
+/** A certificate's `notBefore` is backdated by this much, to allow for clock skew. */
 const BACKDATE_SECONDS = 300;
-/** A shorter certificate gets the backdated time on top of its duration. */
+/**
+ * A certificate with a shorter lifetime than this counts it from now, not from the backdated start.
+ */
 const SHORT_SECONDS = 8 * 3_600;
 
 export function* sign(csr: CertificateSigningRequest, context: ControllerContext): Task<void> {

@@ -66,7 +66,7 @@ function* reconcile(cached: CronJob, base: ReconcileContext): Task<ReconcileResu
   return { requeueAfterUs };
 }
 
-/** Refetches the CronJob if a new Job reached the cache before the `status.active` update did. */
+/** Refetches the CronJob if the cache shows a new Job that `status.active` doesn't list yet. */
 function* refresh(
   context: ReconcileContext,
   observed: CronJob,

@@ -7,7 +7,6 @@ const MISSED_MAX = 100;
 export interface ScheduleTimes {
   /** The latest scheduled time that has passed without a Job being started, if any. */
   readonly at: number | undefined;
-  /** The next scheduled time in the future. */
   readonly nextAt: number;
   readonly hasMissedMany: boolean;
 }

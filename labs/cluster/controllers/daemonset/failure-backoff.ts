@@ -8,7 +8,10 @@ const LONGEST_US = 15 * MINUTE;
 export class FailureBackoff {
   readonly #last = new Map<string, { readonly atUs: number; readonly delayUs: number }>();
 
-  /** Returns how long to wait. If that is 0, a replacement is counted and the next wait doubles. */
+  /**
+   * Returns how long to wait before replacing a failed pod. A result of 0 means "replace it now",
+   * and doubles the next wait.
+   */
   take(key: string, nowUs: number): number {
     for (const [other, { atUs }] of this.#last) {
       if (nowUs - atUs > 2 * LONGEST_US) this.#last.delete(other);

@@ -88,7 +88,7 @@ function* reconcile(set: DaemonSet, context: ReconcileContext<FailureBackoff>): 
     owned,
     REVISION_LABEL,
   );
-  // It may have been deleted and recreated while its history was being written.
+  // Stop if the DaemonSet was deleted or recreated while its revisions were being written.
   if (informers.of(daemonSetKind).lister.get(key)?.metadata.uid !== set.metadata.uid) return;
   const template = podTemplateOf(set, current);
   const isSettled = expectations.isMet(key);
@@ -105,7 +105,7 @@ function* reconcile(set: DaemonSet, context: ReconcileContext<FailureBackoff>): 
     fault = yield* change(context, template, { missing, victims });
     if (fault === undefined) yield* trimHistory(context, set, old, pods);
   }
-  // Written even after a failure, so that the status shows how many pods are missing.
+  // Write the status even after a failure, so that it shows how many pods are missing.
   yield* writeStatus(context, set, current, plan, isSettled);
   if (fault !== undefined) throw new ReconcileError(fault);
 }
@@ -172,7 +172,6 @@ function* writeStatus(
   unwrap(yield* sets.updateStatus({ ...set, status }));
 }
 
-/** Creates and deletes pods, and returns the first error. */
 function* change(
   context: ReconcileContext,
   template: PodTemplate,

@@ -4,7 +4,7 @@ import { nodeOf, placementOn } from './template.ts';
 
 /** How a DaemonSet's pods compare with its nodes. */
 export interface Plan {
-  /** The pods of each node that should have one, oldest first. */
+  /** For each node that should run the DaemonSet, its existing pods, oldest first. */
   readonly onNode: ReadonlyMap<string, readonly Pod[]>;
   /** Nodes that need a new pod. */
   readonly missing: readonly string[];
@@ -12,7 +12,7 @@ export interface Plan {
   readonly surplus: readonly Pod[];
   /** Failed pods, which are replaced after a back-off. */
   readonly failed: readonly Pod[];
-  /** How many nodes have a pod but wouldn't get a new one. */
+  /** The number of nodes that run a pod of the DaemonSet but are no longer eligible for one. */
   readonly misscheduled: number;
 }
 
@@ -25,7 +25,8 @@ export function planPods(
   const byNode = new Map<string, Pod[]>(nodes.map(({ metadata }) => [metadata.name!, []]));
   const nodeless: Pod[] = [];
   for (const pod of pods.toSorted(byAge)) (byNode.get(nodeOf(pod)) ?? nodeless).push(pod);
-  // The pod garbage collector deletes those that were bound to a node that is gone.
+  // Of the pods whose node is gone, delete only the unscheduled ones. The pod garbage collector
+  // deletes the rest.
   const surplus = nodeless.filter((pod) => !pod.spec.nodeName && isStaying(pod));
   const failed: Pod[] = [];
   const onNode = new Map<string, Pod[]>();

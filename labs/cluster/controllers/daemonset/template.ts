@@ -24,7 +24,7 @@ export function podTemplateOf({ spec }: DaemonSet, revision: string): PodTemplat
     ...{ key: 'node.kubernetes.io/network-unavailable', operator: 'Exists', effect: 'NoSchedule' },
   };
   const added = [...defaultTolerations, ...(pod.hostNetwork ? [network] : [])];
-  // Each replaces the template's own version, so a `tolerationSeconds` there has no effect.
+  // A default toleration replaces a matching one in the template, dropping its `tolerationSeconds`.
   const isReplaced = ({ key, operator, effect }: Toleration): boolean =>
     added.some((one) => one.key === key && one.operator === operator && one.effect === effect);
   const tolerations = [...(pod.tolerations ?? []).filter((one) => !isReplaced(one)), ...added];
@@ -33,8 +33,8 @@ export function podTemplateOf({ spec }: DaemonSet, revision: string): PodTemplat
 }
 
 /**
- * `run` if the node should have the pod. `keep` if only a NoSchedule taint is in the way, which
- * blocks a new pod but leaves an existing one.
+ * Returns `run` if the node should have the pod, and `remove` if it must not. Returns `keep` if the
+ * only obstacle is a NoSchedule taint, which blocks a new pod but doesn't evict an existing one.
  *
  * Source: daemon_controller.go `NodeShouldRunDaemonPod`
  */

@@ -37,7 +37,10 @@ export const deploymentController = defineController({
   },
 });
 
-/** A Deployment with the Recreate strategy waits until its last old pod is gone. */
+/**
+ * Maps a deleted pod to its Deployment, if that Deployment uses the Recreate strategy and so is
+ * waiting for its old pods to go.
+ */
 function recreatingDeployment(pod: Pod, { informers }: ControllerContext): string[] {
   const sets = informers.of(replicaSetKind).lister;
   const deployments = informers.of(deploymentKind).lister;

@@ -127,7 +127,8 @@ export class Rollout {
     const next = size > replicas ? replicas : nextSizeOf(this.#deployment, this.#all, size);
     if (yield* this.#resize(newest, next)) return;
     for (const [{ metadata }, reduced] of scaleDownOld(this.#deployment, newest, this.#old)) {
-      // A set can be resized twice, and the second update needs the first one's resourceVersion.
+      // Look the ReplicaSet up again: if it's resized twice, the second update needs the new
+      // resourceVersion.
       yield* this.#resize(
         this.#old.find((set) => set.metadata.uid === metadata.uid)!,
         reduced,

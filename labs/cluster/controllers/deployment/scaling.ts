@@ -2,7 +2,6 @@ import type { Deployment, ReplicaSet } from '../../api/index.ts';
 import { availableOf, isInUse, rolloutLimitsOf, totalReplicasOf } from './replica-counts.ts';
 import { maxReplicasAnnotation } from './revision.ts';
 
-/** A ReplicaSet and its target replica count. */
 export type Size = readonly [set: ReplicaSet, replicas: number];
 
 /**
@@ -50,8 +49,8 @@ function isSaturated({ spec, status }: ReplicaSet, replicas: number): boolean {
 }
 
 /**
- * The sizes that old sets go through in one step of a rolling update, which must leave at least
- * `replicas - maxUnavailable` pods available.
+ * Returns the new sizes of the old ReplicaSets for one step of a rolling update. At least `replicas
+ * - maxUnavailable` pods must stay available.
  *
  * Source: rolling.go `reconcileOldReplicaSets`
  */
@@ -64,7 +63,7 @@ export function scaleDownOld(
   const least = (deployment.spec.replicas ?? 0) - rolloutLimitsOf(deployment).unavailable;
   let room = totalReplicasOf(all) - least - (totalReplicasOf([newest]) - availableOf([newest]));
   if (room <= 0) return [];
-  // Unavailable pods go first, because removing them costs nothing.
+  // Remove unavailable pods first, because that doesn't reduce availability.
   const cleaned = old.filter(isInUse).map((set): Size => {
     const size = totalReplicasOf([set]);
     const removed = Math.min(room, Math.max(0, size - availableOf([set])));

@@ -86,7 +86,7 @@ export class ExpectedPods {
   }
 }
 
-/** The kind of the pod's controller, if it has replicas but isn't watched from the start. */
+/** Returns the kind of the pod's controller, if that is a scalable kind that loads on demand. */
 export function onDemandOwnerKind(pod: Pod): Kind | undefined {
   const kinds: readonly Kind[] = [statefulSetKind, replicationControllerKind];
   return kinds.find(({ kind }) => kind === controllerOf(pod)?.kind);

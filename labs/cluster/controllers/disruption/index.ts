@@ -38,7 +38,11 @@ import { wallSeconds } from '../../net/tls/tls.ts';
 import { ExpectedPods, onDemandOwnerKind, type ExpectedCount } from './expected-pods.ts';
 import { startStaleConditionCleanup } from './stale-conditions.ts';
 
-/** An evicted pod that isn't deleted within this time counts again. Source: `DeletionTimeout` */
+/**
+ * An evicted pod that still isn't deleted after this long counts as healthy again if it's ready.
+ *
+ * Source: `DeletionTimeout`
+ */
 const DELETION_TIMEOUT_SECONDS = 120;
 
 export const disruptionController = defineController({
@@ -142,7 +146,7 @@ export function budgetStatus(
   return {
     ...(generation !== undefined && { observedGeneration: generation }),
     ...(Object.keys(disrupted).length > 0 && { disruptedPods: { ...disrupted } }),
-    // Allow none while no pods are expected: the first may appear before the next reconcile.
+    // If no pods are expected, allow no disruptions: a pod could appear before the next reconcile.
     disruptionsAllowed: count > 0 ? Math.max(0, healthy - needed) : 0,
     currentHealthy: healthy,
     desiredHealthy: needed,

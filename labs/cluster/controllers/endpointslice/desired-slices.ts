@@ -29,7 +29,7 @@ export function desiredSlices(service: Service, pods: readonly Pod[]): SliceCont
   return slices.size > 0 ? [...slices.values()] : [{ endpoints: [], ports: [] }];
 }
 
-/** A finished pod still shows its IP address, but the address may already be in use again. */
+/** Excludes terminated pods: their status keeps the IP address, but another pod may be using it. */
 export function hasEndpoint(pod: Pod): boolean {
   return Boolean(pod.status?.podIP) && !isTerminal(pod);
 }

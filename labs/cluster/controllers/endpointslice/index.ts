@@ -44,7 +44,8 @@ export const endpointSliceController = defineController({
   owns: [endpointSliceKind],
   watches: [
     watch(podKind, servicesOf, changed(relevantFields)),
-    // A recreated Service doesn't own its predecessor's slices, but must replace them.
+    // Match slices by label, not by owner: a recreated Service must replace its predecessor's
+    // slices.
     watch(endpointSliceKind, (slice) => [serviceKeyOf(slice)]),
   ],
   workers: 5,

@@ -16,7 +16,10 @@ import { Informer } from '../../client/informer/informer.ts';
  */
 export class CustomKinds {
   readonly #informers = new Map<string, { key: string; informer: Informer<KubeObject> }>();
-  /** By group and kind. Deleted CRDs are kept, so that their objects' dependents get collected. */
+  /**
+   * Keyed by `group/kind`. A kind stays here after its CRD is deleted, so that dependents of its
+   * objects can still be collected.
+   */
   readonly #kinds = new Map<string, Kind>();
 
   watch(
@@ -32,7 +35,8 @@ export class CustomKinds {
       if (known?.key === key) return;
       this.#informers.delete(name);
       known?.informer.stop();
-      // Its last events may never arrive, so have the dependents of all its objects checked.
+      // The old informer may miss the final deletions, so emit a deletion for each cached object.
+      // That makes the garbage collector check their dependents.
       known?.informer.replace([]);
       if (!kind) return;
       const informer = new Informer(context.process, context.client, kind, { log: context.log });
@@ -44,7 +48,7 @@ export class CustomKinds {
       onAdd: (crd) => sync(crd, servedKindOf(crd)),
       onUpdate: (_old, crd) => {
         const kind = servedKindOf(crd);
-        // With no version served, a 404 doesn't mean that an owner is gone.
+        // Forget a kind with no served version, because a 404 wouldn't prove that an owner is gone.
         if (!kind) this.#kinds.delete(`${crd.spec.group}/${crd.spec.names.kind}`);
         sync(crd, kind);
       },

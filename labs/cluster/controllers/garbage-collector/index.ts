@@ -38,8 +38,9 @@ import { isDeleting, OwnerGraph, ownersOf, type Item } from './graph.ts';
 const isWatched = ({ group, kind, verbs }: Kind): boolean =>
   verbs.includes('watch') && kind !== 'Event' && group !== 'rbac.authorization.k8s.io';
 
-// It uses informers directly: the graph must see every change to every kind, in order, and the
-// queue holds UIDs because an owner reference must not match a new object with the same name.
+// This controller doesn't use `defineController`, for two reasons. Its graph must see every change
+// to every kind in order. And its queue holds UIDs instead of names, so that an owner reference
+// never matches a recreated object.
 export const garbageCollectorController: Controller = {
   name: 'garbage-collector-controller',
   account: 'generic-garbage-collector',
@@ -134,8 +135,8 @@ function blocks(dependent: Item, owner: string): boolean {
 }
 
 /**
- * Counts the object's live owners in `solid`. `others` has the UIDs of owners that are gone or in
- * foreground deletion. If a lookup fails, `solid` is the error message.
+ * Looks up an object's owners. `solid` is the number of live owners, or an error message if a
+ * lookup failed. `others` has the UIDs of owners that are gone or in foreground deletion.
  */
 function* classify(
   client: ResourceClient<KubeObject>['client'],

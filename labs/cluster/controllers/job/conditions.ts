@@ -29,8 +29,8 @@ export function withCondition(list: JobCondition[], wanted: JobCondition): JobCo
 }
 
 /**
- * The condition that ends the Job, if any: one recorded earlier, or a FailureTarget for exceeding
- * `backoffLimit` or `activeDeadlineSeconds`.
+ * Returns the condition that ends the Job, if any. That's either one already in the status, or a
+ * new FailureTarget for exceeding `backoffLimit` or `activeDeadlineSeconds`.
  *
  * Source: job_controller.go `syncJob`
  */

@@ -63,7 +63,10 @@ function awaited({ spec }: Job, { terminating }: PodsByState): readonly Pod[] {
   return spec.podReplacementPolicy === 'Failed' ? terminating : [];
 }
 
-/** Capped at the remaining completions. Without `completions`, no pod starts after a success. */
+/**
+ * The number of pods that should be active: `parallelism`, capped at the remaining completions. If
+ * `completions` is unset, no new pod starts once one has succeeded.
+ */
 function wantedPods({ spec }: Job, { active, succeeded }: PodsByState): number {
   const { completions, parallelism = 1, suspend } = spec;
   if (suspend) return 0;

@@ -3,7 +3,6 @@ import { isActive, isReady, isTerminal } from '../../client/pod-control/index.ts
 import { indexOf, isIndexed, parseIndexes } from './indexes.ts';
 import { isTracked, type JobSync } from './sync-state.ts';
 
-/** A Job's pods, by state. */
 export interface PodsByState {
   readonly active: readonly Pod[];
   readonly ready: number;

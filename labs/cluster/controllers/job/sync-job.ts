@@ -39,7 +39,7 @@ export function* syncJob(work: JobSync, { isCountTrusted, job, pods }: SyncInput
   let isManaged = false;
   if (over) {
     done = yield* deleteActivePods(work, podsByState.active);
-    // The Job can't finish while pods may remain, whether undeleted or not yet in the cache.
+    // Don't finish the Job yet if a deletion failed or the cache may be missing some pods.
     if (done.fault !== undefined || !isCountTrusted) over = undefined;
   } else {
     isManaged = isCountTrusted && job.metadata.deletionTimestamp === undefined;

@@ -15,7 +15,7 @@ export interface JobState {
   readonly failures: Map<string, Failures>;
 }
 
-/** One reconcile of one job. */
+/** The state passed through one reconcile of one Job. */
 export interface JobSync extends JobState {
   readonly key: string;
   readonly context: ReconcileContext;

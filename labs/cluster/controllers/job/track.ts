@@ -73,7 +73,6 @@ export function* trackPods(work: JobSync, findings: PendingStatus): Task<Job> {
   return job;
 }
 
-/** Skips the write if the status is unchanged. */
 function* write(client: RestClient, job: Job, next: JobStatus): Task<Job> {
   const status = withoutZeros(next);
   if (isSame(status, job.status)) return job;
@@ -96,7 +95,6 @@ function withoutZeros({ active, failed, succeeded, ...rest }: JobStatus): JobSta
   };
 }
 
-/** Whether no pods are terminating or waiting to be counted. */
 function isSettled({ terminating = 0, uncountedTerminatedPods: pods = {} }: JobStatus): boolean {
   return terminating + (pods.failed?.length ?? 0) + (pods.succeeded?.length ?? 0) === 0;
 }

@@ -54,7 +54,7 @@ class RangeAllocator {
     const { cluster, prefixLength } = context.settings.nodeRanges!;
     this.#context = context;
     this.#ranges = new RangeSet(cluster, prefixLength);
-    // Ranges that are in use must be known before any is allocated.
+    // Mark existing nodes' CIDRs as used first, so that none is allocated twice.
     for (const node of context.informers.of(nodeKind).lister.list()) this.occupy(node);
   }
 

@@ -19,7 +19,6 @@ export class RangeSet {
   readonly #used = new Set<string>();
   #next = 0;
 
-  /** @param prefixLength the prefix length of each subnet */
   constructor(whole: AddressRange, prefixLength: number) {
     this.#whole = whole;
     this.#prefixLength = prefixLength;

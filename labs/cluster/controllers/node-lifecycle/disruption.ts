@@ -7,7 +7,7 @@ export type ZoneState = 'Initial' | 'Normal' | 'PartialDisruption' | 'FullDisrup
 /** Source: `--unhealthy-zone-threshold` 0.55, `--large-cluster-size-threshold` 50 */
 const UNHEALTHY_PERCENT = 55;
 const LARGE_ZONE_NODES = 50;
-/** A partial disruption requires more than this many nodes that aren't Ready. */
+/** A zone is partially disrupted only if more than this many of its nodes aren't Ready. */
 const FEW_NODES = 2;
 
 const EXCLUDED = 'node.kubernetes.io/exclude-disruption';

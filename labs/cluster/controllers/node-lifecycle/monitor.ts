@@ -28,7 +28,7 @@ export class NodeMonitor {
   readonly #known = new Map<string, Node>();
   readonly #health = new Map<string, NodeHealth>();
   readonly #zones: Zones;
-  /** Nodes for which marking the pods not ready failed, and must be retried. */
+  /** Nodes whose pods couldn't all be marked as not ready. The next check retries them. */
   readonly #unmarked = new Set<string>();
 
   constructor(context: ControllerContext, listers: Listers) {
@@ -139,7 +139,6 @@ export class NodeMonitor {
     this.#context.log.error(`${FILE}:715`, what, err, { logger, node: name });
   }
 
-  /** The event's message is `Node <name> <about>`. */
   #recordEvent({ metadata }: Node, reason: string, about: string): void {
     const { name = '', uid = '' } = metadata;
     const node = { kind: 'Node', apiVersion: 'v1', name, uid };

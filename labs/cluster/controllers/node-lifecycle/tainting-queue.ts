@@ -11,7 +11,10 @@ import {
 /** The interval between two nodes being tainted, in microseconds. */
 export type Rate = number | 'never';
 
-/** `--node-eviction-rate` is 0.1 and `--secondary-node-eviction-rate` 0.01 nodes per second. */
+/**
+ * `--node-eviction-rate` defaults to 0.1 nodes per second, and `--secondary-node-eviction-rate` to
+ * 0.01.
+ */
 export const NORMAL_RATE: Rate = 10 * SECOND;
 export const REDUCED_RATE: Rate = 100 * SECOND;
 
@@ -47,7 +50,10 @@ export class TaintingQueue {
     return this.#names.delete(name);
   }
 
-  /** The new rate starts with a token only if the old one had a token available. */
+  /**
+   * Changes the rate. If the bucket had no token, the next node waits a full interval at the new
+   * rate.
+   */
   setRate(rate: Rate): void {
     if (rate === this.#rate) return;
     const hadToken = this.#rate !== 'never' && this.#nextUs <= this.#process.nowUs;

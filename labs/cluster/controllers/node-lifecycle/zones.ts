@@ -53,8 +53,9 @@ export class Zones {
   }
 
   /**
-   * Updates or queues a node's NoExecute taint. `observed` is its Ready status before this check,
-   * so a node that has only just become Unknown is queued on the next one.
+   * Updates or queues a node's NoExecute taint. `observed` is the node's Ready status from before
+   * this health check, so a node that has only just become Unknown isn't queued until the next
+   * check.
    *
    * Source: `processTaintBaseEviction`
    */

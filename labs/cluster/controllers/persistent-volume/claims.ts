@@ -38,7 +38,9 @@ import { ResourceClient } from '../../client/rest/resource.ts';
 import { SECOND, type Task } from '../../kernel/index.ts';
 import { setPhase } from './volumes.ts';
 
-/** `--pvclaimbinder-sync-period`. Upstream resyncs every claim, and the lab only unbound ones. */
+/**
+ * `--pvclaimbinder-sync-period`. Upstream resyncs every claim, but the lab only the unbound claims.
+ */
 const RESYNC_US = 15 * SECOND;
 
 export const claimReconciler: Omit<Reconciler<Claim>, 'name'> = {
@@ -124,7 +126,7 @@ function* requestVolume(claim: Claim, context: ReconcileContext): Task<void> {
   recordEvent(context, 'Normal', 'ExternalProvisioning', message);
 }
 
-/** The claim's author has named the volume. */
+/** Handles a claim that asks for a specific volume in `spec.volumeName`. */
 function* syncRequested(claim: Claim, context: ReconcileContext): Task<void> {
   const name = claim.spec.volumeName!;
   const volume = context.informers.of(persistentVolumeKind).lister.get(name);
@@ -153,7 +155,10 @@ function* syncBound(claim: Claim, context: ReconcileContext): Task<void> {
   recordEvent(context, 'Warning', reason, message);
 }
 
-/** Each of the four writes is skipped if it's done, so a retry continues where one failed. */
+/**
+ * Binds a claim to a volume in four writes: the spec and status of each. Writes that are already
+ * done are skipped, so a retry continues where the last attempt failed.
+ */
 function* bind(found: PersistentVolume, unbound: Claim, context: ReconcileContext): Task<void> {
   let [volume, claim] = [found, unbound];
   if (volume.spec.claimRef?.uid !== claim.metadata.uid) {

@@ -19,7 +19,7 @@ import { claimReconciler } from './claims.ts';
 import { claimProtection, volumeProtection } from './protection.ts';
 import { volumeReconciler } from './volumes.ts';
 
-/** By service account. */
+/** The function that starts each controller, keyed by the controller's service account name. */
 export const starters = {
   *'persistent-volume-binder'(context: ControllerContext, name: string): Task<void> {
     yield* startReconciler(context, { name, ...volumeReconciler });

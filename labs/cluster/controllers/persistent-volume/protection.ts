@@ -13,7 +13,10 @@ import type { Reconciler } from '../../client/controller/reconciler.ts';
 import { ResourceClient } from '../../client/rest/resource.ts';
 import type { Task } from '../../kernel/index.ts';
 
-/** A pod without a node doesn't hold a claim: the scheduler refuses one that is being deleted. */
+/**
+ * Keeps a claim from being deleted while a pod uses it. Unscheduled pods don't count, because the
+ * scheduler won't place a pod whose claim is terminating.
+ */
 export const claimProtection: Omit<Reconciler<PersistentVolumeClaim>, 'name'> = {
   for: persistentVolumeClaimKind,
   watches: [
@@ -36,7 +39,10 @@ export const volumeProtection: Omit<Reconciler<PersistentVolume>, 'name'> = {
     protect(context, VOLUME_PROTECTION, status?.phase === 'Bound'),
 };
 
-/** Admission normally adds the finalizer. It's put back here if that's off or a user removed it. */
+/**
+ * Removes the finalizer from a terminating object that is no longer in use. Also adds it to a live
+ * object that lacks it, because the admission plugin is off or a user removed it.
+ */
 function* protect(context: ReconcileContext, finalizer: string, isInUse: boolean): Task<void> {
   const { client, kind, object } = context;
   const { deletionTimestamp, finalizers: old = [], namespace } = object.metadata;

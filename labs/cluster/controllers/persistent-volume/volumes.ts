@@ -42,7 +42,7 @@ export const volumeReconciler: Omit<Reconciler<PersistentVolume>, 'name'> = {
     if (!claim) return yield* release(volume, context);
     const { volumeName } = claim.spec;
     if (!volumeName || volumeName === volume.metadata.name) return;
-    // The claim got another volume first.
+    // The claim is bound to a different volume, so this one is no longer needed.
     const isUnwanted = annotationOf(volume, PROVISIONED_BY) && policyOf(volume) === 'Delete';
     yield* isUnwanted ? release(volume, context) : unbind(volume, context);
   },
@@ -60,7 +60,10 @@ export function* setPhase(
   unwrap(yield* volumes.updateStatus({ ...volume, status }));
 }
 
-/** Releasing a volume can delete its data, so a claim that the cache lacks is looked up. */
+/**
+ * Finds the volume's claim. On a cache miss it asks the API server, because wrongly treating the
+ * claim as deleted could destroy the volume's data.
+ */
 function* findClaim(
   volume: PersistentVolume,
   { client, informers }: ControllerContext,
@@ -85,7 +88,8 @@ function* release(volume: PersistentVolume, context: ReconcileContext): Task<voi
   const { name = '' } = volume.metadata;
   const path = volume.spec.hostPath?.path;
   if (policyOf(volume) === 'Delete' && path?.startsWith('/tmp/')) {
-    // Upstream deletes that path in the controller manager's own container, not on any node.
+    // Only the object is deleted. Upstream removes the path inside the controller manager's own
+    // container, which leaves the data on the node untouched too.
     unwrap(yield* new ResourceClient(context.client, persistentVolumeKind).delete(name));
     return;
   }
@@ -103,7 +107,7 @@ function describeMissingDeleter(name: string, hostPath: string | undefined): str
   return `error getting deleter volume plugin for volume "${name}": ${why}`;
 }
 
-/** A reservation that a user made stays. */
+/** Frees the volume. If a user rather than the controller set `claimRef`, the reservation stays. */
 function* unbind(volume: PersistentVolume, { client }: ControllerContext): Task<void> {
   const draft = copyOf(volume);
   if (annotationOf(draft, BOUND_BY_CONTROLLER)) {

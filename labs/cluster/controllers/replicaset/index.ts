@@ -41,7 +41,10 @@ import { updateStatus } from './status.ts';
 
 /** The most pods created or deleted in one reconcile. Source: `BurstReplicas` */
 const BURST = 500;
-/** Pods in one scale-down. A larger one would make a saved lab's link too long. */
+/**
+ * The largest scale-down whose chosen pods are recorded in a saved lab. Recording more would make
+ * the lab's link too long.
+ */
 const VICTIMS_RECORDED_MAX = 50;
 
 const shared = { owns: [podKind], adopts: true, workers: 5, reconcile };
@@ -93,7 +96,10 @@ function* scale(
   return (yield* deletePods(context, victims)).find((error) => error !== undefined);
 }
 
-/** The ranking depends on pod ages, so a replay deletes the pods that the saved lab deleted. */
+/**
+ * Records which pods a scale-down deletes, or reuses the recorded choice when replaying a saved
+ * lab. The ranking depends on pod ages, so a replay could otherwise choose different pods.
+ */
 function decideVictims(
   { key, process }: ReconcileContext,
   pods: readonly Pod[],

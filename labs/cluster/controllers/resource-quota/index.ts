@@ -1,11 +1,12 @@
 /**
  * The ResourceQuota controller keeps each quota's status up to date.
  *
- * It copies `spec.hard` to `status.hard`, which is what admission enforces, and counts
- * `status.used`. Admission adds to that count as objects are created, so the controller only
- * recounts when the spec changes, when something is released, and every five minutes. That last
- * pass corrects a request that was charged and then failed. Its code is loaded when the cluster
- * gets its first quota.
+ * It copies `spec.hard` to `status.hard`, which is what admission enforces, and computes
+ * `status.used`. Admission adds to that usage as objects are created, so the controller recounts
+ * only when the spec changes, when resources are freed, and every five minutes. The periodic
+ * recount corrects for requests that were charged to a quota but then failed.
+ *
+ * The controller's code is loaded when the cluster gets its first quota.
  *
  * Source: pkg/controller/resourcequota
  */

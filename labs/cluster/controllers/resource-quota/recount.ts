@@ -33,7 +33,10 @@ import { wallSeconds } from '../../net/tls/tls.ts';
 /** Source: `--resource-quota-sync-period` */
 const RESYNC_US = 300 * SECOND;
 
-/** For each resource that some quota counts, how to queue those quotas, by their key. */
+/**
+ * Maps a resource to the quotas that count it. Each inner entry is a quota's key and a function
+ * that requeues that quota.
+ */
 type Counters = Map<string, Map<string, () => void>>;
 type Context = ReconcileContext<Counters>;
 
@@ -78,7 +81,10 @@ function* reconcile(quota: ResourceQuota, context: Context): Task<ReconcileResul
   return { requeueAfterUs: RESYNC_US };
 }
 
-/** A quota may name a custom resource before it is defined, so it follows the definitions too. */
+/**
+ * Returns the custom kinds that a quota counts. It also watches CRDs, because a quota may name a
+ * custom resource that isn't defined yet.
+ */
 function* customKindsFor(names: readonly string[], context: Context): Task<Kind[]> {
   if (names.every((name) => kinds.some((kind) => isUsedBy(kind, name)))) return [];
   const definitions = context.informers.of(crdKind);
@@ -96,7 +102,10 @@ function recountOnRelease(context: Context, kind: Kind): void {
   }));
 }
 
-/** The kinds to watch depend on the quotas, so they can't be declared as `watches`. */
+/**
+ * Requeues the quota when objects of a kind change. The kinds depend on each quota's spec, so they
+ * can't be declared up front in `watches`.
+ */
 function follow(
   { informers, key, requeueAfter, state }: Context,
   kind: Kind,

@@ -33,7 +33,7 @@ export const rootCaPublisherController = defineController({
     const metadata = { ...(known?.metadata ?? { name: NAME, namespace }), annotations };
     const map: ConfigMap = { ...known, apiVersion: 'v1', kind: 'ConfigMap', metadata, data };
     const written = yield* known ? writer.update(map) : writer.create(map);
-    // It was just created, and isn't in the cache yet.
+    // The ConfigMap was just created, and isn't in the cache yet.
     if (isStatus(written) && written.reason === 'AlreadyExists') return;
     unwrap(written);
   },

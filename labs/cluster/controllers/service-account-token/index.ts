@@ -86,7 +86,8 @@ function* accountOf(
   const isMatch = (account: ServiceAccount): boolean => !uid || account.metadata.uid === uid;
   const cached = informers.of(serviceAccountKind).lister.get(name, metadata.namespace);
   if (cached && isMatch(cached)) return cached;
-  // An account that was applied together with its Secret may not be cached yet.
+  // Ask the API server, because a ServiceAccount created along with its Secret may not be cached
+  // yet.
   const found = yield* new ResourceClient(client, serviceAccountKind, metadata.namespace).get(name);
   if (isStatus(found) && found.code === 404) return undefined;
   const account = unwrap(found);

@@ -50,7 +50,10 @@ export function* createClaims(
   return undefined;
 }
 
-/** Whether a claim still belongs to an earlier pod of this name, and is about to be collected. */
+/**
+ * Whether one of the pod's claims is still owned by a previous pod with the same name. The garbage
+ * collector is about to delete such a claim.
+ */
 export function hasStaleClaim(context: ReconcileContext, set: StatefulSet, pod: Pod): boolean {
   if (set.spec.persistentVolumeClaimRetentionPolicy?.whenScaled !== 'Delete') return false;
   return claimsOf(context, set, pod).some(({ metadata }) =>
@@ -58,7 +61,10 @@ export function hasStaleClaim(context: ReconcileContext, set: StatefulSet, pod: 
   );
 }
 
-/** Gives the pod's claims the owner that `persistentVolumeClaimRetentionPolicy` calls for. */
+/**
+ * Sets the owner references of the pod's claims according to
+ * `persistentVolumeClaimRetentionPolicy`.
+ */
 export function* applyRetention(
   context: ReconcileContext,
   set: StatefulSet,

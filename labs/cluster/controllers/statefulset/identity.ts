@@ -15,7 +15,7 @@ export interface Revision {
   readonly template: PodTemplate;
 }
 
-/** The two differ only during a rollout. */
+/** `current` and `update` differ only during a rollout. */
 export interface Revisions {
   readonly current: Revision;
   readonly update: Revision;
@@ -31,7 +31,7 @@ export function desiredOrdinals({ spec }: StatefulSet): number[] {
   return Array.from({ length: spec.replicas ?? 1 }, (_, at) => (spec.ordinals?.start ?? 0) + at);
 }
 
-/** Whether the set was scaled down so that it no longer wants this pod. */
+/** Whether the pod's ordinal is outside the desired range, as it is after a scale-down. */
 export function isCondemned(set: StatefulSet, pod: Pod): boolean {
   const index = ordinalOf(set, pod) - (set.spec.ordinals?.start ?? 0);
   return index < 0 || index >= (set.spec.replicas ?? 1);

@@ -76,7 +76,7 @@ function* reconcile(set: StatefulSet, context: ReconcileContext): Task<void> {
   const orphansToo = candidatesOf(context, controllerRevisionKind);
   const owned = yield* claim(context, controllerRevisionKind, orphansToo);
   const { hash, old } = yield* syncHistory(context, set.spec.template, owned, HASH_LABEL);
-  // It may have been deleted and recreated while its history was being written.
+  // Stop if the StatefulSet was deleted or recreated while its revisions were being written.
   if (informers.of(statefulSetKind).lister.get(key)?.metadata.uid !== set.metadata.uid) return;
   const update = { name: `${set.metadata.name}-${hash}`, template: set.spec.template };
   const previous = old.find(({ metadata }) => metadata.name === set.status?.currentRevision);
@@ -91,7 +91,7 @@ function* reconcile(set: StatefulSet, context: ReconcileContext): Task<void> {
     : undefined;
 
   const status = statusOf(set, pods, revisions, nowSeconds);
-  // No event announces that a pod has been ready for `minReadySeconds`.
+  // Requeue on a timer, because no watch event marks the end of `minReadySeconds`.
   if (status.availableReplicas !== (status.readyReplicas ?? 0)) {
     context.requeueAfter((set.spec.minReadySeconds ?? 0) * SECOND);
   }
@@ -110,7 +110,9 @@ function* reconcile(set: StatefulSet, context: ReconcileContext): Task<void> {
   if (limit >= 0) yield* deleteOldestRevisions(context, unused, unused.length - limit);
 }
 
-/** The API doesn't validate a revision's data, so anyone could have changed it. */
+/**
+ * Returns undefined for malformed data, since the API server doesn't validate a revision's `data`.
+ */
 function readRevision({ data, metadata }: ControllerRevision): Revision | undefined {
   const template = (data?.['spec'] as { template?: PodTemplate } | undefined)?.template;
   return Array.isArray(template?.spec?.containers)
@@ -139,7 +141,8 @@ function* managePods(
     .map((ordinal) => makePod(set, ordinal, revisionFor(set, ordinal, revisions)))
     .filter((pod) => !hasStaleClaim(context, set, pod))
     .map((pod) => createMember(context, set, pod));
-  // Expectations hold one change at a time. The new pods trigger the reconcile that deletes.
+  // Expectations track either creations or deletions, so deletions wait for the next reconcile,
+  // which the new pods will trigger.
   if (creations.length > 0) return (yield* slowStartBatch(context, creations)).fault;
   if (victims.length === 0) return undefined;
   return (yield* deletePods(context, victims, deleteMember)).find((error) => error !== undefined);

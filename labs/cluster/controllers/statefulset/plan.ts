@@ -23,7 +23,7 @@ interface Slot {
 
 const isTerminating = ({ metadata }: Pod): boolean => metadata.deletionTimestamp !== undefined;
 
-/** What to do now. Missing pods come first, then scaling down, then the rolling update. */
+/** Plans the next step. Creating missing pods comes first, then scaling down, then updating. */
 export function planPods(
   set: StatefulSet,
   pods: readonly Pod[],
@@ -50,12 +50,12 @@ export function planPods(
   if (blocked) return repair([blocked]);
   const last = condemned.at(-1);
   if (!last) return { missing: [], victims: outdated };
-  // An unhealthy pod may be deleted only if all the pods before it are healthy.
+  // When scaling down, delete an unhealthy pod only if all pods with lower ordinals are healthy.
   const mayGo = isHealthy(last) || condemned.find((pod) => !isHealthy(pod)) === last;
   return { missing: [], victims: mayGo && !isTerminating(last) ? [last] : [] };
 }
 
-/** A finished pod is deleted first, because its replacement needs the name. */
+/** Creates missing pods and deletes terminated ones, whose replacements need the same name. */
 function repair(slots: readonly Slot[]): Plan {
   return {
     missing: slots.filter(({ pod }) => !pod).map(({ ordinal }) => ordinal),
@@ -79,7 +79,11 @@ function nextToUpdate(
   return [];
 }
 
-/** A pod below the partition comes back with the old template. Source: `newVersioned…Pod` */
+/**
+ * Chooses the revision for a new pod. Ordinals below `partition` keep the old template.
+ *
+ * Source: `newVersioned…Pod`
+ */
 export function revisionFor(
   { spec, status }: StatefulSet,
   ordinal: number,

@@ -6,7 +6,7 @@ import type { Task } from '../../kernel/index.ts';
 import { createClaims } from './claims.ts';
 import { identityLabels, ordinalOf } from './identity.ts';
 
-/** Creates the pod's claims, then the pod. Like the functions below, returns the error, if any. */
+/** Creates the pod's claims, then the pod. Returns the error message, if any. */
 export function* createMember(
   context: ReconcileContext,
   set: StatefulSet,
@@ -15,7 +15,7 @@ export function* createMember(
   const error = yield* createClaims(context, set, pod);
   if (error !== undefined) return report(context, 'Create', pod, error);
   const created = yield* podsOf(context).create(pod);
-  // The name is held by a pod that the cache doesn't show yet, or that isn't the set's.
+  // The name is taken by a pod that isn't cached yet, or that this StatefulSet doesn't own.
   if (isStatus(created) && created.reason === 'AlreadyExists') return errorOf(created);
   return report(context, 'Create', pod, errorOf(created));
 }
@@ -25,7 +25,9 @@ export function* deleteMember(context: ReconcileContext, pod: Pod): Task<string 
   return report(context, 'Delete', pod, errorOf(deleted));
 }
 
-/** Services can select one pod by these labels, so they are put back if someone changes them. */
+/**
+ * Restores a pod's identity labels if they were changed, because Services use them to select it.
+ */
 export function* restoreLabels(
   context: ReconcileContext,
   set: StatefulSet,

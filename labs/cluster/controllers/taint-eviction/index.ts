@@ -85,7 +85,7 @@ function* reconcile(pod: Pod, context: KeyContext<Schedule>): Task<void> {
   const { key, process, state } = context;
   const seconds = secondsTolerated(taintsUnder(pod, context), pod.spec.tolerations ?? []);
   if (seconds === undefined) return cancel(context);
-  // A running countdown isn't restarted, unless a new pod has taken over the name.
+  // Keep a running eviction timer, unless it belongs to an earlier pod with the same name.
   const { uid } = pod.metadata;
   if (seconds > 0 && state.get(key)?.uid === uid) return;
   cancel(context);

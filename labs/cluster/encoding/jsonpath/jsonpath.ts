@@ -60,7 +60,6 @@ export function formatValue(value: unknown): string {
   return typeof value === 'string' ? value : JSON.stringify(sortKeys(value));
 }
 
-/** Returns a deep copy with every object's keys sorted. */
 export function sortKeys(value: unknown): unknown {
   charge(1 + (typeof value === 'string' ? value.length * COST.copy : 0));
   if (Array.isArray(value)) return value.map(sortKeys);
@@ -74,7 +73,7 @@ export function walk(path: Path, data: unknown): unknown[] | PathError {
   let values: unknown[] = [data];
   for (const step of path) {
     const next: unknown[] = [];
-    // A union lists its first member for every value, then its second.
+    // A union yields its first member's matches in all values, then its second member's, and so on.
     const members = step.kind === 'union' ? step.paths : [undefined];
     for (const member of members)
       for (const value of values) {

@@ -6,7 +6,7 @@ export type Step =
   | { readonly kind: 'all' }
   | { readonly kind: 'union'; readonly paths: readonly Path[] }
   | { readonly kind: 'literal'; readonly value: string | number | boolean }
-  /** A bare word. It parses, and fails when it is evaluated. */
+  /** A bare word. The parser accepts it, but evaluating it is an error. */
   | { readonly kind: 'identifier'; readonly name: string }
   | Filter;
 
@@ -17,7 +17,7 @@ export interface Slice {
   readonly by: number;
 }
 
-/** Without an operator, it tests whether `left` exists. */
+/** A `[?(…)]` filter. Without an operator, it tests whether `left` exists. */
 export interface Filter {
   readonly kind: 'filter';
   readonly left: Path;
@@ -166,7 +166,7 @@ function parseBracket(body: string): Path | PathError {
     return members.find(isPathError) ?? [{ kind: 'union', paths: members as Path[] }];
   }
   if (body === '*') return [{ kind: 'all' }];
-  // A quoted key is read as a path, so the dots of a label's name need escaping here too.
+  // A quoted key is parsed as a path, so dots in a label key must be escaped even inside quotes.
   if (/^'[^']*'$/.test(body)) return parsePath(`.${body.slice(1, -1)}`);
   if (/^(-?\d+)?$/.test(body)) return [{ kind: 'index', at: Number(body) }];
   const slice = /^(-?\d+)?:(-?\d+)?(?::(-?\d+)?)?$/.exec(body);

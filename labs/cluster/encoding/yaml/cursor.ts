@@ -20,7 +20,7 @@ export class Cursor {
     return this.#at;
   }
 
-  /** Peeks at a character. Returns '' past the end of the input. */
+  /** Returns '' past the end of the input. */
   peek(ahead = 0): string {
     return this.#text[this.#at + ahead] ?? '';
   }

@@ -7,7 +7,6 @@ class Gap {
   #first = '';
   #more = '';
 
-  /** Consumes consecutive blanks and line breaks. */
   pass(cursor: Cursor, check: () => void = () => undefined): void {
     while (cursor.isBlank() || cursor.isBreak()) {
       if (cursor.isBreak()) {

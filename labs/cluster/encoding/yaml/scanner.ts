@@ -36,7 +36,7 @@ const KEY_MAX = 1_024;
 /** The maximum nesting depth, low enough to avoid a stack overflow in any engine. */
 export const DEPTH_MAX = 100;
 
-/** The characters allowed in a tag and, below, in an anchor name. */
+/** The characters allowed in a tag. `NAME` has those allowed in an anchor name. */
 const TAG = /^[\w\-;/?:@&=+$,.!~*'()[\]%]$/;
 const NAME = /^[\w-]$/;
 
@@ -72,7 +72,9 @@ export class Scanner {
     return token;
   }
 
-  /** Whether what comes next may still turn out to be a key. */
+  /**
+   * Whether the next token could still become a mapping key, depending on whether a colon follows.
+   */
   #waitsForColon(): boolean {
     const key = this.#keys.find((possible) => possible?.number === this.#taken);
     return key !== undefined && this.#isOpen(key);
@@ -135,7 +137,7 @@ export class Scanner {
   #skipToToken(): void {
     const cursor = this.#cursor;
     for (;;) {
-      // Where a block may begin, a tab would be taken for indentation.
+      // Where a block could start, skip only spaces, because YAML forbids tabs in indentation.
       if (this.#isInFlow || !this.#mayBeKey) cursor.skipBlanks();
       else while (cursor.peek() === ' ') cursor.take();
       cursor.skipComment();

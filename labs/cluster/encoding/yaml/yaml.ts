@@ -39,7 +39,7 @@ export interface Documents {
  * Source: apimachinery pkg/util/yaml/decoder.go `YAMLOrJSONDecoder`
  */
 export function parseDocuments(file: string): Documents {
-  // kubectl drops a byte order mark first, so one doesn't hide a JSON stream or a separator.
+  // Like kubectl, strip the byte order mark first, or it would hide a leading `{` or `---`.
   const text = file.replace(/^\ufeff/, '');
   let at = skipSpace(text, 0);
   if (text[at] !== '{') return parseYaml(text, []);
@@ -105,7 +105,7 @@ function splitDocuments(text: string): readonly (string | { readonly fault: stri
     if (rest !== '' && !rest.startsWith('#')) {
       return [...documents, { fault: `invalid Yaml document separator: ${rest}` }];
     }
-    // A separator with nothing before it stays in its document, and counts in line numbers.
+    // A leading `---` stays part of its document, so it counts towards line numbers in errors.
     if (isSeparator && current !== '') {
       documents.push(current);
       current = '';

@@ -10,7 +10,7 @@ export const nodeAffinity: Plugin = {
     const { affinity } = pod.spec;
     const preferred = affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
     const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
-    // Terms that name their nodes, as DaemonSet pods do, narrow the search before any filter.
+    // If every term names specific nodes, as a DaemonSet pod's does, only those nodes are filtered.
     const named = (required?.nodeSelectorTerms ?? []).map(({ matchFields = [] }) => ({
       matchFields: matchFields.filter(({ operator }) => operator === 'In'),
     }));

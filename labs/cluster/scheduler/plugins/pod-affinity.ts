@@ -8,7 +8,7 @@ import {
   type Plugin,
 } from '../plugin.ts';
 
-/** The nodes that share a value of a topology key, with the weight of a term that applies there. */
+/** A topology domain (the nodes whose label `key` equals `value`), and a matching term's weight. */
 interface Domain {
   readonly key: string;
   readonly value: string;
@@ -20,7 +20,7 @@ interface WeightedTerm {
   readonly podAffinityTerm: PodAffinityTerm;
 }
 
-/** How strongly an existing pod's required affinity attracts. Source: `hardPodAffinityWeight` */
+/** The score weight of an existing pod's required affinity term. Source: `hardPodAffinityWeight` */
 const HARD_AFFINITY_WEIGHT = 1;
 
 /**
@@ -40,7 +40,8 @@ export const podAffinity: Plugin = {
     const matchesAll = (other: Pod): boolean =>
       wanted.every(({ podAffinityTerm }) => selects(pod, podAffinityTerm, other));
     const near = wanted.map((term) => findDomains(cycle, term, matchesAll));
-    // The first pod of a group with affinity to itself has no matching pod yet, and is allowed.
+    // Allow a pod that matches its own affinity terms when no other pod does. Otherwise the first
+    // pod of such a group could never be scheduled.
     const isFirst = near.every((domains) => domains.length === 0) && matchesAll(pod);
     const avoided = required(pod, 'podAntiAffinity').flatMap((term) => findDomains(cycle, term));
     const repelling = findReverseDomains(cycle, (other) => required(other, 'podAntiAffinity'));

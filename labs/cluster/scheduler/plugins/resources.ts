@@ -58,7 +58,7 @@ export const balancedAllocation: Plugin = {
     };
     const half = SCORE_MAX / 2;
     return {
-      // 75 if the pod leaves the balance as it is, up to 100 if it improves it.
+      // Scores 75 if the pod leaves the node's balance unchanged, and up to 100 if it improves it.
       score: (nodes) =>
         nodes.map(
           (node) => half + Math.floor((half + balanceOf(node, requests) - balanceOf(node)) / 2),

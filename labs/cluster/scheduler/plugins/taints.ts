@@ -14,7 +14,7 @@ export function toleratesNode({ spec: { tolerations = [] } }: Pod, { node }: Nod
 
 const CORDON = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' } as Taint;
 
-/** `kubectl cordon`. Source: plugins/nodeunschedulable */
+/** Rejects cordoned nodes. Source: plugins/nodeunschedulable */
 export const nodeUnschedulable: Plugin = {
   name: 'NodeUnschedulable',
   weight: 0,

@@ -30,7 +30,7 @@ const defaults = [
 ];
 
 interface Rule extends Omit<SpreadConstraint, 'whenUnsatisfiable'> {
-  /** Undefined without a `labelSelector`, which matches no pod. */
+  /** Undefined if the constraint has no `labelSelector`, in which case it matches no pods. */
   readonly selector: LabelSelector | undefined;
 }
 
@@ -76,7 +76,7 @@ export const topologySpread: Plugin = {
   },
 };
 
-/** A node that lacks one of the topology keys counts for none of the constraints. */
+/** A node that lacks any of the topology keys is ignored by all the constraints. */
 function withAllKeys(nodes: readonly NodeInfo[], rules: readonly Rule[]): NodeInfo[] {
   return nodes.filter(({ labels }) => rules.every(({ topologyKey }) => topologyKey in labels));
 }
@@ -147,7 +147,9 @@ function countByValue(
   return counts;
 }
 
-/** The natural logarithm, in steps that every browser rounds the same way. */
+/**
+ * Computes the natural logarithm without `Math.log`, whose rounding can differ between browsers.
+ */
 function logarithm(value: number): number {
   let rest = value;
   let sum = 0;

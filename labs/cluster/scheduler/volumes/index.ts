@@ -58,7 +58,9 @@ const IN_USE =
   'node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already ' +
   'in-use by another pod';
 
-/** What an unbound claim would get on a node: an existing volume, or else a new one. */
+/**
+ * The volume chosen for an unbound claim on a node. Undefined `volume` means provision a new one.
+ */
 interface Choice {
   readonly claim: Claim;
   readonly node: string;
@@ -89,7 +91,7 @@ class VolumeBinder implements Volumes {
   readonly #volumes: Lister<PersistentVolume>;
   readonly #classes: Lister<StorageClass>;
   readonly #onChange: () => void;
-  /** Choices that the informers may not show yet. */
+  /** Volume choices that were already made but may not be in the informer caches yet. */
   readonly #assumed = new Set<Choice>();
 
   constructor(client: RestClient, informers: SharedInformers, onChange: () => void) {
@@ -178,7 +180,8 @@ class VolumeBinder implements Volumes {
           const why = `could not find v1.PersistentVolumeClaim "${namespace}/${name}"`;
           return `binding volumes: failed to check provisioning pvc: ${why}`;
         }
-        // A provisioner removes the annotation to ask for another node.
+        // A provisioner that fails removes the selected-node annotation, to request a different
+        // node.
         const isNewer = claim.metadata.resourceVersion !== resourceVersion;
         if (!volume && isNewer && annotationOf(claim, SELECTED_NODE) !== node) {
           return `binding volumes: provisioning failed for PVC "${name}"`;

@@ -21,7 +21,7 @@ export interface Subject {
   readonly spec: Pod['spec'] & { hostUsers?: boolean; os?: { name?: string } };
   /** Init, regular and ephemeral containers, in that order. */
   readonly containers: readonly Container[];
-  /** The version of the standard: the x of `v1.x`. */
+  /** The minor version of the standard, such as 30 for `v1.30`. */
   readonly minor: number;
 }
 
@@ -69,7 +69,9 @@ export function joinSetters(...setters: string[]): string {
   return setters.filter((setter) => setter !== '').join(' and ');
 }
 
-/** The forbidden values in the pod's and its containers' contexts, and who sets them. */
+/**
+ * Collects the forbidden values in all security contexts, and names the pod or containers at fault.
+ */
 export function findForbidden(
   subject: Subject,
   find: FindValues,

@@ -17,7 +17,10 @@ export function containersOf(spec: Pod['spec']): Container[] {
   return [...(spec.initContainers ?? []), ...spec.containers, ...(spec.ephemeralContainers ?? [])];
 }
 
-/** A restricted control replaces its baseline counterpart from the version that introduced it. */
+/**
+ * Selects the controls to run. At the restricted level, some baseline controls are replaced by
+ * stricter ones, starting with the version that introduced each replacement.
+ */
 function controlsFor(subject: Subject, isRestricted: boolean): Control[] {
   const isRestrictedSince = (minor: number): boolean => isRestricted && subject.minor >= minor;
   const controls = [

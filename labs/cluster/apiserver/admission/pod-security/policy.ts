@@ -6,10 +6,10 @@ export type Labels = Readonly<Record<string, string>>;
 const levels = ['privileged', 'baseline', 'restricted'] as const;
 type Level = (typeof levels)[number];
 
-/** A level as one Kubernetes release defined it. */
+/** A Pod Security level, pinned to its definition in one Kubernetes release. */
 export interface Standard {
   readonly level: Level;
-  /** The x of `v1.x`, or Infinity for `latest`. */
+  /** The minor version, such as 30 for `v1.30`, or Infinity for `latest`. */
   readonly minor: number;
 }
 

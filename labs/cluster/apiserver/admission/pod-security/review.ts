@@ -23,7 +23,8 @@ export function reviewRequest(admission: Admission, labels: Labels): Status | un
   if (kind.kind === 'Namespace') return reviewNamespace(admission, policy);
   const pod = templateOf(admission);
   if (kind.kind === 'Pod') {
-    // A running pod can still be labelled or finalized after the policy has tightened.
+    // Allow updates that keep the images, so labels and finalizers can change under a stricter
+    // policy.
     if (old && isSame(imagesOf(object as Pod), imagesOf(old as Pod))) return undefined;
     const denial = describeViolations(policy.enforce, pod);
     if (denial) return forbidden({ group: '', resource: 'pods' }, name, `violates ${denial}`);

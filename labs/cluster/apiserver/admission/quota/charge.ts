@@ -21,10 +21,13 @@ import {
 import { Condition, wait, type Task } from '../../../kernel/index.ts';
 import type { Admission, AdmissionContext } from '../plugin.ts';
 
-/** The namespaces in which each API server is charging a quota at the moment. */
+/** For each API server, the namespaces in which a quota update is in progress. */
 const busyNamespaces = new WeakMap<AdmissionContext, Map<string, Condition>>();
 
-/** One request at a time per namespace, or a burst of pods would keep conflicting with itself. */
+/**
+ * Adds a request's usage to its namespace's quotas. Requests in one namespace take turns, because
+ * their quota updates would otherwise keep conflicting.
+ */
 export function* chargeQuotas(admission: Admission): Task<Status | undefined> {
   const { namespace, admissionContext } = admission;
   const busy = busyNamespaces.get(admissionContext) ?? new Map<string, Condition>();
@@ -63,7 +66,11 @@ function* chargeAll(admission: Admission): Task<Status | undefined> {
   }
 }
 
-/** The quotas that the request changes, or why it is rejected. Source: `CheckRequest` */
+/**
+ * Returns the affected quotas with the request's usage added, or the reason to reject the request.
+ *
+ * Source: `CheckRequest`
+ */
 function withUsage(
   { kind, object, old }: Admission,
   quotas: readonly ResourceQuota[],

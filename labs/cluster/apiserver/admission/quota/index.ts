@@ -19,7 +19,8 @@ function limitRangerPhase(phase: 'setDefaults' | 'checkBounds', kinds: string[])
     *admit(admission) {
       const { deadlineUs, kind, namespace, object, operation, subresource } = admission;
       if (operation === 'delete' || subresource !== '') return undefined;
-      // A pod's resources can't change, and a claim that is being deleted must lose its finalizer.
+      // Exempt updates of pods, whose resources are immutable, and of terminating claims, whose
+      // finalizer must be removable.
       const isExempt = kind.kind === 'Pod' || object.metadata.deletionTimestamp !== undefined;
       if (operation === 'update' && isExempt) return undefined;
       const ranges = yield* admission.admissionContext.listUsed(

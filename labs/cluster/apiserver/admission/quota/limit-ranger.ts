@@ -16,7 +16,7 @@ import {
 } from '../../../api/quota/index.ts';
 import type { Admission } from '../plugin.ts';
 
-/** Fills in missing requests and limits, and records which in an annotation. */
+/** Fills in missing requests and limits, and lists the defaulted values in an annotation. */
 export function setDefaults({ object }: Admission, ranges: readonly LimitRange[]): undefined {
   const { metadata, spec } = object as Pod;
   for (const range of ranges) {
@@ -50,7 +50,7 @@ function fillSide(
   return [`${missing.sort().join(', ')} ${side} for ${what} ${container.name}`];
 }
 
-/** Rejects the object with every violation of the first LimitRange that it violates. */
+/** Checks each LimitRange in turn. The first one that fails reports all of its violations. */
 export function checkBounds(
   { kind, name, object }: Admission,
   ranges: readonly LimitRange[],
@@ -72,7 +72,7 @@ interface Resources {
   readonly limits?: Amounts;
 }
 
-/** What an item applies to: each container, the pod as a whole, or the claim. */
+/** Returns the resources to check against a limit: each container's, the pod's or the claim's. */
 function resourcesFor({ type }: LimitRangeItem, object: KubeObject): Resources[] {
   if (object.kind !== 'Pod') {
     const requests = (object.spec as ClaimSize).resources?.requests ?? {};
