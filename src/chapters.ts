@@ -85,7 +85,10 @@ export const parts: readonly Part[] = [
   },
 ];
 
-/** The chapters that use several labs. Any other lab is named after its page, with `-` for `/`. */
+/**
+ * The labs of chapters that have several. Any other chapter's lab is named after the page's slug,
+ * with `/` replaced by `-`.
+ */
 const severalLabs: Readonly<Record<string, readonly string[]>> = {
   'essentials/high-availability': [
     'essentials-single-node',

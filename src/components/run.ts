@@ -31,7 +31,7 @@ export class Run extends HTMLElement {
     const detail =
       fault === undefined ? this.typing : { fault: JSON.parse(fault), message: this.done };
     this.dispatchEvent(new CustomEvent('quorate:run', { detail, bubbles: true }));
-    // On a phone, the panel under the command reports instead.
+    // On a phone, the panel under the command shows the status instead.
     if (this.querySelector('.run-panel') !== null) return;
     this.flash('Sent to the lab');
   }

@@ -11,7 +11,7 @@ import type {
   MachineSnapshot,
 } from '../../labs/host/protocol/protocol.ts';
 
-/** Lookups that the views share. Building one groups the pods once, however many there are. */
+/** Lookups that the views share. Pods are grouped by node once, in the constructor. */
 export class ClusterIndex {
   readonly scene: Scene;
   readonly state: ClusterState;
@@ -40,7 +40,7 @@ export class ClusterIndex {
     return this.state.nodes.find((node) => node.name === name);
   }
 
-  /** Without a node, the unscheduled pods. */
+  /** The pods on a node, or the unscheduled pods if `node` is undefined. */
   podsOn(node: string | undefined): readonly PodState[] {
     return this.#pods.get(node) ?? [];
   }
@@ -75,7 +75,7 @@ export class ClusterIndex {
     return this.components('etcd').some(({ problem }) => problem === 'NOSPACE');
   }
 
-  /** The replica that leads. If none does, the one that best explains why. */
+  /** The leading replica. If there is no leader, the replica whose status best explains why. */
   leader(name: ComponentName): ComponentState {
     const all = this.components(name);
     return (
@@ -96,7 +96,7 @@ function matches(end: ConnectionEnd, { host, name }: Partial<ConnectionEnd>): bo
   return (host ?? end.host) === end.host && (name ?? end.name) === end.name;
 }
 
-/** Kubernetes' own pods are drawn as components, or only where they matter. */
+/** Excludes kube-system, whose pods are drawn as components or only in the views that need them. */
 export function isUserObject({ namespace }: { readonly namespace: string }): boolean {
   return namespace !== 'kube-system';
 }

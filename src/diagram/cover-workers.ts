@@ -4,7 +4,9 @@ import type { Drawing } from './shapes/shapes.ts';
 
 export interface CoveredDrawing {
   readonly drawing: Drawing;
-  /** The top left corner of the freed area, which reaches to the drawing's far edges. */
+  /**
+   * The top left corner of the freed area, which extends to the drawing's right and bottom edges.
+   */
   readonly corner: Point;
 }
 

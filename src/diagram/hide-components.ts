@@ -1,6 +1,6 @@
 /*
- * In Essentials the diagram grows: a component is a question mark until its step introduces it.
- * Besides components, the name `tunnel` stands for the API server's lines to the kubelets, and
+ * Hides the components that Essentials hasn't introduced yet, drawing each as a question mark. Two
+ * special names can be hidden too: `tunnel` for the API server's lines to the kubelets, and
  * `coredns` for the cluster's DNS Service.
  */
 import type { ClusterState } from '../../labs/host/protocol/protocol.ts';
@@ -16,7 +16,9 @@ export function hideComponents(drawing: Drawing, names: readonly string[]): Draw
   return { ...rest, boxes: [...rest.boxes, ...hidden.map(blank)] };
 }
 
-/** The Network view gives a hidden Service's room to the others, so it's removed before drawing. */
+/**
+ * Removes a hidden DNS Service before drawing, so the Network view can use its space for others.
+ */
 export function hideServices(cluster: ClusterState, names: readonly string[]): ClusterState {
   if (!names.includes('coredns')) return cluster;
   return { ...cluster, services: cluster.services.filter((one) => !isClusterDns(one)) };

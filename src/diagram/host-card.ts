@@ -24,7 +24,7 @@ export function captionOf(card: Rect, edge: 'top' | 'bottom'): Caption {
   return height === CAPTION ? { name } : { name, status: { ...name, y: y + SECOND_LINE } };
 }
 
-/** A caption of two lines at the left end of a low card. */
+/** A two-line caption at the left end of a short, wide card. */
 export function sideCaption(card: Rect, width: number): Caption {
   const name = rect(card.x + 8, centerY(card) - SECOND_LINE, width, SECOND_LINE);
   return { name, status: { ...name, y: centerY(card) } };

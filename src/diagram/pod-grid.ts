@@ -40,11 +40,12 @@ export function drawPods(
   const slots = podSlots(area, pods.length + reserved, options);
   return fitPods(index, pods, slots.length - reserved).map((group, at) => {
     const box = drawBox('pod', slots[at]!, restyle(group));
-    // A force-deleted pod of a StatefulSet can still be running when its namesake starts.
+    // A force-deleted StatefulSet pod can still be running when its replacement starts under the
+    // same name, so make its id unique.
     const [pod] = group.pods as [PodState];
     const isTwin = pod.isOrphan && index.state.pods.find(({ name }) => name === pod.name) !== pod;
     if (isTwin) return { ...group, box: { ...box, id: `${box.id}#${pod.node}/${at}` } };
-    // A node's groups share one target.
+    // All pod groups on a node have the same target, so add the index to make their ids unique.
     return { ...group, box: group.pods.length > 1 ? { ...box, id: `${box.id}#${at}` } : box };
   });
 }

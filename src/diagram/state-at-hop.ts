@@ -1,7 +1,7 @@
 /*
- * A trace plays more slowly than the cluster acts, so the diagram undoes the effects of the hops
- * that the reader hasn't reached yet. A snapshot wouldn't do: one hop merges the writes for many
- * pods, and those overlap in time with the next hop's.
+ * Reconstructs the cluster's state at the current hop of a trace. Playback is slower than the
+ * cluster, so the effects of later hops have to be undone. A snapshot per hop wouldn't work: each
+ * hop merges the writes for many pods, so consecutive hops overlap in time.
  */
 import type {
   ClusterState,
@@ -55,7 +55,7 @@ function podsAt(live: readonly PodState[], changes: TraceChanges, isAhead: IsAhe
     const terminating = { ...pod, status: 'Terminating', isReady: false, isRunning };
     pods.set(key, isAhead('delete') ? pod : terminating);
   }
-  // The usual order, so that a deleted pod keeps its place.
+  // Restore the original order, so that a deleted pod is drawn where it was.
   const order = new Map([...before.keys()].map((key, at) => [key, at]));
   const placeOf = (pod: PodState): number => order.get(keyOf(pod)) ?? order.size;
   return [...pods.values()].sort((a, b) => placeOf(a) - placeOf(b));

@@ -41,7 +41,7 @@ export function isHighlighted({ host, target }: Box, highlight: readonly string[
   return matchesAny([...subjectsOf(target), ...(host ? [host] : [])], highlight);
 }
 
-/** The object that must be drawn for a target to appear, if any. */
+/** Names the API object that has to be in view for `target` to be drawn. Empty if there is none. */
 export function focusOf(target: Target): string[] {
   if (!('namespace' in target)) return [];
   const isPartOfService = target.type === 'endpoints' || target.type === 'rules';

@@ -1,6 +1,6 @@
 /*
- * The Architecture view without any state, for incidents. It's drawn from a made-up cluster that
- * has only the hosts' names, roles and zones, so no fault can reach it.
+ * The Architecture view without any status, for incidents. It's drawn from a synthetic cluster with
+ * only the hosts' names, roles and zones, so it can't reveal the fault.
  */
 import type {
   ClusterState,
@@ -47,7 +47,7 @@ export function summarizeTopology({ boxes }: Drawing): string {
   return `Cluster topology, without status: ${components.join(', ')}.`;
 }
 
-/** Even a healthy status would be a false claim. */
+/** Removes a box's status, since the synthetic cluster's healthy status would be misleading. */
 function withoutStatus(index: ClusterIndex, box: Box): Box {
   const { kind, target, texts } = box;
   if (kind === 'card') {

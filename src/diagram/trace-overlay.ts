@@ -14,10 +14,10 @@ export interface Badge {
 }
 
 export interface TraceOverlay {
-  /** The current hop, one leg after another. */
+  /** The segments of the current hop's path, in order. */
   readonly legs: readonly (readonly Point[])[];
   readonly actor: Box | undefined;
-  /** The hops so far. */
+  /** A numbered badge for each hop so far. */
   readonly badges: readonly Badge[];
 }
 

@@ -17,7 +17,7 @@ export interface DiagramTrace {
 export interface DiagramHop {
   /** What the message passes through, in order. */
   readonly path: readonly Target[];
-  /** What acts in this hop. It gets the hop's number. */
+  /** The part of the diagram that acts in this hop. The hop's number is drawn on it. */
   readonly actor: Target;
   /** The trace ends here, because the actor did nothing. */
   readonly isBlocked?: boolean;

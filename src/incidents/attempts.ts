@@ -1,6 +1,6 @@
 /*
- * The attempt that a reader is on, and the help they've taken in each. It's kept apart from the
- * lab's record, so a rewind doesn't take a hint back. Stored format: incident-attempts 1.
+ * Stores the reader's current attempt and the help used in each attempt. This is separate from the
+ * lab's record, so that a rewind doesn't undo a hint. Stored format: incident-attempts 1.
  */
 import { isAttemptCode, makeAttemptCode } from '../../labs/host/protocol/attempt.ts';
 import { readStored, writeStored } from '../lab/browser-storage/stored.ts';
@@ -43,7 +43,9 @@ export function mergeHelp(known: HelpUsed, more: Partial<HelpUsed>): HelpUsed {
   };
 }
 
-/** Adds to what's stored, which another tab may have changed, and returns the sum. */
+/**
+ * Merges `more` with the stored help, which another tab may have changed, and returns the result.
+ */
 export function addHelp(incident: string, attempt: string, more: HelpUsed): HelpUsed {
   const attempts = readAttempts(incident);
   const help = mergeHelp(readHelp(incident, attempt), more);

@@ -1,2 +1,4 @@
-/* The incidents, for pages while they are built. In a browser, this would download every cause. */
+/*
+ * The incident list, for use at build time only. A browser would download every incident's causes.
+ */
 export { listIncidents } from '../../labs/host/incident/summaries.ts';

@@ -1,4 +1,6 @@
-/* One attempt as the page sees it: the lab's incident replies, plus the help the reader took. */
+/*
+ * The page's state for one attempt at an incident: the lab's reports, and the help the reader used.
+ */
 import { computed, signal, type Signal } from '@preact/signals';
 import type {
   IncidentBrief,
@@ -23,7 +25,7 @@ export class IncidentPlay {
   readonly status = signal<IncidentStatus | undefined>(undefined);
   readonly timeline = signal<readonly TimelineEntry[]>([]);
   readonly help: Signal<HelpUsed>;
-  /** The attempt's first passed check. It outlives a rewind. */
+  /** The result of the attempt's first passed check. A rewind doesn't clear it. */
   readonly result: Signal<IncidentResult | undefined>;
   /** Whether the page may name the cause. */
   readonly isAnswered = computed(

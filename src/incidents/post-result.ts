@@ -13,7 +13,7 @@ interface IncidentMessage {
   readonly state: 'started' | Verdict;
   readonly hints: number;
   readonly isSolutionShown: boolean;
-  /** Simulated time since the page. */
+  /** Simulated seconds since the reader was paged. */
   readonly seconds: number;
 }
 

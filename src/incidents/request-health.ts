@@ -1,16 +1,19 @@
 import type { Sample } from '../../labs/host/protocol/incident.ts';
 
-/** This many failures in a row span every worker and both kinds of API request. */
+/**
+ * This many consecutive failures count as an outage. That's enough samples to cover every worker
+ * and both kinds of API request.
+ */
 const OUTAGE_COUNT = 10;
 
 export interface RequestHealth {
-  /** It changes seldom, so screen readers can announce it. */
+  /** The label rarely changes, so it's suitable for screen reader announcements. */
   readonly label: 'No data' | 'OK' | 'Degraded' | 'Down';
   /** `HTTP 502 (4/30)`. The error comes first, in case the line is cut off. */
   readonly detail: string;
 }
 
-/** Any failure in view counts, so an intermittent fault doesn't read as OK between bursts. */
+/** Any failed sample counts, so that an intermittent fault isn't shown as OK between bursts. */
 export function requestHealth(samples: readonly Sample[]): RequestHealth {
   const isDown = samples.slice(-OUTAGE_COUNT).every(({ error }) => error !== undefined);
   const errors = samples.flatMap(({ error }) => error ?? []);

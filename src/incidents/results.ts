@@ -12,7 +12,7 @@ export interface IncidentResult {
   /** From 0 to 3. */
   readonly hints: number;
   readonly isSolutionShown: boolean;
-  /** Simulated time from the page to the passed check. */
+  /** Simulated seconds from when the reader was paged until the check passed. */
   readonly seconds: number;
   /** The day, as `2026-12-31`. */
   readonly date: string;
@@ -32,7 +32,7 @@ export function readResults(incident: string): readonly IncidentResult[] {
   return Array.isArray(stored) ? stored.filter(isIncidentResult) : [];
 }
 
-/** An attempt keeps its first result, since the reader has seen the debrief after that. */
+/** Stores only the first result of each attempt, because the reader then sees the debrief. */
 export function addResults(incident: string, results: readonly IncidentResult[]): void {
   const all = [...readResults(incident)];
   const count = all.length;

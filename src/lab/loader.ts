@@ -27,7 +27,7 @@ export function prepareLab(root: HTMLElement, opener: LabOpener): void {
     if (opening !== undefined) return opening;
     opening = openNow(root, opener).catch((error: unknown) => {
       opening = undefined;
-      // The error is shown on the page, which the sheet would cover.
+      // Close the lab's sheet, which would cover the error message on the page.
       closeSheet();
       throw error;
     });
@@ -63,7 +63,8 @@ export function prepareLab(root: HTMLElement, opener: LabOpener): void {
   markInView(root);
   if (isNarrow() && !isAddressed(root)) showSavedProgress(root);
   whenBesideText(() => {
-    // Booting takes longest, so start before the first paint. A frame may be scrolled out of view.
+    // Booting is the slowest part, so start it before the first paint. In an iframe or a background
+    // tab, wait until the lab is visible.
     if (window === top && !document.hidden) openQuietly();
     else whenVisible(root, openQuietly);
   });

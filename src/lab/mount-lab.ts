@@ -37,7 +37,7 @@ export function mountLab(
     ...(link !== undefined && { link }),
     ...(problem && { problem }),
   };
-  // Placeholders would hide the problem that the reader came to see.
+  // Don't offer placeholder images, which would hide the problem being reproduced.
   const overrides = problem && { title: problem.title, teachesPullFailure: true as const };
   const session = new LabSession({ ...words, ...overrides }, { host: relay.host, addressed });
   reloadOnHashChange();

@@ -1,4 +1,4 @@
-/* The footer's offline button. What it does loads on demand, to keep text pages small. */
+/* The footer's offline button. Its implementation is loaded on demand, to keep text pages small. */
 import { readOfflineCopy } from './offline-copy.ts';
 import type { OfflineControl } from './offline-control.ts';
 

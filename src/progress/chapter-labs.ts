@@ -9,7 +9,10 @@ const SECOND_LAB = /<(?:ChangeCluster\b[^>]*?\blesson|StepperPage\s+lab)=["']([^
 
 const STEP_LAB = /<StepperPage\b[^>]*?\blab=["']([^"']+)/g;
 
-/** A page's own lab, then any that it switches to. The playground has no steps, so none. */
+/**
+ * Lists a page's own lab, then any labs it switches to. Empty for the playground, which has no
+ * steps.
+ */
 export async function outlineLabs({ data, body = '' }: Page): Promise<LabOutline[]> {
   if (data.lab === undefined) return [];
   const find = (pattern: RegExp): string[] => [...body.matchAll(pattern)].map(([, id]) => id!);

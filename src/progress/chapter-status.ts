@@ -22,7 +22,10 @@ export function readChapterStatus(chapter: ChapterOutline, base: string): Chapte
   };
 }
 
-/** Everything to do in a chapter. The first part decides whether the reader can move on. */
+/**
+ * The counts for a chapter's labs, "Your turn" steps and quiz. The chapter is considered finished
+ * once the first count is complete.
+ */
 function partsOf({ labs, yourTurn, quiz }: ChapterStatus): Count[] {
   const parts = [...labs, yourTurn, { done: quiz.answered, total: quiz.questions }];
   return parts.filter(({ total }) => total > 0);
@@ -33,8 +36,9 @@ export function isStarted(status: ChapterStatus): boolean {
 }
 
 /**
- * The index of the chapter to continue with, or -1 if nothing is left. Readers skip chapters and
- * quizzes, so this goes on from the furthest chapter they started before it returns to any gaps.
+ * The index of the chapter to continue with, or -1 if all are finished. Readers skip chapters and
+ * quizzes, so the search starts at the furthest chapter they've started, and only then goes back to
+ * earlier ones.
  */
 export function findNextChapter(chapters: readonly ChapterStatus[]): number {
   const furthest = chapters.findLastIndex(isStarted);

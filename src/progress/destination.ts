@@ -18,6 +18,6 @@ export function findDestination(destinations: readonly Destination[]): Destinati
   const statuses = destinations
     .slice(0, -1)
     .map(({ href, labs }) => readChapterStatus({ page: href, labs, questions: [] }, ''));
-  // With nothing left to do, the index is -1.
+  // If every chapter is finished, the index is -1, which selects the final destination.
   return statuses.some(isStarted) ? destinations.at(findNextChapter(statuses)) : undefined;
 }

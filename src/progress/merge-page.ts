@@ -1,7 +1,7 @@
 import type { QuizQuestion } from './outline.ts';
 import type { PageProgress } from './progress-data.ts';
 
-/** Combines two versions of a page's answers so that its scores are at least those of either. */
+/** Merges local and imported answers for a page, so that the score is no lower than in either. */
 export function mergePage(
   local: PageProgress,
   imported: PageProgress,
@@ -25,7 +25,10 @@ export function union(a: readonly string[], b: readonly string[]): string[] {
   return [...new Set([...a, ...b])];
 }
 
-/** Without a question to grade them by, as for a prediction, the browser's own answers stay. */
+/**
+ * Merges the answers to one question. If they can't be graded, as for a prediction, the local ones
+ * win.
+ */
 function mergeAnswers(
   ours: readonly string[],
   theirs: readonly string[],

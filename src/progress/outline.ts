@@ -1,4 +1,6 @@
-/* What there is to complete. Pages work this out when they are built and pass it on as JSON. */
+/*
+ * The steps and questions of each chapter. These are computed at build time and embedded as JSON.
+ */
 
 export interface LabOutline {
   readonly id: string;
@@ -7,11 +9,14 @@ export interface LabOutline {
   readonly unguided: readonly string[];
   /** The edition that added each step, by id. Steps of the first edition aren't listed. */
   readonly editions?: Readonly<Record<string, number>>;
-  /** Its steps count as the first lab's: an Essentials chapter can change cluster between steps. */
+  /**
+   * True if this lab's steps count towards the chapter's first lab. Essentials chapters need this,
+   * because they can switch clusters between steps.
+   */
   readonly joinsFirst?: boolean;
 }
 
-/** A quiz question, in the terms that its answers are stored in. */
+/** A quiz question, with the name and option texts that its answers are stored under. */
 export interface QuizQuestion {
   readonly name: string;
   readonly options: readonly string[];

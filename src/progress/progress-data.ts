@@ -18,11 +18,11 @@ export interface Progress {
   /** By URL path without the site's base path: `/quorum/`. */
   readonly pages: Readonly<Record<string, PageProgress>>;
   readonly incidents: Readonly<Record<string, readonly IncidentResult[]>>;
-  /** The edition of each lab that the reader has to complete, unless that is the first. */
+  /** The edition of each lab that the reader has to complete. Labs on edition 1 are omitted. */
   readonly editions?: Readonly<Record<string, number>>;
 }
 
-/** A problem to show to the reader as it is. */
+/** An error whose message is written for the reader and can be shown unchanged. */
 export class ProgressError extends Error {}
 
 /** The name of a lab or incident, which becomes the end of a storage key. */

@@ -1,6 +1,7 @@
 /*
- * Moves progress between the browser's storage and a file. Unlike the rest of the site, this can't
- * treat an unreadable value as absent, because writing over it would destroy it.
+ * Exports and imports the progress in the browser's storage. The rest of the site treats an
+ * unreadable value as absent, but this module skips it instead, so that an import never overwrites
+ * it.
  */
 import { RESULTS_PREFIX, type IncidentResult } from '../incidents/results.ts';
 import { EDITION_PREFIX, STEPS_PREFIX } from '../lab/browser-storage/progress.ts';
@@ -122,7 +123,10 @@ export function importProgress(
   return added;
 }
 
-/** Takes the earlier edition, so a lab finished on either side stays so. Undefined if unchanged. */
+/**
+ * Picks the earlier of the local and imported editions, so that a lab finished in either stays
+ * finished. Returns undefined if nothing changes.
+ */
 function mergeEdition(
   lab: string,
   localSteps: readonly string[],
@@ -176,7 +180,10 @@ function listKeys(): string[] {
   return union(stored ?? [], [...unsaved.keys()]).toSorted();
 }
 
-/** If the storage is blocked, what this page holds in memory is still worth exporting. */
+/**
+ * Reads the storage. If it's blocked but there are unsaved values in memory, the error is ignored
+ * so that those can still be exported.
+ */
 function readStorage<T>(action: (storage: Storage) => T): T | undefined {
   try {
     return useStorage(action);
@@ -196,7 +203,8 @@ function writeAll(changes: ReadonlyMap<string, unknown>): void {
         written.push([key, before]);
       }
     } catch (error) {
-      // In reverse, each step returns to a state that is known to fit.
+      // Roll back in reverse order, so that every intermediate state is known to fit in the
+      // storage.
       for (const [key, before] of written.toReversed()) {
         if (before === null) storage.removeItem(key);
         else storage.setItem(key, before);

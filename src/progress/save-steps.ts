@@ -11,13 +11,15 @@ import { writeStored } from '../lab/browser-storage/stored.ts';
 import { outlineLab } from './lab-outline.ts';
 import { findNewSteps } from './new-steps.ts';
 
-/** Adds to the stored steps: a passed step counts, whatever happens to the lab afterwards. */
+/**
+ * Adds newly passed steps to the stored ones. Steps are never removed, even if the lab is reset.
+ */
 export function saveSteps(words: LessonText, passed: readonly string[]): void {
   const known = readProgress(words.id);
   const all = [...new Set([...known, ...passed])];
   if (all.length === known.length) return;
   const latest = Math.max(...words.steps.map(({ edition = 1 }) => edition));
-  // Only a reader who had already finished stays on an earlier edition.
+  // Move the reader to the latest edition, unless they had already finished an earlier one.
   if (latest > readEdition(words.id) && findNewSteps(outlineLab(words)).length === 0) {
     writeStored(EDITION_PREFIX + words.id, latest);
   }

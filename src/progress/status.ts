@@ -13,7 +13,7 @@ export interface Count {
 
 export const isComplete = ({ done, total }: Count): boolean => total > 0 && done === total;
 
-/** A chapter's labs as the reader sees them. Finishing the first group finishes the chapter. */
+/** Groups a chapter's labs for display. The chapter is finished once the first group is. */
 export function groupLabs(labs: readonly LabOutline[]): LabOutline[][] {
   const first = labs.filter((lab, at) => at === 0 || lab.joinsFirst);
   return [first, ...labs.filter((lab) => !first.includes(lab)).map((lab) => [lab])];

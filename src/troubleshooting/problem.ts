@@ -1,10 +1,10 @@
 /** How to reproduce one entry of the troubleshooting reference. */
 export interface Problem {
-  /** Permanent: it's in the entry's link and in the name of the saved lab. */
+  /** Never change an id: it's part of the entry's link and of the saved lab's name. */
   readonly id: string;
   /** The entry's heading. */
   readonly title: string;
-  /** A playground topology. Permanent too, because saved and shared labs replay on it. */
+  /** A playground topology. Never change it, because saved and shared labs are replayed on it. */
   readonly topology: string;
   /** The workstation commands that cause the problem. */
   readonly setup: readonly string[];

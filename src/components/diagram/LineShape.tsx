@@ -4,10 +4,10 @@ import { arrowPath, linePath, midpoint, shortenLine } from './svg-path.ts';
 
 const BREAK_RADIUS = 6.5;
 
-/** Where a line gets a cross, if it does. */
+/** Where to draw the cross on a failing or blocked line. Undefined if the line has no cross. */
 function breakPoint({ hasArrow, kind, points, status }: Line): Point | undefined {
   const beforeEnd = (by: number): Point => shortenLine(points, by).at(-1)!;
-  // A failed request did travel. Halfway along, the cross would look like a cut link.
+  // Put a failed request's cross at its destination. Halfway along, it would look like a cut link.
   if (kind === 'request' && status === 'failing') return beforeEnd(BREAK_RADIUS);
   if (kind === 'progress' && status === 'failing') return midpoint(points);
   if (status !== 'blocked') return undefined;

@@ -1,7 +1,7 @@
 import type { Icon, Text } from '../../diagram/shapes/shapes.ts';
 import { ICON_WIDTH } from '../../diagram/shapes/text.ts';
 
-/** Drawn in a 10 × 10 square. They are paths because the site's font has no such glyphs. */
+/** SVG paths in a 10 × 10 square. The site's font has no glyphs for these icons. */
 const ICONS: Readonly<Record<Icon, string>> = {
   star: 'M5 .6 6.3 3.6 9.6 3.9 7.1 6.1 7.8 9.3 5 7.6 2.2 9.3 2.9 6.1 .4 3.9 3.7 3.6Z',
   cross: 'M1.5 1.5l7 7m0-7-7 7',

@@ -18,7 +18,7 @@ const DIAGRAM_HEIGHT = 300;
 
 type Props = GuideProps & { brief: IncidentBrief };
 
-/** The cause and what to learn from it. Until the incident is resolved, the fix comes first. */
+/** Explains an incident's cause and lessons. If it isn't resolved yet, the fix is shown first. */
 export default function Debrief({ session, play, next, brief }: Props) {
   const result = play.result.value;
   const fix = (

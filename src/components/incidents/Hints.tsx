@@ -6,7 +6,7 @@ import { showGuideSection, showLiveStatus } from './guide-navigation.ts';
 
 const GRADES = ['Where to look', 'What to look for', 'What’s wrong'];
 
-/** Help in increasing doses: the written hints, the live diagram, then the solution. */
+/** Offers help in stages: the written hints, the live diagram, then the solution. */
 export default function Hints({ session, play }: GuideProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const brief = play.brief.value;

@@ -32,7 +32,7 @@ export default function IncidentCard({ session, relay, play }: Props) {
   // While the lab starts over, the last status describes a cluster that's gone.
   const status = session.isReady.value ? play.status.value : undefined;
   const isResolved = status?.resolvedUs !== undefined;
-  /** The check is waiting for a prompt. */
+  /** Set to the lab's run number while the check is waiting for a shell prompt. */
   const queuedInRun = useSignal<number | undefined>(undefined);
   const reported = status?.check ?? IDLE;
   const isQueued = queuedInRun.value === session.run.value && reported.state !== 'running';
@@ -88,7 +88,8 @@ function useDebriefOnPass(session: LabSession, play: IncidentPlay): void {
   useSignalEffect(() => {
     if (!isResolved.value || wasResolved.current) return;
     wasResolved.current = true;
-    // In the lab, it would replace what the reader is looking at. They have the button for that.
+    // Without the text column, the debrief would replace the reader's view, so leave it to the
+    // button.
     if (isTextBeside.peek()) showGuideSection(session, 'debrief', false);
   });
 }

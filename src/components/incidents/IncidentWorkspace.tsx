@@ -34,7 +34,9 @@ import UsefulCommands from './UsefulCommands.tsx';
 
 type Props = WorkspaceProps & { play: IncidentPlay };
 
-/** An incident's lab. Nothing that reads the live scene is mounted until the diagram is live. */
+/**
+ * An incident's lab. Components that show live state are mounted only once the diagram is unlocked.
+ */
 export default function IncidentWorkspace({ session, relay, next, play }: Props) {
   const container = useSignal<ContainerState>({ kind: 'off' });
   const isInvited = session.invitation.value !== undefined;
@@ -133,7 +135,7 @@ function TicketPane({ session, play, next }: Omit<Props, 'relay'>) {
   );
 }
 
-/** Takes the place of the narration, which would describe the fault. */
+/** Replaces the narration line, which would give away the fault. */
 function LabStatus({ session }: { session: LabSession }) {
   const text = labStatus(session) ?? session.statusMessage.value;
   return (

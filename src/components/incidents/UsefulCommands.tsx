@@ -1,4 +1,4 @@
-/** The same for every incident, so the list gives no cause away. */
+/** The list is the same for every incident, so that it doesn't hint at the cause. */
 const COMMANDS: readonly (readonly [command: string, purpose: string])[] = [
   ['kubectl get nodes', 'Which nodes are ready'],
   ['kubectl get pods -A -o wide', 'Every pod, with its status and node'],

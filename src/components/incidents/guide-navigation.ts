@@ -1,4 +1,7 @@
-/* The hints and the debrief are in the text column, or on the lab's Ticket tab if that's hidden. */
+/*
+ * Navigates to an incident's hints and debrief. They're in the text column, or on the lab's Ticket
+ * tab when the text column is hidden.
+ */
 import { signal } from '@preact/signals';
 import type { IncidentPlay } from '../../incidents/incident-play.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
@@ -6,7 +9,7 @@ import type { LabSession } from '../../lab/session/lab-session.ts';
 /** Whether the ticket replaces the diagram. A phone uses `shownPart` instead. */
 export const isTicketShown = signal(true);
 
-/** Shows the live diagram. The button that asked for it disappears, so its tab takes the focus. */
+/** Shows the live diagram and focuses its tab, because the button that was clicked disappears. */
 export function showLiveStatus(session: LabSession, play: IncidentPlay): void {
   play.recordHelp({ isDiagramLive: true });
   session.shownPart.value = 'picture';

@@ -1,4 +1,4 @@
-/* The list of incidents: filters, the reader's results, and Page me. */
+/* The incident list page: its filters, the reader's results, and the "Page me" button. */
 import { readResults } from '../../incidents/results.ts';
 import { onProgress } from '../../lab/browser-storage/progress.ts';
 
@@ -41,7 +41,10 @@ function applyFilters(): void {
   pageMe.disabled = count === 0;
 }
 
-/** Picks among the filtered incidents: a new one if possible, else one with a cause left. */
+/**
+ * Opens a random incident that matches the filters. It prefers one that the reader has never
+ * resolved, then one that still has an unresolved cause.
+ */
 function openRandomIncident(): void {
   const shown = rows.filter(({ hidden }) => !hidden);
   const pool = [

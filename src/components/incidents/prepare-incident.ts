@@ -1,4 +1,4 @@
-/* What an incident's page runs before its lab is needed. */
+/* The script that runs when an incident's page loads, before the lab itself is downloaded. */
 import { incidentLabId } from '../../../labs/host/protocol/attempt.ts';
 import type { IncidentSummary } from '../../../labs/host/protocol/incident.ts';
 import { chooseAttempt, startNewAttempt } from '../../incidents/attempt-url.ts';
@@ -18,7 +18,7 @@ export function prepareIncident(root: HTMLElement): void {
   });
 }
 
-/** The message takes the lab's place, which is the one part that every layout can show. */
+/** Shows the invalid-code message in place of the lab, the only area that every layout can show. */
 function showInvalidCode(root: HTMLElement, { id, causeCount }: IncidentSummary): void {
   const stage = root.querySelector('.q-stage')!;
   stage.append(root.querySelector('template')!.content);

@@ -26,6 +26,6 @@ function rewriteLink(href: string, slug: string, slugs: readonly string[]): stri
   const page = slugs.find((one) => new RegExp(`^(?:/[^:]*)?/${one}/(?:#|$)`).test(href));
   if (page === undefined) return href;
   const [, id] = href.split('#');
-  // Not every page marks its steps in the text.
+  // A step link goes to the top of its chapter, because not every page has anchors for its steps.
   return id === undefined || id.startsWith('step-') ? `#${page}` : `#${page}-${id}`;
 }

@@ -63,7 +63,7 @@ function showChapter(row: HTMLElement, { labs, yourTurn, quiz }: ChapterStatus):
   const scores = { first: quiz.correctFirstTry, now: quiz.correct };
   for (const [name, done] of Object.entries(scores)) {
     const count = { done, total: quiz.questions };
-    // An untouched quiz isn't a score of zero.
+    // Show an unanswered quiz as "To do" rather than as a score of zero.
     if (quiz.answered === 0) show(field(name, row), 'To do', count);
     else showCount(field(name, row), count);
   }

@@ -13,7 +13,7 @@ export class Choice extends HTMLElement {
 
   connectedCallback(): void {
     this.addEventListener('submit', (event) => event.preventDefault());
-    // The lab's script takes over with prediction.ts, which pages without a lab don't load.
+    // On a page with a lab, prediction.ts handles predictions. Other pages don't load that module.
     if (this.classList.contains('predict') && document.getElementById('lab') !== null) {
       this.dataset['deferred'] = '';
     } else this.answerOnSubmit();
@@ -33,7 +33,6 @@ export class Choice extends HTMLElement {
     void this.restoreAnswers();
   }
 
-  /** Restores the answers from an earlier visit. */
   private async restoreAnswers(): Promise<void> {
     const options = [...this.querySelectorAll<HTMLInputElement>('input[type=radio]')];
     const answers = readAnswers(options[0]?.name ?? '');

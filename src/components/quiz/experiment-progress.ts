@@ -2,20 +2,26 @@ import type { Outcome } from '../../lab/chapter/activity.ts';
 
 const WAIT = /^kubectl (-n \S+ )?(wait|rollout status) /;
 
-/** Follows a reader who types an experiment by hand, in any split into lines and with any waits. */
+/**
+ * Tracks a reader who types an experiment's commands by hand. It doesn't matter how the commands
+ * are split into lines, or whether the reader waits between them.
+ */
 export class ExperimentProgress {
   readonly #remaining: string[];
 
   /** `actions` are command lines, or descriptions of faults. */
   constructor(actions: readonly string[]) {
     const commands = actions.flatMap(splitCommands);
-    // A reader can watch the diagram instead. A final wait shows the result, so it stays.
+    // Waits are optional, since the reader can watch the diagram instead. A final wait is still
+    // required, because it shows the result.
     this.#remaining = commands.filter(
       (command, at) => at === commands.length - 1 || !WAIT.test(command),
     );
   }
 
-  /** Returns true if `action` ends the experiment. Its last command can be tried again. */
+  /**
+   * Returns true if `action` completes the experiment, and again if the last command is repeated.
+   */
   add(action: string): boolean {
     for (const command of splitCommands(action)) {
       if (command !== this.#remaining[0]) continue;

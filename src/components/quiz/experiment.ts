@@ -1,9 +1,11 @@
 import { isBefore } from '../../lab/chapter/step-markers.ts';
 
 /**
- * The Run and Fault elements that answer a prediction: everything up to a `<Run reveals>`, or else
- * the first group of adjacent ones in the same section. Of several predictions in a row, only the
- * last extends to `reveals`. Empty if there is nothing to run.
+ * Finds the Run and Fault elements that make up a prediction's experiment, if it has one.
+ *
+ * The experiment extends to the next `<Run reveals>`. Without one, it's the first group of adjacent
+ * elements in the same section. If several predictions come in a row, only the last one's
+ * experiment extends to `<Run reveals>`.
  */
 export function findExperiment(prediction: Element): HTMLElement[] {
   const following = [...document.querySelectorAll<HTMLElement>('q-run, q-choice, main h2')].filter(
@@ -16,7 +18,7 @@ export function findExperiment(prediction: Element): HTMLElement[] {
   const group: HTMLElement[] = [];
   const first = following.find((one) => !one.matches('q-choice'));
   let next: Element | null | undefined = first && blockOf(first);
-  // The first Run of a page is followed by its script.
+  // Skip `<script>` elements, because one follows the first Run on each page.
   for (; next?.matches('q-run, .try, script'); next = next.nextElementSibling) {
     if (next.matches('q-run')) group.push(next as HTMLElement);
     else group.push(...next.querySelectorAll<HTMLElement>('q-run'));
@@ -24,7 +26,9 @@ export function findExperiment(prediction: Element): HTMLElement[] {
   return group;
 }
 
-/** What a command occupies in the text: itself, or the Try that it's folded into. */
+/**
+ * The block that contains a Run element: the enclosing Try if there is one, or else the Run itself.
+ */
 export function blockOf(run: Element): Element {
   return run.closest('.try') ?? run;
 }

@@ -16,7 +16,7 @@ export function postAnswer(): void {
   if (origin === undefined || window.parent === window) return;
   const choices = [...document.querySelectorAll<HTMLElement>('q-quiz q-choice')];
   const questions = choices.map(readQuestion);
-  // Kept here as well, because browsers may deny storage to a frame from another site.
+  // Keep the answers in memory too, because browsers may deny storage to a cross-site iframe.
   const answers = new Map(questions.map(({ name }) => [name, [...readAnswers(name)]]));
   const base = import.meta.env.BASE_URL.replace(/\/$/, '');
   const page = location.pathname.slice(base.length).replace(/\/?$/, '/');

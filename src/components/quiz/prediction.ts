@@ -19,7 +19,7 @@ class Prediction {
   readonly #options: HTMLInputElement[];
   readonly #name: string;
   readonly #lastRun: HTMLElement;
-  /** Typed by hand, an experiment ends before any final `sleep`. */
+  /** The last Run that a reader would type by hand. A final `sleep` doesn't count. */
   readonly #lastTyped: HTMLElement | undefined;
   readonly #progress: ExperimentProgress;
   readonly #result: HTMLElement;
@@ -39,7 +39,7 @@ class Prediction {
     choice.addEventListener('change', () => this.#handleChoice());
     this.#result.querySelector('button')!.addEventListener('click', () => {
       this.#reveal();
-      // The button is gone, so the focus would be lost.
+      // Revealing removes the focused button, so move the focus to the result.
       this.#result.focus({ preventScroll: true });
     });
     onActivity((activity) => {
@@ -121,7 +121,10 @@ function actionOf({ dataset }: HTMLElement): string {
   return dataset['command'] ?? dataset['words'] ?? '';
 }
 
-/** The experiment's own step isn't enough, because it can pass before the experiment starts. */
+/**
+ * Whether the reader has passed a step that comes after `run`. The experiment's own step doesn't
+ * count, because it can pass before the experiment starts.
+ */
 function hasPassedStepAfter(run: Element): boolean {
   const lab = document.querySelector<HTMLElement>('[data-lab]:not([data-live])');
   const passed = readProgress(lab?.dataset['lesson'] ?? '');
@@ -132,7 +135,8 @@ function hasPassedStepAfter(run: Element): boolean {
 
 /** Ties each of the page's predictions to its experiment, if it has one. */
 export function connectPredictions(): void {
-  // Found first, because a result between two commands would split their group.
+  // Find all experiments before inserting any results, since a result between two commands would
+  // split their group.
   const choices = [...document.querySelectorAll<Choice>('q-choice.predict')];
   const found = choices.map((choice) => ({ choice, experiment: findExperiment(choice) }));
   for (const { choice, experiment } of found) {

@@ -5,7 +5,7 @@
  */
 
 const guarded = new Set<Element>();
-/** Guards in the lower part of the window, where the reader is still at the experiment. */
+/** The guarded elements that the reader has reached but not yet scrolled past. */
 const ahead = new Set<Element>();
 let isJustReading = false;
 

@@ -30,7 +30,10 @@ const byLesson = import.meta.glob('../../../labs/lessons/*/released/questions.js
   import: 'default',
 });
 
-/** The JSON file beside this one has the questions of pages without a lesson. */
+/**
+ * Every released question. Most come from the lessons' folders, and those on pages without a lesson
+ * come from the JSON file in this folder.
+ */
 export const releasedQuestions: Readonly<Record<string, ReleasedQuestion>> = Object.assign(
   {},
   released,

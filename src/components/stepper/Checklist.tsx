@@ -9,11 +9,13 @@ import { reveal } from './stepper.ts';
 import TaskHelp from './TaskHelp.tsx';
 import TaskText from './TaskText.tsx';
 
-/** A step's tasks, ticked off as the lab sees them done. It replaces the list in the HTML. */
+/**
+ * A step's tasks, each ticked off when its check passes. It replaces the static list in the HTML.
+ */
 export default function Checklist({ session, step }: { session: LabSession; step: StepText }) {
   const { isPassed, task, tasksDone } = progressOf(session, step);
   const list = useRef<HTMLOListElement>(null);
-  // Hints and mysteries read the scene, even while a phone shows only the text.
+  // Hints and mystery steps need the cluster's state, even while a phone shows only the text.
   useSceneUpdates(list, session);
   useEffect(() => {
     const page = list.current!.closest<HTMLElement>('.q-page')!;

@@ -5,7 +5,9 @@ import { findStopped } from './mystery.ts';
 import { progressOf } from './step-progress.ts';
 import TaskText from './TaskText.tsx';
 
-/** The last task of a mystery. The right answer starts the component again. */
+/**
+ * Asks the reader which component was secretly stopped. The right answer restarts that component.
+ */
 export default function Suspects({ session, step }: { session: LabSession; step: StepText }) {
   const wrongGuess = useSignal<Suspect | undefined>(undefined);
   const stopped = findStopped(session, step);

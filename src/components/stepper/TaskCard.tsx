@@ -13,13 +13,13 @@ import { goToPage } from './stepper.ts';
 import TaskHelp from './TaskHelp.tsx';
 import TaskText from './TaskText.tsx';
 
-/** Commands whose answer is in a column beyond a phone's right edge. */
+/** Matches commands whose output is too wide for a phone to show the column that matters. */
 const WIDE = /-o wide|get services/;
 
 /** The current task alone, for when the lab covers the text: on a phone, or in an embed. */
 export default function TaskCard({ session }: { session: LabSession }) {
   const card = useRef<HTMLElement>(null);
-  // Hints and mysteries read the scene, even while a phone shows the terminal.
+  // Hints and mystery steps need the cluster's state, even while a phone shows the terminal.
   useSceneUpdates(card, session);
   const step = session.words.steps.find(({ id }) => id === session.shownStep.value)!;
   const isPhoneTerminal = isNarrow() && session.shownPart.value === 'terminal';

@@ -12,7 +12,9 @@ interface Props {
   step: StepText;
 }
 
-/** What goes with the current task: advice, a way to skip a wait, and a hint that can do it. */
+/**
+ * Help for the current task: advice, a button to skip a wait, and a hint that can perform the task.
+ */
 export default function TaskHelp({ session, step }: Props) {
   const isOpen = useSignal(false);
   const { advice, task, waitsFor } = progressOf(session, step);

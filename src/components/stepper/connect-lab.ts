@@ -1,4 +1,6 @@
-/* Connects a stepper to its running lab. The stepper chooses the step, and the lab judges it. */
+/*
+ * Connects a stepper to its running lab. The stepper selects the step, and the lab runs its checks.
+ */
 import { effect, signal } from '@preact/signals';
 import { h, render, type ComponentChild } from 'preact';
 import type { LabSession } from '../../lab/session/lab-session.ts';
@@ -41,6 +43,6 @@ function showStep(session: LabSession, id: string | undefined): void {
   if (step === undefined) return;
   session.showStep(id);
   session.diagram.selected.value = undefined;
-  // A phone has room for one of the two, so start with the one that the first task needs.
+  // A phone shows either the diagram or the terminal, so start with the one the first task needs.
   session.shownPart.value = step.tasks?.[0]?.command === undefined ? 'picture' : 'terminal';
 }

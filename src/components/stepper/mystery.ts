@@ -12,7 +12,10 @@ export function breakSomething(session: LabSession, { suspects = [] }: StepText)
   session.shownPart.value = 'terminal';
 }
 
-/** While this holds, the diagram is hidden, because it would give the answer away. */
+/**
+ * Whether the reader has yet to name the stopped component. The diagram is hidden until they do,
+ * because it would give the answer away.
+ */
 export function isUnsolved(session: LabSession, step: StepText): boolean {
   return !progressOf(session, step).isPassed && findStopped(session, step).length > 0;
 }

@@ -11,7 +11,7 @@ export function shownPage(): HTMLElement {
   return pages.find((page) => page.hasAttribute('data-shown')) ?? pages[0]!;
 }
 
-/** The lab that the address asks for: see lab/session/choose.ts. */
+/** The lab named in the URL, or else the default lab. See lab/session/choose.ts. */
 export function labIdFromUrl(): string | undefined {
   const asked = new URLSearchParams(location.search).get('lab');
   return pages.map(labOf).find((lab) => lab === asked) ?? root?.dataset['defaultLab'];

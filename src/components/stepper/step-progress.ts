@@ -6,7 +6,7 @@ export interface StepProgress {
   readonly tasksDone: number;
   /** The first task that isn't done. */
   readonly task: ChecklistTask | undefined;
-  /** What's in the way, if the task's own text doesn't say. */
+  /** Why the task's check fails. Undefined if that would only repeat the task's text. */
   readonly advice: string | undefined;
   /** An earlier step that has to be done first. */
   readonly waitsFor: string | undefined;
@@ -15,7 +15,7 @@ export interface StepProgress {
 export function progressOf(session: LabSession, { id, tasks = [] }: StepText): StepProgress {
   const result = session.steps.value.find((one) => one.id === id);
   const isPassed = result?.state === 'passed';
-  // Checks also fail while the lab starts, which says nothing about the reader's work.
+  // Ignore results until the lab is ready, because checks also fail while it's starting.
   const judged = session.isReady.value ? result : undefined;
   const tasksDone = isPassed ? tasks.length : (judged?.tasksDone ?? 0);
   const task = tasks[tasksDone];

@@ -1,6 +1,7 @@
 /*
- * Moves between a stepper's pages. It works before the lab has loaded, and on a phone that never
- * opens it. The address holds the page, and a page that needs another cluster reloads with it.
+ * Moves between a stepper's pages. This works without the lab, which may still be loading or, on a
+ * phone, may never open. The URL records the current page, and moving to a page that needs a
+ * different cluster reloads the document.
  */
 import { onProgress, readProgress } from '../../lab/browser-storage/progress.ts';
 import {
@@ -14,12 +15,15 @@ import {
   stepOf,
 } from './pages.ts';
 
-/** These open a lab beside the reader's own, which a reload must come back to. */
+/**
+ * Matches step links and shared-lab links. They open a separate lab, so the fragment has to stay in
+ * the URL for a reload to return to that lab.
+ */
 const LAB_HASH = /^#(step-|lab=)/;
 
 let openedLab: string | undefined;
 
-/** Call before the lab opens, because this chooses it. */
+/** Call this before the lab opens, because it decides which lab to open. */
 export function startStepper(): void {
   if (root === null) return;
   const first = findAddressedPage() ?? findPageToResume();

@@ -1,4 +1,6 @@
-/* Resolves what a task's hint refers to in the cluster as it is now: see `ChecklistTask`. */
+/*
+ * Finds the pod or host that a task's hint refers to in the current cluster. See `ChecklistTask`.
+ */
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
 import type { Target } from '../../diagram/target.ts';
 
@@ -14,7 +16,7 @@ export function fillInCommand(command: string, scene: Scene | undefined): string
 export function findTarget(select: string, scene: Scene | undefined): Target | undefined {
   const [where = '', name] = select.split('/');
   if (name === undefined) {
-    // Of several hosts to power off, the first that's still on.
+    // If the task lists several hosts to power off, pick the first one that's still on.
     const hosts = where.split(' ');
     const isOn = (host: string): boolean | undefined =>
       scene?.machines.find((machine) => machine.name === host)?.isOn;

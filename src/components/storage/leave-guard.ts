@@ -4,7 +4,9 @@ import { unsaved, type UnsavedWork } from '../../lab/browser-storage/stored.ts';
 export class LeaveGuard {
   #isProgressExported = true;
   readonly #refused = new Map<string, UnsavedWork>();
-  /** The revision of each download since the last refusal, by label. */
+  /**
+   * The revision of each piece of work that was downloaded since the last failed write, by label.
+   */
   readonly #downloaded = new Map<string, unknown>();
 
   get wouldLoseWork(): boolean {
@@ -15,7 +17,9 @@ export class LeaveGuard {
     });
   }
 
-  /** Without `work`, the refused value belongs in the progress file. */
+  /**
+   * Records that the browser refused a write. Without `work`, the lost value is course progress.
+   */
   markRefused(work?: UnsavedWork): void {
     if (work === undefined) {
       this.#isProgressExported = false;

@@ -4,7 +4,7 @@ import { linkTo } from '../../link-to.ts';
 import { exportFile } from '../progress/transfer.ts';
 import { download } from './download.ts';
 import { LeaveGuard } from './leave-guard.ts';
-// Inline, or Astro would add it to the stylesheet of every page.
+// Import the CSS inline, or Astro would add it to the stylesheet of every page.
 import styles from './storage-notice.css?inline';
 
 const MARKUP = `
@@ -31,7 +31,7 @@ export function showStorageNotice(work?: UnsavedWork): void {
     notice.querySelector<HTMLElement>('[data-separate]')!.hidden = false;
   }
   if (work !== undefined) offers.set(work.label, work);
-  // An earlier download doesn't have the change that just failed.
+  // Clear the download status, because an earlier download doesn't include this change.
   showStatus('');
   notice.togglePopover(true);
 }
@@ -40,7 +40,7 @@ function createNotice(): HTMLElement {
   const element = document.createElement('section');
   element.className = 'q-storage-notice';
   element.setAttribute('aria-label', 'Browser storage');
-  // The top layer keeps it above a lab that fills the window.
+  // A popover is in the browser's top layer, so the notice shows above a full-window lab.
   element.popover = 'manual';
   element.innerHTML = MARKUP;
   element.querySelector('div')!.append(

@@ -49,7 +49,7 @@ const NOT_RUNNING: Readonly<Record<Exclude<ComponentState['status'], 'running'>,
   starting: { tone: 'pending', icon: 'clock', details: [['starting']] },
 };
 
-/** Problems that are a cause in themselves, rather than the effect of something else. */
+/** Labels for the problems that are root causes rather than symptoms of another failure. */
 const FAULTS: Readonly<Record<string, TextVariants>> = {
   NOSPACE: ['NOSPACE alarm: database full, writes refused', 'NOSPACE: no writes', 'NOSPACE'],
   'other cluster': ['split off into a separate cluster', 'separate cluster', 'split off'],
@@ -103,13 +103,13 @@ function withVersion(state: State, version: string | undefined): State {
   return { ...state, details: [wording] };
 }
 
-/** The state of the band that stands for a scheduler's or controller manager's work. */
+/** The status of the progress arrow that represents a scheduler's or controller manager's work. */
 export function progressOf({ tone }: Appearance): LineStatus {
   if (tone === 'absent') return 'idle';
   return isProblem(tone) ? 'failing' : 'ok';
 }
 
-/** Unscheduled pods are on no node, so kube-scheduler mentions those that ask for it. */
+/** Adds the number of Pending pods to kube-scheduler's status, since no node's card shows them. */
 function withQueue(index: ClusterIndex, scheduler: ComponentState, state: State): State {
   const { length } = index.podsOn(undefined).filter((pod) => pod.awaitedScheduler === undefined);
   if (length === 0 || index.leader('kube-scheduler') !== scheduler) return state;
@@ -145,7 +145,10 @@ function stateOf(index: ClusterIndex, component: ComponentState): State {
   return { tone: 'inactive', details: [['standby']] };
 }
 
-/** A component that crashes because its server is down isn't the cause of the outage. */
+/**
+ * Whether every server that a component calls is unreachable. If so, the component's crash is a
+ * symptom of the outage rather than its cause.
+ */
 function hasFailingServer(index: ClusterIndex, { host, name }: ComponentState): boolean {
   const calls = index.connections({ host, name }).filter(({ to }) => to.name !== 'kubelet');
   const isDown = (status: string): boolean => status === 'failing' || status === 'blocked';
@@ -172,7 +175,7 @@ function etcdState(index: ClusterIndex, { problem, role }: ComponentState): Stat
   return { tone: 'leader', icon: 'star', details: [[...wording, `leader · ${count}`, 'leader']] };
 }
 
-/** HAProxy's own opinion, which lags behind the API servers by a few health checks. */
+/** The backends' health as HAProxy sees it, which lags behind reality by a few health checks. */
 function balancerState(index: ClusterIndex, { host, role }: ComponentState): State {
   const servers = index.host(host)?.units.flatMap(({ balancer }) => balancer?.servers ?? []) ?? [];
   const up = servers.filter(({ isUp }) => isUp).length;

@@ -18,13 +18,15 @@ const LINK_FAULTS: Readonly<Record<LinkSnapshot['state'], readonly [string, stri
 const NODE_COMPONENTS: readonly ComponentName[] = ['kubelet', 'containerd', 'kube-proxy'];
 
 interface Options {
-  /** The components that the view draws. The card reports faults in the node's other ones. */
+  /**
+   * The components that have their own box. Faults in any others are reported on the host's card.
+   */
   readonly drawn: readonly ComponentName[];
   /** Shown before the status while there is room and nothing is wrong. */
   readonly note?: string | undefined;
 }
 
-/** What is true of the host, followed by what its Node object says. The two can disagree. */
+/** Shows the host's actual state, then the state in its Node object. The two can disagree. */
 export function hostAppearance(
   index: ClusterIndex,
   host: MachineSnapshot,
@@ -78,7 +80,9 @@ export function hostAppearance(
   return { ...base, tone: 'normal', details: [wording] };
 }
 
-/** A host that the reader hasn't finished setting up isn't broken. */
+/**
+ * The appearance of a host that the reader is still setting up, which mustn't look like a fault.
+ */
 function setupAppearance(
   index: ClusterIndex,
   { isEmpty, name }: MachineSnapshot,
@@ -95,7 +99,10 @@ function setupAppearance(
   return isJoining ? pending('being set up', 'setting up') : undefined;
 }
 
-/** What a host runs that its card has no place for, since the layout follows the hosts' names. */
+/**
+ * A label for a host that runs something other than its planned role. The layout follows the
+ * planned roles, so the card has no boxes for those components.
+ */
 function extraRole(index: ClusterIndex, { name, role }: MachineSnapshot): TextVariants | undefined {
   const runs = (component: ComponentName): boolean =>
     index.components(component).some(({ host, status }) => host === name && status !== 'absent');

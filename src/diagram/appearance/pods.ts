@@ -9,7 +9,7 @@ import { isOwnedBy } from './workloads.ts';
 type State = Pick<Appearance, 'details' | 'tone' | 'icon'>;
 
 const STARTING = /^(Pending|ContainerCreating|PodInitializing|SchedulingGated|Init:\d)/;
-/** Shorter forms that keep the telling part, where cutting off the end would lose it. */
+/** Abbreviations for statuses that would be unrecognizable if they were simply truncated. */
 const SHORT_STATUSES: Readonly<Record<string, TextVariants>> = {
   ContainerCreating: ['…Creating'],
   CrashLoopBackOff: ['CrashLoop…'],
@@ -31,7 +31,7 @@ const WORST_FIRST: readonly Tone[] = [
 export function podAppearance(index: ClusterIndex, pod: PodState): Appearance {
   const { name, namespace, owner, replicaSet } = pod;
   const isReplica = replicaSet && owner && name.startsWith(`${replicaSet}-`);
-  // The template hash goes first, since every replica has the same one.
+  // To shorten the name, drop the template hash first, since every replica has the same one.
   const short = isReplica ? [`${owner.name}…${name.slice(replicaSet.length + 1)}`] : [];
   return {
     name:
@@ -44,7 +44,7 @@ export function podAppearance(index: ClusterIndex, pod: PodState): Appearance {
   };
 }
 
-/** In a small box, such a pod is easier to recognize by its Deployment's name. */
+/** Whether a pod is its Deployment's only replica. A small box then shows the Deployment's name. */
 function isOnlyReplica(index: ClusterIndex, pod: PodState): boolean {
   const workload = index.state.workloads.find((one) => isOwnedBy(pod, one));
   return workload?.desired === 1 && workload.replicaSets.length === 1;
@@ -96,8 +96,9 @@ function stateOf(index: ClusterIndex, pod: PodState): State {
 }
 
 /**
- * Fits a node's pods into a number of slots. Too many are grouped by owner and status, then by
- * status alone, and finally the healthiest groups are merged. Every pod is counted exactly once.
+ * Fits a node's pods into `slots` boxes. If there are too many, they're grouped by owner and
+ * status. If that isn't enough, they're grouped by status alone, and finally the healthiest groups
+ * are merged. Every pod is counted exactly once.
  */
 export function fitPods(index: ClusterIndex, pods: readonly PodState[], slots: number): PodGroup[] {
   const appearances = pods.map((pod) => ({ pods: [pod], appearance: podAppearance(index, pod) }));

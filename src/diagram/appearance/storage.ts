@@ -16,11 +16,11 @@ export function volumeTarget({ name }: VolumeState): Target {
   return { type: 'storage', kind: 'PersistentVolume', namespace: '', name };
 }
 
-/** A remote claim names its pod, because it isn't drawn below it. */
+/** With `isRemote`, the label also names the claim's pod, because the two aren't drawn together. */
 export function claimAppearance(claim: ClaimState, isRemote = false): Appearance {
   const { name, pods, status } = claim;
   const users = pods.length > 0 ? ` of ${pods.join(', ')}` : '';
-  // The volume below it already says Bound, which leaves room to say what this box is.
+  // The volume's box already says Bound, so the claim's box doesn't need to repeat it.
   const isBound = status === 'Bound';
   const user = pods.length > 1 ? `${pods.length} pods` : pods[0];
   const withUser = isRemote && user ? [`PVC ${name} · used by ${user}`, `${user} → ${name}`] : [];

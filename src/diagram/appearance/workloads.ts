@@ -73,7 +73,7 @@ function customStateOf({ isTerminating, owned }: CustomResourceState): State {
   return { details: [wording], tone: 'normal' };
 }
 
-/** Stands for the workloads that don't fit. Selecting it brings the next one into view. */
+/** The box that represents the workloads that don't fit. Selecting it shows the next of them. */
 export function moreWorkloadsAppearance(hidden: readonly WorkloadState[]): Appearance {
   const [next] = hidden;
   if (!next) return { name: ['No Deployments yet'], details: [], tone: 'inactive' };
@@ -125,7 +125,6 @@ export function customOwnerOf(
   );
 }
 
-/** Whether it has failed or is short of ready pods. */
 export function isUnhealthy({ desired = 0, problem, ready }: WorkloadState): boolean {
   return problem !== undefined || ready < desired;
 }

@@ -11,7 +11,7 @@ import type { ArchitectureLayout } from './layout.ts';
 import { drawRaftLinks } from './raft-links.ts';
 
 const BEST_FIRST: readonly LineStatus[] = ['ok', 'slow', 'blocked', 'failing', 'idle'];
-/** One blocked client is worth showing, even if others get through. */
+/** Status priority for a shared line. One blocked client is shown even if others get through. */
 const BLOCKED_FIRST: readonly LineStatus[] = ['blocked', 'slow', 'ok', 'failing', 'idle'];
 
 export function drawConnections(index: ClusterIndex, layout: ArchitectureLayout): Shapes {
@@ -141,7 +141,7 @@ function drawTunnels(index: ClusterIndex, layout: ArchitectureLayout): Partial<S
   ];
 }
 
-/** A bus only reaches the hosts that use it. */
+/** Selects the hosts that are at the given end of a call, since only they connect to the bus. */
 function hostsIn<T extends { readonly host: MachineSnapshot }>(
   hosts: readonly T[],
   calls: readonly ConnectionState[],
@@ -155,7 +155,7 @@ interface Branch {
   readonly points: readonly Point[];
 }
 
-/** Each branch of a bus stands for all connections of its host. */
+/** Draws one branch of the bus per host. A branch represents all of that host's connections. */
 function drawBranches(
   kind: 'call' | 'tunnel',
   calls: readonly ConnectionState[],

@@ -18,10 +18,10 @@ type Client = (typeof CLIENTS)[number];
 export interface ControlPlaneLayout {
   readonly height: number;
   readonly apiserver: Rect;
-  /** Missing with external etcd. */
+  /** Undefined if etcd is external. */
   readonly etcd: Rect | undefined;
   readonly clients: Readonly<Record<Client, readonly [Rect, readonly Point[]]>>;
-  /** The free lane in which the API server's line to etcd runs up. */
+  /** The x coordinate of the vertical line from the API server to etcd. */
   readonly laneX: number;
 }
 
@@ -31,7 +31,7 @@ export function layOutControlPlane(
   spacing: Spacing,
 ): ControlPlaneLayout {
   if (card.width < 146) return inOneColumn(card, isStacked, spacing);
-  // Peers need etcd in a row of its own, so that the Raft links can reach it.
+  // With several members, etcd needs its own row so that the Raft links can reach it.
   return inRows(card, isStacked, isAlone && card.width >= 440, spacing);
 }
 

@@ -39,7 +39,7 @@ export function drawEtcdHost(
   const details =
     appearance.details.length > 0 ? appearance.details : [['external etcd', 'external']];
   const etcd = componentAppearance(index, index.component(host.name, 'etcd'));
-  // The member covers most of this card, so it has to show the loss of power itself.
+  // etcd's box covers most of this card, so the box itself must show that the host is off.
   const off: Appearance = {
     ...etcd,
     tone: 'fault',

@@ -52,7 +52,7 @@ function drawKubectl(index: ClusterIndex, area: Rect): Box[] {
     });
 }
 
-/** What the state of the cluster means for the reader's own commands. */
+/** Why the reader's kubectl commands would fail, or undefined if they'd work. */
 function kubectlProblem(index: ClusterIndex, host: MachineSnapshot): TextVariants | undefined {
   if (!host.isOn) return ['powered off', 'off'];
   const [call] = index.connections({ name: 'kubectl' });

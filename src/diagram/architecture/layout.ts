@@ -89,7 +89,9 @@ export function layOutArchitecture(
   return { width, height, spacing, etcd, controlPlane, balancer, workers, kubectl, programs };
 }
 
-/** Centred under the first gutter, through which its line runs up to the load balancer. */
+/**
+ * Centres kubectl below the gap after the first worker, so its line can run up through that gap.
+ */
 function kubectlBelow(workers: Tier<WorkerLayout>): Rect {
   const x = right(workers.hosts[0]!.card) + GUTTER / 2;
   return rect(x - KUBECTL_WIDTH / 2, workers.bottom + 10, KUBECTL_WIDTH, 30);

@@ -9,12 +9,12 @@ import { combine, type Shapes } from '../shapes/shapes.ts';
 import { targetId } from '../target.ts';
 
 export const PROGRAM_WIDTH = 96;
-/** The room at the left of the column for the programs' lines to pass kubectl. */
+/** The width left free beside kubectl, so that the programs' lines can run past it. */
 export const PROGRAM_LANE = 12;
 
 export interface PlacedProgram {
   readonly area: Rect;
-  /** Up to the load balancer. */
+  /** The line from the program to the load balancer. */
   readonly points: readonly Point[];
 }
 
@@ -25,7 +25,7 @@ export function programsUnder(kubectl: Rect, balancer: Rect, count: number): Pla
   });
 }
 
-/** On a phone, they share kubectl's row, and its line between the workers. */
+/** The phone layout: programs sit in kubectl's row and share its line to the load balancer. */
 export function programsBeside(kubectl: Rect, balancer: Rect, count: number): PlacedProgram[] {
   const after = right(kubectl) + GUTTER;
   const spans = [

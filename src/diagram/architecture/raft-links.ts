@@ -7,7 +7,7 @@ import type { ArchitectureLayout } from './layout.ts';
 interface Member {
   readonly host: string;
   readonly card: Rect;
-  /** Where its links attach. */
+  /** The rectangle that the member's Raft links attach to. */
   readonly area: Rect;
 }
 
@@ -20,7 +20,7 @@ export function drawRaftLinks(
     ...controlPlane.hosts.flatMap(({ card, host, layout }) =>
       layout.etcd ? [{ host: host.name, card, area: layout.etcd }] : [],
     ),
-    // An external member may have its caption on the left.
+    // Extend the area to the card's left edge, where an external member's caption may be.
     ...etcd.hosts.map(({ card, host, layout: { member } }) => ({
       host: host.name,
       card,

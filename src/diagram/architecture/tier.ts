@@ -16,7 +16,7 @@ export class Tier<Layout extends { readonly height: number }> {
   readonly bottom: number;
   readonly #gap: number;
 
-  /** Only the position and width of `area` count. `gap` separates the rows. */
+  /** The height of `area` is ignored. `gap` is the space between rows. */
   constructor(
     hosts: readonly MachineSnapshot[],
     area: Rect,
@@ -25,7 +25,7 @@ export class Tier<Layout extends { readonly height: number }> {
   ) {
     const columns = columnCount(hosts.length, area.width, minWidth);
     const { height } = layOut({ ...area, width: columnWidth(area.width, columns) });
-    // Equal widths, so that every card of a tier picks the same layout.
+    // Give all cards the same width, so that they all get the same inner layout.
     const cards = grid({ ...area, height }, hosts.length, columns, [GUTTER, gap]).map((card) => ({
       ...card,
       width: columnWidth(area.width, columns),
@@ -36,7 +36,10 @@ export class Tier<Layout extends { readonly height: number }> {
     this.#gap = gap;
   }
 
-  /** From a point in a card to a height above or below the tier, around any other rows. */
+  /**
+   * Routes a line from `start`, inside a card, to `y` above or below the tier, avoiding other
+   * cards.
+   */
   exit(card: Cell, start: Point, y: number): Point[] {
     const isUp = y < start[1];
     if (isUp ? card.y === this.top : bottom(card) === this.bottom) return path(start, { y });

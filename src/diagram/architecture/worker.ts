@@ -12,7 +12,7 @@ import type { Spacing } from './spacing.ts';
 
 const COMPONENTS: readonly ComponentName[] = ['kube-proxy', 'kubelet', 'containerd'];
 
-/** From this width, all three components fit side by side. */
+/** The minimum card width at which kube-proxy, the kubelet and the runtime fit side by side. */
 export const ONE_ROW_WIDTH = 242;
 
 export interface WorkerLayout {

@@ -14,14 +14,14 @@ const PAINT = /^(?:fill|stroke)(?:-|$)|^opacity$/;
 const TEXT = /^(?:fill|font-size|font-weight|text-anchor|opacity)$/;
 
 const rules = parseRules(diagramCss + ringCss + tokensCss);
-// The light palette follows the dark one, so it wins once both selectors are the same.
+// Rewrite both themes' selectors to `html`. The light theme is declared last, so it then wins.
 const themeRules = parseRules(tokensCss.replace(/:root(\[.*?\])?/g, 'html'));
 
 /** Exports the first `<svg>` in `markup`: a Kubernetes view or a Raft ring. */
 export function standaloneSvg(markup: string, title: string): string {
   const root: SvgElement = { tag: 'html', attributes: {}, children: [] };
   const theme = computeStyle(root, themeRules, {});
-  // The ring's rules start at the element around its <svg>.
+  // The Raft ring's CSS rules expect a `.q-ring` element around the <svg>.
   const attributes = markup.includes('q-ring-card') ? { class: 'q-ring' } : {};
   const frame: SvgElement = { tag: 'div', attributes, children: [] };
   const svg = parseSvg(markup, frame);

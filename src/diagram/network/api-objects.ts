@@ -27,7 +27,9 @@ export function apiObjectsHeight(width: number, services: number, box: number): 
   return CAPTION + rows * (box + ROW_GAP) - ROW_GAP + PADDING;
 }
 
-/** Each Service with its EndpointSlice. The other Services are tags that bring them into view. */
+/**
+ * Draws the selected Services with their EndpointSlices. Other Services get a small clickable tag.
+ */
 export function drawApiObjects(
   index: ClusterIndex,
   card: Rect,

@@ -14,7 +14,7 @@ export interface Backend {
   readonly addresses: readonly string[];
 }
 
-/** The pods of some nodes, plus a placeholder if a request has just gone to a pod that's gone. */
+/** Draws the pods on `nodes`, plus a placeholder if a recent request went to a deleted pod. */
 export function drawBackends(
   index: ClusterIndex,
   nodes: readonly string[],
@@ -51,7 +51,8 @@ export function drawBackends(
 /** The last lookup and the last request of each host. */
 export function latestRequests(requests: readonly RequestState[]): RequestState[] {
   const latest = new Map(requests.map((request) => [`${request.host} ${request.kind}`, request]));
-  // After a failed lookup, the host's earlier request would look as if it had just worked.
+  // Hide a request that is older than the host's last lookup. If that lookup failed, the old
+  // request would look as if it had just succeeded.
   return [...latest.values()]
     .filter(
       ({ host, id, kind }) => kind === 'lookup' || (latest.get(`${host} lookup`)?.id ?? 0) < id,
@@ -59,7 +60,7 @@ export function latestRequests(requests: readonly RequestState[]): RequestState[
     .sort((a, b) => a.id - b.id);
 }
 
-/** Nodes get a /24. */
+/** Whether an IP is in a node's pod CIDR, which is assumed to be a /24. */
 function isInPodRange(index: ClusterIndex, node: string, ip: string | undefined): boolean {
   const prefix = index.node(node)?.podCIDR?.replace(/\d+\/\d+$/, '');
   return prefix !== undefined && ip?.startsWith(prefix) === true;

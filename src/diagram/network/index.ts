@@ -80,7 +80,7 @@ export function drawNetwork(
   return { width, height, ...shapes };
 }
 
-/** The one worker of a large cluster that is drawn in full. */
+/** Chooses the worker to draw in full in a large cluster, where the others share one card. */
 function chooseWorker(
   workers: readonly MachineSnapshot[],
   { requests }: Traffic,

@@ -26,7 +26,7 @@ import { serviceKey } from './services.ts';
 
 const CLIENT_WIDTH = 80;
 const TABLE_GAP = 4;
-/** To the right of the rules, where requests come out. */
+/** The margin to the right of the rules boxes, where request lines leave them. */
 export const EXIT_MARGIN = 12;
 
 export interface NodeSpacing {
@@ -49,10 +49,10 @@ export interface NetworkCard extends Shapes {
   readonly isWorker: boolean;
   readonly client: Box | undefined;
   readonly proxy: Box | undefined;
-  /** By `serviceKey`. */
+  /** The rules boxes, keyed by `serviceKey`. */
   readonly rules: ReadonlyMap<string, Box>;
   readonly backends: readonly Backend[];
-  /** The free strip above the pods. */
+  /** The y coordinate of the empty strip above the pods, which request lines run along. */
   readonly laneY: number;
 }
 

@@ -24,7 +24,7 @@ import { serviceKey } from './services.ts';
 
 const PROXY_HEIGHT = 30;
 
-/** Hosts outside the cluster. They have no kube-proxy, so ClusterIPs mean nothing to them. */
+/** Draws the hosts outside the cluster. They have no kube-proxy, so they can't reach ClusterIPs. */
 export function drawOutside(index: ClusterIndex, area: Rect, { requests }: Traffic): NetworkCard {
   const hosts = index.scene.machines
     .filter(({ role }) => role !== 'worker' && role !== 'control-plane')
@@ -75,7 +75,7 @@ export function drawControlPlane(
         };
   const caption = captionOf(card, 'bottom');
   const row = { ...rowOf(card, 0, spacing.pod), y: caption.name.y - spacing.pod };
-  // A low card has kube-proxy beside the pods, and requests arrive from above the card.
+  // In a short card, kube-proxy sits beside the pods, and requests arrive from above.
   const isLow = row.y - card.y < PADDING + PROXY_HEIGHT;
   const [pods, proxyArea] = isLow
     ? split(row, [1, 1], POD_GAP)
@@ -136,7 +136,7 @@ export function drawOtherWorkers(
   };
 }
 
-/** The kube-proxy that is worst off stands for all of them. */
+/** One box represents the kube-proxy on all of `hosts`, and shows the least healthy instance. */
 function proxyAppearance(
   index: ClusterIndex,
   hosts: readonly string[],

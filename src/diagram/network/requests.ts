@@ -56,7 +56,7 @@ export function drawRequests(
   return combine(...drawn, { routes: cards.flatMap((card) => routesFrom(card, backends, trunkX)) });
 }
 
-/** The line of a rules box that holds the chosen address, so that the request leaves beside it. */
+/** Finds the row of a rules box that lists `address`, so that the request line can start there. */
 function ruleRow(box: Box, address: string): Box | undefined {
   const row = box.texts.find(({ text }) => text === address);
   return row && { ...box, y: row.y, height: row.height };
@@ -66,7 +66,7 @@ function intoRules(client: Box, table: Box): Point[] {
   return horizontal(client, table, centerY(table));
 }
 
-/** From outside the workers into a node's rules, through the gap beside its own client. */
+/** The path of a NodePort request, from outside the workers to a node's rules box. */
 function toNodePort(from: End, to: End, trunkX: number): Point[] {
   const arrival = [{ x: to.box.x - RULES_APPROACH }, { y: centerY(to.box) }, { x: to.box.x }];
   return alongLane(from, to, trunkX, -LANE_SPACING, arrival);

@@ -1,11 +1,11 @@
 import type { ServiceState } from '../../../labs/host/protocol/protocol.ts';
 
 export interface RuleDrift {
-  /** Where the node's rules lead. */
+  /** The addresses that the node's rules currently forward to. */
   readonly targets: readonly string[];
   /** Targets that kube-proxy would remove. */
   readonly stale: readonly string[];
-  /** Targets that it would add. */
+  /** Targets that kube-proxy would add. */
   readonly missing: readonly string[];
   /** 'missing' means that the node has no rule for the Service at all. */
   readonly problem: 'stale' | 'missing' | undefined;

@@ -49,7 +49,10 @@ export function drawRules(
   ]);
 }
 
-/** A working kube-proxy takes a moment to catch up after every change, which isn't a fault. */
+/**
+ * How to show a node's rules. They lag briefly after every change, so outdated rules aren't shown
+ * as a fault while kube-proxy is working.
+ */
 export function ruleState(
   index: ClusterIndex,
   service: ServiceState,
@@ -70,7 +73,10 @@ function summarize(targets: readonly string[]): string {
   return targets.slice(0, 5).join(', ') + (rest > 0 ? ` and ${rest} more` : '');
 }
 
-/** One entry to a line if there are enough lines. Otherwise they share, and the rest is counted. */
+/**
+ * Lays out one entry per line if there are enough lines. Otherwise entries share lines, and any
+ * that still don't fit are replaced by a count.
+ */
 function flow(entries: readonly TextSpec[], lines: readonly Rect[]): Text[] {
   if (entries.length <= lines.length) return entries.map((entry, at) => fitText(lines[at]!, entry));
   const texts: Text[] = [];

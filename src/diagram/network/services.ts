@@ -7,7 +7,7 @@ import type {
 import { isUserObject } from '../cluster-index.ts';
 import { matchesAny, objectSubjects, rankByFocus } from '../subjects.ts';
 
-/** Older requests say more about the past than about the cluster on screen. */
+/** Older requests aren't drawn, because they may no longer reflect the state of the cluster. */
 const RECENT_US = 120_000_000;
 const SERVICES_SHOWN = 2;
 
@@ -23,7 +23,10 @@ export function recentRequests({ atUs }: Scene, { requests }: ClusterState): Req
   return requests.filter((request) => atUs - request.atUs < RECENT_US);
 }
 
-/** The Services to draw in full, and the others. DNS comes first, as it does in a request. */
+/**
+ * Splits the Services into those to draw in full and the rest. The DNS Service is drawn first,
+ * because a request starts with a lookup.
+ */
 export function chooseServices(
   { requests, services }: ClusterState,
   focus: readonly string[],

@@ -10,7 +10,7 @@ export interface Appearance {
   readonly details: readonly TextVariants[];
   readonly tone: Tone;
   readonly icon?: Icon | undefined;
-  /** What it's for. Shown if there are no details and it fits comfortably. */
+  /** A short description of the box's purpose, shown if there are no details and enough room. */
   readonly hint?: TextVariants;
   /** Puts the first detail after the name, even if there is room below it. */
   readonly isOneLine?: boolean;
@@ -21,7 +21,7 @@ export interface Appearance {
   readonly target?: Target | undefined;
 }
 
-/** A pod's round corners leave less room for a second line. */
+/** The minimum height of a pod box with two lines of text, allowing for its rounded corners. */
 export const TWO_LINE_POD = 31;
 const HINT_HEIGHT = 34;
 /** The space that a status should leave at each side of its box. */
@@ -39,7 +39,7 @@ export function drawBox(kind: Box['kind'], area: Rect, appearance: Appearance): 
   const width = area.width - 2 * inset;
   const slack = 2 * Math.max(0, (kind === 'pod' ? POD_TEXT_MARGIN : TEXT_MARGIN) - inset);
   const details = visibleDetails(kind, appearance, width - slack, area.height);
-  // On a single line, the shortest wording is the name alone, which would hide a problem.
+  // A one-line box may drop its status to fit the name, unless the status reports a problem.
   const canShorten = appearance.details.length > 0 && !isProblem(appearance.tone);
   const specs: TextSpec[] =
     details.length > 0
@@ -85,7 +85,6 @@ function oneLine({ name, details: [detail = []], tone }: Appearance): TextVarian
 }
 
 export interface Caption {
-  /** Where the name goes. */
   readonly name: Rect;
   /** Where the status goes, if not in the rest of the name's row. */
   readonly status?: Rect;

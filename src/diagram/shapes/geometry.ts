@@ -87,16 +87,19 @@ export function grid(
   });
 }
 
-/** Picks a length between the smallest and largest that look good. */
+/** Returns a length between `min` and `max`, depending on how much spare height the layout has. */
 export type Stretch = (min: number, max: number) => number;
 
-/** Stretches a layout to fill a height. It comes out taller if even its minimum doesn't fit. */
+/**
+ * Stretches a layout to fill `height`. The result is taller if even the smallest layout doesn't
+ * fit.
+ */
 export function fillHeight<T extends Size>(height: number, layOut: (stretch: Stretch) => T): T {
   const at = (share: number): T => layOut((min, max) => Math.floor(min + (max - min) * share));
   const [smallest, largest] = [at(0), at(1)];
   if (smallest.height >= height) return smallest;
   if (largest.height <= height) return largest;
-  // A layout can gain a row on the way, so the estimate may overshoot.
+  // Stretching can add a row, so the estimate may be too tall. Reduce it until the layout fits.
   for (
     let share = (height - smallest.height) / (largest.height - smallest.height);
     share > 0;

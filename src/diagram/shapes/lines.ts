@@ -23,7 +23,7 @@ export function drawConnection(
   const ends = `${from.name} on ${from.host} to ${to.name} on ${to.host}`;
   const label = `Connection from ${ends}: ${STATUS_NAMES[status]}`;
   const line = { id: targetId(target), kind: 'call', hasArrow: true, ...options } as const;
-  // A line that has its own id is one piece of a shared bus, not the whole way.
+  // A line with its own id is only one segment of a shared bus, so a trace can't use it as a route.
   const routes = options.id === undefined ? [routeOf(connection, points)] : [];
   return { lines: [{ ...line, status, points, target, label }], routes };
 }
@@ -73,7 +73,9 @@ export function path(start: Point, ...steps: readonly ({ x: number } | { y: numb
   return points;
 }
 
-/** Of several connections drawn as one line, the first whose status comes earliest in `order`. */
+/**
+ * Picks the connection whose status a shared line shows. `order` lists the statuses by priority.
+ */
 export function pickConnection(
   connections: readonly ConnectionState[],
   order: readonly LineStatus[],

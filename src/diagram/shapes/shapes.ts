@@ -3,10 +3,15 @@ import type { Target } from '../target.ts';
 import type { Point, Rect, Size } from './geometry.ts';
 
 /**
- * `fault` is something that is down, and `degraded` something that runs but can't do its job.
- * `inactive` is a standby or an empty place, and `off` belongs to a host without power.
- * `unready` is a pod that is up but gets no traffic, and `gone` one that no longer exists.
- * `absent` is the place of a component that hasn't been set up.
+ * The visual state of a shape:
+ *
+ * - `fault`: down.
+ * - `degraded`: running, but unable to do its job.
+ * - `inactive`: a standby or an empty slot.
+ * - `off`: on a host without power.
+ * - `unready`: a pod that is up but gets no traffic.
+ * - `gone`: a pod that no longer exists.
+ * - `absent`: a component that hasn't been set up.
  */
 export type Tone =
   | 'normal'
@@ -44,7 +49,7 @@ export interface Box extends Rect {
   /** Its name and state in full, for screen readers and the tooltip. */
   readonly label: string;
   readonly target?: Target | undefined;
-  /** A host that is drawn only as this box, so that a step can still highlight it. */
+  /** Set if this box also represents its host, so that highlighting the host highlights the box. */
   readonly host?: string | undefined;
   /** How full a meter is, from 0 to 1. */
   readonly level?: number;
@@ -67,7 +72,7 @@ export interface Line {
   readonly target?: Target;
 }
 
-/** The way between two boxes that a trace follows, in either direction. */
+/** The path that a trace follows between two boxes, in either direction. */
 export interface Route {
   readonly from: string;
   readonly to: string;

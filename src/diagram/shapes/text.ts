@@ -26,7 +26,7 @@ const advances = new Map(
 );
 const WEIGHT_FACTORS: Readonly<Record<TextStyle, number>> = { title: 1.02, name: 1, detail: 0.96 };
 
-/** Ways to say the same thing, longest first. */
+/** Alternative wordings of a label, longest first. */
 export type TextVariants = readonly string[];
 
 export interface TextSpec {
@@ -45,7 +45,9 @@ export function textWidth(text: string, style: TextStyle): number {
   return Math.ceil((sum * FONT_SIZES[style] * WEIGHT_FACTORS[style]) / 100);
 }
 
-/** Uses the longest wording that fits. Failing that, it drops the icon and then shortens. */
+/**
+ * Uses the longest wording that fits. If none does, it drops the icon and then truncates the text.
+ */
 export function fitText(area: Rect, spec: TextSpec): Text {
   const { wording, style = 'detail', anchor = 'start', slack = 0, tone } = spec;
   const within = (room: number): string | undefined =>
@@ -60,7 +62,7 @@ export function fitText(area: Rect, spec: TextSpec): Text {
   return { x, y, width, height: LINE_HEIGHT, text, style, anchor, icon, tone };
 }
 
-/** Names with a suffix lose their middle, because generated ones differ only at the end. */
+/** Truncates text. Generated names are cut in the middle, because only their suffixes differ. */
 function shorten(text: string, room: number, style: TextStyle): string {
   const tail = style === 'detail' || /[a-z]{7}$/.test(text) ? 0 : 5;
   for (let length = text.length - 1; length > 0; length--) {
@@ -72,7 +74,10 @@ function shorten(text: string, room: number, style: TextStyle): string {
   return '';
 }
 
-/** Joins facts with a dot, then offers versions that leave out the last ones. */
+/**
+ * Joins the facts into one label, followed by shorter variants that each drop one more from the
+ * end.
+ */
 export function listVariants(facts: readonly string[], separator = ' · '): TextVariants {
   return facts.map((_, index) => facts.slice(0, facts.length - index).join(separator));
 }

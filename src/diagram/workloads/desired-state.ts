@@ -39,15 +39,18 @@ interface Chain extends Shapes {
   readonly owners: readonly PodOwner[];
 }
 
-/** The workloads to draw: in the order of the diagram, and with the most important first. */
+/** The workloads to draw. `all` is in display order, and `ranked` has the most important first. */
 export interface Selection {
   readonly all: readonly WorkloadState[];
   readonly ranked: readonly WorkloadState[];
   /**
-   * The first of `ranked`, the custom resource that owns it, and that resource's other workloads.
+   * The top-ranked workload, plus any custom resource that owns it and that resource's other
+   * workloads.
    */
   readonly family: readonly WorkloadState[];
-  /** Whether they are listed above the row, which then shows only `family`. */
+  /**
+   * Whether a compact list of all workloads is drawn above the row, which then shows only `family`.
+   */
   readonly hasOverview: boolean;
   readonly operator: ProgramState | undefined;
 }
@@ -163,7 +166,7 @@ function drawWorkloads(index: ClusterIndex, area: Rect, selection: Selection): C
   const most = cellLimit(area.width, all.length, family);
   const hidden = all.length > most ? ranked.slice(most - 1) : [];
   const shown = all.filter((one) => !hidden.includes(one));
-  // Cells that are left over go to ReplicaSets, those of the workload in focus first.
+  // Fill any spare cells with ReplicaSets, starting with those of the workload in focus.
   let spare = most - shown.length - Math.min(1, hidden.length);
   const sets = new Map<WorkloadState, readonly ReplicaSetState[]>();
   for (const workload of ranked) {
@@ -191,7 +194,10 @@ function drawWorkloads(index: ClusterIndex, area: Rect, selection: Selection): C
   return { ...combine(...chains, ...custom, { boxes: rest }), owners };
 }
 
-/** How many boxes share the row. They get narrower if that makes room for a whole chain. */
+/**
+ * The maximum number of boxes in the row. Narrower boxes are used if that lets all `count`
+ * workloads fit along with up to two ReplicaSets of the workloads in `family`.
+ */
 function cellLimit(width: number, count: number, family: readonly WorkloadState[]): number {
   const fitting = (cell: number): number => Math.floor((width + CELL_GAP) / (cell + CELL_GAP));
   const sets = Math.min(2, family.flatMap(({ replicaSets }) => replicaSets).length);
@@ -207,7 +213,7 @@ function drawChain(
   cells: readonly Rect[],
 ): Chain {
   const appearance = workloadAppearance(index.state.pods, workload);
-  // Next to an owner of the same name, the kind says more than the name.
+  // If the workload has the same name as its owner, abbreviate its label to the kind instead.
   const hasOwnersName = customOwnerOf(index.state.workloads, workload)?.name === workload.name;
   const name = hasOwnersName ? [appearance.name[0]!, workload.kind] : appearance.name;
   const head = drawBox('object', cells[0]!, { ...appearance, name });
@@ -222,7 +228,10 @@ function drawChain(
   return { ...combine({ boxes: [head, ...children] }, ...lines), owners };
 }
 
-/** A box that isn't next to its owner is reached underneath the boxes between them. */
+/**
+ * Draws the line from an owner to its child. If they aren't adjacent, it runs below the other
+ * boxes.
+ */
 function drawOwnerLine(owner: Box, child: Box, isNext: boolean): Partial<Shapes> {
   const points = isNext
     ? horizontal(owner, child)

@@ -21,7 +21,7 @@ import { drawUnscheduled, UNSCHEDULED_ROW_HEIGHT } from './unscheduled.ts';
 const ARROW_ROOM = 24;
 const BUS_ROOM = 18;
 const COMPACT_BUS_ROOM = 14;
-/** On a phone, a lane to the right of the Unscheduled card leads down to the nodes. */
+/** The width left free beside the Unscheduled card on a phone, for lines down to the nodes. */
 const LANE = 14;
 /** On a phone, the scheduler's arrow passes to the right of the card's name. */
 const BINDING_X = 112;
@@ -42,7 +42,7 @@ interface Layout extends Size {
   readonly remote: Rect | undefined;
 }
 
-/** What the layout has to make room for. */
+/** The inputs that determine the size of the layout. */
 interface Contents extends NodeOptions, CardStyle {
   readonly hosts: number;
   readonly selection: Selection;
@@ -85,7 +85,8 @@ export function drawWorkloads(
     mostPods: Math.max(...hosts.map(({ name }) => index.podsOn(name).length)),
   };
   const options = cardStyles(hosts.length, workers.length, size.width).map((style) => {
-    // Beside two rows of compact cards, Unscheduled has room for its claims anyway.
+    // Next to two rows of compact node cards, the Unscheduled card is already tall enough for its
+    // claims.
     const isQueueTall = style.isCompact && style.minWidth === CARD_WIDTH && !isNarrow(size.width);
     const elsewhere = isQueueTall ? ['remote', 'unbound'] : ['remote'];
     const storageRow = places.some((place) => !elsewhere.includes(place)) ? STORAGE_ROW : 0;
@@ -134,12 +135,12 @@ function layOut(contents: Contents, width: number, stretch: Stretch): Layout {
   const left = narrow ? 0 : queueWidth + ARROW_ROOM;
   const columns = columnCount(count, width - left, contents.minWidth);
   const cardWidth = columnWidth(width - left, columns);
-  // Storage takes the place of a second row of pods, if they don't need it.
+  // If the pods fit in one row, give the height of the second row to storage.
   const isOneRow = hasFewPods || contents.mostPods <= podsPerRow(cardWidth);
   const fullMin = isOneRow && (storageRow > 0 || hasRemoteStorage) ? 36 : 76;
   const pods = stretch(isCompact ? TWO_LINE_POD : fullMin, 200 - storageRow);
   const height = nodeBaseHeight(cardWidth, isCompact) + storageRow + pods;
-  // One row of compact cards is too low for the scheduler and its reasons.
+  // One row of compact cards is too short for the scheduler's box and its reasons for rejection.
   const rows = isCompact ? Math.min(3, Math.ceil(count / columns)) : 1;
   const rowGap = isCompact ? COMPACT_BUS_ROOM : BUS_ROOM;
   const queueHeight = Math.max(
@@ -172,7 +173,10 @@ function layOut(contents: Contents, width: number, stretch: Stretch): Layout {
   };
 }
 
-/** The scheduler only writes a node's name into the pod, so this is progress and not a call. */
+/**
+ * Draws the binding arrow. It's a progress arrow rather than a call, because the scheduler only
+ * writes the node's name into the pod and never contacts the node.
+ */
 function drawBinding(index: ClusterIndex, { nodes, unscheduled, width }: Layout): Partial<Shapes> {
   const y = bottom(unscheduled) - CAPTION - 18;
   const points = isNarrow(width)
@@ -186,7 +190,9 @@ function drawBinding(index: ClusterIndex, { nodes, unscheduled, width }: Layout)
   );
 }
 
-/** From a ReplicaSet to its pods. Only one workload gets these lines, or they would tangle. */
+/**
+ * Draws a line from a ReplicaSet to its pods. To avoid clutter, only one workload gets these lines.
+ */
 function drawOwnership(
   layout: Layout,
   owners: readonly PodOwner[],
@@ -204,7 +210,7 @@ function drawOwnership(
   const busY = bottom(layout.desired) + 7 + offset;
   const start: Point = [centerX(owner), bottom(owner)];
   const isFirstRow = card.y === layout.unscheduled.y;
-  // A phone's lane runs through the padding of the node cards, so there is no room to its left.
+  // On a phone, the line runs through the node cards' padding, so it can't be offset to the left.
   const laneX = isNarrow(layout.width)
     ? layout.width - 6 + Math.min(offset, 4)
     : layout.nodes[0]!.x - ARROW_ROOM / 2 - offset;

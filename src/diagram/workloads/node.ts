@@ -21,7 +21,7 @@ const METERS = 2 * METER + 3;
 const KUBELET = 30;
 const NOTE = 17;
 const GAP = 5;
-/** From this width, the meters fit beside the kubelet. */
+/** The minimum card width at which the CPU and memory meters fit beside the kubelet. */
 const WIDE = 230;
 
 export interface DrawnCard {
@@ -37,7 +37,7 @@ export interface NodeOptions {
   readonly isCompact: boolean;
 }
 
-/** Everything in a node's card except its pods. */
+/** The height of a node's card without its pods. */
 export function nodeBaseHeight(width: number, isCompact: boolean): number {
   const agents = width >= WIDE ? METERS : METERS + GAP + KUBELET;
   return PADDING + (isCompact ? LINE_HEIGHT : NOTE + agents) + captionHeight(width);
@@ -51,7 +51,7 @@ function podWidth(cardWidth: number): number {
   return cardWidth < 200 ? 72 : 76;
 }
 
-/** Pods on top of the node that runs them: its volumes, its kubelet, its capacity and its name. */
+/** Draws a node's card: the pods on top, then the node's volumes, kubelet, capacity and name. */
 export function drawNode(
   index: ClusterIndex,
   host: MachineSnapshot,
@@ -64,7 +64,7 @@ export function drawNode(
   const area = rowOf(card, PADDING, card.height - nodeBaseHeight(card.width, isCompact));
   const podArea = { ...area, height: area.height - storageRow };
   const rows = podArea.height < 76 ? 1 : Math.max(2, Math.floor(podArea.height / 48));
-  // Replicas go first, where the lines from their owner reach them without passing other pods.
+  // Put pods with an owner first, so that the owner's lines don't have to pass other pods.
   const ordered = index.podsOn(name).toSorted((a, b) => Number(!a.owner) - Number(!b.owner));
   const stored = storageAt(index, name);
   // A claim's name needs a wider slot than a pod's.
@@ -149,7 +149,7 @@ function drawMeters({ cpu, memory, name }: NodeState, area: Rect): Box[] {
     const wording = names.map((one) => `${one} ${amount}`).concat(amount);
     const frame = { ...area, y, height: METER };
     const isFull = level === 1;
-    // The text sits above a thin bar. A full bar grows to hold it.
+    // The text normally sits above a thin bar. A full bar is drawn taller, with the text inside it.
     const text = isFull
       ? fitText(
           { ...frame, x: frame.x + 5, width: frame.width - 8 },

@@ -10,14 +10,19 @@ import { combine, type Shapes } from '../shapes/shapes.ts';
 
 export const OPERATOR_WIDTH = 104;
 
-/** A program that binds pods is drawn as the scheduler instead. */
+/**
+ * Finds the reader's operator. A program that binds pods is skipped: it's drawn as the scheduler.
+ */
 export function findOperator(index: ClusterIndex): ProgramState | undefined {
   return index.programs.findLast(
     ({ bindings, watches }) => bindings === 0 && watches.join() !== 'pods',
   );
 }
 
-/** Drawn at the start of `row`, with an arrow only if `resource` is the first of `objects`. */
+/**
+ * Draws the operator at the start of `row`. It gets an arrow to `resource` only if that box is at
+ * the left edge of `objects`.
+ */
 export function drawOperator(
   index: ClusterIndex,
   program: ProgramState,

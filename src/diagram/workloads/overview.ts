@@ -22,7 +22,9 @@ export function overviewHeight(count: number, width: number): number {
   return sizeOf(count, width).rows * (HEIGHT + GAP);
 }
 
-/** Keeps the order of `all`. If even this list is too short, the end of `ranked` is left out. */
+/**
+ * Lists the workloads in the order of `all`. If they don't all fit, the lowest ranked are omitted.
+ */
 export function drawOverview(
   index: ClusterIndex,
   area: Rect,
@@ -37,7 +39,7 @@ export function drawOverview(
     const box = shown[at]
       ? drawEntry(index, shown[at], cell)
       : drawBox('plain', cell, moreWorkloadsAppearance(hidden));
-    // The workload in focus is drawn again below.
+    // The workload in focus is drawn again below, so this copy needs a different id.
     return { ...box, id: `${box.id}#overview` };
   });
 }

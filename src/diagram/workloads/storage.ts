@@ -12,16 +12,18 @@ import { rankByFocus, subjectsOf } from '../subjects.ts';
 import type { Target } from '../target.ts';
 
 const HALF = 18;
-/** A claim on top of its volume. */
+/** The height of a claim's box stacked on its volume's box. */
 export const STORAGE_HEIGHT = 2 * HALF;
-/** With room for the line from the pod above. */
+/** The height of a storage row, including room for the line from the pod above. */
 export const STORAGE_ROW = STORAGE_HEIGHT + 8;
 export const REMOTE_CARD_HEIGHT = STORAGE_HEIGHT + 10;
 const CAPTION_WIDTH = 88;
-/** Fits a claim's name and its pod's. */
+/** Wide enough for the names of a claim and its pod. */
 const REMOTE_WIDTH_MAX = 240;
 
-/** A node's name, 'unbound' for a claim that waits for a volume, or 'remote'. */
+/**
+ * Where to draw a claim or volume: a node's name, 'remote', or 'unbound' if there is no volume yet.
+ */
 export function placeOf(index: ClusterIndex, { node, volume }: StorageState): string {
   return index.host(node)?.name ?? (volume ? 'remote' : 'unbound');
 }
@@ -100,7 +102,7 @@ function drawPair(index: ClusterIndex, item: StorageState, slot: Rect): Partial<
   };
 }
 
-/** The line is left out if another pod is in its way. */
+/** Draws the line from a pod to its claim, unless another pod is in the way. */
 function drawUse(user: Box, slot: Rect, pods: readonly DrawnPods[]): Partial<Shapes> {
   if (pods.some(({ box }) => box.x === user.x && box.y > user.y)) return {};
   return drawLine(
@@ -112,7 +114,7 @@ function drawUse(user: Box, slot: Rect, pods: readonly DrawnPods[]): Partial<Sha
   );
 }
 
-/** Selecting it brings the next one into view. */
+/** Draws a box for the volumes that don't fit. Selecting it shows the next of them. */
 function drawRest(hidden: readonly StorageState[], slot: Rect): Partial<Shapes> {
   const { length } = hidden;
   const box = drawBox('plain', slot, {

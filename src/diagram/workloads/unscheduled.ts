@@ -13,10 +13,10 @@ import { drawStorage, STORAGE_HEIGHT, STORAGE_ROW, storageAt } from './storage.t
 const SCHEDULER = 35;
 const REASON = 15;
 const POD = 36;
-/** The height of the card when it lies across a phone's screen. */
+/** The height of the Unscheduled card in the phone layout, where it's a horizontal row. */
 export const UNSCHEDULED_ROW_HEIGHT = PADDING + POD + 6 + SCHEDULER + CAPTION;
 
-/** The scheduler's messages, shortened to what follows a node's name. */
+/** Short labels for the scheduler's rejection messages, shown after a node's name. */
 const REASONS: readonly (readonly [RegExp, string])[] = [
   [/untolerated taint/, 'untolerated taint'],
   [/unschedulable/, 'cordoned'],
@@ -31,7 +31,10 @@ const REASONS: readonly (readonly [RegExp, string])[] = [
   [/persistentvolumeclaim/i, 'claim not bound'],
 ];
 
-/** Pods without a node, claims without a volume, why each node rejects a pod, and the scheduler. */
+/**
+ * Draws the Unscheduled card: pending pods, unbound claims, each node's reason for rejecting a pod,
+ * and the scheduler.
+ */
 export function drawUnscheduled(
   index: ClusterIndex,
   card: Rect,
@@ -72,7 +75,7 @@ export function drawUnscheduled(
   };
 }
 
-/** The scheduler that matters now: the one that pods are waiting for, or else the reader's own. */
+/** Shows the scheduler that pods are waiting for, or else the one that the reader wrote. */
 function schedulerAppearance(index: ClusterIndex): Appearance {
   const waiting = index.podsOn(undefined);
   const awaited = waiting.find((pod) => pod.awaitedScheduler)?.awaitedScheduler;

@@ -1,6 +1,6 @@
 import { readStored } from './stored.ts';
 
-/** The number in each key is raised when its value changes shape, so it's never misread. */
+/** The number in each key is a format version. Increment it when the value's shape changes. */
 export const STEPS_PREFIX = 'quorate:progress:1:';
 export const EDITION_PREFIX = 'quorate:lab-edition:1:';
 const CHANGED = 'quorate:progress-changed';
@@ -13,8 +13,8 @@ export function readProgress(lesson: string): readonly string[] {
 }
 
 /**
- * The edition of a lab that this reader has to complete. Progress from before editions were stored
- * counts as edition 1, so it's finished if it has all the steps that the lab first had.
+ * The edition of a lab that this reader has to complete. Progress with no stored edition counts as
+ * edition 1, which requires only the lab's original steps.
  */
 export function readEdition(lesson: string): number {
   return Number(readStored(EDITION_PREFIX + lesson)) || 1;

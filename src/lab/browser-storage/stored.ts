@@ -3,7 +3,10 @@
  * blocked. The site then keeps working from memory, and tells the reader.
  */
 
-/** Values that the browser refused, by key. They're readable and exported until the page closes. */
+/**
+ * Values that the browser refused to store, by key. They can be read and exported until the page
+ * closes.
+ */
 export const unsaved = new Map<string, string | undefined>();
 
 /** Returns undefined if nothing is stored or the browser refuses. */
@@ -39,7 +42,7 @@ export function readStored(key: string): unknown {
 
 export function writeStored(key: string, value: unknown): void {
   const text = value === undefined ? undefined : JSON.stringify(value);
-  // Some settings are rewritten on load, which is no reason for a notice.
+  // Don't warn if the value is unchanged, since some settings are rewritten on every page load.
   if (writeText(key, text) || text === readText(key)) return;
   unsaved.set(key, text);
   reportUnsaved();
@@ -52,7 +55,10 @@ export interface UnsavedWork {
   /** How to use the files later. */
   readonly advice: string;
   readonly getFiles: () => readonly File[] | Promise<readonly File[]>;
-  /** For work that keeps changing: differs after each change, and is undefined once it's saved. */
+  /**
+   * For work that keeps changing. Returns a new value after each change, or undefined once it's
+   * saved.
+   */
   readonly getRevision?: () => unknown;
 }
 

@@ -6,7 +6,8 @@ export function writeAtomically(changes: ReadonlyMap<string, string | undefined>
   for (const [key, text] of changes) {
     const before = readText(key);
     if (!writeText(key, text)) {
-      // In reverse, each step returns to a state that is known to fit.
+      // Roll back in reverse order, so that every intermediate state is known to fit in the
+      // storage.
       for (const change of written.toReversed()) writeText(...change);
       return false;
     }

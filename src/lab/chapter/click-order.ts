@@ -4,7 +4,9 @@ import { codeSpan } from '../widgets/code-span.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { CommandOutput } from './command-output.ts';
 
-/** A command that runs for longer, such as a watch, may never end, so a fault goes ahead. */
+/**
+ * The longest that a fault waits for a running command. Some commands, such as a watch, never end.
+ */
 export const COMMAND_WAIT_MS = 10_000;
 
 interface Command {
@@ -20,7 +22,9 @@ interface Action {
 
 const orders = new WeakMap<LabSession, ClickOrder>();
 
-/** Whatever was still waiting is dropped when the lab restarts. */
+/**
+ * Returns the session's `ClickOrder`. Restarting the lab replaces it and drops any queued clicks.
+ */
 export function clickOrderOf(session: LabSession): ClickOrder {
   const known = orders.get(session);
   const order = known?.isCurrent ? known : new ClickOrder(session);

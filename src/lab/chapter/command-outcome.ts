@@ -5,10 +5,12 @@ import type { Outcome } from './activity.ts';
 /** The exit status of a command that was interrupted with Ctrl-C. */
 const INTERRUPTED = 130;
 
-/** Call as `command` is typed. The result gives its exit status, once the prompt has returned. */
+/**
+ * Call when `command` is typed. Returns a function that gives the exit status once it has finished.
+ */
 export function watchExitCode(session: LabSession, command: string): () => number {
   const earlier = resultsOf(session).length;
-  // The record shortens long lines.
+  // Match by prefix, because long lines are truncated in the lab's record.
   const isOwn = ({ line }: CommandResult): boolean => command.startsWith(line.replace(/…$/, ''));
   return () => resultsOf(session).slice(earlier).find(isOwn)?.code ?? 0;
 }

@@ -8,7 +8,7 @@ function findStatus(): HTMLElement | null {
   return document.querySelector('.split-jump [role=status]');
 }
 
-/** The bar is built for a chapter's first lab. `stepIds` are separated by spaces. */
+/** Switches the bar from the chapter's first lab to another. `stepIds` are separated by spaces. */
 export function setBarLab(title: string, stepIds: string): void {
   const status = findStatus();
   if (!status) return;

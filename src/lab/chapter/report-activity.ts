@@ -2,12 +2,13 @@ import { formatFault } from '../../components/format-fault.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { reportActivity } from './activity.ts';
 
-/** In characters. Only the end of the output is kept, since that's where errors are. */
+/** How many characters of output to keep. The end is kept, since that's where errors appear. */
 const OUTPUT_KEPT = 10_000;
 
 /** Reports a session's commands, faults and passed steps to the chapter. */
 export function reportSessionActivity(session: LabSession): void {
-  // A button reports its own end. Its step may pass a command earlier than its experiment ends.
+  // Passed steps aren't reported while the reader uses Run buttons. Buttons report their own
+  // completion, and a step can pass before the experiment's last command.
   let isByButton = false;
   let current: string | undefined;
   document.addEventListener('quorate:run', () => (isByButton = true));
@@ -28,7 +29,7 @@ function reportCommands(session: LabSession): void {
   let output = '';
   let hasEnded = false;
   session.onOutput.add((_, text) => {
-    // Not cleared any earlier, because pasted lines can end together and share their output.
+    // Clear the output only when more arrives, because pasted lines can end together and share it.
     output = (hasEnded ? text : output + text).slice(-OUTPUT_KEPT);
     hasEnded = false;
   });

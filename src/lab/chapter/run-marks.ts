@@ -4,7 +4,10 @@ import { actionsOf } from '../timeline/actions.ts';
 import { parseRecord } from '../records/record-format.ts';
 import { readText } from '../browser-storage/stored.ts';
 
-/** A command that has already run marks a later block only if it's among the next few. */
+/**
+ * When a command is repeated, a later block with that command is marked only if it's within this
+ * many blocks of the reader's position.
+ */
 const REPEAT_REACH = 3;
 
 /** The indexes of the blocks that have run. Both lists hold command lines and faults' names. */

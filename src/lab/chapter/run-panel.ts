@@ -57,7 +57,7 @@ export class RunPanel {
     this.#updateScrollCue();
   }
 
-  /** Phones only draw a scrollbar while it's moving. */
+  /** Shows a "Scroll for more" hint, because phones only draw scrollbars during scrolling. */
   #updateScrollCue(): void {
     const { clientHeight, clientWidth, scrollHeight, scrollWidth } = this.#output;
     const arrows =

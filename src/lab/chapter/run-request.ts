@@ -55,7 +55,7 @@ export function handleRunRequest(
   report({ label: 'Starting the lab…', isBusy: true });
   opening.then(
     (session) => {
-      // There is a link to accept or a failure to read first.
+      // Open the lab's sheet if it has a shared link to confirm or a failure to report.
       if (session.invitation.peek() ?? session.failure.peek()) openSheet();
       showStepOnceStarted(session, stepContaining(source));
       session.shownPart.value = 'fault' in request ? 'picture' : 'terminal';
@@ -63,7 +63,8 @@ export function handleRunRequest(
         if ('fault' in request) injectFault(session, source, request, report);
         else runCommand(session, source, request, report);
       };
-      // Both follow one run of the lab, and a rewind or a crash recovery starts another.
+      // Wait until the lab is ready. Commands and faults are tracked within one run of the lab, and
+      // a rewind or a crash recovery starts a new run.
       session.whenReady(act, () => reportNotRun('has stopped'));
     },
     () => reportNotRun('couldn’t be loaded'),
@@ -73,7 +74,7 @@ export function handleRunRequest(
 function showStepOnceStarted(session: LabSession, id: string | undefined): void {
   if (!session.words.steps.some((step) => step.id === id)) return;
   if (session.steps.peek().length > 0) return session.showStep(id);
-  // The first results open the current step, so this has to come after them.
+  // The first step results make the lab open its current step, so select ours after they arrive.
   const unsubscribe = session.steps.subscribe((steps) => {
     if (steps.length === 0) return;
     unsubscribe();

@@ -2,13 +2,15 @@ import type { LabSession } from '../session/lab-session.ts';
 import type { TextScroll } from '../session/lab-state.ts';
 import { isBefore, stepMarkers } from './step-markers.ts';
 
-/** A step is being read once its marker is above this share of the window's height. */
+/** A step counts as being read once its marker is above this fraction of the window's height. */
 const READING_LINE = 0.4;
-/** The card waits for scrolling to stop, so that a long scroll doesn't flip through every view. */
+/** The step card updates this long after scrolling stops, so it doesn't flip through every step. */
 const SETTLE_MS = 150;
-/** On a busy page, a smooth scroll can pause for longer than that before it arrives. */
+/**
+ * How long to wait for a smooth scroll to finish. On a busy page, it can pause beyond `SETTLE_MS`.
+ */
 const ARRIVAL_MS = 3_000;
-/** While the root has one of these, the lab covers the text. */
+/** The attributes on the root element that mean the lab is covering the text. */
 const COVERS = ['data-lab-sheet', 'data-lab-wide'];
 
 /** Scrolling the text selects a step on the card, and navigating on the card scrolls the text. */
@@ -30,10 +32,11 @@ export function syncSteps(session: LabSession): void {
     if (goal && Math.abs(scrollY - goal.y) > 2 && performance.now() < goal.untilMs)
       return checkSoon();
     goal = undefined;
-    // A short section ends above the reading line, which would select the next step instead.
+    // After scrolling to a step, keep it selected. If its section is short, the next step's marker
+    // is already above the reading line.
     const hasArrived = followed !== undefined && isAtTop(followed);
     followed = undefined;
-    // A lab that is starting opens its current step, which would undo the choice.
+    // Don't select a step while the lab is starting, because it's about to open its current step.
     if (isCovered() || session.steps.peek().length === 0) return;
     const previous = section;
     section = sectionInView(markers);
@@ -67,10 +70,10 @@ export function syncSteps(session: LabSession): void {
     target = markers.find(({ dataset }) => dataset['step'] === id);
     move = how;
     const isMotionReduced = matchMedia('(prefers-reduced-motion: reduce)').matches;
-    // A rewind names several steps in a row, and only the last one counts.
+    // A rewind navigates to several steps in a row, so defer the scroll and follow only the last.
     queueMicrotask(() => follow(isMotionReduced ? 'instant' : 'smooth'));
   });
-  // Closing the sheet goes back in history, which first restores the old scroll position.
+  // Closing the sheet makes the browser restore its old scroll position, so scroll a frame later.
   new MutationObserver(() => requestAnimationFrame(() => follow('instant'))).observe(
     document.documentElement,
     { attributeFilter: COVERS },
@@ -90,7 +93,10 @@ function readableArea(): { top: number; bottom: number } {
   return { top: Number.parseFloat(padding) || 0, bottom: innerHeight - covered };
 }
 
-/** The first block before `marker` whose end is still below the readable area, or its heading. */
+/**
+ * The first block before `marker` that the reader hasn't fully scrolled into view. If a heading
+ * directly precedes that block, returns the heading.
+ */
 function firstUnreadBefore(marker: HTMLElement): HTMLElement | undefined {
   const { bottom } = readableArea();
   const blocks = [...marker.parentElement!.children].filter(

@@ -31,7 +31,8 @@ export function followTypedCommands(
     if (line === undefined || text.startsWith(EMPTY_LINE)) return;
     const matches = commands.filter(({ command }) => isSameCommand(line, command));
     const shown = session.shownStep.peek();
-    // This closes a trace from an earlier step, unless that step has the command too.
+    // Reselecting the step closes an earlier step's trace. Skip that if another step also has this
+    // command.
     if (matches.length > 0 && matches.every(({ step }) => step === shown)) session.showStep(shown);
     if (matches.some(({ isTraced }) => isTraced)) session.ask({ type: 'trace', isOn: true });
   });

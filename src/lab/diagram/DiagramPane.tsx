@@ -7,7 +7,6 @@ import { useSceneUpdates } from './use-scene-updates.ts';
 
 interface Props {
   session: LabSession;
-  /** The diagram itself. */
   children: ComponentChildren;
 }
 

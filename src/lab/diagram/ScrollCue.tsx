@@ -7,7 +7,7 @@ interface Props {
   content: unknown;
 }
 
-/** Less than this is only the drawing's margin. */
+/** Overflow smaller than this is just the drawing's margin, and gets no scroll cue. */
 const HIDDEN_MIN_PX = 6;
 
 /** Fades the edge of a frame while more of the diagram lies beyond it. */

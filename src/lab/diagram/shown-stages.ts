@@ -1,7 +1,10 @@
 import type { ApiRequestState } from '../../../labs/host/protocol/protocol.ts';
 import type { LabSession } from '../session/lab-session.ts';
 
-/** The API server's stages are shown for a trace's hop at the server, or if the step says so. */
+/**
+ * Decides whether to show the API server's stages: during a trace's hop at the API server, or if
+ * the step asks for them.
+ */
 export function shownStages({
   diagram,
   scene,

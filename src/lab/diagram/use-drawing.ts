@@ -50,7 +50,10 @@ export function useDrawing(
   return { view, drawing: drawing && hides ? hideComponents(drawing, hides) : drawing };
 }
 
-/** The lab sends no scene while nothing changes, but countdowns run and requests get old. */
+/**
+ * The simulated time to draw the diagram at. An idle lab sends no new scenes, but countdowns must
+ * keep running and old requests must expire.
+ */
 function drawingTime(scene: Scene | undefined, nowUs: number): number {
   if (!scene?.cluster) return 0;
   const atUs = Math.max(scene.atUs, nowUs - (nowUs % SECOND_US));

@@ -1,4 +1,4 @@
-/* What only an embedded page loads. */
+/* The entry point for scripts that only embedded pages need. */
 import './embedded-links.ts';
 import { embedding } from './embedding.ts';
 

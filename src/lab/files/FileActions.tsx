@@ -1,7 +1,9 @@
 import type { FileBrowser } from './file-browser.ts';
 import { fileName } from './paths.ts';
 
-/** Safari reads the blob some time after the click. */
+/**
+ * The delay before revoking a download's URL, because Safari reads the blob well after the click.
+ */
 const REVOKE_MS = 60_000;
 
 export default function FileActions({ browser }: { browser: FileBrowser }) {

@@ -25,7 +25,7 @@ export default function FileView({ browser, hosts, isEnlarged }: Props) {
   const content = isEditing ? undefined : browser.content.value;
   const problem = content && problemOf(content);
   const restoreFocus = (): void => {
-    // The button that had the focus is often gone after it was pressed.
+    // Pressing a button often removes it, so move the focus back to the pane.
     if (document.activeElement === document.body) root.current?.focus({ preventScroll: true });
   };
   useLayoutEffect(() => root.current?.focus({ preventScroll: true }), []);

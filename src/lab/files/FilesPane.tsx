@@ -25,7 +25,7 @@ export default function FilesPane({ session, shells, drafts, dropped }: FilesPan
   const isEnlarged = session.isFilesEnlarged;
   const isShown = session.isFilesShown.value;
   const isReady = session.boot.value === 'ready';
-  // As a string, so that a new scene with the same hosts doesn't render the pane again.
+  // Join the names into a string, so that the pane only re-renders when the hosts change.
   const names = useComputed(() => session.scene.value?.machines.map(({ name }) => name).join());
   const hosts = names.value?.split(',') ?? session.terminals.value;
   const locateShell = (): FileLocation => shells.locate(session.shownTerminal.peek(), hosts);

@@ -34,7 +34,7 @@ const theme = EditorView.theme({
   '.cm-scroller': {
     fontFamily: 'var(--q-font-mono), monospace',
     fontVariantLigatures: 'none',
-    // Scrolling on into the chapter would change the lab's step.
+    // If scrolling carried over to the chapter's text, it would change the lab's step.
     overscrollBehavior: 'contain',
   },
   '.cm-content': { caretColor: 'var(--q-ink)' },
@@ -82,7 +82,8 @@ export function openEditor(
     setText(next) {
       const current = view.state.sliceDoc();
       if (next === current) return;
-      // Leaving the common start alone keeps the scroll position in a growing log.
+      // Replace only the text after the common prefix, to keep the scroll position in a growing
+      // log.
       let from = 0;
       while (from < current.length && current[from] === next[from]) from++;
       view.dispatch({

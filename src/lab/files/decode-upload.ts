@@ -27,7 +27,7 @@ export function decodeUpload(bytes: Uint8Array): DecodedUpload | 'binary' | 'unk
 function detectEncoding(bytes: Uint8Array): string {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le';
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'utf-16be';
-  // Without a byte order mark, ASCII in UTF-16 shows as a zero in every other byte.
+  // Detect UTF-16 without a byte order mark: in ASCII text, every other byte is zero.
   const hasZeros = (parity: number): boolean =>
     bytes.length > 1 &&
     bytes.subarray(0, 8).every((byte, at) => (byte === 0) === (at % 2 === parity));

@@ -22,8 +22,8 @@ const areDrafts = listOf(
 export const formatLocation = ({ machine, path }: FileLocation): string => `${machine}:${path}`;
 
 /**
- * Unsaved edits. They outlive a rewind or a restart of the lab, and sessionStorage carries them
- * across a reload, which phones do without asking.
+ * Unsaved edits. They survive a rewind or a restart of the lab. They're also kept in
+ * sessionStorage, because phones may reload a page without asking.
  */
 export class Drafts {
   readonly all = signal<readonly Draft[]>([]);
@@ -63,7 +63,7 @@ export class Drafts {
       sessionStorage.setItem(this.#key, JSON.stringify(drafts));
       this.#isStored = true;
     } catch {
-      // Only once, because every key press is a write.
+      // Report the failure only once, because every key press triggers another write.
       if (!this.#isStored || drafts.length === 0) return;
       this.#isStored = false;
       reportUnsaved({

@@ -60,7 +60,7 @@ export class FileBrowser {
   async refresh(): Promise<void> {
     const location = this.location.peek();
     const result = await this.#read(location);
-    // A request that timed out says nothing about the file, and later ones may have succeeded.
+    // Keep the known content after a timeout, since a later request may already have succeeded.
     if (result.kind === 'no-reply' && this.content.peek() !== undefined) return;
     const hasChanged = JSON.stringify(result) !== JSON.stringify(this.content.peek());
     if (hasChanged && location === this.location.peek()) this.content.value = result;
@@ -85,7 +85,7 @@ export class FileBrowser {
 
   async save(overwrite = false): Promise<void> {
     const { draft } = this;
-    // A second request would find the file that the first one wrote, and report a conflict.
+    // Don't save a draft twice: the second request would see the first one's write as a conflict.
     if (draft === undefined || draft === this.#saving) return;
     this.#saving = draft;
     if (this.#isLabRestoring()) {
@@ -127,7 +127,9 @@ export class FileBrowser {
     this.notice.value = { text, confirm: { label: 'Discard changes', run } };
   }
 
-  /** The text to download, including unsaved edits. Reports why if there is none. */
+  /**
+   * Returns the text to download, including unsaved edits. On failure, it shows the reason instead.
+   */
   async export(): Promise<string | undefined> {
     if (this.text !== undefined) return this.text;
     const location = this.location.value;

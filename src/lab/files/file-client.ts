@@ -3,12 +3,12 @@ import type { LabSession } from '../session/lab-session.ts';
 
 export type FileClient = (request: ReadRequest | SaveRequest) => Promise<FileResult>;
 
-/** A request is lost if the lab restarts or moves before it replies. */
+/** Requests need a timeout because they're lost if the lab restarts or moves to another host. */
 const TIMEOUT_MS = 20_000;
 
 const clients = new WeakMap<LabSession, FileClient>();
 
-/** A lab has one client, because replies are matched to requests by a running number. */
+/** Returns the lab's shared client. There must be only one, since it numbers the requests. */
 export function fileClientOf(session: LabSession): FileClient {
   if (!clients.has(session)) clients.set(session, createFileClient(session));
   return clients.get(session)!;
@@ -31,7 +31,8 @@ function createFileClient(session: LabSession): FileClient {
         setTimeout(() => settle(id, { kind: 'no-reply' }), TIMEOUT_MS);
         session.ask({ ...request, id });
       };
-      // During a rewind, the running lab would confirm the save and then be discarded.
+      // Hold saves until the lab is ready. During a rewind, they would go to a lab that is then
+      // discarded.
       if (request.type === 'save-file') session.whenReady(send, giveUp);
       else if (session.failure.peek() === undefined) send();
       else giveUp();

@@ -8,7 +8,7 @@ interface Props {
   onPerform: (action: Action) => void;
 }
 
-/** One row of buttons, repairs first. `subject` is left out of labels: the title already has it. */
+/** A row of action buttons, repairs first. Labels omit `subject`, which is already in the title. */
 export function MainActions({
   actions,
   subject,
@@ -37,7 +37,7 @@ export function MainActions({
   );
 }
 
-/** Every action, with the command that does the same. */
+/** Lists every action with its equivalent shell command. */
 export function AllActions({ actions, onPerform }: Props) {
   return (
     <ul class="q-inspector-actions">

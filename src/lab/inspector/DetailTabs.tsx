@@ -15,7 +15,7 @@ interface Props {
   onPerform: (action: Action) => void;
 }
 
-/** State, logs, events and actions. The command below shows the same in the terminal. */
+/** Tabs for state, logs, events and actions, with a command that shows the same in a terminal. */
 export default function DetailTabs({ session, details, onSelect, onPerform }: Props) {
   const id = useId();
   const [chosen, choose] = useState('State');

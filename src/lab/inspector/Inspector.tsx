@@ -24,13 +24,13 @@ export default function Inspector({ session }: { session: LabSession }) {
   const title = titleOf(target);
 
   const perform = ({ fault, command, isRestore }: Action): void => {
-    // The panel would hide half of the consequences.
+    // Close the panel, which would otherwise hide the action's effects in the diagram.
     panel.close();
     if (fault) session.fault(fault, `${formatFault(fault)}: ${codeSpan(command)}`);
     else session.runCommand(command, WORKSTATION);
     // On a phone, Essentials asks the reader to watch the diagram, not the command.
     if (isStepperLab(session.words)) session.shownPart.value = 'picture';
-    // A repair lets a blocked trace continue. Anything else is a new experiment.
+    // Keep the trace open after a repair, which may unblock it. Any other action closes the trace.
     if (!isRestore) session.leaveTrace();
   };
   return (

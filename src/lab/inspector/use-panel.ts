@@ -7,7 +7,7 @@ interface Panel {
   readonly close: () => void;
   /** Selects the target of a link in the panel. */
   readonly follow: (target: Target) => void;
-  /** Missing until a link has been followed. */
+  /** Returns to the previous target. Undefined until a link has been followed. */
   readonly back: (() => void) | undefined;
 }
 

@@ -11,7 +11,7 @@ export type ExperimentId = 'pod' | 'worker' | 'control-plane' | 'restore';
 
 export const DEPLOYMENT = 'shop';
 
-/** What the reader did that a scene can't show. */
+/** The reader's past actions that can't be inferred from the cluster's current state. */
 export interface History {
   /** `others` are the pods that existed at the time, so a pod that isn't among them is new. */
   readonly deletion?: {
@@ -41,7 +41,7 @@ export function planExperiment(id: ExperimentId, scene: Scene, history: History)
       return planPowerOff(busiest, 'workloads');
     }
     case 'control-plane': {
-      // Losing the etcd leader shows an election as well.
+      // Prefer the etcd leader's host, so that the reader also sees an election.
       const up = hostsUp(scene, 'control-plane');
       return planPowerOff(up.find((host) => host === etcdLeaderOf(scene)) ?? up[0], 'architecture');
     }
@@ -81,7 +81,7 @@ function planPowerOff(machine: string | undefined, view: ViewName): Plan | undef
 }
 
 function planDeletion(scene: Scene, history: History): Plan | undefined {
-  // The previous victim may still be listed, if its deletion hasn't reached the API yet.
+  // Rank the previously deleted pod last. It's still listed if its deletion hasn't reached the API.
   const rank = ({ name, isRunning }: PodState): number =>
     name === history.deletion?.pod ? 2 : Number(!isRunning);
   const [victim] = replicasOf(scene).sort((a, b) => rank(a) - rank(b) || a.createdUs - b.createdUs);

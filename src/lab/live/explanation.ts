@@ -1,4 +1,7 @@
-/* Explains the front page's cluster. Every claim is read from the scene, whatever was broken. */
+/*
+ * Explains the state of the front page's cluster. The text is derived from the current scene, so
+ * it's accurate whatever the reader has broken.
+ */
 import type { ClusterState, Scene, MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import { DEPLOYMENT, etcdLeaderOf, podsOf, replicasOf, type History } from './experiments.ts';
 
@@ -7,7 +10,7 @@ export interface Explanation {
   readonly title: string;
   readonly text: string;
   readonly tone: 'good' | 'waiting' | 'bad';
-  /** Set while the cluster waits for a timer. `untilUs` ends a wait that would never finish. */
+  /** Set while the cluster waits for a timer. Normal speed resumes at `untilUs` at the latest. */
   readonly fastForward?: { readonly speed: number; readonly untilUs: number };
 }
 
@@ -20,11 +23,13 @@ const SPEEDS = { deletion: 0.2, failover: 4, heartbeat: 10, eviction: 60 };
 const WAIT_MAX_US = 480 * SECOND_US;
 /** kube-controller-manager's `--unhealthy-zone-threshold`. */
 const UNHEALTHY_ZONE_THRESHOLD = 0.55;
-/** A replacement normally runs well within this. */
+/** How long to play a pod deletion in slow motion. The replacement normally starts much sooner. */
 const SLOW_MOTION_US = 2 * SECOND_US;
 const DELETE_TIMEOUT_US = 20 * SECOND_US;
 
-/** Explains the reader's latest action, unless an earlier one is still unfolding or is worse. */
+/**
+ * Explains the reader's latest action, unless an earlier one is more serious or still in progress.
+ */
 export function explain(seen: Scene, { deletion, restore }: History): Explanation {
   if (!seen.cluster) throw new Error('The front page needs a Kubernetes cluster.');
   const scene = { ...seen, cluster: seen.cluster };
@@ -60,7 +65,7 @@ export function explain(seen: Scene, { deletion, restore }: History): Explanatio
   );
 }
 
-/** At normal speed, a pod is replaced before anyone has seen it go. */
+/** Slows the clock after a pod deletion. At normal speed, the replacement is too quick to see. */
 function inSlowMotion(explanation: Explanation, sinceUs: number): Explanation {
   const fastForward = { speed: SPEEDS.deletion, untilUs: sinceUs + SLOW_MOTION_US };
   return explanation.tone === 'waiting' ? { ...explanation, fastForward } : explanation;
@@ -270,7 +275,7 @@ function explainControlPlane(scene: ClusterScene, lost: MachineSnapshot): Explan
   };
 }
 
-/** Faults from the inspector. */
+/** Explains a fault that the reader injected through the inspector. */
 function explainOtherFault(
   scene: ClusterScene,
   lost: readonly MachineSnapshot[],

@@ -12,7 +12,7 @@ import LiveStage from './LiveStage.tsx';
 
 const EXPERIMENTS = ['pod', 'worker', 'control-plane', 'restore'] as const;
 const VIEWS = ['architecture', 'workloads'] as const;
-/** Between two queued experiments, so that the second sees what the first one did. */
+/** The delay between queued experiments, so that each one sees the effects of the one before. */
 const SPACING_US = 500_000;
 
 export class LiveCluster {

@@ -15,8 +15,9 @@ const UNLOADED = {
 } as const;
 
 /**
- * Brings the static figure to life without delaying the first paint: when a wide window is idle, or
- * else at the first sign of interest. Clicks that come earlier are queued.
+ * Replaces the static figure with a live cluster, without delaying the first paint. In a wide
+ * window, this happens when the browser is idle, and otherwise on the reader's first interaction.
+ * Earlier clicks are queued.
  */
 export function prepareLive(root: HTMLElement): void {
   const queued: Choice[] = [];

@@ -11,7 +11,7 @@ import { explain, STATUS_LABELS, summarize, worstFirst } from './availability-te
 import { formatFault } from '../../components/format-fault.ts';
 import { useSceneUpdates } from '../diagram/use-scene-updates.ts';
 
-/** Each workload's replicas by node and zone, with the switches to fail those. */
+/** Shows each workload's replicas by node and zone, with switches to fail a node or a zone. */
 export default function Availability({ session }: { session: LabSession }) {
   return session.diagram.tab.value === 'availability' ? <Table session={session} /> : null;
 }
@@ -94,7 +94,7 @@ function Head({ session, machines, nodes }: HeadProps) {
   );
 }
 
-/** A phone has room only for the number. */
+/** A node's name. On a phone, only the worker's number is shown. */
 function NodeName({ name }: { name: string }) {
   const [, number] = name.split('worker-');
   return (

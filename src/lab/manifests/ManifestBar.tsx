@@ -5,10 +5,14 @@ import { ManifestImport } from './manifest-import.ts';
 import CodeText from '../widgets/CodeText.tsx';
 import { acceptFileDrops } from '../files/file-drop.ts';
 
-/** Takes the reader's manifests, by drop or file picker, and shows how applying them went. */
+/**
+ * Accepts the reader's manifests by drag and drop or file picker, and shows the result of applying
+ * them.
+ */
 export default function ManifestBar({ session }: { session: LabSession }) {
   const importer = useMemo(() => new ManifestImport(session), [session]);
-  // On the whole page, because a browser navigates to a file that misses its target.
+  // Accept drops anywhere on the page, because the browser would navigate to a file dropped
+  // elsewhere.
   useEffect(() => acceptFileDrops(document.body, (_, transfer) => importer.drop(transfer)), []);
   const { messages = [], overwrite, problems = [], text } = importer.status.value ?? {};
   const hasDetails = messages.length + problems.length > 0;

@@ -4,7 +4,7 @@ import type { LabSession } from '../session/lab-session.ts';
 /** Offers placeholders once an image has failed to pull. Accepting types a command. */
 export default function PlaceholderOffer({ session }: { session: LabSession }) {
   const declined = useSignal<readonly string[]>([]);
-  // As a string, so that other changes to the scene don't render this again.
+  // Join the names into a string, so that this only re-renders when the images change.
   const names = useComputed(() => {
     const { hasPlaceholders, pods = [] } = session.scene.value?.cluster ?? {};
     const images = hasPlaceholders ? [] : pods.flatMap(({ unknownImages }) => unknownImages ?? []);

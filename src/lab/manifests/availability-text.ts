@@ -8,7 +8,10 @@ export const STATUS_LABELS = {
   fine: 'Fine',
 } as const;
 
-/** Down first, then whatever was down. Otherwise the order stays, so rows rarely move. */
+/**
+ * Sorts workloads that are down first, then those with a past outage, then other unhealthy ones.
+ * The sort is stable, so rows rarely move.
+ */
 export function worstFirst(all: readonly AvailabilityState[]): AvailabilityState[] {
   const rank = ({ outage, status }: AvailabilityState): number =>
     [status === 'down', outage !== undefined, status !== 'fine', true].indexOf(true);
@@ -26,7 +29,7 @@ export function summarize(all: readonly AvailabilityState[]): string {
   return `${plural(all.length, 'workload')}: ${counts.join(', ')}.${earlier}`;
 }
 
-/** Its last outage, or else the single failure that would cause one. */
+/** Describes a workload's last outage, or else the single failure that would cause an outage. */
 export function explain(workload: AvailabilityState, machines: readonly MachineSnapshot[]): string {
   const { kind, outage, replicas, status } = workload;
   const zoneOf = (node: string) => machines.find(({ name }) => name === node)?.zone;

@@ -1,6 +1,8 @@
 import { codeSpan } from '../widgets/code-span.ts';
 
-/** Each matches only where YAML expects syntax, so the same characters in a value are fine. */
+/**
+ * Each pattern matches only where YAML expects syntax, so these characters are fine inside a value.
+ */
 const TYPOS: readonly (readonly [pattern: RegExp, problem: string])[] = [
   [/^```/, 'is a Markdown code fence. Delete it.'],
   [/^\t+[\w"'-]/, 'is indented with a tab. YAML needs spaces.'],
@@ -8,7 +10,10 @@ const TYPOS: readonly (readonly [pattern: RegExp, problem: string])[] = [
   [/^ *(?:- |(?:- )?[\w./-]+: +)[“‘].*[”’]$/, 'has smart quotes, which become part of the value.'],
 ];
 
-/** Names what a wiki or a word processor did to a manifest. kubectl's own errors don't. */
+/**
+ * Reports damage from pasting a manifest out of a wiki or word processor, which kubectl's errors
+ * don't explain.
+ */
 export function findTypos(name: string, text: string): string[] {
   const lines = text.split('\n');
   return TYPOS.flatMap(([pattern, problem]) => {

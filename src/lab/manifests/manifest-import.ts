@@ -6,14 +6,14 @@ import { reportApply } from './apply-report.ts';
 import { ENTRIES_READ_MAX, fromDrop, type ChosenFile } from './dropped-files.ts';
 import { saveManifests } from './save-manifests.ts';
 
-/** In lines of kubectl's output. */
+/** The maximum number of lines of kubectl's output to keep. */
 const OUTPUT_MAX = 5_000;
 
 export interface ImportStatus {
   readonly text: string;
-  /** About the files, with `code` in backticks. */
+  /** Problems found in the files, with `code` in backticks. */
   readonly problems?: readonly string[];
-  /** From kubectl. */
+  /** kubectl's errors and warnings. */
   readonly messages?: readonly string[];
   readonly overwrite?: () => void;
 }

@@ -18,7 +18,7 @@ const CHART_SOURCE = /^(Chart\.\w+$|values[^/]*$|(templates|charts|ci)\/)/;
 const TOOL_FILE = /^(kustomization\.ya?ml|package(-lock)?\.json|tsconfig\.json)$/;
 
 export interface SavedManifests {
-  /** Missing unless there is something to apply. */
+  /** The `kubectl apply` command. Absent if there is nothing to apply. */
   readonly command?: string;
   /** Messages about files that were skipped or look wrong, with `code` in backticks. */
   readonly problems: readonly string[];
@@ -92,7 +92,10 @@ function isChartSource(chart: string, path: string): boolean {
   return path.startsWith(chart) && CHART_SOURCE.test(path.slice(chart.length));
 }
 
-/** kubectl splits `-f` at commas, and a terminal would act on control characters. */
+/**
+ * Picks an unused, safe path. Commas are replaced because kubectl splits `-f` at them, and control
+ * characters because the terminal would interpret them.
+ */
 function claimPath(original: string, used: Set<string>): string {
   const clean = `${FOLDER}/${original.replace(/[,\p{C}\p{Zl}\p{Zp}]/gu, '_')}`;
   let path = clean;
@@ -101,7 +104,9 @@ function claimPath(original: string, used: Set<string>): string {
   return path;
 }
 
-/** Replaces files with their directory wherever kubectl would find exactly those files in it. */
+/**
+ * Shortens the `-f` list by naming a directory instead of its files, if it has no other manifests.
+ */
 async function shortenPaths(request: FileClient, paths: readonly string[]): Promise<string[]> {
   const directoryOf = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1);
   const shortened: string[] = [];

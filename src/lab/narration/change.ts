@@ -19,7 +19,7 @@ export interface Change {
   readonly subject: string;
   readonly rank: number;
   readonly text: string;
-  /** For a line in the present tense, which mustn't be shown next to a diagram that disagrees. */
+  /** Set for a line in the present tense. The line is dropped as soon as this returns false. */
   readonly isTrueOf?: (cluster: ClusterState) => boolean;
 }
 

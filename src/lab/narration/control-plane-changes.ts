@@ -89,7 +89,10 @@ function* leaderChanges(before: Scene, after: Scene): Generator<Change> {
   }
 }
 
-/** Reads the hosts' addresses, because a frozen keepalived doesn't release its own. */
+/**
+ * Reports moves of the virtual IP. It checks the hosts' addresses rather than keepalived's state,
+ * because a frozen keepalived keeps the address.
+ */
 function* virtualIpChanges(before: Scene, after: Scene): Generator<Change> {
   const [old = [], holders = []] = [before, after].map(({ machines }) =>
     machines
@@ -106,7 +109,7 @@ function* virtualIpChanges(before: Scene, after: Scene): Generator<Change> {
 }
 
 function* registrationChanges(before: ClusterState, after: ClusterState): Generator<Change> {
-  // Without nodes the API's objects couldn't be read, which doesn't mean that they were deleted.
+  // An empty node list means that the API objects couldn't be read, not that they were deleted.
   if (before.nodes.length === 0 || after.nodes.length === 0) return;
   for (const { name } of without(before.nodes, after.nodes, nameKey))
     yield {

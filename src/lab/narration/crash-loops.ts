@@ -1,7 +1,7 @@
 import type { PodState } from '../../../labs/host/protocol/protocol.ts';
 import { nameKey, pairWithPrevious } from './change.ts';
 
-/** What a pod shows between two runs of a container. */
+/** Matches the statuses that a pod has between two runs of a container. */
 const EXITED =
   /^(Init:)?(Completed|Error|OOMKilled|CrashLoopBackOff|StartError|RunContainerError)$/;
 /** A pod that stays ready for this long has recovered. */
@@ -37,7 +37,8 @@ export class CrashLoops {
       const history = this.#histories.get(key) ?? { exits: 0, readySinceUs: atUs };
       const wasLooping = this.has(pod);
       const exits = Math.max(0, exitCount(pod) - exitCount(old));
-      // With scenes far apart, several exits can lie between two in which the pod is ready.
+      // Check `exits` too: if the scenes are far apart, a pod can be ready in both and crash in
+      // between.
       if (old.isReady && exits < 2 && atUs - history.readySinceUs >= RECOVERY_US) history.exits = 0;
       if (!old.isReady || exits > 0) history.readySinceUs = atUs;
       history.exits += exits;

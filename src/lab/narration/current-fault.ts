@@ -5,7 +5,9 @@ import { componentKey, describeDisk, describeExpiry, describeLink } from './host
 
 const FAILING_POD = /BackOff|Err|OOMKilled/;
 
-/** The most important thing that is wrong, for a lab that opens with no changes to narrate. */
+/**
+ * Describes the most serious current fault. Used when a lab opens, before any change is narrated.
+ */
 export function currentFault(scene: Scene): string | undefined {
   const [first] = faults(scene);
   return first;

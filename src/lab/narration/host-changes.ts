@@ -31,7 +31,8 @@ export function* hostChanges(before: Scene, after: Scene): Generator<Change> {
     const hasNewObstacle = now.status === 'crashing' && now.problem && now.problem !== old.problem;
     if (old.status === now.status && !hasNewObstacle) continue;
     const change = statusChange(old, now);
-    // Without quorum these lose their Leases and restart, which would bury the real news.
+    // When etcd has no quorum, Lease holders restart. Don't let that symptom hide the loss of
+    // quorum.
     const isSymptom = after.cluster?.etcd.hasQuorum === false && LEASE_HOLDERS.has(now.name);
     if (!isSymptom || change.rank === RANK.cause) yield change;
   }
@@ -98,7 +99,8 @@ function statusChange(old: ComponentState, now: ComponentState): Change {
 function* configurationChanges(old: MachineSnapshot, now: MachineSnapshot): Generator<Change> {
   const { name: host, disk, closedPorts = [] } = now;
   for (const [was, { name, hasManifest, state }] of pairWithPrevious(old.pods, now.pods, nameKey)) {
-    // Otherwise the component's status has changed too, and that says more.
+    // If the pod's state changed too, skip the manifest: that change is narrated and is more
+    // useful.
     if (was.hasManifest === hasManifest || was.state !== state) continue;
     if (old.isEmpty || now.isEmpty || now.isJoining) continue;
     yield cause(

@@ -15,7 +15,7 @@ export class LineQueue {
   /** True until the current line has been on screen for long enough. */
   isHeld = false;
   #pending: Line[] = [];
-  /** The last line shown that can't become outdated, to fall back on. */
+  /** The last line shown that can't become outdated. It's shown again if the current line does. */
   #latestEvent: Line | undefined;
 
   /** Adds the changes of one moment, most important first. */
@@ -24,7 +24,7 @@ export class LineQueue {
     if (!first) return;
     const shown = new Set([this.current, ...this.#pending].map((line) => line?.subject));
     const subjects = new Set<string>();
-    // Details are noise next to bigger news, unless they correct a line that would be left stale.
+    // After the first line, skip minor details unless they update a line that is shown or queued.
     const fresh = lines.filter(({ subject, rank }, index) => {
       const isRepeat = subjects.has(subject);
       subjects.add(subject);
@@ -34,14 +34,17 @@ export class LineQueue {
     const earlier = isCause
       ? []
       : this.#pending.filter(({ subject, rank }) => rank > RANK.detail && !subjects.has(subject));
-    // The newest headline always stays, so that the narration ends on the latest state.
+    // Always keep the newest change's main line, so that the narration ends on the latest state.
     const others = [...earlier.toReversed(), ...fresh.slice(1)].sort((a, b) => b.rank - a.rank);
     const retained = new Set([first, ...others.slice(0, PENDING_MAX - 1)]);
     this.#pending = [...earlier, ...fresh].filter((line) => retained.has(line));
     if (isCause || !this.isHeld) this.advance();
   }
 
-  /** Drops the lines that are no longer true, even if the one on screen hasn't had its time. */
+  /**
+   * Drops the lines that are no longer true, including the current one even if it has just
+   * appeared.
+   */
   dropOutdated(cluster: ClusterState): void {
     const isTrue = (line: Line): boolean => line.isTrueOf?.(cluster) ?? true;
     this.#pending = this.#pending.filter(isTrue);

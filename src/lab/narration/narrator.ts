@@ -7,7 +7,7 @@ import { CrashLoops } from './crash-loops.ts';
 import { LineQueue, type Line } from './line-queue.ts';
 import { narrate } from './narrate.ts';
 
-/** How long a line stays before the next one, unless that is a new cause. */
+/** The minimum time that a line stays on screen, unless a new fault or repair replaces it. */
 const HOLD_MS = 2_200;
 /** With scenes further apart than this, the time of a change is only an upper bound. */
 const EXACT_US = 10_000_000;
@@ -53,7 +53,7 @@ class Narrator {
 
   #see({ scene, boot, clock }: LabSession): void {
     const [before, after] = [this.#scene, scene.peek()];
-    // Booting and replaying only establish the starting point.
+    // Don't narrate changes during a boot or a replay.
     if (before && after && before !== after && boot.peek() === 'ready') {
       const isCatchUp = after.atUs - this.#seenUs > EXACT_US;
       const time = (isCatchUp ? 'By ' : '') + formatClock(after.atUs).slice(0, -2);

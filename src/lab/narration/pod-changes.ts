@@ -88,7 +88,7 @@ function podUpdate(
   if (pod.restarts > old.restarts) return [RANK.workload, `had a container restarted on ${node}`];
   if (status === 'Completed' && pod.isFinished && !old.isFinished)
     return [RANK.detail, 'completed'];
-  // An owner reports readiness for all of its pods.
+  // A pod with an owner is skipped, because readiness is narrated for its workload as a whole.
   if (pod.owner || pod.isReady === old.isReady) return undefined;
   return [RANK.detail, pod.isReady ? `became ready on ${node}` : 'was marked not ready'];
 }
@@ -109,7 +109,7 @@ function failureOf(
   if (status === old?.status) return undefined;
   if (PULL_FAILURE.test(status))
     return PULL_FAILURE.test(old?.status ?? '') ? undefined : `can’t pull its image: ${status}`;
-  // The restart that follows a first exit is narrated instead.
+  // Skip the exit itself: the restart that follows a first exit is narrated instead.
   if (isAwaitingRestart(pod) && (loops.has(pod) || !isOutOfMemory)) return undefined;
   return FAILURE.test(status) ? `went into ${status}` : undefined;
 }

@@ -35,7 +35,7 @@ export function* serviceChanges(
   for (const pair of pairWithPrevious(before.services, after.services, nameKey)) {
     const [old = [], ready = []] = pair.map(readyIps);
     const [, service] = pair;
-    // Each restart in a crash loop adds an endpoint for a moment.
+    // Ignore crash-looping pods, whose endpoints are ready for a moment after each restart.
     const steady = (ips: string[]): string => ips.filter((ip) => !loopingIps.has(ip)).join();
     if (steady(old) === steady(ready) || nameKey(service) === 'default/kubernetes') continue;
     if (ready.length === 0) yield toChange(service, RANK.reaction, 'has no ready endpoints');
@@ -56,7 +56,10 @@ function readyIps({ endpoints }: ServiceState): string[] {
   return endpoints.filter(({ isReady }) => isReady).map(({ ip }) => ip);
 }
 
-/** A working kube-proxy catches up within moments, so only the others are worth a line. */
+/**
+ * Narrates rule changes only on nodes whose kube-proxy is or was failing. A working one catches up
+ * almost at once.
+ */
 function* ruleChanges(before: ClusterState, after: ClusterState): Generator<Change> {
   const known = new Map(before.services.map((service) => [nameKey(service), service]));
   for (const { name: node } of after.nodes) {

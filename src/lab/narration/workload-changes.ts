@@ -26,7 +26,7 @@ export function* workloadChanges(
   atUs: number,
   loops: CrashLoops,
 ): Generator<Change> {
-  // Without nodes the API's objects couldn't be read, which doesn't mean that they were deleted.
+  // An empty node list means that the API objects couldn't be read, not that they were deleted.
   if (before.nodes.length === 0 || after.nodes.length === 0) return;
   yield* specChanges(before.workloads, after.workloads);
   loops.update(before.pods, after.pods, atUs);
@@ -37,7 +37,7 @@ export function* workloadChanges(
   for (const now of after.workloads) yield* outcomeChanges(known.get(workloadKey(now)), now);
   for (const [old, now] of pairWithPrevious(before.workloads, after.workloads, workloadKey)) {
     const { kind, name, ready, desired } = now;
-    // Each restart in a crash loop changes the count for a moment.
+    // Discount crash-looping pods, which change the ready count for a moment on each restart.
     const flaps = flapping
       .filter(([, pod]) => isOwnedBy(pod, now))
       .reduce((sum, [was, pod]) => sum + Number(pod.isReady) - Number(was.isReady), 0);
@@ -81,7 +81,7 @@ function* specChanges(
     rank: RANK.cause,
     text: `${workload.kind} ${qualifiedName(workload)} ${what}.`,
   });
-  // A ReplicaSet also appears here for a moment when its Deployment is deleted.
+  // Skip ReplicaSets, which are briefly listed as workloads after their Deployment is deleted.
   const isTopLevel = ({ kind }: WorkloadState): boolean => kind !== 'ReplicaSet';
   for (const workload of without(after, before, workloadKey).filter(isTopLevel))
     yield toChange(workload, 'was created');

@@ -6,7 +6,7 @@ import type { LabSession } from '../session/lab-session.ts';
 import type { RecordStore } from './record-store.ts';
 import { urlWithoutHash } from '../steps/step-url.ts';
 
-/** Carries the confirmation across the page load. */
+/** The sessionStorage key that holds the confirmation message across the page load. */
 const CONFIRMATION = 'quorate:made-own-lab';
 
 const DONE = 'This is now your lab.';
@@ -28,7 +28,10 @@ interface Outcome {
   readonly text: string;
 }
 
-/** Not in an incident, where someone else's commands would then count as the reader's result. */
+/**
+ * Whether a shared lab can replace the reader's own. An incident can't, because someone else's
+ * commands would then count as the reader's result.
+ */
 export function canMakeOwnLab({ recordStore, words }: LabSession): boolean {
   return recordStore?.isFromLink === true && incidentOfLab(words.id) === undefined;
 }
@@ -37,7 +40,8 @@ export function canMakeOwnLab({ recordStore, words }: LabSession): boolean {
 export function saveAsOwnLab(linked: RecordStore): Outcome {
   const { record } = linked;
   if (record === undefined) return { isSaved: false, text: EMPTY };
-  // Drafts are stored under the link's name, so they would be left behind.
+  // Refuse if there are unsaved file edits, which are stored under the shared lab's name and
+  // wouldn't be copied.
   if (new Drafts(linked.name).all.value.length > 0) return { isSaved: false, text: HAS_DRAFTS };
   const own = linked.readOwnLab();
   if (!own.isSaving) return { isSaved: false, text: UNREADABLE };
@@ -66,7 +70,7 @@ export function makeOwnLab(linked: RecordStore): void {
   location.assign(urlWithoutHash());
 }
 
-/** Call after opening the lab. */
+/** Shows the confirmation that `makeOwnLab` stored before reloading. Call after opening the lab. */
 export function confirmOwnLab(session: LabSession): void {
   try {
     const text = sessionStorage.getItem(CONFIRMATION);

@@ -8,7 +8,9 @@ export interface Action {
   /** The index of its first input. */
   readonly index: number;
   readonly name: string;
-  /** False for keys typed while a program ran, which it may never have read. */
+  /**
+   * False for keys typed while a program was running, since the program may never have read them.
+   */
   readonly startsWork: boolean;
 }
 
@@ -51,7 +53,10 @@ export function listActions(inputs: readonly RecordedInput[]): Action[] {
   return actions;
 }
 
-/** The most likely cause of a hang: the last thing that was started, with all typed after it. */
+/**
+ * Finds the likeliest cause of a hang: the last action that started work, and any keys typed after
+ * it.
+ */
 export function findSuspect(inputs: readonly RecordedInput[]): Action | undefined {
   const actions = listActions(inputs);
   const last = actions.at(-1);

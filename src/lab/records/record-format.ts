@@ -31,7 +31,6 @@ export const RECORD_FORMAT = 5;
 /** The number of inputs in a stored chunk. */
 export const CHUNK_SIZE = 64;
 
-/** A record's metadata. */
 export interface RecordHead {
   readonly format: typeof RECORD_FORMAT;
   /** The build that made the record. The same commands may take longer in another build. */
@@ -93,10 +92,13 @@ export function readRecord(
   return { head: format < RECORD_FORMAT ? migrateHead(head, format) : head, inputs };
 }
 
-/** Names the release that the lab replays the inputs on first: see labs/host/records/releases/. */
+/**
+ * Upgrades an old record's header. The seed is tagged with the release that wrote the record, so
+ * that the lab first replays the inputs on that release. See labs/host/records/releases/.
+ */
 function migrateHead({ seed = '', ...rest }: RecordHead, format: number): RecordHead {
   const head = { ...rest, format: RECORD_FORMAT } as const;
-  // An empty record can start afresh.
+  // A record without inputs has nothing to replay, so its seed is dropped.
   if (head.count === 0) return head;
   // Format 1 predates lesson revisions and keyed values.
   const tagged =

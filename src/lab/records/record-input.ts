@@ -8,7 +8,7 @@ type Check = (value: unknown) => boolean;
 
 /** About three years in microseconds, far more than any lab runs. */
 const NUMBER_MAX = 1e14;
-/** Columns or rows. */
+/** The maximum number of columns or rows. */
 const TERMINAL_SIZE_MAX = 10_000;
 
 export function isObject(value: unknown): value is Fields {

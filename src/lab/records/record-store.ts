@@ -63,7 +63,7 @@ export class RecordStore {
   #isWaiting = false;
   /** How many inputs have been replayed so far. Undefined outside a replay. */
   #played: number | undefined;
-  /** Set after a restore, when the lab's next report only echoes the replayed inputs. */
+  /** Set after a restore, because the lab's next report just repeats the replayed inputs. */
   #expectsEcho = false;
 
   constructor(lesson: string, build: string, { link, problem, step }: UrlOptions = {}) {
@@ -163,7 +163,7 @@ export class RecordStore {
       this.note.value = formatReplay(reply) || this.note.value;
     }
     if (reply.type === 'recorded') this.#handleInputs(reply);
-    // A full record ends where it filled up, however long the lab keeps running.
+    // Once the record is full, stop updating it, even though the lab keeps running.
     if (this.inputs.value.length >= INPUTS_KEPT) return;
     if (this.#head === undefined || this.#played !== undefined) return;
     if (reply.type === 'steps') {
@@ -184,16 +184,19 @@ export class RecordStore {
   }
 
   /**
-   * The lab has crashed or hung: cuts the record just before the last thing the reader started.
-   * Returns true if that came from the saved record, false if the reader did it just now.
+   * Call after a crash or hang. Truncates the record just before the last action that the reader
+   * started.
+   *
+   * @returns true if that action was being replayed from the saved record, false if it was new
    */
   cutLast(): boolean {
     const inputs = this.inputs.value;
-    // Once the record is full, whatever hung the lab isn't in it.
+    // If the record filled up during this run, the input that hung the lab wasn't recorded.
     if (inputs.length >= INPUTS_KEPT && this.#restored < INPUTS_KEPT) return false;
     const last = findSuspect(inputs.slice(0, this.#played));
     if (last === undefined || this.#head === undefined) return false;
-    // Later commands once worked, so the stored record stays whole until the reader moves on.
+    // If the replay failed with commands still to go, keep those in storage until the reader's next
+    // input, since they worked when they were recorded.
     this.#isWaiting ||= listActions(inputs.slice(this.#played ?? inputs.length)).some(
       (one) => one.startsWork,
     );
@@ -222,7 +225,7 @@ export class RecordStore {
     const known = this.inputs.value;
     const isEcho = this.#expectsEcho && since === 0;
     this.#expectsEcho = false;
-    // Merely opening or resizing the page is no reason to take the lab from another tab.
+    // Ignore resizes, so that merely opening the page doesn't take over saving from another tab.
     const isNew = record.some(
       ({ input }, at) => input.type !== 'resize' && since + at >= known.length,
     );

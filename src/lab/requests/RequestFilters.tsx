@@ -7,7 +7,6 @@ import { formatRow } from './row-text.ts';
 
 interface Props {
   feed: RequestFeed;
-  /** The search text. */
   text: Signal<string>;
   rows: readonly RequestRow[];
 }

@@ -8,7 +8,7 @@ import type {
 import { describeInput } from '../records/describe-input.ts';
 import type { LabSession } from '../session/lab-session.ts';
 
-/** Enough history to be useful, and still fast to render. */
+/** The row limit, chosen to keep useful history while staying fast to render. */
 const ROWS_KEPT = 400;
 
 /** The row filter: everything, the latest command's requests, or those of one input by number. */
@@ -97,7 +97,7 @@ export class RequestFeed {
       const isDone = input.type === 'type' || input.type === 'fault';
       if (isDone && number > (this.latest.value ?? 0)) this.latest.value = number;
     }
-    // On a slow device, drawing once for each reply would fall further and further behind.
+    // Batch the rows, because a slow device that rendered after every reply would fall behind.
     if (this.#arrived.length === 0) setTimeout(this.#addArrived);
     this.#arrived = this.#arrived.concat(reply.rows);
   };

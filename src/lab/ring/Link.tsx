@@ -34,7 +34,7 @@ export function Arrowhead({ route }: { route: Route }) {
   );
 }
 
-/** The name of a link's fault. `count` stands in for the animation. */
+/** Labels a link with its fault, or else with `count` messages per second if animation is off. */
 export function LinkMark({ place, link: { state }, count }: Props & { count: number | undefined }) {
   const isFault = state === 'cut' || state in FAULT_LABELS;
   const text = state === 'cut' ? '✕' : (FAULT_LABELS[state] ?? (count ? `${count}/s` : undefined));

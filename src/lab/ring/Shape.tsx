@@ -9,7 +9,10 @@ interface Props {
   target: Target;
   label: string;
   place: Rect;
-  /** Where Tab enters the toolbar, until another of its shapes has had the focus. */
+  /**
+   * True for the shape that Tab focuses first, until another shape in the toolbar has had the
+   * focus.
+   */
   isFirst: boolean;
 }
 

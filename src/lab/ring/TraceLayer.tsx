@@ -9,7 +9,7 @@ export default function TraceLayer({ trace, layout }: { trace: DiagramTrace; lay
   if (!hop) return null;
   const hosts = hop.path.flatMap((target) => hostOf(target) ?? []);
   const actor = layout.cards.get(hostOf(hop.actor) ?? '');
-  // The workstation's name is too long to leave its top corner free.
+  // The workstation's long name fills the top corner of its card, so its number goes elsewhere.
   const isClient = hostOf(hop.actor) === WORKSTATION;
   return (
     <g class={hop.isBlocked ? 'q-ring-trace is-blocked' : 'q-ring-trace'}>

@@ -10,7 +10,9 @@ export const LINE_PX = 17;
 /** The average width of a letter of the detail line, rounded up. */
 const LETTER_PX = 6.3;
 
-/** As much of a host's state as its card has room for. A problem outranks everything else. */
+/**
+ * The lines of a host's state that fit on its card. A problem takes priority over other details.
+ */
 export function cardLines({ name, tone, status, raft, problem }: HostView, card: Size): CardLine[] {
   const title: CardLine = { kind: 'name', text: name };
   const state: CardLine = { kind: 'status', text: `${MARKS[tone] ?? ''}${status}` };

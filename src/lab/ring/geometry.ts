@@ -7,7 +7,6 @@ export interface Point {
   readonly y: number;
 }
 
-/** A rectangle. */
 export interface Rect extends Point {
   readonly width: number;
   readonly height: number;

@@ -29,7 +29,7 @@ export interface LinkLayout {
   readonly handle: Point;
 }
 
-/** It's larger than the stage only if the members can't fit otherwise. The stage then scrolls. */
+/** The layout is larger than the stage only if the members can't fit. The stage then scrolls. */
 export interface Layout extends Size {
   readonly cards: ReadonlyMap<string, Rect>;
   readonly links: readonly LinkLayout[];
@@ -148,7 +148,10 @@ function corridorFor(count: number): number {
   return Math.max(40, 13 * count);
 }
 
-/** Two rows of the smallest cards. With this much across, a long enough ring always fits. */
+/**
+ * The minimum size across the ring: room for two rows of the smallest cards and the links between
+ * them.
+ */
 function minimumAcross(count: number): Size {
   const { width, height } = CARD_SIZES.at(-1)!;
   const rest = corridorFor(count) + 2 * MARGIN_PX;
@@ -159,7 +162,7 @@ function minimumAcross(count: number): Size {
 type Slot = readonly [depth: number, side: number];
 
 function placeMembers(count: number, area: Rect, isWide: boolean): Rect[] | undefined {
-  // On a narrow stage, an ellipse with more members leaves no way between its cards.
+  // On a narrow stage, an ellipse of eight or more members leaves no room for links between cards.
   const shapes = [
     ...(isWide || count < 8 ? [ellipseSlots(count)] : []),
     rowSlots(count, 1),
@@ -200,7 +203,10 @@ function ellipseSlots(count: number): Slot[] {
   return stretch(angles.map((angle) => -Math.cos(angle))).map((depth, at) => [depth, sides[at]!]);
 }
 
-/** A ring flattened into two rows. An odd member closes the far end, `overhang` columns out. */
+/**
+ * Flattens the ring into two rows. With an odd count, the middle member sits between the rows,
+ * `overhang` columns beyond their far end.
+ */
 function rowSlots(count: number, overhang: number): Slot[] {
   const steps = Math.max(1, Math.floor(count / 2) - 1 + (count % 2) * overhang);
   return Array.from({ length: count }, (_, at) => {
@@ -223,7 +229,7 @@ function linkAll(
       return { a, b, route: findRoute(from, to, centre, others) };
     }),
   );
-  // Short links have the least choice, so they pick first.
+  // Place the handles of short links first, because they have the fewest possible positions.
   const handles = new Map<object, Point>();
   for (const link of links.toSorted((a, b) => lengthOf(a.route) - lengthOf(b.route))) {
     const points = HANDLE_PARTS.map((part) => pointAlong(link.route, part)).filter((point) =>
@@ -238,7 +244,7 @@ function linkAll(
       );
     const most = Math.max(...points.map(roomAt));
     const best = points.filter((point) => roomAt(point) === most);
-    // At a crossing, it would be unclear which link the handle belongs to.
+    // Avoid crossings, where it would be unclear which link the handle belongs to.
     const clear = best.find((point) =>
       links.every(
         (other) => other === link || !touches(other.route, { ...point, width: 0, height: 0 }, 10),

@@ -5,7 +5,7 @@ interface EarlyWorker {
   readonly address: string;
   readonly name: string;
   readonly worker: Worker;
-  /** What it has sent so far. */
+  /** The replies that the worker has sent so far. */
   readonly replies: readonly LabReply[];
   readonly hasFailed?: boolean;
 }

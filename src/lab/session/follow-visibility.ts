@@ -1,6 +1,6 @@
 import type { LabSession } from './lab-session.ts';
 
-/** After a shorter absence, the message would only displace the narration. */
+/** The "clock was stopped" message is shown only if the tab was hidden for at least this long. */
 const NOTICEABLE_MS = 20_000;
 
 /** Stops the lab's clock while its tab is hidden, and says so when the reader returns. */

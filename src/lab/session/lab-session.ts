@@ -69,7 +69,9 @@ export class LabSession extends LabState {
   readonly #host: LabHost;
   readonly #watchdog: Watchdog;
   #connection: LabConnection | undefined;
-  /** A replay's last output arrives after 'ready', and the first clock report follows it. */
+  /**
+   * True from 'ready' until the first clock report, while a replay's last output is still arriving.
+   */
   #isCatchingUp = false;
   #isWatching = true;
   #isHidden = false;
@@ -351,7 +353,7 @@ export class LabSession extends LabState {
       case 'output':
         this.feed(reply.terminal).push(reply.text);
         for (const listener of this.onOutput) listener(reply.terminal, reply.text);
-        // Last, because a prompt makes it type the next queued command.
+        // Do this last, because seeing a prompt makes the watcher type the next queued command.
         return this.#promptOf(reply.terminal).handleOutput(reply.text);
       case 'steps':
         this.#receiveSteps(reply.steps);
@@ -380,7 +382,7 @@ export class LabSession extends LabState {
   #fail(failure: Failure): void {
     this.close();
     const { value: boot } = this.boot;
-    // A failed download isn't caused by the last input, so the record stays whole.
+    // Don't truncate the record after a failed download, which the last input didn't cause.
     const isDownload = Object.values(loadFailures).includes(failure);
     const { recordStore } = this;
     if (recordStore && !isDownload && (boot === 'ready' || boot === 'replaying')) {

@@ -114,7 +114,6 @@ export class Relay {
     this.#start = host;
   }
 
-  /** Handles a reply from the lab. */
   handleReply(reply: LabReply): void {
     if (reply.type === 'record') this.#asking.shift()?.resolve(reply);
     if (reply.type === 'steps') {

@@ -65,7 +65,7 @@ export const workerHost = (profile: ProfileName, first?: OpenRequest): LabHost =
       if (data.type === 'crash') void fail(data);
       else receive(data);
     };
-    // Not synchronously: the caller doesn't hold the connection yet.
+    // Deliver asynchronously, because the caller doesn't have the connection yet.
     queueMicrotask(() => {
       for (const reply of replies) if (!isClosed) handleReply(reply);
     });

@@ -1,10 +1,10 @@
 import type { LabSession } from '../session/lab-session.ts';
 import CodeText from '../widgets/CodeText.tsx';
 
-/** Says that the step has passed, while a phone shows another pane than the card. */
+/** Announces that the step has passed when a phone is showing the diagram or the terminal. */
 export default function DoneNote({ session }: { session: LabSession }) {
   const at = session.words.steps.findIndex(({ id }) => id === session.shownStep.value);
-  // No step is shown once all have passed.
+  // Once all steps have passed, none is shown, so `at` is -1 and selects the last step.
   const step = session.words.steps.at(at);
   const isPassed = session.steps.value.at(at)?.state === 'passed';
   return (

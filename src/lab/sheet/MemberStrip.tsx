@@ -14,7 +14,8 @@ export default function MemberStrip({ session }: { session: LabSession }) {
         .filter(({ name, status }) => name === 'etcd' && status !== 'absent')
         .map(({ host }) => viewHost(scene, findHost(scene, host)!))
     : [];
-  // One member has no election to show. The empty list keeps scenes coming for the narration.
+  // Hide a single member, which has no election to show. The empty list is still rendered, so that
+  // the narration keeps getting scene updates.
   const shown = members.length > 1 ? members : [];
   return (
     <ul class="q-members" aria-label="etcd members" aria-hidden={shown.length === 0} ref={strip}>

@@ -6,7 +6,7 @@ interface Props {
   cardTab: string | undefined;
 }
 
-/** The part that a phone shows. Without a tab for the card, the diagram comes first. */
+/** The pane that a phone shows. If the step card has no tab, the diagram is shown in its place. */
 export function shownPartOf({ shownPart }: LabSession, cardTab: string | undefined): LabPane {
   return shownPart.value === 'step' && cardTab === undefined ? 'picture' : shownPart.value;
 }

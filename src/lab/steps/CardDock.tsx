@@ -18,13 +18,17 @@ export default function CardDock({ children }: { children: ComponentChildren }) 
   );
 }
 
-/** Keeps the end of the page, a focused control and the next page of text clear of the card. */
+/**
+ * Adds bottom padding, so that the docked card doesn't cover the end of the page, a focused control
+ * or the text that Page Down scrolls to.
+ */
 function reserveRoom(dock: HTMLElement): () => void {
   const { style } = document.documentElement;
   const foot = document.querySelector<HTMLElement>('.split-foot')!;
   const update = (): void => {
     foot.style.paddingBottom = `${dock.offsetHeight}px`;
-    // The terminal's prompt is as low as the card, so with padding, typing would scroll the text.
+    // Drop the scroll padding while the lab has the focus. The terminal's prompt is level with the
+    // card, so typing would otherwise scroll the text.
     const isInLab = document.activeElement?.closest('#lab');
     style.scrollPaddingBottom = isInLab ? '' : `${dock.offsetHeight + 12}px`;
   };

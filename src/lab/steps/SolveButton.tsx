@@ -1,6 +1,9 @@
 import type { LabSession } from '../session/lab-session.ts';
 
-/** Runs the solution of the step on the card, unless it's done or needs an earlier one. */
+/**
+ * Runs the shown step's solution. Disabled if the step has passed or is waiting for an earlier
+ * one.
+ */
 export default function SolveButton({ session }: { session: LabSession }) {
   const step = session.shownStep.value;
   if (step === undefined) return null;

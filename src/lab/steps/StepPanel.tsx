@@ -70,14 +70,16 @@ export default function StepPanel({ session, step }: Props) {
 
 function formatStatus(session: LabSession, step: StepText, result?: StepResult): string {
   if (result?.state === 'passed') return `Done: ${step.done}`;
-  // Checks also fail while the lab starts, which says nothing about the reader's work.
+  // Show nothing until the lab is ready, because checks also fail while it's starting.
   if (result === undefined || !session.isReady.value) return '';
   if (result.why !== undefined) return `Not yet. ${result.why}`;
   const needed = session.words.steps.findIndex(({ id }) => id === result.waitsFor);
   return needed < 0 ? '' : `Finish step ${needed + 1} first.`;
 }
 
-/** The next step in the text, even if it has passed. After the last, any that is still open. */
+/**
+ * The next step in the text, even if it has passed. After the last step, the first unfinished one.
+ */
 function stepAfter({ currentStep, words }: LabSession, step: StepText): string | undefined {
   return words.steps[words.steps.indexOf(step) + 1]?.id ?? currentStep.value;
 }

@@ -27,7 +27,7 @@ export async function loadLessonText(lab: string): Promise<LessonText> {
 }
 
 async function loadTeam(name = ''): Promise<TeamLessonText> {
-  // words.ts comes first: a lab that has it may use a steps.ts for something else.
+  // Prefer words.ts, because a lab that has one may use steps.ts for something else.
   const [path] = ['words.ts', 'steps.ts'].flatMap((file) =>
     Object.keys(teamFiles).filter((one) => one.endsWith(`/labs/${name}/${file}`)),
   );

@@ -4,7 +4,7 @@ import type { StepText } from '../../../labs/lessons/steps.ts';
 import type { LabState } from '../session/lab-state.ts';
 import { isStepperLab } from './stepper-lab.ts';
 
-/** The first unfinished step after `id`, or else one that the reader left behind. */
+/** The first unfinished step after `id`, or else the first unfinished step before it. */
 export function nextOpenStep(steps: readonly StepResult[], id: string): string | undefined {
   const at = steps.findIndex((step) => step.id === id);
   return [...steps.slice(at + 1), ...steps].find(({ state }) => state !== 'passed')?.id;
@@ -21,7 +21,7 @@ export class StepNavigator {
   readonly #isTracing = computed(() => (this.#lab.trace.value?.hops.length ?? 0) > 0);
   /** The step that was on the card when the trace began. */
   #traceStep: string | undefined;
-  /** The run that a rewind started, until its steps are known. */
+  /** The number of the run that a rewind started. Cleared once that run has reported its steps. */
   #rewoundRun: number | undefined;
   #previous: { run: number; current: string | undefined; steps: readonly StepResult[] } | undefined;
   /** The step whose view opens once the trace is closed. */
@@ -70,7 +70,10 @@ export class StepNavigator {
     this.leaveTrace();
   }
 
-  /** Leaves a passed step, unless the command comes from that step's own part of the chapter. */
+  /**
+   * Moves on from a passed step when the reader runs a command, unless the command came from a Run
+   * button in that step's own section.
+   */
   handleCommand(source: 'keyboard' | 'button'): void {
     const { shownStep, steps, trace } = this.#lab;
     this.#rewoundRun = undefined;
@@ -79,7 +82,7 @@ export class StepNavigator {
     const shown = steps.peek().find(({ id }) => id === shownStep.peek());
     if (this.#isPaged || isPinned || shown?.state !== 'passed') return;
     this.#open(nextOpenStep(steps.peek(), shown.id));
-    // The command may restore the component that a blocked trace is waiting for.
+    // Keep a blocked trace open, since the command may restore the component that it's waiting for.
     if (!trace.peek()?.hops.at(-1)?.isBlocked) this.leaveTrace();
   }
 

@@ -2,7 +2,9 @@ import type { StepText } from '../../../labs/lessons/steps.ts';
 
 const DEFAULT_SECONDS = 60;
 
-/** How long to skip for a step that tells the reader to wait: its solution's longest sleep. */
+/**
+ * For a step that tells the reader to wait, the time to skip: the longest `sleep` in its solution.
+ */
 export function waitSecondsOf({
   solution,
   text,

@@ -22,7 +22,7 @@ export default function PasteHint({ session, shells }: Props) {
         hint.value = findPasteProblems(text.slice(PASTE_START.length)).join(' ');
         linesEntered = 0;
       } else if (text.includes('\r') && ++linesEntered > 1) {
-        // The hint outlasts the first Enter, because that is when the error appears.
+        // Clear the hint only on the second Enter, so that it's still shown when the error appears.
         hint.value = '';
       }
     };

@@ -30,7 +30,7 @@ export default function Terminals({ session, relay }: { session: LabSession; rel
     field?.focus({ preventScroll: true });
   };
   useLayoutEffect(() => {
-    // xterm.js handles clicks on its rows, but they don't fill the box.
+    // Focus the terminal on a click in its empty margin. xterm.js only handles clicks on its rows.
     root.current!.querySelector('.q-screens')!.addEventListener('click', ({ target }) => {
       if ((target as Element).closest('.xterm') === null) focusTerminal();
     });
@@ -41,7 +41,8 @@ export default function Terminals({ session, relay }: { session: LabSession; rel
     session.onOutput.add(shells.onOutput);
     return () => void session.onOutput.delete(shells.onOutput);
   }, []);
-  // A new run replaces the terminal. Without the focus, the reader's next keys would be lost.
+  // Restarting the lab replaces the terminal, so refocus it or the reader's next keys would be
+  // lost.
   const hadFocus = document.activeElement?.matches('.q-screen *') === true;
   useLayoutEffect(() => {
     if (hadFocus) focusTerminal();

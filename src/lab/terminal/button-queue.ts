@@ -6,7 +6,7 @@ interface Entry {
   readonly cancel: () => void;
 }
 
-/** Lists what buttons have asked for that hasn't started, so that the reader can call it off. */
+/** The commands and faults from buttons that haven't started yet, so the reader can cancel them. */
 export class ButtonQueue {
   readonly entries = signal<readonly Entry[]>([]);
 
@@ -23,7 +23,7 @@ export class ButtonQueue {
     for (const { cancel } of entries) cancel();
   }
 
-  /** For a new run of the lab, which has none of the old one's waiting commands. */
+  /** Empties the queue without cancelling its entries. Call when the lab restarts. */
   forget(): void {
     this.entries.value = [];
   }

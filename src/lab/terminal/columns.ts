@@ -14,11 +14,11 @@ const MARGIN_COLUMNS = 8;
 /** For estimating the width of a terminal that hasn't been visible yet, as on a phone. */
 const ESTIMATE = { cellPx: 7.3, marginsPx: 50 };
 const READER_EVENTS = ['wheel', 'pointerdown', 'touchstart', 'keydown'];
-/** Each correction causes a render, so one that never works would otherwise repeat forever. */
+/** The limit on scroll corrections. Each causes a render, so a failing one would loop forever. */
 const CORRECTIONS_MAX = 30;
 
 export interface TerminalSize {
-  /** The size that programs are told. */
+  /** The terminal size reported to programs. */
   readonly columns: number;
   readonly rows: number;
   readonly wrapColumns: number;
@@ -93,7 +93,9 @@ function scrollToEnd(terminal: Terminal): boolean {
   return true;
 }
 
-/** Makes the paper as wide as its longest line, so that nothing scrolls without need. */
+/**
+ * Sizes the scrollable area to the longest visible line, so it only scrolls sideways when needed.
+ */
 function widen(terminal: Terminal, columnsInView: number): void {
   const { active } = terminal.buffer;
   let columns = active.cursorX + 1;
@@ -105,7 +107,9 @@ function widen(terminal: Terminal, columnsInView: number): void {
   terminal.element!.style.width = isWide ? `${Math.ceil(columns * cellOf(terminal))}px` : '';
 }
 
-/** Scrolls until the cursor is in view: to the start of the line, where it can be. */
+/**
+ * Scrolls sideways to bring the cursor into view, showing as much of the line's start as possible.
+ */
 function follow(place: HTMLElement, terminal: Terminal, columnsInView: number): void {
   const column = terminal.buffer.active.cursorX;
   const first = place.scrollLeft / cellOf(terminal);
@@ -114,13 +118,16 @@ function follow(place: HTMLElement, terminal: Terminal, columnsInView: number): 
   place.scrollLeft = start * cellOf(terminal);
 }
 
-/** Tells the style sheet whether lines go on beyond the right edge: a phone shows no bar there. */
+/**
+ * Sets `data-cut` for the stylesheet if lines overflow to the right, since phones show no
+ * scrollbar.
+ */
 function markCut(place: HTMLElement): void {
   const { scrollWidth, scrollLeft, clientWidth } = place;
   place.toggleAttribute('data-cut', scrollWidth - scrollLeft - clientWidth > 1);
 }
 
-/** The width of a character. Units: pixels. */
+/** The width of a character, in pixels. */
 function cellOf(terminal: Terminal): number {
   const screen = terminal.element?.querySelector<HTMLElement>('.xterm-screen');
   return (screen?.offsetWidth ?? 0) / terminal.cols || 1;

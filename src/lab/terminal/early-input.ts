@@ -43,7 +43,8 @@ export function captureEarlyInput(
   field.addEventListener('compositionend', flush);
   field.addEventListener('keydown', (event) => {
     const { key, ctrlKey, shiftKey, altKey, metaKey, isComposing } = event;
-    // Tab moves the focus before anything is typed, and after Esc as it does in the terminal.
+    // Tab normally completes. It moves the focus instead if nothing has been typed yet, or after
+    // Esc.
     if (key === 'Escape') canComplete = false;
     if (isComposing || altKey || metaKey || (key === 'Tab' && (shiftKey || !canComplete))) return;
     const text = ctrlKey && CONTROL_KEYS.test(key) ? withControl(key) : SEQUENCES[key];

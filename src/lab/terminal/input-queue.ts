@@ -40,7 +40,8 @@ export class InputQueue {
 
   flush(): void {
     const canDeliver = this.#holds.size === 0 && this.#isLabReady();
-    // Taken out first, so that whatever an entry adds keeps that entry's place in the order.
+    // Empty the queue before delivering, so that any input an entry sends doesn't wait behind the
+    // rest.
     const due = canDeliver ? this.#entries.splice(0) : [];
     this.hasInput.value = this.#entries.length > 0;
     for (const { deliver } of due) deliver();

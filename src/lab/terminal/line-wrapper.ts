@@ -8,7 +8,7 @@
 /* oxlint-disable no-control-regex */
 import { isTableRow } from './table-row.ts';
 
-/** The width that programs are told. `crictl ps` needs 188. */
+/** The terminal width reported to programs. `crictl ps` needs 188 columns. */
 export const TTY_COLUMNS = 190;
 
 const CSI = '\x1b[';
@@ -44,7 +44,7 @@ export class LineWrapper {
   #hasMoved = false;
   #isEditing = false;
   #isFullScreen = false;
-  /** The start of the current line, and whether it is a table row once that had to be decided. */
+  /** The start of the current line, used to decide whether it's a table row, and that decision. */
   #sample = '';
   #isTable: boolean | undefined;
   #unfinished = '';
@@ -122,7 +122,10 @@ export class LineWrapper {
     return `${vertical}${CSI}${this.width - this.#room + 1}G`;
   }
 
-  /** The line editor redraws from a change to the end, and that text may now wrap differently. */
+  /**
+   * Erases everything after the cursor. The line editor is about to redraw that text, which may
+   * wrap differently.
+   */
   #eraseRest(): string {
     if (!this.#hasMoved) return '';
     this.#hasMoved = false;

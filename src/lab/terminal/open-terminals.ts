@@ -2,8 +2,9 @@ import { useComputed, useSignal, useSignalEffect } from '@preact/signals';
 import type { LabSession } from '../session/lab-session.ts';
 
 /**
- * The terminals that have a tab, in the order they were opened: those shown during this visit,
- * those the record has typed into, and any that isn't a host, such as the WebContainer's shell.
+ * The terminals that have a tab, in the order they were opened. A terminal gets a tab if it was
+ * shown during this visit, has input in the saved lab, or isn't on a host, like the WebContainer's
+ * shell.
  */
 export function useOpenTerminals(session: LabSession): readonly string[] {
   const opened = useSignal<readonly string[]>([session.words.firstTerminal]);

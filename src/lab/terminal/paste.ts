@@ -1,8 +1,9 @@
 import type { Terminal } from '@xterm/xterm';
 
 /**
- * Brackets text that is pasted into a full-screen program, so that vi inserts it instead of running
- * it as commands. vi can't turn that mode on itself, because the lab recognizes a prompt by it.
+ * Applies bracketed paste to text pasted into a full-screen program, so that vi inserts the text
+ * instead of running it as commands. vi can't enable bracketed paste itself, because the lab uses
+ * that mode to detect a shell prompt.
  */
 export function bracketFullScreenPastes(terminal: Terminal, parent: HTMLElement): void {
   const onPaste = (event: ClipboardEvent): void => {

@@ -31,7 +31,6 @@ export class PromptWatcher {
     this.#type = type;
   }
 
-  /** Whether any command is still queued. */
   get isWaiting(): boolean {
     return this.#waiting.length > 0;
   }

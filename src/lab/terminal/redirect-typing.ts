@@ -15,7 +15,7 @@ export function redirectTyping(lab: HTMLElement): void {
   const noteClick = ({ target }: MouseEvent): void => {
     isBetween = target instanceof Element && target.closest(BETWEEN_COMMANDS) !== null;
   };
-  // Captured, because the click may remove its button from the page.
+  // Listen in the capture phase, because the click may remove its button from the page.
   document.addEventListener('click', noteClick, { capture: true });
   document.addEventListener('keydown', ({ key, target, ctrlKey, metaKey, altKey }) => {
     if (!isBetween || !/^[a-z]$/i.test(key) || ctrlKey || metaKey || altKey) return;

@@ -1,4 +1,4 @@
-/** Aligned like a table, but what matters is at the end of the line. */
+/** Lines that look like table rows but should wrap, because their important text is at the end. */
 const MESSAGES = [
   // klog, the journal and timestamped logs
   /\b[IWEF]\d{4} \d\d:\d\d:\d\d/,

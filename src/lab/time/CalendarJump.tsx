@@ -4,7 +4,7 @@ import type { LabSession } from '../session/lab-session.ts';
 import { plural } from '../narration/change.ts';
 import { formatLabDate } from './lab-date.ts';
 
-/** The last is one day more than kubeadm's certificates are valid. */
+/** The jumps on offer. 366 days is enough to expire kubeadm's one-year certificates. */
 const JUMP_DAYS = [1, 30, 366];
 
 /** The clock menu's row for moving the date on every host. */

@@ -3,7 +3,10 @@ import { useEffect } from 'preact/hooks';
 import type { LabSession } from '../session/lab-session.ts';
 import type CalendarJump from './CalendarJump.tsx';
 
-/** Downloads the calendar row once a Kubernetes lab is ready. etcd labs have nothing to expire. */
+/**
+ * Loads the calendar controls once a Kubernetes lab is ready. etcd-only labs have no certificates
+ * to expire.
+ */
 export default function LazyCalendarJump({ session }: { session: LabSession }) {
   const row = useSignal<typeof CalendarJump | undefined>(undefined);
   const isWanted = session.boot.value === 'ready' && session.words.profile !== 'etcd';

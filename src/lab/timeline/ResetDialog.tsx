@@ -2,7 +2,7 @@ import { useRef } from 'preact/hooks';
 import { startOver } from './start-over.ts';
 import type { LabSession } from '../session/lab-session.ts';
 
-/** The Start over button and its confirmation dialog. */
+/** The "Start over" button and its confirmation dialog. */
 export default function ResetDialog({ session }: { session: LabSession }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const reset = (): void => {

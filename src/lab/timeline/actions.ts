@@ -52,7 +52,8 @@ export function actionsOf(inputs: readonly RecordedInput[]): Action[] {
         if (LOGIN.test(line)) logins.push(line);
       }
     }
-    // A login ends with its result, whether by `exit`, Ctrl-D or a lost connection.
+    // An ssh session has ended once its result is recorded, after `exit`, Ctrl-D or a lost
+    // connection.
     for (const { line } of results) {
       const shell = [latest, ...shells.values()].find((one) => one?.logins.includes(line.trim()));
       shell?.logins.splice(shell.logins.lastIndexOf(line.trim()));
@@ -61,7 +62,6 @@ export function actionsOf(inputs: readonly RecordedInput[]): Action[] {
   return actions.sort((one, other) => one.before - other.before);
 }
 
-/** The length of the common prefix of two input lists. */
 export function commonPrefixLength(
   one: readonly RecordedInput[],
   other: readonly RecordedInput[],

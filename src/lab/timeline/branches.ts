@@ -43,7 +43,7 @@ function writeBranches(lab: string, branches: readonly LabRecord[]): number {
     const text = JSON.stringify({ format: BRANCHES_FORMAT, ways: branches.slice(0, count) });
     if (writeText(keyOf(lab), text)) return count;
   }
-  // If not even the newest fits, the ones that are already stored stay.
+  // If even the newest run doesn't fit, leave the stored runs as they are.
   if (branches.length === 0) writeText(keyOf(lab), undefined);
   return 0;
 }
@@ -74,8 +74,8 @@ export class Branches {
   }
 
   /**
-   * Saves `left` as a previous run, unless another run contains it. Removes the runs that are
-   * contained in `taken`, which the reader is switching to.
+   * Saves `left`, the run being abandoned, unless it's a prefix of another run. Also removes any
+   * saved run that is a prefix of `taken`, the run that the reader is switching to.
    */
   leave(left: LabRecord | undefined, taken: Run = { inputs: [] }): LeaveOutcome {
     const held = this.all.value;
@@ -104,7 +104,9 @@ export class Branches {
   }
 }
 
-/** Adds a run unless another one contains it, and drops the runs that it contains. */
+/**
+ * Adds a run unless it's a prefix of a saved one, and drops the saved runs that are prefixes of it.
+ */
 function addBranch(branches: readonly LabRecord[], left: LabRecord): readonly LabRecord[] {
   if (branches.some((branch) => isPrefixOf(left, branch))) return branches;
   return [left, ...branches.filter((branch) => !isPrefixOf(branch, left))];

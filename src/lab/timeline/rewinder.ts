@@ -127,7 +127,8 @@ export class Rewinder {
     const restoreBranches = this.branches.backUp();
     const outcomeMessage = outcomeMessages[this.branches.leave(this.#recordStore.record, record)];
     this.#recordStore.exchange(record);
-    // If a previous run can't be stored as the current one, it must stay stored where it was.
+    // If the restored run couldn't be saved as the current run, keep it among the stored previous
+    // runs.
     if (isPrevious && !this.#recordStore.isSaving) restoreBranches();
     this.#replay = undefined;
     this.progress.value = undefined;

@@ -9,7 +9,10 @@ interface Props {
   children?: ComponentChildren;
 }
 
-/** Shows its children, the narration line, unless a trace is open. A pause warning wins. */
+/**
+ * Shows the trace player while a trace is open, and otherwise its children (the narration line). A
+ * warning that the lab is paused takes priority over the player.
+ */
 export default function TraceBar({ session, children }: Props) {
   const loaded = useSignal<{ default: typeof TracePlayer } | undefined>(undefined);
   const trace = session.trace.value;

@@ -8,7 +8,7 @@ import './trace.css';
 interface Props {
   session: LabSession;
   trace: CommandTrace;
-  /** A hidden player stays on its hop. */
+  /** While the player is hidden, it doesn't advance to the next hop. */
   isHidden: boolean;
 }
 

@@ -45,7 +45,7 @@ export function usePlayback(
     if (view) diagram.tab.value = view;
   }, [view]);
 
-  // Otherwise a trace that was stepped through by hand would stay open over later commands.
+  // Resume autoplay on a stale trace, so that it closes even if the reader was stepping through it.
   useEffect(() => {
     if (isStale) setPlaying(true);
   }, [isStale]);

@@ -63,7 +63,7 @@ export default function ContainerSwitch({ session, relay, state }: Props) {
   );
 }
 
-/** The menu is mounted again when the window's width moves it, and the container must survive. */
+/** Kept outside the component, because resizing the window can remount the menu. */
 const runs = new WeakMap<LabSession, { current?: ContainerRun }>();
 
 /** Also starts the WebContainer when the site's settings or a chapter's button ask for it. */

@@ -9,7 +9,9 @@ import type { Failure } from '../session/lab-failure.ts';
 const SLOW_AFTER_MS = 10_000;
 /** How long to wait to learn whether the vendor's host answers at all. */
 const PROBE_LIMIT_MS = 3_000;
-/** A violation is reported in a later task than the request that it blocked. */
+/**
+ * How long to wait for a CSP violation event, which arrives after the blocked request has failed.
+ */
 const VIOLATION_DELAY_MS = 100;
 
 export class BootError extends Error {
@@ -21,7 +23,10 @@ export class BootError extends Error {
   }
 }
 
-/** The boot under way. It outlives a reader's cancellation, and a second would queue behind it. */
+/**
+ * The boot in progress. It continues if the reader cancels, and is reused because a second boot
+ * would only queue behind it.
+ */
 let booting: Promise<WebContainer | BootError> | undefined;
 
 /**
@@ -49,7 +54,8 @@ export async function bootContainer(
   const result = await Promise.race([booting, cancelled]);
   isWaiting = false;
   clearTimeout(timer);
-  // The client never retries a frame that was blocked, so that result stands until a reload.
+  // Allow a retry unless the frame was blocked. The client never retries that until the page
+  // reloads.
   if (result !== undefined && result !== blocked) booting = undefined;
   if (result instanceof BootError) throw result;
   return result;
@@ -93,7 +99,8 @@ function whenFrameBlocked(): Promise<BootError> {
 }
 
 async function findReason(): Promise<Failure> {
-  // The policy in nginx.conf allows the frame but not this request, which then proves nothing.
+  // The CSP in nginx.conf allows the vendor's frame but blocks this probe, leaving the cause
+  // unknown.
   const unknown = whenBlocked('connect-src').then(() => failures.unknown);
   try {
     await fetch(frameUrl(), {

@@ -8,9 +8,14 @@ import type {
 } from '../../../labs/host/protocol/protocol.ts';
 import { readUntilExit } from './process-output.ts';
 
-/** The runtime has to parse several megabytes of JavaScript before the lab can say hello. */
+/**
+ * The timeout for the lab's `hello`. The runtime must first parse several megabytes of JavaScript.
+ */
 const HELLO_LIMIT_MS = 45_000;
-/** A replay can be megabytes long, which is too much for one write to a terminal. In characters. */
+/**
+ * The maximum characters per write. A replay can be megabytes long, too much for one terminal
+ * write.
+ */
 export const WRITE_MAX = 4_096;
 
 /**

@@ -1,6 +1,6 @@
 import type { WebContainerProcess } from '@webcontainer/api';
 
-/** Output can arrive just after the exit code, and it usually says why the process ended. */
+/** How long to wait for output after a process exits. That output usually says why it ended. */
 const LAST_OUTPUT_MS = 250;
 
 /**

@@ -14,7 +14,7 @@ export function splitCodeSpans(message: string): string[] {
 /** The most that fits on one line of a list on a phone. */
 const SHORT_CODE_CHARACTERS = 28;
 
-/** Whether inline code fits on any line, so that it and its punctuation need never be wrapped. */
+/** Whether inline code is short enough to fit on one line, and so can be kept from wrapping. */
 export function isShortCode(code: string): boolean {
   return code.length <= SHORT_CODE_CHARACTERS;
 }

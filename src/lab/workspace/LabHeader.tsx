@@ -11,13 +11,18 @@ interface Props {
   cardTab: 'Step' | 'Ticket' | undefined;
   /** The More menu, unless it's in the toolbar. */
   more: ComponentChildren;
-  /** A card that the page also shows in its text, so that it's only needed without the text. */
+  /**
+   * A card that also appears in the page's text. It's rendered here only while the text is hidden.
+   */
   pageCard?: ComponentChildren;
   /** The card of a step or an incident. */
   children: ComponentChildren;
 }
 
-/** The top of the workspace: a card or the lab's title. Beside the text, a card takes no room. */
+/**
+ * The top of the workspace: a card or the lab's title. While the text column is visible, the card
+ * is shown there instead, and the header collapses.
+ */
 export default function LabHeader({ session, cardTab, more, pageCard, children }: Props) {
   const hasCard = Boolean(pageCard || children);
   return (

@@ -34,7 +34,7 @@ export interface WorkspaceProps {
   relay: Relay;
   /** The next page of the course. */
   next?: { href: string; label: string } | undefined;
-  /** Replaces the step card, for a page with its own. Shown only where there's no text column. */
+  /** A custom card that replaces the step card. It's shown only while the text column is hidden. */
   card?: ComponentChildren;
 }
 

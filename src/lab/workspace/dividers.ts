@@ -38,7 +38,7 @@ export const diagramDivider: Divider = {
   max: 75,
 };
 
-/** Returns the sizes of the pane (`paneSize`) and its parent (`parentSize`), in pixels. */
+/** Measures the pane and its parent along the divider's axis, in pixels. */
 export function measurePane({ axis, part }: Divider): { paneSize: number; parentSize: number } {
   const element = document.querySelector<HTMLElement>(part);
   const size = axis === 'x' ? 'offsetWidth' : 'offsetHeight';

@@ -3,13 +3,15 @@ import type { Fault } from '../../../../labs/host/protocol/protocol.ts';
 /** A way to break or restore something. */
 export interface Action {
   readonly label: string;
-  /** Typed on the workstation. If there is a fault, this is only shown as its equivalent. */
+  /**
+   * The command to type on the workstation. If `fault` is set, the command is shown but isn't run.
+   */
   readonly command: string;
   readonly fault?: Fault;
   readonly note?: string;
   /** Shown at the top of the inspector as well as in the full list. */
   readonly isMain?: boolean;
-  /** It undoes a fault. These are always shown at the top. */
+  /** True if the action undoes a fault. Such actions are always shown at the top. */
   readonly isRestore?: boolean;
 }
 

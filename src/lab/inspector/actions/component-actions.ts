@@ -10,7 +10,6 @@ const SIGNAL_VERBS = { KILL: 'Kill', STOP: 'Freeze', CONT: 'Unfreeze' } as const
 
 export type RunMode = 'systemd service' | 'static pod' | 'DaemonSet pod';
 
-/** How a component is run on its host. */
 export function runModeOf(scene: Scene, component: ComponentState): RunMode {
   if (component.name === 'kube-proxy') return 'DaemonSet pod';
   const isPod =

@@ -52,7 +52,8 @@ function addressOf(scene: Scene, host: string): string {
 }
 
 function partition(scene: Scene, from: string, to: string, label: string): Action {
-  // Blocking the workstation from the other side would cut off the ssh session halfway.
+  // If one end is the workstation, add the rules there. Adding them over ssh would cut off the ssh
+  // session halfway through.
   const [local, remote] = from === WORKSTATION ? [from, to] : [to, from];
   const address = addressOf(scene, remote);
   const rules = `iptables -A INPUT -s ${address} -j DROP; iptables -A OUTPUT -d ${address} -j DROP`;

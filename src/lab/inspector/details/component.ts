@@ -28,7 +28,7 @@ export function componentDetails(scene: Scene, end: ConnectionEnd): Details | un
   }
   const component = findComponent(scene, end);
   if (!component) return undefined;
-  // A load balancer or an external etcd member may be drawn without a host around it.
+  // Load balancers and external etcd members may have no host card, so offer the power action here.
   const offersPower = !machine.isOn || machine.role === 'balancer' || machine.role === 'etcd';
   return {
     status: componentStatus(component),
@@ -73,7 +73,7 @@ function stateFacts(scene: Scene, component: ComponentState): Fact[] {
       },
     ),
   ];
-  // What a frozen process believes is out of date.
+  // Skip the component's internal state unless it's running, since a frozen process's is stale.
   if (component.status !== 'running') return always;
   const backends = (balancer?.servers ?? []).map(({ name, isUp }) => ({
     text: `${name} ${isUp ? 'UP' : 'DOWN'}`,
@@ -106,7 +106,7 @@ function setUpBy({ name }: ComponentState): string {
 function statusCommand(scene: Scene, component: ComponentState): string {
   const { host, name, status } = component;
   if (status === 'running') {
-    // The guide's members on their own hosts don't listen on 127.0.0.1.
+    // External etcd members set up by kubeadm's guide don't listen on 127.0.0.1.
     const { address, pods, role } = findHost(scene, host)!;
     const endpoint =
       role === 'etcd' && pods.length > 0 ? ` --endpoints=https://${address}:2379` : '';

@@ -101,7 +101,7 @@ function portOf(from: ConnectionEnd, to: ConnectionEnd): number | undefined {
 
 function connectionActions(scene: Scene, from: ConnectionEnd, to: ConnectionEnd): Action[] {
   if (from.host === to.host) {
-    // There is no network to break within a host, so offer to break the server.
+    // A connection within one host has no network to break, so offer the server's actions instead.
     const server = findComponent(scene, to);
     return server ? componentActions(scene, server) : [];
   }

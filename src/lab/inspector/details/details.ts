@@ -9,7 +9,7 @@ export interface Details {
   /** One sentence on what it does. Backticks mark code. */
   readonly summary: string;
   readonly facts: readonly Fact[];
-  /** Shows the same state in the terminal. */
+  /** A command that shows the same state in the terminal. */
   readonly command: string;
   readonly logs?: Feed | undefined;
   readonly events?: Feed | undefined;

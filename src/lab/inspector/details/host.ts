@@ -24,7 +24,7 @@ import { HOST_SUMMARIES } from './summary-table.ts';
 
 const EMPTY_SUMMARY = 'This host isn’t part of a cluster. `kubeadm init` or `join` sets it up.';
 const MEBIBYTE = 1_024 * 1_024;
-/** A healthy disk is far below this. */
+/** The fsync latency at which the inspector points out a slow disk. A healthy one is far faster. */
 const NOTABLE_SYNC_MS = 10;
 
 export function hostDetails(scene: Scene, host: string): Details | undefined {

@@ -138,7 +138,7 @@ export function requestDetails(scene: Scene, cluster: ClusterState, host: string
   };
 }
 
-/** Tries the destination of a request again. */
+/** Builds a command that sends another request to the same destination. */
 function repeatCommand({ services }: ClusterState, request: RequestState | undefined): string {
   const service = services.find(
     ({ namespace, name }) => `${namespace}/${name}` === request?.service,
@@ -156,7 +156,7 @@ function endpointStatus({ endpoints }: ServiceState): Value {
   return { text: `${ready} of ${endpoints.length} ready`, isBad: ready < endpoints.length };
 }
 
-/** Pods on the host network share an IP, so a shared one identifies no pod. */
+/** Maps IPs to pods. An IP that several host-network pods share maps to undefined. */
 function podsByIP(
   { pods }: ClusterState,
   { namespace }: ServiceState,
@@ -180,7 +180,7 @@ function addressLinker(cluster: ClusterState, service: ServiceState): (ip: strin
 /** Scales the workload behind a Service. */
 function backendActions(cluster: ClusterState, service: ServiceState): Action[] {
   const [endpoint] = service.endpoints;
-  // With no endpoints left, fall back on the name that `kubectl expose` gives a Service.
+  // Without endpoints, guess that the workload has the Service's name, as after `kubectl expose`.
   const fallback = service.name === 'kube-dns' ? 'coredns' : service.name;
   const owner = endpoint ? podsByIP(cluster, service).get(endpoint.ip)?.owner?.name : fallback;
   const workload = cluster.workloads.find(

@@ -48,7 +48,8 @@ export function storageDetails(
     actions: [
       {
         label: isClaim ? 'Delete claim' : 'Delete volume',
-        // A finalizer keeps it while it's in use, which would block the terminal.
+        // Don't wait: a finalizer delays the deletion while the object is in use, blocking the
+        // terminal.
         command: kubectl(`delete ${object} --wait=false`, home),
         ...(volume?.reclaimPolicy === 'Delete' && {
           note: 'The data is deleted too, once nothing uses it.',
