@@ -16,8 +16,8 @@ export function apiEndpointsOf(
 }
 
 /**
- * Works out what a connection from the workstation to each API endpoint would get. It sends no
- * traffic, so it doesn't affect the simulation.
+ * Predicts the result of connecting from the workstation to each API endpoint. No traffic is sent,
+ * so the simulation isn't affected.
  */
 export function observeApiEndpoints(cluster: Cluster): ApiEndpoint[] {
   return apiEndpointsOf(cluster.topology).map((apiEndpoint) => ({

@@ -12,7 +12,6 @@ export interface UnitSnapshot extends ComponentDetails {
   readonly stoppedUs?: number;
 }
 
-/** The state of a static pod. */
 export interface StaticPodSnapshot extends ComponentDetails {
   readonly name: string;
   /** 'absent' means that it's between restarts or that its manifest was removed. */
@@ -89,12 +88,11 @@ export interface MachineSnapshot {
   readonly isOn: boolean;
   /** The virtual time when it lost power. Absent while it's on. */
   readonly lostPowerUs?: number;
-  /** True while it has no part in a cluster: kubeadm hasn't set it up yet, or has reset it. */
+  /** True if the machine isn't in a cluster: kubeadm hasn't set it up yet, or has reset it. */
   readonly isEmpty?: boolean;
   /** True while `kubeadm init` or `join` runs on it. */
   readonly isJoining?: boolean;
   readonly units: readonly UnitSnapshot[];
-  /** Only the static pods. */
   readonly pods: readonly StaticPodSnapshot[];
   /** The sample web server. Only workers have one. */
   readonly application?: ApplicationSnapshot;
@@ -144,11 +142,16 @@ export interface ObjectSnapshot {
 export interface Scene {
   /** Virtual time. */
   readonly atUs: number;
-  /** How far calendar jumps have moved the wall clock ahead of `atUs`. Absent before the first. */
+  /**
+   * How far calendar jumps have moved the wall clock ahead of `atUs`. Absent if it has never
+   * jumped.
+   */
   readonly skippedUs?: number;
   readonly machines: readonly MachineSnapshot[];
   readonly links: readonly LinkSnapshot[];
-  /** Only in the scenes that a diagram gets, and only for Kubernetes clusters. */
+  /**
+   * The Kubernetes state. Present only for a Kubernetes cluster, in scenes taken for the diagram.
+   */
   readonly cluster?: ClusterState;
 }
 

@@ -77,7 +77,10 @@ export function snapshotMachine(cluster: Cluster, spec: MachineSpec): MachineSna
   return { name, address, role, isOn, units, pods, ...more };
 }
 
-/** A full disk regains a little space whenever a log is rotated or a container is removed. */
+/**
+ * A disk with less free space than this counts as full. The threshold isn't zero, because a full
+ * disk regains a little space whenever a log is rotated or a container is removed.
+ */
 const FULL_DISK_BYTES = 16 * 2 ** 20;
 
 function diskOf({ disk }: Machine): DiskSnapshot | undefined {
@@ -113,7 +116,7 @@ function podsOf(
   const planned: readonly string[] =
     role === 'control-plane' ? staticPodsOf(topology) : role === 'etcd' ? ['etcd'] : [];
   const processes = [...machine.processes.values()];
-  // kubeadm doesn't care what a host was meant for, so it may have other static pods.
+  // kubeadm can be run on any host, so a host may have static pods that its role doesn't call for.
   const names = staticPodNames.filter(
     (pod) => planned.includes(pod) || hasManifestFile(machine, pod),
   );
@@ -181,7 +184,10 @@ function processOf(
   return { isFrozen, pid: process.pid, ...detailsOf(viewOf(process, machine)) };
 }
 
-/** A process with no view of its own, such as a forking daemon, uses its newest child's. */
+/**
+ * Reads the state that a process exposes. If it exposes none, as with a daemon that forks, this
+ * reads its newest child instead.
+ */
 function viewOf(process: Process, machine: Machine): View | undefined {
   const { pid, view } = process;
   if (view) return process.readView() as View | undefined;

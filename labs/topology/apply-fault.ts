@@ -63,7 +63,8 @@ function jumpCalendar({ kernel, machines, topology }: Cluster, byUs: number): vo
     const module = yield* loadModule('rotate-credentials');
     module.rotateCredentials(running, fromUs, fromUs + byUs);
   }
-  // Started first, so that programs woken by the jump find their new credentials.
+  // Start the rotation before the jump, so that programs woken by the jump find renewed
+  // credentials.
   if (topology.profile !== 'etcd') running[0]?.systemd.go(rotate());
   kernel.calendar.jump(byUs);
 }

@@ -48,7 +48,6 @@ const INSTALL_COMMAND_TIMEOUT_US = 10 * SECOND;
 /** The timeout for a lesson's setup commands. It's long because they may wait for pods. */
 const SETUP_COMMAND_TIMEOUT_US = 120 * SECOND;
 
-/** Captures a command's output. */
 class CapturedOutput extends Stream {
   text = '';
   override *write(text: string): Task<undefined> {
@@ -57,7 +56,9 @@ class CapturedOutput extends Stream {
   }
 }
 
-/** Earlier behaviour that an old record depends on. See docs/compatibility.md. */
+/**
+ * Flags that restore earlier behaviour so that old saved labs replay. See docs/compatibility.md.
+ */
 interface Compatibility {
   readonly isSequential?: boolean;
   readonly hasFormat1Manifests?: boolean;

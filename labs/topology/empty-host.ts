@@ -24,12 +24,15 @@ export function isEmptyHost({ files }: Machine): boolean {
   );
 }
 
-/** Whether a host has a static pod's manifest, in place or where the Stop action moves it. */
+/** Whether a host has a static pod's manifest, either active or moved aside by the Stop action. */
 export function hasManifestFile({ files }: Machine, pod: string): boolean {
   return files.isFile(manifestPath(pod)) || files.isFile(disabledManifestPath(pod));
 }
 
-/** The etcdctl command for a host's own member. A reader-built one doesn't listen on 127.0.0.1. */
+/**
+ * The etcdctl command for a host's own member. A member that the reader set up doesn't listen on
+ * 127.0.0.1, so it needs `--endpoints`.
+ */
 export function etcdctlOn({ isEmpty }: TopologySpec, { addresses }: Machine): string {
   return isEmpty ? `etcdctl --endpoints=https://${addresses[0]}:2379` : 'etcdctl';
 }

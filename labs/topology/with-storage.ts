@@ -1,6 +1,8 @@
 import type { TopologySpec } from './spec.ts';
 
-/** On the workstation. Applying it again repairs the provisioner and its classes. */
+/**
+ * The manifest's path on the workstation. Reapplying it repairs the provisioner and StorageClasses.
+ */
 export const STORAGE_MANIFEST = '/etc/kubernetes/addons/storage.yaml';
 export const NFS_EXPORT = '/srv/nfs';
 

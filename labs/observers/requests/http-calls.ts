@@ -119,7 +119,9 @@ export class HttpCalls {
     }
   }
 
-  /** Each watch event gets its own row, because a different request caused it. */
+  /**
+   * Gives each watch event its own row, because its cause is a write rather than the watch request.
+   */
   #noteEvents(from: Connection, to: Connection, data: unknown): void {
     const api = apiEventOf(data);
     const watchEvents = api === undefined ? etcdEventsOf(data) : [api];

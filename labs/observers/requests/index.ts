@@ -34,7 +34,7 @@ const dialErrors: Readonly<Record<DialError, string>> = {
   EHOSTUNREACH: 'no route to host',
 };
 
-/** The message kinds that get no row of their own, by prefix. */
+/** The prefixes of the message kinds that are left out of the log. */
 const silent = new Set(['tls', 'http']);
 
 export class TrafficDecoder implements Omit<Tap, 'dialling'> {

@@ -21,9 +21,9 @@ interface BufferedEvent {
 }
 
 /**
- * Buffers the network events that inputs caused, in case the reader opens the request log later.
- * Decoding is deferred because it takes a fifth of an idle lab's CPU time, and most readers never
- * open the log.
+ * Buffers the network events caused by the reader's commands and faults, in case the request log is
+ * opened later. Decoding is deferred because it takes a fifth of an idle lab's CPU time, and most
+ * readers never open the log.
  */
 export class TrafficRecorder implements Tap {
   readonly #kernel: Kernel;

@@ -3,8 +3,8 @@ import { currentCause } from '../../cluster/kernel/index.ts';
 import type { RequestBody, RequestRow } from './request-shape.ts';
 
 /**
- * The row limit. It applies separately to rows caused by inputs and to background traffic, which
- * would otherwise soon push the others out.
+ * The row limit. Rows caused by the reader and rows of background traffic are counted separately,
+ * because background traffic would otherwise soon evict the reader's rows.
  */
 const ROWS_KEPT = 400;
 /** Request and response bodies are truncated to this many characters. */

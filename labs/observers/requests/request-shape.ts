@@ -27,7 +27,7 @@ export interface RequestRow {
   readonly pieces?: number;
   /** Extra detail, such as a DNAT or a dropped packet. */
   readonly note?: string;
-  /** The sequence numbers of the inputs that caused it. */
+  /** The sequence numbers of the reader's inputs (commands or faults) that caused this request. */
   readonly inputs: readonly number[];
 }
 

@@ -2,7 +2,7 @@ import { SECOND, type Kernel } from '../../cluster/kernel/index.ts';
 import type { AvailabilityState, ClusterState } from './state-shape.ts';
 
 const SAMPLE_US = SECOND;
-/** The limit on evicted pods without a controller that stay in the list. */
+/** The maximum number of evicted bare pods (pods without a controller) that stay listed. */
 const GONE_MAX = 50;
 
 type State = Pick<ClusterState, 'nodes' | 'pods' | 'workloads'>;
@@ -10,7 +10,7 @@ type Count = Pick<AvailabilityState, 'desired' | 'kind' | 'name' | 'namespace' |
 
 interface History {
   readonly count: Count;
-  /** The nodes of the last replicas that were serving. Empty if it has never had any. */
+  /** The nodes of the last replicas that were serving. Empty if no replica has ever served. */
   readonly nodes: readonly string[];
   readonly outage: AvailabilityState['outage'];
 }
@@ -24,7 +24,7 @@ export class AvailabilityLog {
   #nextUs = 0;
 
   constructor(kernel: Kernel, observe: () => State) {
-    // A timer of its own would make the observer part of the simulation.
+    // Sample on the kernel's trace events, because setting a timer would change the simulation.
     kernel.trace.observe(() => {
       if (kernel.nowUs < this.#nextUs) return;
       this.#nextUs = kernel.nowUs + SAMPLE_US;
@@ -36,7 +36,7 @@ export class AvailabilityLog {
     return [...this.#historiesAt(state, this.#nextUs)].map(([key, { count, nodes, outage }]) => {
       const serving = servingNodes(count).length;
       const status = statusOf(count, serving, nodes.length > 0);
-      // Between samples, the times would depend on when the page asked.
+      // Use the sampled outage times, so that they don't depend on when the page reads the state.
       const sampled = outage && this.#histories.get(key)?.outage;
       return { ...count, serving, status, ...(sampled && { outage: sampled }) };
     });
@@ -84,7 +84,10 @@ function servingNodes({ replicas }: Count): string[] {
   return replicas.flatMap(({ isServing, node }) => (isServing && node ? [node] : []));
 }
 
-/** Jobs are left out: they're meant to finish. A pod without a controller is its own workload. */
+/**
+ * Counts each workload's replicas, treating a pod without a controller as its own workload. Jobs
+ * are skipped because they're meant to finish.
+ */
 function countReplicas({ pods, workloads }: State): Count[] {
   const counts = new Map<string, Count & { replicas: Count['replicas'][number][] }>();
   for (const { desired, job, kind, name, namespace } of workloads) {
@@ -94,7 +97,8 @@ function countReplicas({ pods, workloads }: State): Count[] {
   for (const pod of pods) {
     const { isReady, isRunning, name, namespace, node, owner } = pod;
     if (pod.isFinished || pod.isOrphan || pod.status === 'Terminating') continue;
-    // The API lists a dead node's pods as ready until it notices.
+    // Check `isRunning` too: the API lists a dead node's pods as ready until the failure is
+    // detected.
     const replica = { isServing: isReady && isRunning, ...(node && { node }) };
     if (owner) counts.get(`${owner.kind}/${namespace}/${owner.name}`)?.replicas.push(replica);
     else if (namespace !== 'kube-system') {

@@ -26,9 +26,14 @@ type View =
   | KubeletView
   | SchedulerView;
 
-/** How much longer than its failed predecessor a process must live to count as recovered. */
+/**
+ * A restarted process counts as recovered once it has run this much longer than the failed one did.
+ */
 const RECOVERY_US = 2 * SECOND;
-/** A run shorter than this failed on startup. An API server waits 20 seconds for etcd. */
+/**
+ * A process that exits within this time is considered to have failed on startup. The limit allows
+ * for the 20 seconds that an API server waits for etcd.
+ */
 const STARTUP_US = 30 * SECOND;
 /** Higher exit codes mean that a signal or a power loss ended the process. */
 const OWN_EXIT_CODE_MAX = 128;
@@ -77,7 +82,10 @@ function stateOf(host: ObservedHost, name: ComponentName, etcd: EtcdObserver): C
   };
 }
 
-/** A component that isn't set up yet, or that kubeadm is working on, hasn't failed. */
+/**
+ * Adjusts a status so that a component isn't shown as failed before it's set up, or while kubeadm
+ * is working on it.
+ */
 function withSetup(host: ObservedHost, name: ComponentName, status: Status): Status {
   const isDown = status === 'stopped' || status === 'crashing';
   if (!isDown || !host.canBeNode || name === 'containerd') return status;
@@ -106,7 +114,7 @@ function unitStatus({ restarts, state, sub }: Service, process: Process | undefi
   return state === 'activating' && !process.view ? 'starting' : 'running';
 }
 
-/** A container in a crash loop runs briefly on every attempt, which isn't a recovery. */
+/** The status of a running container. The brief runs of a crash loop don't count as a recovery. */
 function liveContainerStatus(host: ObservedHost, name: ComponentName, process: Process): Status {
   const ageUs = process.nowUs - process.startedAtUs;
   if (ageUs > STARTUP_US + RECOVERY_US) return 'running';

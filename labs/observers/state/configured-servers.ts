@@ -11,7 +11,10 @@ const ADMIN_KUBECONFIG = '/root/.kube/config';
 const PROXY_KUBECONFIG = '/var/lib/kube-proxy/kubeconfig.conf';
 const HTTPS_PORT = 443;
 
-/** Returns a function that lists the addresses a client calls. It's empty while they're unknown. */
+/**
+ * Returns a function that lists the server addresses in a client's configuration. The list is empty
+ * while the addresses are unknown.
+ */
 export function configuredServers(
   host: ObservedHost,
   name: ConnectionEnd['name'],

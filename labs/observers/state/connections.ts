@@ -34,7 +34,10 @@ interface End {
 
 interface Client extends End {
   readonly configured: () => readonly Destination[];
-  /** Its last valid addresses, so that a stopped or misconfigured client keeps its connections. */
+  /**
+   * The last valid server addresses, kept so that a stopped or misconfigured client's connections
+   * are still drawn.
+   */
   known: readonly Destination[];
 }
 
@@ -87,7 +90,7 @@ export class ConnectionObserver {
     const exists = (end: End): boolean =>
       end.name === 'kubectl' || (find(end)?.status ?? 'absent') !== 'absent';
     const bothExist = ({ from, to }: Route): boolean => exists(from) && exists(to);
-    // A host that is off may hold no member: it's still empty, or its member was removed.
+    // Skip a powered-off host that has no etcd member, because it was never set up or was removed.
     const isVacant = (end: End): boolean =>
       !end.host.machine.isOn && (end.host.isEmpty || find(end)?.problem === 'removed');
     const peers = this.#peerRoutes.filter(({ from, to }) => !isVacant(from) && !isVacant(to));
@@ -165,7 +168,10 @@ function clientStatus(
   return isUnresolved ? 'failing' : network;
 }
 
-/** Both members are clients, so the status doesn't depend on which one is listed first. */
+/**
+ * The status of the link between two etcd members. Each dials the other, so their order is
+ * irrelevant.
+ */
 function peerStatus({ from, to }: Route, find: FindState): ConnectionState['status'] {
   const members = [find(from), find(to)];
   if (members.every((member) => member?.status !== 'running')) return 'idle';

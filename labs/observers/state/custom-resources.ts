@@ -4,7 +4,9 @@ import type { CustomResourceState } from './state-shape.ts';
 const FIELDS_MAX = 8;
 const VALUE_CHARACTERS_MAX = 60;
 
-/** A custom resource's API group must contain a dot. Those of the built-in workloads don't. */
+/**
+ * Detects a custom resource by the dot in its API group. Built-in workloads' groups have no dot.
+ */
 export function isCustom({ apiVersion }: KubeObject): boolean {
   return /\..*\//.test(apiVersion);
 }

@@ -19,7 +19,9 @@ export class EtcdObserver {
   readonly #processes = new Map<ObservedHost, Process>();
   /** The last member on each host, whether or not it still runs. */
   readonly #members = new Map<ObservedHost, Member>();
-  /** The member whose store is read. It's kept after it exits, since it has the latest data. */
+  /**
+   * The member that API objects are read from. It's kept after it exits, as it has the latest data.
+   */
   #source: Process | undefined;
 
   constructor(kernel: Kernel, hosts: readonly ObservedHost[]) {
@@ -39,7 +41,7 @@ export class EtcdObserver {
     if (members.length === 0 && !this.#hosts.some(hasMember)) this.#source = undefined;
     const running = members.filter(({ process }) => process.state === 'running');
     this.#chooseSource(members, running);
-    // Before a new cluster's first election, its members only know whom they're waiting for.
+    // A new cluster has no source until its first election, so use any running member's voter list.
     const source = this.source ?? running[0]?.view;
     const voters = source ? votersOf(source) : [];
     const own = running.filter(
@@ -63,14 +65,17 @@ export class EtcdObserver {
     return isAlive && leadsAlone ? 'other cluster' : undefined;
   }
 
-  /** Whether the running cluster still counts on the member that a host last ran. */
+  /** Whether the member that last ran on this host is still a voter in the running cluster. */
   expects(host: ObservedHost): boolean {
     const member = this.#members.get(host);
     const source = this.#source?.state === 'running' && this.source;
     return member && source ? votersOf(source).includes(member.view.memberId) : false;
   }
 
-  /** Includes a member that has just exited, since it may be the only one with the last writes. */
+  /**
+   * Reads every member, including one that has just exited and may be alone in having the last
+   * writes.
+   */
   #readMembers(): Member[] {
     return this.#hosts.flatMap((host) => {
       const live = host.process('etcd');
@@ -86,8 +91,9 @@ export class EtcdObserver {
   }
 
   /**
-   * Prefers the largest cluster, then its most advanced member. Members without a leader don't
-   * count: they may be out of date or still replaying their log.
+   * Chooses the member to read API objects from: the one with the highest revision in the largest
+   * cluster. Members without a leader are skipped, since they may be out of date or still replaying
+   * their log.
    */
   #chooseSource(members: readonly Member[], running: readonly Member[]): void {
     const [best] = members
@@ -98,7 +104,7 @@ export class EtcdObserver {
   }
 }
 
-/** After the last member's host is reset, the cluster and its objects are gone. */
+/** Whether etcd has run on the host since the host was last reset. */
 function hasMember(host: ObservedHost): boolean {
   return host.hasRun('etcd');
 }
@@ -115,7 +121,10 @@ function arePeers(a: Member, b: Member): boolean {
   );
 }
 
-/** Counts the member itself. Raft messages flow both ways as long as either peer can connect. */
+/**
+ * Counts the members that `member` can exchange Raft messages with, including itself. Messages flow
+ * both ways as long as either peer can connect to the other.
+ */
 function countReachable(member: Member, others: readonly Member[]): number {
   const canDial = (from: Member, to: Member): boolean =>
     reachability(from.process.host, to.process.host, PEER_PORT) !== 'blocked';

@@ -43,17 +43,19 @@ export function componentsOf(role: MachineRole, topology: TopologySpec): readonl
   }
 }
 
-/** What runs on a host. It's scanned again only after a process starts or exits there. */
+/** Tracks what runs on a host. The host is rescanned only after a process starts or exits on it. */
 export class ObservedHost {
   readonly name: string;
   readonly machine: Machine;
   readonly role: MachineRole;
-  /** What the host is meant to run. */
+  /** The components that the host's role calls for. */
   readonly planned: readonly ComponentName[];
-  /** What it can run: kubeadm can make any node a control-plane node. */
+  /**
+   * The components that the host could run, since kubeadm can make any node a control-plane node.
+   */
   readonly components: readonly ComponentName[];
   readonly canBeNode: boolean;
-  /** True if it has no pod network until the reader installs one. */
+  /** True if the host has no pod network until the reader installs a CNI plugin. */
   readonly needsCniPlugin: boolean;
   readonly #hasRun = new Set<string>();
   readonly #processes = new Map<string, Process>();
@@ -87,7 +89,10 @@ export class ObservedHost {
       this.#hasRun.add(program);
   }
 
-  /** Tells a component that was stopped from one that was never set up. A reset starts over. */
+  /**
+   * Whether a program has run since the host's last reset. This distinguishes a stopped component
+   * from one that was never set up.
+   */
   hasRun(program: string): boolean {
     return this.#hasRun.has(program);
   }
@@ -124,7 +129,8 @@ export class ObservedHost {
 
   #scan(): void {
     if (!this.#isStale) return;
-    // A scan during a spawn runs before the container is given its process, so it can't be kept.
+    // Don't cache a scan made at the instant of a change: a container that is being spawned may not
+    // have its process yet.
     this.#isStale = this.machine.kernel.nowUs === this.#changedUs;
     this.#processes.clear();
     for (const process of this.machine.processes.values()) {

@@ -16,7 +16,7 @@ import type { ApiRequestState } from './state-shape.ts';
 
 const API_PORT = 6443;
 const CALLS_MAX = 200;
-/** Discovery normally ends well within this, and isn't worth showing meanwhile. */
+/** kubectl's API discovery requests are hidden for this long. They normally finish much sooner. */
 const DISCOVERY_US = SECOND;
 
 /** Follows the latest `kubectl` that the reader started, or `curl` to an API server. */
@@ -44,7 +44,8 @@ export class LatestRequest implements Tap {
   }
 
   dialling(process: Process, wanted: Destination): void {
-    // A watch in the background mustn't take over again when it reconnects.
+    // Follow each process only once, so a background watch that reconnects doesn't become the
+    // latest.
     if (!process.isTyped || this.#seen.has(process)) return;
     const program = programOf(process);
     if (program !== 'kubectl' && !(program === 'curl' && wanted.port === API_PORT)) return;
@@ -76,7 +77,9 @@ export class LatestRequest implements Tap {
   }
 }
 
-/** The request that the command is about. Discovery only counts if nothing came after it. */
+/**
+ * Picks the command's main request. API discovery is picked only if no other request followed it.
+ */
 function mainCall(calls: readonly Call[]): Call | undefined {
   const forObjects = calls.filter(({ resource }) => resource);
   const actions = forObjects.filter((call) => call.method !== 'GET' || isStream(call));

@@ -9,7 +9,10 @@ import { programOf } from './hosts.ts';
 import type { ProgramState } from './state-shape.ts';
 
 const PROGRAMS_MAX = 2;
-/** Long enough for a program outside the lab to reconnect a watch or to poll again. */
+/**
+ * An external program is considered stopped after this long without a request or watch. That's
+ * long enough for it to reconnect a watch or poll again.
+ */
 const SILENCE_US = 10 * SECOND;
 
 interface Program {
@@ -67,7 +70,7 @@ export class ProgramLog implements Tap {
 
   #handleRequest(from: Connection, to: Connection, stream: number, frame: Frame): void {
     const name = readerProgramOf(frame.request!.headers['user-agent']);
-    // Count each request once: as it leaves the workstation.
+    // To avoid counting a request twice, count it only when it leaves the workstation.
     const { host } = from.process;
     if (!name || host.name !== 'workstation' || host === to.process.host) return;
     const program = this.#programFor(name, from.process);
@@ -94,10 +97,10 @@ export class ProgramLog implements Tap {
 
   #programFor(name: string, process: Process): Program {
     const known = this.#programs.get(name);
-    // A second copy of a running program shares its box.
+    // A second instance of a running program shares the first one's box in the diagram.
     if (known && (known.process === process || this.#stateOf(known).status === 'running'))
       return known;
-    // A program that another one has replaced is no longer a fault to show.
+    // Forget stopped programs when a new one starts, so that they're no longer shown as faults.
     for (const old of this.read()) if (old.status === 'stopped') this.#programs.delete(old.name);
     if (this.#programs.size === PROGRAMS_MAX) this.#programs.delete(this.read()[0]!.name);
     const program = { name, process, activeUs: 0, writes: 0, bindings: 0 };
@@ -122,7 +125,8 @@ export class ProgramLog implements Tap {
 
 function count(program: Program, call: Call): void {
   if (!succeeded(call)) {
-    // Asking for an object that doesn't exist yet is how a reconcile loop starts.
+    // A 404 on a read isn't an error: a reconcile loop starts by checking whether its object
+    // exists.
     if (call.status !== '404' || isWrite(call)) program.lastError = formatCall(call);
   } else if (isWrite(call)) {
     program.writes++;

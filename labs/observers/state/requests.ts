@@ -35,7 +35,7 @@ interface Entry {
   state: RequestState;
   readonly process: Process;
   readonly wanted: Destination;
-  /** A lookup's unanswered queries: names by DNS message ID. */
+  /** The names in a lookup's unanswered queries, keyed by DNS message ID. */
   readonly queries: Map<number, string>;
   hasSent?: boolean;
 }
@@ -59,7 +59,7 @@ export class RecentRequests implements Tap {
 
   read(): RequestState[] {
     return this.#entries.map(({ process, state }) => {
-      // A client that gives up sends nothing that the tap could see.
+      // A client that gives up sends no packet, so infer the failure from its exit or a timeout.
       const isOver = process.state === 'exited' || (state.kind === 'lookup' && this.#isOld(state));
       return state.result === 'pending' && isOver ? { ...state, result: 'failed' } : state;
     });
@@ -183,7 +183,9 @@ export class RecentRequests implements Tap {
     return service && `${service.metadata.namespace}/${service.metadata.name}`;
   }
 
-  /** A pod on the host network has its worker's address. */
+  /**
+   * Whether an address may be a pod's. That includes a worker's IP, which host-network pods use.
+   */
   #isPodAddress({ address, port }: Destination): boolean {
     if (this.#kernel.network.routerTo(address)) return true;
     return (

@@ -1,4 +1,7 @@
-/* Uses the scheduler's own filters and the controller's own timers, so the diagram can't drift. */
+/*
+ * Works out why pods are unschedulable and when pods will be evicted. It uses the scheduler's own
+ * filters and the controller's own timers, so the diagram always agrees with them.
+ */
 import type { Node, Pod } from '../../cluster/api/index.ts';
 import { scheduledEvictions } from '../../cluster/controllers/taint-eviction/index.ts';
 import { createFilter } from '../../cluster/scheduler/framework.ts';
@@ -16,7 +19,7 @@ export function nodeInfos(nodes: readonly Node[], pods: readonly Pod[]): NodeInf
   return [...infos.values()];
 }
 
-/** Covers the pods that the scheduler has marked Unschedulable. */
+/** Finds why each node rejects each pod that the scheduler has marked Unschedulable. */
 export function findRejections(
   nodes: readonly NodeInfo[],
   pods: readonly Pod[],
@@ -28,11 +31,13 @@ export function findRejections(
     if (node && !pod.spec.nodeName) nominations.set(pod, node);
   }
   const nominated = nominations.byNode;
-  // Replicas get the same answer, and there can be thousands of them.
+  // Cache the results, because replicas all get the same ones and there can be thousands of
+  // replicas.
   const byConstraints = new Map<string, Rejections>();
   for (const pod of pods) {
     if (pod.spec.nodeName || conditionOf(pod, 'PodScheduled')?.reason !== 'Unschedulable') continue;
-    // A nominated pod doesn't compete with itself, so its answer differs from its replicas'.
+    // A nominated pod gets its own cache entry, because the room reserved for it counts only
+    // against other pods.
     const key = constraintsOf(pod) + (nominations.nodeOf(pod) && pod.metadata.uid);
     const rejections = byConstraints.get(key) ?? runFilters(nodes, pod, nominated);
     byConstraints.set(key, rejections);
@@ -42,8 +47,8 @@ export function findRejections(
 }
 
 /**
- * The volume filters need the scheduler's informers, so their verdict is read from its message. It
- * applies to the nodes that no other filter rejects.
+ * Adds a volume-related reason to the nodes that no other filter rejects. The reason is parsed from
+ * the scheduler's message, because the volume filters can't run without the scheduler's informers.
  */
 function withVolumeReason(others: Rejections, pod: Pod, nodes: readonly NodeInfo[]): Rejections {
   const message = conditionOf(pod, 'PodScheduled')?.message ?? '';
@@ -55,7 +60,10 @@ function withVolumeReason(others: Rejections, pod: Pod, nodes: readonly NodeInfo
 
 const constraints = new WeakMap<Pod, string>();
 
-/** Leaves out volumes: no filter here reads them, and the token volume has a random name. */
+/**
+ * A cache key for a pod's scheduling constraints. Volumes are omitted, because no filter here reads
+ * them and the token volume has a random name.
+ */
 function constraintsOf(pod: Pod): string {
   const { metadata, spec } = pod;
   const key =

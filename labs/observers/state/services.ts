@@ -10,7 +10,7 @@ import { rulesOf, type ServiceRule } from '../../cluster/proxy/rules.ts';
 import type { ObservedHost } from './hosts.ts';
 import type { ServiceState } from './state-shape.ts';
 
-/** The rules in a host's kernel. They stay there when kube-proxy stops. */
+/** The Service rules that kube-proxy has written on a host. They remain after kube-proxy stops. */
 export function proxyRulesOn({ netns }: Host): readonly ServiceRule[] | undefined {
   const translation = [...netns.filter.translations].find(({ owner }) => owner === 'kube-proxy');
   return (translation as ProxyTranslation | undefined)?.rules;
@@ -59,7 +59,10 @@ function formatPort({ nodePort, port, protocol = 'TCP', targetPort = port }: Ser
   return `${port}/${protocol} → ${targetPort}${nodePort ? `, node port ${nodePort}` : ''}`;
 }
 
-/** Uses kube-proxy's own code, which knows about traffic policies and terminating endpoints. */
+/**
+ * Computes the rules that each node should have. It uses kube-proxy's own code, which handles
+ * traffic policies and terminating endpoints.
+ */
 function expectedRulesOf(
   service: Service,
   slices: readonly EndpointSlice[],
@@ -84,7 +87,7 @@ function tryRules(service: Service, slices: readonly EndpointSlice[], node: stri
   try {
     return rulesOf([service], slices, node);
   } catch {
-    // A write straight to etcd skips validation.
+    // The object may be malformed, because writing directly to etcd skips validation.
     return [];
   }
 }

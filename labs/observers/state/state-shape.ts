@@ -32,12 +32,11 @@ export interface ApiRequestState {
   /** `create pods/hello`, or '' if the client sent nothing. */
   readonly request: string;
   readonly status?: number;
-  /** `Forbidden`, for 403. */
+  /** The HTTP reason phrase, such as `Forbidden` for 403. */
   readonly statusText?: string;
   readonly error?: string;
   /** The client has no response yet, and hasn't given up. */
   readonly isWaiting: boolean;
-  /** Every stage, in order. */
   readonly stages: readonly StageState[];
 }
 
@@ -49,7 +48,7 @@ export interface ProgramState {
   /** Its file name: `scheduler.ts`. */
   readonly name: string;
   readonly status: 'running' | 'frozen' | 'stopped';
-  /** It runs under real Node.js, so only its requests show whether it's running. */
+  /** True if the program runs under real Node.js. Its status is then inferred from its requests. */
   readonly isExternal: boolean;
   /** The resources that it's watching: `pods`. */
   readonly watches: readonly string[];
@@ -72,7 +71,7 @@ export type ComponentName =
   | 'haproxy'
   | 'keepalived';
 
-/** A component that a host is meant to run, whether or not it does, or that it runs anyway. */
+/** A component on one host. It's listed if the host runs it, or if the host's role calls for it. */
 export interface ComponentState {
   readonly host: string;
   readonly name: ComponentName;
@@ -119,7 +118,6 @@ export interface ResourceUse {
   readonly allocatable: number;
 }
 
-/** A Node object. */
 export interface NodeState {
   readonly name: string;
   readonly isReady: boolean;
@@ -133,7 +131,7 @@ export interface NodeState {
   readonly podCIDR?: string;
 }
 
-/** A built-in workload that isn't part of another one, or a custom resource. */
+/** A top-level built-in workload (so not a Deployment's ReplicaSet), or a custom resource. */
 export interface WorkloadState {
   readonly kind: string;
   readonly namespace: string;
@@ -141,7 +139,10 @@ export interface WorkloadState {
   readonly desired?: number;
   /** Counted from its pods, because the status is stale while its controller is down. */
   readonly ready: number;
-  /** A Deployment's pods that have its current template, or a StatefulSet's during a rollout. */
+  /**
+   * The number of pods with the current template. Set for a Deployment, and for a StatefulSet
+   * during a rollout.
+   */
   readonly updated?: number;
   /** The reason of a failure condition, such as `ProgressDeadlineExceeded`. */
   readonly problem?: string;
@@ -171,7 +172,7 @@ export interface CustomResourceState {
   readonly isTerminating: boolean;
 }
 
-/** A claim with the volume that it's bound to, or either one alone. */
+/** A claim and its bound volume, an unbound claim, or an unclaimed volume. */
 export interface StorageState {
   readonly claim?: ClaimState;
   readonly volume?: VolumeState;
@@ -222,13 +223,13 @@ export interface PodState {
   readonly isFinished?: true;
   readonly restarts: number;
   readonly createdUs: number;
-  /** Whether a container of it is really running, whatever the API says. */
+  /** Whether any of the pod's containers is really running, regardless of what the API says. */
   readonly isRunning: boolean;
-  /** It runs on its node, but the API has no such pod. */
+  /** True if the pod is running on its node but doesn't exist in the API. */
   readonly isOrphan?: true;
-  /** Its images that failed to pull, and that a placeholder could stand in for. */
+  /** The images that failed to pull and could be replaced by placeholders. */
   readonly unknownImages?: readonly string[];
-  /** Its images that run, or ran, as placeholders. */
+  /** The images that were replaced by placeholders. */
   readonly placeholders?: readonly string[];
   /** The reason and message behind a status other than Running. */
   readonly message?: string;
@@ -253,7 +254,9 @@ export interface AvailabilityState {
   /** 'starting': it has no serving replica, and hasn't had one yet. */
   readonly status: 'down' | 'starting' | 'degraded' | 'fine';
   readonly replicas: readonly { readonly node?: string; readonly isServing: boolean }[];
-  /** The last time that it lost every replica, and the nodes that those were on. */
+  /**
+   * The most recent period with no serving replica, and the nodes that the lost replicas were on.
+   */
   readonly outage?: {
     readonly startUs: number;
     readonly endUs?: number;
@@ -270,13 +273,13 @@ export interface ServiceState {
   readonly ports: readonly number[];
   /** Each port with its target port and any node port: `80 → 8080, node port 30080`. */
   readonly portMappings: readonly string[];
-  /** As for `kubectl -l`. Empty if it has none. */
+  /** The label selector in `kubectl -l` syntax, or '' if the Service has none. */
   readonly selector: string;
   /** From its EndpointSlices. */
   readonly endpoints: readonly { readonly ip: string; readonly isReady: boolean }[];
   /** The DNAT targets in each node's iptables. A node with no rule for the Service is missing. */
   readonly rules: Readonly<Record<string, readonly string[]>>;
-  /** The targets that kube-proxy would write now, for each node whose rules differ from them. */
+  /** For each node with outdated rules, the targets that a working kube-proxy would write now. */
   readonly expectedRules: Readonly<Record<string, readonly string[]>>;
 }
 
@@ -291,7 +294,10 @@ export interface RequestState {
   readonly program: string;
   /** `namespace/name`, if it was addressed to a Service. */
   readonly service?: string;
-  /** The other node whose NodePort it was sent to. That node's rules chose the pod. */
+  /**
+   * Set if the request went to another node's NodePort. It names that node, whose rules chose the
+   * pod.
+   */
   readonly via?: string;
   /** The name that a lookup asked for. */
   readonly query?: string;

@@ -51,7 +51,10 @@ function joined(listsOf: () => readonly List<KubeObject>[]): List<KubeObject> {
   return () => join(...listsOf().map((list) => list()));
 }
 
-/** The definition `websites.example.com` has its objects under `example.com/websites`. */
+/**
+ * Lists all custom resources. In etcd, the objects of the CRD `websites.example.com` are under
+ * `example.com/websites`.
+ */
 function customResources(etcd: EtcdObserver): List<KubeObject> {
   const definitions = listOf(etcd, undefined, 'apiextensions.k8s.io/customresourcedefinitions');
   const listsOf = memoize((all: readonly KubeObject[]) =>
@@ -62,7 +65,10 @@ function customResources(etcd: EtcdObserver): List<KubeObject> {
   return joined(() => listsOf(definitions()));
 }
 
-/** Without a kind, only the metadata is checked, and each object keeps the kind that it names. */
+/**
+ * Lists the objects under an etcd prefix. If `kind` is undefined, only their metadata is validated,
+ * and each keeps its own `kind` field.
+ */
 function listOf<T extends KubeObject>(
   etcd: EtcdObserver,
   kind: string | undefined,

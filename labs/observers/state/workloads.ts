@@ -25,7 +25,9 @@ function isPart(object: KubeObject, index: OwnerIndex): boolean {
   return parent !== undefined && !isCustom(parent) && !isCustom(object);
 }
 
-/** The pod's workload. No chain is longer than Deployment, ReplicaSet, pod. */
+/**
+ * Finds the workload that owns a pod. It looks at most two levels up: ReplicaSet, then Deployment.
+ */
 export function topOwnerOf(pod: Pod, index: OwnerIndex): OwnerReference | undefined {
   const reference = controllerOf(pod);
   const parent = index.get(reference?.uid);

@@ -52,8 +52,9 @@ const rejections: Readonly<Record<string, string>> = {
 };
 
 /**
- * From the client to the API server, and on to etcd or a kubelet. Reads usually just prepare
- * something else, so they're only shown if `showsReads` is set and there is nothing else.
+ * The hops from the client to the API server, and on to etcd or a kubelet. Reads usually just
+ * precede a write, so they're shown only if `showsReads` is set and the command made no other
+ * request.
  */
 export function apiHops(recorder: Recorder, state: ClusterState, showsReads: boolean): TraceHop[] {
   const dials = recorder.dials.filter(({ server }) => server === 'api');
@@ -76,7 +77,7 @@ export function apiHops(recorder: Recorder, state: ClusterState, showsReads: boo
   const hops = [makeHop(pathOf(call), text, calls.map(formatCall)), ...rest];
   if (!call.stages?.entries.length) return hops;
   const apiRequest = apiRequestOf(call, call.route[0].state === 'exited');
-  // The stages are drawn over the workers, which a stream's later hops need.
+  // The panel of API stages covers the workers, so omit it from a stream's hops to the kubelet.
   return hops.map((hop, at) => (at > 0 && isStream(call) ? hop : { ...hop, apiRequest }));
 }
 
@@ -169,7 +170,7 @@ function failureHops(call: Call, backend: readonly Call[], state: ClusterState):
   return [blockedHop([server], text, requests)];
 }
 
-/** etcd comes first, because API servers fail without it. */
+/** Explains why the API is down. etcd is checked first, because API servers fail without it. */
 function apiOutage(state: ClusterState): TraceHop | undefined {
   const { available, hasQuorum, members } = state.etcd;
   if (hasQuorum || members === 0)

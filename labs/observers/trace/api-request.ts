@@ -44,7 +44,7 @@ function notReached(stage: ApiStage): StageState {
   return { stage, outcome: 'unreached', detail: 'Not reached' };
 }
 
-/** In RBAC's terms: `create pods/hello`, `list nodes`, `get /version`. */
+/** Formats a request with RBAC verbs: `create pods/hello`, `list nodes`, `get /version`. */
 function formatRequest({ body, method, path, resource }: Call): string {
   if (!resource) return `${method.toLowerCase()} ${path.split('?')[0]}`;
   const { name, plural, subresource } = resource;

@@ -24,7 +24,7 @@ const statuses = {
   absent: "isn't set up",
 } as const;
 
-/** Finds the first piece of unfinished work whose component can't do it. */
+/** Finds where the trace is stuck: the first pending step whose component can't carry it out. */
 export function findBlock(recorder: Recorder, state: ClusterState): TraceHop | undefined {
   const { objects, requests, writes } = recorder;
   const isReconciled = writes.some(
@@ -60,7 +60,10 @@ export function findBlock(recorder: Recorder, state: ClusterState): TraceHop | u
     .find(Boolean);
 }
 
-/** A blocked hop if no instance of a component can work, on one host or on any. */
+/**
+ * Returns a blocked hop if no instance of a component is working. `host` limits the check to one
+ * host.
+ */
 export function findOutage(
   state: ClusterState,
   name: ComponentName,
@@ -99,7 +102,7 @@ function activeHostOf({ components }: ClusterState, wanted: ComponentName): stri
   return (instances.find(({ role }) => role === 'leader') ?? instances[0])?.host;
 }
 
-/** A component that runs, but isn't allowed to read what it needs. */
+/** Returns a blocked hop if a component is running but RBAC denies the reads that it needs. */
 function findDenial(
   { denials }: Recorder,
   state: ClusterState,
@@ -112,7 +115,7 @@ function findDenial(
   return blockedHop([component(host, name)], text, [`403: ${error}`]);
 }
 
-/** Only the reader's own program could take the next step. */
+/** Returns a blocked hop for a step that only the reader's own program can take. */
 function programBlock({ programs = [] }: ClusterState, consequence: string): TraceHop | undefined {
   const program = programs.find(({ status }) => status === 'running') ?? programs.at(-1);
   if (!program) return undefined;

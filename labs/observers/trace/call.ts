@@ -38,11 +38,11 @@ export interface Call {
   readonly method: string;
   readonly path: string;
   readonly userAgent: string;
-  /** The file name of the reader's program, if that sent it. */
+  /** If the reader's own program sent the request, that program's file name. */
   readonly readerProgram: string | undefined;
   readonly body: unknown;
   readonly resource: Resource | undefined;
-  /** What the API server did with it. Only for the reader's own requests. */
+  /** The API server's processing stages. Recorded only for the reader's own requests. */
   stages?: StageLog;
   status?: string;
   answeredUs?: number;
@@ -118,7 +118,10 @@ export function isWrite(call: Call): boolean {
   return !isQuery && !path.includes('dryRun=');
 }
 
-/** `Deployment` for `deployments`. Many responses carry no object to take the kind from. */
+/**
+ * The kind of a call's resource, such as `Deployment` for `deployments`. It's looked up by the
+ * plural because many responses contain no object.
+ */
 export function kindOf({ object, resource }: Call): string {
   const { plural } = resource!;
   return kinds.find((one) => one.plural === plural)?.kind ?? object?.kind ?? plural;

@@ -2,7 +2,7 @@ import { currentCause, type Process } from '../../cluster/kernel/index.ts';
 
 /** Decides which processes belong to the traced command line. */
 export class TracedCommand {
-  /** The command runs a program in a container, so that program's traffic counts too. */
+  /** True if the command runs a program in a container, whose traffic is then traced too. */
   hasExec = false;
   readonly #clients = new WeakSet<Process>();
   #firstInput = 0;
@@ -18,12 +18,15 @@ export class TracedCommand {
     return this.#nextLineUs !== Infinity;
   }
 
-  /** Whether the kernel attributes its current step to the command. */
+  /** Whether the traced command caused the event that the simulation is processing right now. */
   get isCause(): boolean {
     return this.#input !== undefined && currentCause()?.inputs.includes(this.#input) === true;
   }
 
-  /** A line that sends nothing, such as `ls`, leaves the trace armed for the next one. */
+  /**
+   * Called for each command line. If a line sends no traffic, such as `ls`, the next line is traced
+   * instead.
+   */
   noteLine(firstInput: number, nowUs: number): void {
     if (this.hasStarted) this.#nextLineUs = Math.min(this.#nextLineUs, nowUs);
     else [this.#firstInput, this.#startUs] = [firstInput, nowUs];

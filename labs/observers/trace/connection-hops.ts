@@ -4,7 +4,7 @@ import { blockedHop, dialErrors, makeHop, tracePointOf, programOf } from './hop.
 import type { Dial } from './recorder.ts';
 import type { TraceHop, TracePoint } from './trace-shape.ts';
 
-/** Whether a client has waited long enough for a missing response to mean something. */
+/** Whether a response is overdue: the client has exited or has waited for at least a second. */
 export function isOverdue(client: Process, sinceUs = client.startedAtUs): boolean {
   return client.state === 'exited' || client.nowUs - sinceUs >= SECOND;
 }

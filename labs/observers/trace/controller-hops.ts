@@ -24,7 +24,10 @@ const controllerNames: Readonly<Record<string, string>> = {
 
 const verbs: Readonly<Record<string, string>> = { POST: 'creates', DELETE: 'deletes' };
 
-/** One hop for each kind of write by a controller or the scheduler, however many replicas. */
+/**
+ * Builds one hop for each kind of write by a controller or the scheduler, merging the writes for
+ * all replicas.
+ */
 export function controllerHops({ writes }: Recorder): Effect[] {
   const groups = new Map<string, Call[]>();
   for (const call of writes) {

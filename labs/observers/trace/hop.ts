@@ -23,11 +23,11 @@ export function component(host: string, name: ComponentName | 'kubectl'): TraceP
 export function tracePointOf(process: Process): TracePoint {
   const [host, program] = [process.host.name, programOf(process)];
   if (COMPONENT.test(program)) return component(host, program as ComponentName);
-  // The diagram draws the workstation as kubectl, and no client on other hosts.
+  // Clients have no box of their own, except that the workstation is drawn as kubectl.
   return host === 'workstation' ? component(host, 'kubectl') : { type: 'host', host };
 }
 
-/** From the client to the server. The reader's program has a box of its own. */
+/** The diagram points from a call's client to its server. The reader's program has its own box. */
 export function pathOf({ readerProgram: name, route }: Call): TracePoint[] {
   const path = route.map(tracePointOf);
   return name ? path.with(0, { type: 'program', name }) : path;

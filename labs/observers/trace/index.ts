@@ -27,9 +27,12 @@ import { inCausalOrder } from './order.ts';
 import { Recorder } from './recorder.ts';
 import type { CommandTrace, TraceChanges, TraceHop } from './trace-shape.ts';
 
-/** A trace that has been neither moving nor blocked for this long has settled. */
+/** A trace has settled after this long without new activity or a blocked hop. */
 const SETTLE_US = 5 * SECOND;
-/** A later change to the same objects, such as an eviction, isn't the command's doing. */
+/**
+ * Recording stops after this much inactivity, so that a later change to the same objects, such as
+ * an eviction, isn't attributed to the command.
+ */
 const EXPIRE_US = 60 * SECOND;
 
 export class Tracer {
@@ -50,7 +53,9 @@ export class Tracer {
     cluster.kernel.network.taps.push(this.#recorder);
   }
 
-  /** Call before a command line runs. Programs of inputs before `firstInput` are ignored. */
+  /**
+   * Call before a command line runs. Processes started by inputs before `firstInput` are ignored.
+   */
   noteCommand(firstInput: number): void {
     this.#recorder.command.noteLine(firstInput, this.#cluster.kernel.nowUs);
     this.#noteState();
@@ -71,7 +76,7 @@ export class Tracer {
     return { hops: this.#hops, ...(changes && { changes }), isStale };
   }
 
-  /** Keeps the latest state that the command hasn't touched yet. */
+  /** Snapshots the cluster's objects, unless the command has already written to the API. */
   #noteState(): void {
     if (!this.#readState || !this.#isRecording || this.#recorder.requests.some(isWrite)) return;
     const { pods, services, storage = [], workloads } = this.#readState();
@@ -100,7 +105,8 @@ export class Tracer {
       hops.push(block);
       this.#blockedUs = nowUs;
     }
-    // A component that has just returned needs a moment to catch up. Keep its hop until then.
+    // A restarted component needs a moment to catch up, so keep showing the blocked hop until it
+    // has.
     const isCatchingUp = hops.length < this.#hops.length && nowUs - this.#blockedUs < SETTLE_US;
     if (!isCatchingUp) this.#hops = hops;
 
@@ -112,7 +118,7 @@ export class Tracer {
     if (recorder.isSuperseded || idleUs > limitUs) this.stop();
   }
 
-  /** The command's own requests, as opposed to what other components do about them. */
+  /** The hops of the command's own requests, without the reactions of other components. */
   #requestHops(): readonly TraceHop[] {
     const recorder = this.#recorder;
     const attempts = [...recorder.dials, ...recorder.lookups];
@@ -120,7 +126,8 @@ export class Tracer {
     const state = this.#readState?.();
     const others = [...etcdHops(recorder), ...networkHops(recorder, state)];
     const hops = [...(state ? apiHops(recorder, state, others.length === 0) : []), ...others];
-    // Once the clients have exited, a repair mustn't change the reason why they failed.
+    // Freeze the hops once the clients have exited, so that a later repair doesn't change the
+    // explanation of their failure.
     if (attempts.every(({ process }) => process.state === 'exited')) {
       this.#final = { attempts: attempts.length, hops };
     }

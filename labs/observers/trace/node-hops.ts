@@ -6,7 +6,9 @@ import { containerFailure } from './pod-failure.ts';
 import type { Recorder } from './recorder.ts';
 import type { TraceHop } from './trace-shape.ts';
 
-/** What kubelets, containerd and kube-proxy do. A merged hop is drawn on its first node. */
+/**
+ * The hops for kubelets, containerd and kube-proxy. A hop for several nodes is drawn on the first.
+ */
 export function nodeHops({ objects }: Recorder): Effect[] {
   const receivedPods = objects.pods.filter(({ event }) => event?.isReceived);
   const added = receivedPods.filter(({ isDeleted }) => !isDeleted);
@@ -28,7 +30,7 @@ export function nodeHops({ objects }: Recorder): Effect[] {
 
 function startHops(pods: readonly TracedPod[]): TraceHop[] {
   const started = pods.filter(({ containers }) => containers.size > 0);
-  // A pod's phase is Running even while its container crashes, which would read as a success.
+  // Exclude crashing pods: their phase is still Running, which would look like a success.
   const reported = started.filter(
     (pod) =>
       /Running|Succeeded/.test(pod.report?.object?.status?.phase ?? '') && !containerFailure(pod),

@@ -22,7 +22,7 @@ export interface TracedPod {
   /** When it was created, bound or deleted. */
   readonly changedUs: number;
   node: string | undefined;
-  /** The watch event that told its kubelet. */
+  /** The watch event that notified the pod's kubelet of the change. */
   event?: WatchEvent;
   /** The first run of each container, by name. */
   readonly containers: Map<string, Container>;
@@ -47,7 +47,7 @@ export class TracedObjects {
   }
 
   isAffectedBy(call: Call): boolean {
-    // A rejected write returns no object, so its owner has to come from the request.
+    // A rejected write returns no object, so read the owner references from the request body.
     const object = call.object ?? (call.error ? parseJson<ApiObject>(call.body) : undefined);
     return this.#pods.has(podKeyOf(call)) || (!!object?.metadata && this.#isRelated(object));
   }
@@ -76,7 +76,8 @@ export class TracedObjects {
     if (key === '' || (method !== 'POST' && method !== 'DELETE')) return;
     const [namespace = '', name = ''] = key.split('/');
     const isDeleted = method === 'DELETE' || subresource === 'eviction';
-    // A StatefulSet reuses the name, and the trace should still show how the old pod stopped.
+    // A StatefulSet reuses pod names, so move the deleted pod to another key to keep it in the
+    // trace.
     if (pod?.isDeleted && !isDeleted) this.#pods.set(`${key} ${pod.changedUs}`, pod);
     const node = object?.spec?.nodeName ?? boundNodeOf(call);
     const spec = object?.spec ?? pod?.spec;
@@ -90,7 +91,7 @@ export class TracedObjects {
       spec,
       containers: new Map(),
     });
-    // The replacement for a deleted pod has the same owner.
+    // Follow a deleted pod's owners, so that the replacement pod is traced too.
     if (isDeleted)
       for (const { uid } of object?.metadata.ownerReferences ?? []) this.#uids.add(uid);
   }
@@ -105,7 +106,7 @@ export class TracedObjects {
     if (!pod || pod.event?.isReceived) return;
     pod.event = event;
     pod.node = host;
-    // A deleted pod's container may be gone before the trace is next read.
+    // Look up a deleted pod's containers now, because they may be gone when the trace is next read.
     if (pod.isDeleted) findContainers(pod);
   }
 

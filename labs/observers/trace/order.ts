@@ -19,8 +19,8 @@ export interface Effect {
 }
 
 /**
- * Puts every cause before its effects. Time alone can't: a hop merges pods that reach it at
- * different moments, so its first message may be older than the cause of its last.
+ * Sorts hops so that causes come before their effects. Sorting by time isn't enough, because each
+ * hop merges messages for several pods, and so the hops overlap in time.
  */
 export function inCausalOrder(effects: readonly Effect[]): TraceHop[] {
   const byTime = effects.toSorted((a, b) => a.firstUs - b.firstUs);
@@ -28,7 +28,7 @@ export function inCausalOrder(effects: readonly Effect[]): TraceHop[] {
     stages.flatMap((wanted) => byTime.filter(({ stage }) => stage === wanted));
   const startOf = (chain: readonly Effect[]): number =>
     Math.min(Number.MAX_VALUE, ...chain.map(({ firstUs }) => firstUs));
-  // These two run in parallel, but each is easier to read in one piece.
+  // Pods stop and start in parallel, but the trace is easier to read if the two aren't interleaved.
   const podChains = [chains.stop, chains.start]
     .map(inStages)
     .sort((a, b) => startOf(a) - startOf(b));

@@ -4,7 +4,10 @@ import { blockedHop, component } from './hop.ts';
 import type { TracedPod } from './objects.ts';
 import type { TraceHop } from './trace-shape.ts';
 
-/** A container in a crash loop is ready for a moment after each restart. */
+/**
+ * How long a container must stay ready to count as recovered. In a crash loop, it's ready for a
+ * moment after each restart.
+ */
 const RECOVERY_US = 10 * SECOND;
 
 /** What a kubelet is failing to do, by the reason of its Warning event. */
@@ -42,7 +45,9 @@ export function podFailure(pod: TracedPod): TraceHop | undefined {
   return blockedHop([kubelet], `The pod fails its ${probe} probe, so it isn't ready.`, events);
 }
 
-/** The sentence stays the same through every phase of a crash loop. */
+/**
+ * Describes why a pod's container is failing. The text is the same in every phase of a crash loop.
+ */
 export function containerFailure({ node, report }: TracedPod): string | undefined {
   const { spec, status } = report?.object ?? {};
   const { containerStatuses = [], initContainerStatuses = [], phase } = status ?? {};

@@ -35,7 +35,7 @@ import { programOf } from './hop.ts';
 import { TracedObjects, type WatchEvent } from './objects.ts';
 import { PROVISIONER } from './storage-hops.ts';
 
-/** Entries in each list: enough for the writes behind 1,000 pods. */
+/** The maximum length of each list. It's enough to record the writes for 1,000 pods. */
 const KEPT_MAX = 10_000;
 const SSH_PORT = 22;
 const servers: Readonly<Record<number, Dial['server']>> = { 2379: 'etcd', 6443: 'api' };
@@ -73,7 +73,7 @@ export class Recorder implements Tap {
   readonly lookups: Lookup[] = [];
   /** The command's own requests. */
   readonly requests: Call[] = [];
-  /** What an API server asked etcd or a kubelet while it served them. */
+  /** The calls that an API server made to etcd or a kubelet while serving `requests`. */
   readonly backendCalls: Call[] = [];
   /** Successful writes by controllers, the scheduler and kubelets. */
   readonly writes: Call[] = [];
@@ -96,7 +96,7 @@ export class Recorder implements Tap {
     this.#kernel = kernel;
   }
 
-  /** Nothing has happened for long enough that a missing message isn't just on its way. */
+  /** Whether the trace has been idle long enough that no message can still be in flight. */
   get isQuiet(): boolean {
     return this.#kernel.nowUs - this.activeUs >= SECOND;
   }
@@ -218,7 +218,10 @@ export class Recorder implements Tap {
     this.objects.addEvent({ ...event, atUs: to.nowUs, route, isReceived }, this.command.isCause);
   }
 
-  /** Raft batches entries from many clients, so `etcd-hops.ts` picks out the command's by key. */
+  /**
+   * Records Raft messages. They batch many clients' entries, so `etcd-hops.ts` later finds the
+   * command's own entry by its key.
+   */
   #handleRaft(from: Process, to: Process, { data }: Frame): void {
     const message = data as RaftMessage | undefined;
     if (!message || message.type.startsWith('MsgHeartbeat')) return;

@@ -59,6 +59,8 @@ export interface CommandTrace {
   readonly hops: readonly TraceHop[];
   /** Missing until the command has written something. */
   readonly changes?: TraceChanges;
-  /** The reader has run another command since, and the trace isn't waiting for a component. */
+  /**
+   * True if the reader has since run another command and the trace isn't blocked on a component.
+   */
   readonly isStale: boolean;
 }

@@ -7,7 +7,7 @@ import { authorities, certificateFiles } from './pki.ts';
 
 const authorityFile = { [`${PKI_DIR}/etcd/ca.crt`]: authorities['etcd-ca'].certificate };
 
-/** What an API server needs to reach etcd. */
+/** The CA and client certificate that an API server needs to connect to etcd. */
 export function etcdClientFiles(machine: MachineSpec): MachineFiles {
   const config = etcdHostConfiguration(machine);
   return { ...authorityFile, ...certificateFiles(config, 'apiserver-etcd-client') };

@@ -3,8 +3,9 @@ import type { MachineFiles } from '../profiles/machine-files.ts';
 const ETCD_PKI = '/etc/kubernetes/pki/etcd';
 
 /**
- * Setting the variables globally wouldn't work: etcdctl exits if an option is given both as a flag
- * and as a variable, so every command with certificate flags would fail.
+ * A wrapper script that supplies etcdctl's certificates. Global environment variables wouldn't
+ * work: etcdctl exits if an option is given both as a flag and as a variable, so every command with
+ * certificate flags would fail.
  */
 const ETCDCTL = `#!/bin/bash
 # etcd requires a client certificate. This wrapper supplies one unless you pass your own.

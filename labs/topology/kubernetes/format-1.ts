@@ -6,7 +6,7 @@ import type { MachineFiles } from '../profiles/machine-files.ts';
 import { machinesOf, type TopologySpec } from '../spec.ts';
 import { kubeconfigOf } from './kubeconfigs.ts';
 
-/** Text that the manifests gained after the release that wrote format 1 records. */
+/** Matches the manifest lines that didn't exist yet when labs were saved in record format 1. */
 const ADDITIONS: readonly RegExp[] = [
   /^ {2}annotations:\n.*\n/m,
   /^ {4}- --(proxy-client|requestheader|cluster-signing|service-account-private).*\n/gm,
@@ -19,10 +19,12 @@ const ADDITIONS: readonly RegExp[] = [
 ];
 
 /**
- * Turns static pod manifests into those that format 1 labs had. The names and addresses in
- * their records depend on the exact boot sequence, in which the scheduler and controller manager
- * exited until an API server answered, on the size of the mirror pods in etcd, and on controllers
- * having no rate limit.
+ * Converts static pod manifests to the ones used by labs saved in record format 1. Those records
+ * contain generated names and addresses, which only match on replay if these details are unchanged:
+ *
+ * - The scheduler and controller manager exit until an API server answers.
+ * - The mirror pods in etcd have their original size.
+ * - Controllers have no rate limit.
  */
 export function toFormat1Manifests(files: MachineFiles): MachineFiles {
   return Object.fromEntries(Object.entries(files).map(([path, text]) => [path, toFormat1(text)]));

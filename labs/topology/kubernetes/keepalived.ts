@@ -4,7 +4,9 @@ import { machinesOf, type MachineSpec, type TopologySpec } from '../spec.ts';
 
 const CHECK = '/etc/keepalived/check_apiserver.sh';
 
-/** keepalived's files for one of two load balancers. The first holds the VIP while it's healthy. */
+/**
+ * keepalived's files for one of two load balancers. The first is the preferred holder of the VIP.
+ */
 export function keepalivedFiles({ name }: MachineSpec, topology: TopologySpec): MachineFiles {
   const isFirst = machinesOf(topology, 'balancer')[0]?.name === name;
   return {

@@ -18,7 +18,10 @@ export function manifestFiles(config: NodeConfiguration, topology: TopologySpec)
   );
 }
 
-/** kubeadm adds members one at a time. A prebuilt cluster starts them all at once, to be quick. */
+/**
+ * The manifest of a stacked etcd member. Real kubeadm adds members one at a time, but a prebuilt
+ * cluster starts them all at once to boot faster.
+ */
 function foundingMember(config: NodeConfiguration, topology: TopologySpec): string {
   const members = machinesOf(topology, 'control-plane').map(
     (machine) => `${machine.name}=${etcdPeerUrl(etcdHostConfiguration(machine))}`,

@@ -20,14 +20,14 @@ import { accountKeyFiles, authorities, certificateFiles } from './pki.ts';
 
 export const SUPER_ADMIN = `${KUBERNETES_DIR}/super-admin.conf`;
 
-/** A worker: a node, and the page that its web server shows. */
+/** A worker's files: those of any node, plus the page that its web server serves. */
 export function workerFiles(machine: MachineSpec, topology: TopologySpec): MachineFiles {
   // The kubelet package ships this file so that the directory exists.
   const keep = { [`${MANIFESTS_DIR}/.kubelet-keep`]: '' };
   return { ...nodeFiles(machine, topology), ...keep, ...pageFiles(machine) };
 }
 
-/** containerd, and a kubelet that has joined the cluster. */
+/** The files for containerd and for a kubelet that has joined the cluster. */
 function nodeFiles(machine: MachineSpec, topology: TopologySpec): MachineFiles {
   const config = nodeConfiguration(machine, topology);
   const { cluster, nodeRegistration: node } = config;
@@ -81,7 +81,9 @@ export function controlPlaneFiles(
   };
 }
 
-/** The mode that kubeadm or the kubelet gives a file, if it is one of theirs. */
+/**
+ * The permissions that kubeadm or the kubelet sets on a file, or undefined if neither creates it.
+ */
 export function modeOf(path: string): number | undefined {
   const isTheirs = /^\/(etc\/kubernetes\/(?!addons)|var\/lib\/kubelet\/pki\/|root\/\.kube\/)/;
   return isTheirs.test(path) ? fileModeOf(path) : undefined;

@@ -10,7 +10,7 @@ import type { MachineSpec, TopologySpec } from '../spec.ts';
 
 const APT_KEYRING = '/etc/apt/keyrings/kubernetes-apt-keyring.gpg';
 
-/** Nodes have the three packages. An empty host has none until apt installs them. */
+/** The kubeadm, kubelet and kubectl binaries. An empty host lacks them until apt installs them. */
 export function binariesOf({ role }: MachineSpec, topology: TopologySpec): Binaries {
   const isNode = role === 'control-plane' || role === 'worker';
   if (topology.isEmpty ? role === 'workstation' : !isNode) return {};
@@ -27,7 +27,7 @@ export function repositoryFiles({ version = LATEST_VERSION }: TopologySpec): Mac
   };
 }
 
-/** What apt leaves behind after installing the three packages and putting them on hold. */
+/** The files that apt writes when kubeadm, kubelet and kubectl are installed and put on hold. */
 export function packageFiles(topology: TopologySpec): MachineFiles {
   const { version = LATEST_VERSION } = topology;
   const stanzas = (status: string): string =>

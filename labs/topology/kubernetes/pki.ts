@@ -1,4 +1,7 @@
-/* The certificates of prebuilt clusters. Keys derive from names, so all hosts share their CAs. */
+/*
+ * The certificates of prebuilt clusters. Keys are derived from names, so every host generates the
+ * same CAs.
+ */
 import { decodeCertificates, type Subject } from '../../cluster/api/index.ts';
 import { EPOCH_SECONDS, hash32 } from '../../cluster/kernel/index.ts';
 import { LATEST_VERSION } from '../../cluster/machine/index.ts';
@@ -19,7 +22,7 @@ import {
 } from '../../shell/kubeadm/generate/certificates.ts';
 import type { MachineFiles } from '../profiles/machine-files.ts';
 
-/** The cluster was built a little before the lab opens. */
+/** When the certificates were issued, in Unix seconds: ten minutes before the lab opens. */
 const BUILT_SECONDS = EPOCH_SECONDS - 600;
 
 const defaults = defaultClusterConfiguration(LATEST_VERSION);

@@ -23,7 +23,9 @@ import { PKI_DIR } from '../../shell/kubeadm/config/defaults.ts';
 
 const KUBELET_DIR = '/var/lib/kubelet';
 
-/** The part of a jump in which the control plane would have worked, in Unix seconds. */
+/**
+ * The part of a calendar jump during which the control plane would have worked, in Unix seconds.
+ */
 interface Gap {
   readonly from: number;
   readonly until: number;

@@ -38,7 +38,9 @@ export interface Profile {
    * The shell interpreter, for profiles whose daemons run scripts before the toolbox has loaded.
    */
   readonly language?: Language;
-  /** The installer's final commands, which run once the cluster is up and has its tools. */
+  /**
+   * The installer's final commands. They run once the cluster is up and the CLI tools have loaded.
+   */
   readonly lastLines?: (topology: TopologySpec) => readonly InstallCommand[];
   /** The virtual time to wait after `lastLines`, so that the API's statuses catch up. */
   readonly settleUs?: number;
