@@ -20,7 +20,7 @@ export async function measure(): Promise<number> {
   return Math.max(...extras);
 }
 
-/** An incident boots its plain cluster first, so the difference is the time to start it. */
+/** An incident boots a healthy cluster and then breaks it. This times only the second part. */
 async function extraMs({ startIncident, ...plain }: Lab): Promise<number> {
   const { cluster } = await openSession({ lesson: plain });
   return timeOf(() => void runPreloaded(startIncident!(cluster)));

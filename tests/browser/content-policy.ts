@@ -7,7 +7,11 @@ export function readPolicy(): string {
   return /Content-Security-Policy "([^"]+)"/.exec(config)![1]!;
 }
 
-/** Serves everything with the policy in dist/nginx.conf. Returns the console's errors, live. */
+/**
+ * Applies the Content Security Policy in dist/nginx.conf to every response.
+ *
+ * @returns A list that collects console errors as they occur.
+ */
 export async function enforcePolicy(page: Page): Promise<string[]> {
   const policy = readPolicy();
   const errors: string[] = [];

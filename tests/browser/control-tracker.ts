@@ -23,7 +23,7 @@ function observeControls(): void {
   const controls = `[data-lab] :is(a[href], button, input, select, summary, textarea, [role=button],
     [role=checkbox], [role^=menuitem], [role=option], [role=radio], [role=separator][tabindex],
     [role=slider], [role=switch], [role=tab])`;
-  // Rendered once per machine, step or request: using one instance covers the rest.
+  // These controls repeat for each machine, step or request, so using one of each is enough.
   const repeated = Object.entries({
     clock: '.q-clock-menu > button',
     terminal: '.xterm textarea',

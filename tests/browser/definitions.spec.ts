@@ -1,7 +1,9 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
 
-/** Makes Chromium behave like a browser without these CSS features, or `interestfor`. */
+/**
+ * Makes Chromium behave as if it lacked `features`: CSS features or the `interestfor` attribute.
+ */
 async function disable(page: Page, features: readonly string[]): Promise<void> {
   await page.route(/\/start\/$|\.css$/, async (route) => {
     const response = await route.fetch();

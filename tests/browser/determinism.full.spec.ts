@@ -16,7 +16,8 @@ import type { Played, Run } from './play-in-node.ts';
  */
 const inFirefoxToo = { tag: '@firefox' };
 
-// Not from labs/lessons/index.ts: it loads lessons with `require`, which Playwright's hooks break.
+// labs/lessons/index.ts loads lessons with `require`, which Playwright's hooks break, so this file
+// imports each lesson itself.
 const lessons: LessonText[] = [];
 for (const lab of parts.flatMap(({ pages }) => pages.flatMap(labsOf))) {
   const folder = new URL(`../../labs/lessons/${lab}/`, import.meta.url);

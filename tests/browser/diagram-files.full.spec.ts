@@ -25,7 +25,7 @@ function readPaint(svg: Element): string[] {
   });
 }
 
-/** Mixed colours may be rounded differently. */
+/** Allows a small difference in each channel, because mixed colours may be rounded differently. */
 function isAlike(one: string, other = ''): boolean {
   const [shape, colours = ''] = one.split(' | ');
   const [otherShape, otherColours = ''] = other.split(' | ');

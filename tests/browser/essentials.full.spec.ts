@@ -1,4 +1,4 @@
-// Essentials as a reader does it: typing, breaking things in the diagram and turning the pages.
+// Goes through Essentials like a reader: types commands, injects faults and turns the pages.
 import type { Locator, Page } from '@playwright/test';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
@@ -130,7 +130,7 @@ test('a phone and an embed show the current task in the lab', async ({ page }) =
   await expect(deleted).toHaveCount(0);
   await expect(lab.picture).toBeVisible();
 
-  // The terminal comes back smaller, with output that it got while it was hidden.
+  // The terminal is resized while it's hidden, and must still show the output from that time.
   await page.setViewportSize({ width: 360, height: 640 });
   await lab.show('Terminal');
   await lab.expectLastLine(/deleted[^#]*~#$/);
@@ -139,7 +139,7 @@ test('a phone and an embed show the current task in the lab', async ({ page }) =
   await page.goto(`${CONTROL_PLANE}#a-cluster-has-a-control-plane-and-workers`);
   await expect(shown(page).locator('.q-checklist-static li.is-done')).toHaveCount(2);
 
-  // Without an anchor, it resumes after the last finished step.
+  // Without an anchor in the URL, the embedded lab resumes after the last finished step.
   await page.goto(`${CONTROL_PLANE}?embed=lab`);
   await expect(card).toContainText('Create a pod', { timeout: 60_000 });
   await button(page, 'Next step').click();

@@ -39,7 +39,7 @@ test('every control of a Kubernetes lab works', async ({ double, page }) => {
   expect(unused, 'controls that this test never used').toEqual([]);
 });
 
-/** Shown while a lab loads. reload.full.spec.ts and loading.full.spec.ts cover them. */
+/** Controls that only appear while a lab loads. Tested in reload.full and loading.full.spec.ts. */
 const transient = ['Start over instead', 'Input for HOST (loading)'];
 
 function button({ lab }: ContainerPage, name: string | RegExp): Locator {
@@ -231,7 +231,7 @@ async function useFaults(lab: ContainerPage): Promise<void> {
     [worker, 'Power on', 'power on'],
     [worker, 'Reboot', 'reboot'],
   ];
-  // The narration soon replaces a fault's notice, so collect everything that the line shows.
+  // Narration soon replaces a fault's notice, so record every text that the status line shows.
   const notices = await lab.lab.locator('.q-status').evaluateHandle((status) => {
     const texts: string[] = [];
     const options = { subtree: true, childList: true, characterData: true };

@@ -23,6 +23,6 @@ test(
 test('expected failure: an error in a worker fails a test', async ({ page, pageErrors }) => {
   await page.evaluate(() => void new Worker('data:text/javascript,throw new Error("broken")'));
   await expect.poll(() => pageErrors.join()).toContain('broken');
-  // Declared last, so that only the fixture's teardown can supply the expected failure.
+  // `test.fail()` comes last, so that only an error in the fixture's teardown can satisfy it.
   test.fail();
 });

@@ -34,7 +34,7 @@ test('can be completed by typing commands', { tag: '@firefox' }, async ({ page }
   await lab.run('ssh etcd-1 etcdctl put course alone');
   await lab.run('ssh etcd-2 etcdctl put course together');
   await lab.expectDone(7);
-  // Your turn: etcd-1 has just missed a write, so it can't win against etcd-3.
+  // The Your turn step. etcd-1 has just missed a write, so it can't win an election against etcd-3.
   await lab.run('ssh etcd-2 systemctl stop etcd');
   await lab.run('ssh etcd-3 systemctl restart --no-block etcd');
   await page.getByRole('button', { name: /^Do it: Restore.*etcd-1.*etcd-3/ }).click();
@@ -46,7 +46,7 @@ test('can be completed by typing commands', { tag: '@firefox' }, async ({ page }
 });
 
 test('can be used without a mouse', async ({ page }) => {
-  // Hundreds of key presses, each a round trip.
+  // This test makes hundreds of key presses, and each is a round trip to the browser.
   test.slow();
   const lab = new LabPage(page);
   const { keyboard } = page;

@@ -1,4 +1,5 @@
-// The playground for manifests: a drop, the offer of placeholders, a zone failure and a reload.
+// Tests the playground for manifests: dropping files, accepting placeholders, failing a zone and
+// reloading.
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';

@@ -20,12 +20,12 @@ const pages = readPages().filter(
     !isSkippedIncident(address),
 );
 
-/** All labs share one layout, so normally only these pages have theirs opened. */
+/** All labs share one layout, so only the labs on these pages are opened, unless DEEP=1. */
 const opened = ['/', '/quorum/', '/wish/', '/balancer/', '/names/', '/playground/'];
 const isOpened = (address: string): boolean =>
   process.env['DEEP'] === '1' || opened.includes(address);
 
-/** Repeats the other pages' text, and axe would take a minute to scan it. */
+/** This page repeats the other pages' text, and axe would take a minute to scan it. */
 const repeated = '/print/';
 
 // Soft assertions, so that one run reports every problem on a page.

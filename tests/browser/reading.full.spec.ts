@@ -22,7 +22,7 @@ test('a prediction is answered after its experiment, run or typed', async ({ pag
   const [questions, results] = [page.locator('.predict'), page.locator('.prediction-result')];
   const explanation = page.getByText('Two of three members are left').locator('visible=true');
   const textAfter = page.locator('.prediction-result + *').first();
-  // With every member up, this write succeeds, where the chapter declares a timeout.
+  // Every member is up, so this write succeeds, although the chapter expects a timeout.
   await runButton(page, 'etcdctl put course two-down').click();
   await expect(results.nth(1)).toContainText('didn’t run as expected');
   await expect(results.nth(1).getByRole('button', { name: 'Show it now' })).toBeVisible();
@@ -49,7 +49,7 @@ test('a prediction is answered after its experiment, run or typed', async ({ pag
   await lab.terminal('workstation').focus();
   await lab.run('ssh etcd-3 systemctl stop etcd');
   await expect(results.nth(1)).not.toContainText('Not this time.');
-  // It fails, but not with the declared error.
+  // This time the command fails, but not with the error that the chapter expects.
   await lab.run('path=$PATH; PATH=/nowhere');
   await lab.run('etcdctl put course two-down');
   await expect(results.nth(1)).toContainText('didn’t run as expected');
@@ -126,7 +126,8 @@ test('the text and the step card follow each other', async ({ page }) => {
   await scrollTo(heading('Stop the scheduler'), 0.2);
   await expect(lab.steps).toContainText('Step 2 of 6');
 
-  // The solution has other commands than the text, so only the passed step can reveal the answer.
+  // The solution runs different commands from the text, so the answer can only be revealed by
+  // passing the step.
   await page.getByRole('radio', { name: 'Nothing.', exact: true }).check();
   await scrollTo(heading('Stop the API server'), 0.2);
   await expect(lab.steps).toContainText('Step 4 of 6');
@@ -135,7 +136,7 @@ test('the text and the step card follow each other', async ({ page }) => {
   await page.locator('q-run [data-do=run]').last().dispatchEvent('click');
   await expect(lab.steps).toContainText('Step 5 of 6');
 
-  // Continue stops at the first text that hasn't been on screen, however far the next step is.
+  // Continue scrolls only as far as the first unread text, even if the next step is further down.
   await lab.solve();
   await lab.expectDone(5, 60_000);
   await lab.steps.getByRole('button', { name: 'Previous step' }).click();
@@ -156,7 +157,8 @@ test('the sidebar ticks a chapter as soon as its last guided step passes', async
     (text) => localStorage.setItem('quorate:progress:1:quorum', text),
     JSON.stringify(ids.slice(0, -1)),
   );
-  // Without an edition, this reader would have finished the lab before its last step was added.
+  // Store the lab's edition. Otherwise the reader counts as having finished an older edition, which
+  // lacked the last step.
   await page.addInitScript(() => localStorage.setItem('quorate:lab-edition:1:quorum', '3'));
   const lab = new LabPage(page);
   await lab.open(`/quorum/#step-${ids.at(-1)}`);

@@ -55,7 +55,7 @@ test('fits a phone, with a terminal for each machine', async ({ page }) => {
   expect(fits).toBe(true);
 });
 
-// The lab without the inspector is in pages.full.spec.ts, and on a phone in sheet.full.spec.ts.
+// pages.full.spec.ts checks the lab with the inspector closed, and sheet.full.spec.ts on a phone.
 test('passes axe with the inspector open', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open(address);

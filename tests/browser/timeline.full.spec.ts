@@ -43,7 +43,8 @@ test('rewinds to before a fault and returns, by keyboard', async ({ page }) => {
   await expect(fault).toBeVisible();
   await expect(lab.screen).not.toContainText('echo');
 
-  // The rewind can't finish until its worker loads, so the line is typed half before, half after.
+  // Hold back the worker's download to stall the rewind. Half of the line is then typed during the
+  // rewind, and half after it.
   const download = Promise.withResolvers<void>();
   await page.route(/etcd-worker/, (route) => download.promise.then(() => route.continue()));
   await fault.click();

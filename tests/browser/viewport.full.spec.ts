@@ -15,7 +15,10 @@ const addresses = [
 
 const waitOptions = { timeout: 15_000 };
 
-/** Window width and height, then the minimum terminal rows and stage height. */
+/**
+ * Each row is a window's width and height, the minimum number of terminal rows, and the minimum
+ * height of the diagram's box.
+ */
 const windows = [
   [1366, 768, 15, 300],
   [1366, 641, 10, 270],
@@ -46,7 +49,10 @@ for (const address of addresses) {
   });
 }
 
-/** The card is in the text column, where it covers neither the page's end nor a focused link. */
+/**
+ * Expects the step card to be in the text column, covering neither the end of the page nor a
+ * focused link.
+ */
 async function expectDockedCard({ lab, page }: LabPage): Promise<void> {
   const card = lab.getByRole('region', { name: /^(Steps|Incident status)$/ });
   await expect(card).toBeInViewport({ ratio: 1 });
@@ -73,7 +79,7 @@ function countRows(lab: LabPage): Promise<number> {
   });
 }
 
-/** Everything visible outside the stage and the card that can take the focus, disabled or not. */
+/** Lists the labels of the visible controls outside the diagram and step card, even if disabled. */
 function listControls(lab: Element): string[] {
   const selector = 'a[href], button, input, select, summary, textarea, [tabindex="0"]';
   return [...lab.querySelectorAll(selector)]

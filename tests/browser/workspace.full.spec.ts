@@ -83,7 +83,7 @@ test('typing reaches a resized terminal and leaves the text where it is', async 
   await lab.run('pwd');
   expect(await page.evaluate(() => window.scrollY)).toBe(scrolledTo);
 
-  // The rows don't reach the bottom of the terminal's box.
+  // A click in the empty space below the last row must also focus the terminal.
   await lab.terminal('workstation').blur();
   const box = (await lab.lab.locator('.q-screens').boundingBox())!;
   await page.mouse.click(box.x + 100, box.y + box.height - 4);

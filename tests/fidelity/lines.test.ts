@@ -12,7 +12,10 @@ interface Recording {
   readonly cases: readonly Line[];
 }
 
-/** A case with `differs` has that reason instead of output. It runs because later cases need it. */
+/**
+ * `differs` says why the lab's output differs, and replaces the recorded output. Such a case still
+ * runs, because later cases depend on it.
+ */
 type Line = RecordedCase & { readonly differs?: string };
 
 const folder = new URL('./lines/', import.meta.url);

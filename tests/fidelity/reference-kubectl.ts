@@ -53,7 +53,7 @@ class AnyImage extends Map<string, Program> {
   }
 }
 
-/** A hollow kubelet serves the kubelet port without TLS. */
+/** The recorded cluster's hollow (fake) kubelets served their port without TLS, so ours do too. */
 function servePlainHttp(machine: Machine): void {
   const [served, plain] = [10_250, 10_255];
   machine.netns.filter.translations.add((to) =>

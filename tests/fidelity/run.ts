@@ -2,8 +2,8 @@
  * Replays recordings of the real programs in the lab's shell, in order, on the topology that they
  * were recorded on. See `USAGE`, and docs/testing.md for the method.
  *
- * It prints the cases that differ and how many match. The exit code is 1 if a difference has no
- * reason in known-differences.ts, or a reason has no difference.
+ * Prints the cases that differ and how many match. Exits with 1 if a case differs but isn't listed
+ * in known-differences.ts, or is listed but matches.
  */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
@@ -78,7 +78,8 @@ function judge(recorded: RecordedCase, got: RecordedCase): void {
   all.compared++;
   if (isSame) all.matched++;
   const reason = knownDifferences[id];
-  // The listed reasons are about the lab's kubectl, so the real one may match anyway.
+  // Known differences describe the lab's kubectl, so with a real kubectl (`--with`) a listed case
+  // may match.
   if (isSame && (reason === undefined || values.with)) return;
   const verdict = isSame ? `matches, but is listed as different: ${reason}` : (reason ?? 'differs');
   process.stdout.write(`${id}: ${verdict}\n`);

@@ -1,4 +1,7 @@
-/* What the page learns about the API server's stages. The tests share one lab and run in order. */
+/*
+ * Tests what the page is told about a request's path through the API server's stages. The tests
+ * share one lab and run in order.
+ */
 import { beforeAll, expect, test } from 'vitest';
 import type { ApiRequestState } from '../../labs/host/protocol/protocol.ts';
 import { TracedLab } from './traced-lab.ts';
@@ -40,7 +43,8 @@ test('an accepted write names the user, role, plugin and key', () => {
   ]);
 });
 
-// Three stages answer 403 and two answer 404, so the status alone can't give these.
+// Three stages can return 403 and two can return 404, so the status alone doesn't show which stage
+// rejected a request.
 test.each([
   [`${RUN} --as=guest`, '✓✕.... create pods/hello 403', 'No role lets you create pods'],
   ['kubectl delete pod hello --as=guest', '✓✕.... delete pods/hello 403', 'acting as guest'],

@@ -1,4 +1,4 @@
-// The calendar jump as an input: its limits, replay, and how Solve treats it.
+// Tests jumping the simulated calendar forward: its limits, its replay, and Solve this step.
 import { describe, expect, it } from 'vitest';
 import { DAY, formatRfc3339 } from '../../labs/cluster/kernel/index.ts';
 import { readPromptCommand } from '../../labs/host/node/prompt.ts';

@@ -1,4 +1,5 @@
-// The page's side of a WebContainer's processes, against one whose output stream never closes.
+// Tests how the page handles processes in a WebContainer, using a fake whose output stream never
+// closes.
 import type { WebContainer } from '@webcontainer/api';
 import { expect, test, vi } from 'vitest';
 import { encodeFrame } from '../../labs/host/protocol/frames.ts';

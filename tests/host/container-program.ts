@@ -6,7 +6,7 @@ import { makeTestFolder } from './test-folder.ts';
 
 /** Runs the WebContainer host's program on a worst-case terminal. See `TerminalProcess`. */
 export class ContainerProgram {
-  /** Its working directory, to which it mirrors the workstation's files. */
+  /** The program's working directory, which mirrors the workstation's files. */
   readonly folder: string;
   readonly replies: LabReply[] = [];
   diagnostics = '';

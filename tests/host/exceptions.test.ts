@@ -10,7 +10,7 @@ const fail = (): never => {
   throw new TypeError('nothing was there');
 };
 
-/** Plants a command that throws, and an etcd that throws once, two seconds after it starts. */
+/** Returns a command that throws, and an etcd that throws once, two seconds after it starts. */
 function plant(): ReadonlyMap<string, Program> {
   let hasThrown = false;
   return new Map<string, Program>([

@@ -7,7 +7,6 @@ type Reply<T extends LabReply['type']> = Extract<LabReply, { type: T }>;
 /** A test harness that drives a lab through its protocol, on a fake wall clock. */
 export class LabHarness {
   readonly replies: LabReply[] = [];
-  /** Called after each reply. */
   onReply: () => void = () => undefined;
   readonly #server: LabServer;
   #nowMs = 0;

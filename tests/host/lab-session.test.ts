@@ -5,7 +5,7 @@ import { clickOrderOf, COMMAND_WAIT_MS } from '../../src/lab/chapter/click-order
 import { followTypedCommands } from '../../src/lab/chapter/typed-commands.ts';
 import { LabSession } from '../../src/lab/session/lab-session.ts';
 
-/** A lab that is ready, whose host notes what it is asked and says what a test lets it say. */
+/** Opens a ready lab on a fake host. `asked` collects its requests, and `reply` sends a reply. */
 function openReady() {
   const asked: LabRequest[] = [];
   let reply: (reply: LabReply) => void = () => undefined;

@@ -53,7 +53,7 @@ describe('an opening lab', () => {
 });
 
 it('keeps reporting during a slow boot, so the page doesn’t time out', async () => {
-  // On this slow device, each kernel step takes four milliseconds.
+  // Simulate a slow device, on which each kernel step takes four milliseconds.
   const { run } = Kernel.prototype;
   let nowMs = 0;
   const spy = vi.spyOn(Kernel.prototype, 'run').mockImplementation(function (

@@ -1,4 +1,7 @@
-/* The reader's programs in the diagram and in traces. The tests share one cluster, in order. */
+/*
+ * Tests how the reader's programs appear in the diagram and in traces. The tests share one cluster
+ * and run in order.
+ */
 import { beforeAll, expect, test } from 'vitest';
 import type { Scene } from '../../labs/host/protocol/protocol.ts';
 import { detailsOf } from '../../src/lab/inspector/details/index.ts';

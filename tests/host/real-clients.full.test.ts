@@ -31,7 +31,7 @@ const scheduledEvent =
   'Nzk1ODg2KgJ2MTIDNDMxOgBSLVN1Y2Nlc3NmdWxseSBhc3NpZ25lZCBkZWZhdWx0L29uZSB0byB3b3JrZXItMVoGTm9y' +
   'bWFsYgQKABIAagByAHgAGgAiAA==';
 
-/** Every byte value, a character of four bytes, and the start of one that never ends. */
+/** Test data with every byte value, a four-byte UTF-8 character and a truncated one. */
 const binary = Buffer.concat([
   Buffer.from(Array.from({ length: 1_024 }, (_, at) => (at * 7) % 256)),
   Buffer.from('\u{1f4a9}'),

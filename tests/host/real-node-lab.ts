@@ -69,7 +69,7 @@ export abstract class RealNodeLab {
   }
 }
 
-/** The commands of docs/cli.md. */
+/** Runs an exercise against `--serve`, using the commands in docs/cli.md. */
 export class ServedExercise extends RealNodeLab {
   readonly #cwd = makeTestFolder({}, this.onFinished);
   #lab: ChildProcessWithoutNullStreams | undefined;
@@ -116,7 +116,7 @@ export class ServedExercise extends RealNodeLab {
   }
 }
 
-/** The WebContainer's two programs on the stand-in's terminal, without a page. */
+/** Runs an exercise as in a WebContainer, on the test double's terminal and without a page. */
 export class ContainerExercise extends RealNodeLab {
   #lab: ContainerProgram | undefined;
   #port = 0;
@@ -127,7 +127,7 @@ export class ContainerExercise extends RealNodeLab {
     await this.#lab.wait(({ type }) => type === 'hello');
     this.#lab.send({ type: 'open', lesson });
     this.#lab.send({ type: 'watch', isWatching: false });
-    // As in a page.
+    // The page turns fast-forward on too.
     this.#lab.send({ type: 'fast-forward', isOn: true });
     await this.#lab.wait((reply) => reply.type === 'boot' && reply.state === 'ready');
   }

@@ -35,7 +35,7 @@ export class ServerHost {
     };
   };
 
-  /** Reports a crash of the latest lab, as if its host had died. */
+  /** Reports a crash of the most recently opened lab, as if its host had died. */
   crash(): void {
     this.#receive?.({ type: 'crash', message: 'no power' });
   }

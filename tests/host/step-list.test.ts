@@ -4,7 +4,7 @@ import type { LabView, Lesson } from '../../labs/lessons/lesson.ts';
 
 const view: LabView = { scene: { atUs: 0, machines: [], links: [] }, commands: [] };
 
-/** Checks steps a to d, of which those in `done` find nothing missing. */
+/** Runs the checks of steps a to d. Those whose letters are in `done` succeed. */
 function check(done: string, needs: Lesson['needs']) {
   const ids = ['a', 'b', 'c', 'd'];
   const checks = ids.map((id) => [id, () => (done.includes(id) ? undefined : `Do ${id}.`)]);

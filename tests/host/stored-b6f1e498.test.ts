@@ -1,4 +1,7 @@
-/* One visit to release b6f1e498, as Chromium stored it. Every part of it must keep opening. */
+/*
+ * The sample is Chromium's storage after one visit to release b6f1e498. Later releases must be able
+ * to read all of it.
+ */
 import { readFileSync, readdirSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { readAnswers } from '../../src/components/quiz/answers.ts';

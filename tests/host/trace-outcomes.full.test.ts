@@ -1,4 +1,7 @@
-/* The order of merged hops, and where failures end. The tests share one cluster. */
+/*
+ * Tests the order of a trace's merged hops, and where a failing command's trace ends. The tests
+ * share one cluster.
+ */
 import { beforeAll, expect, test } from 'vitest';
 import { TracedLab } from './traced-lab.ts';
 

@@ -1,4 +1,4 @@
-/* The hops of traced commands. The Kubernetes tests share one cluster and run in order. */
+/* Tests the hops in a command's trace. The Kubernetes tests share one cluster and run in order. */
 import { beforeAll, expect, test } from 'vitest';
 import { parts } from '../../labs/host/parts.ts';
 import type { ClusterState, Scene } from '../../labs/host/protocol/protocol.ts';
@@ -110,7 +110,7 @@ test.each([
   ['kube-controller-manager', 3, 2],
 ])('stops at %s and continues when it returns', (name, replicas, blockedAt) => {
   stop(name);
-  // Longer than the kernel attributes messages to a command.
+  // Wait 35 s, which is longer than the kernel keeps attributing messages to a command.
   const hops = lab.trace(`kubectl scale deployment shop --replicas=${replicas}`, 35);
   expect(hops.slice(blockedAt)).toEqual([expect.stringContaining(`✕ ${name} is stopped`)]);
   expect(restore().slice(7)).toEqual([running]);

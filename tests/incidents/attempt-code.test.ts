@@ -11,7 +11,7 @@ import { findIncident } from '../../labs/incidents/index.ts';
 
 const incident = findIncident('node-not-ready')!;
 
-/** A fixed sequence, so that the counts below never vary. */
+/** A seeded random number generator, so that the tests' counts never vary. */
 function randomFrom(seed: number): () => number {
   let state = seed;
   return () => (state = (state * 48_271) % 2_147_483_647) / 2_147_483_647;

@@ -10,7 +10,7 @@ const causes = allIncidents().flatMap((incident) =>
   incident.causes.map(({ id }, index) => ({ incident, index, name: `${incident.id}/${id}` })),
 );
 
-/** With `QUORATE_INCIDENT` set, proves every cause of that incident instead. */
+/** Tests the causes in `SAMPLE`, or every cause of the incident named by `QUORATE_INCIDENT`. */
 export function proveSample(): void {
   const only = process.env['QUORATE_INCIDENT'];
   const chosen = causes.filter(({ incident, name }) =>
@@ -19,7 +19,7 @@ export function proveSample(): void {
   for (const { incident, index } of chosen) proveCause(incident, index);
 }
 
-/** `part` is counted from 1. */
+/** Tests one shard of the causes that aren't in `SAMPLE`. `part` starts at 1. */
 export function proveRest(part: number): void {
   const rest = causes.filter(({ name }) => !SAMPLE.includes(name));
   for (const [at, { incident, index }] of rest.entries()) {

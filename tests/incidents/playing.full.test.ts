@@ -39,7 +39,7 @@ test('nothing shows the cause until the reader asks', async () => {
   expect(attempt.type('incident debrief').output).toContain('## Cause: The kubelet on worker-1');
   expect(attempt.type('incident chek')).toMatchObject({ code: 2 });
 
-  // The page wraps lines itself, so wrapping them here too would leave ragged rows.
+  // The page wraps long lines itself, so the command must not wrap them too.
   expect(attempt.type('incident check', TTY_COLUMNS).output).toMatch(/Not fixed yet\..{100}/);
 });
 

@@ -8,7 +8,7 @@ import { isHighlighted } from '../../src/diagram/subjects.ts';
 import { Attempt, codeFor } from './attempt.ts';
 
 const TIMEOUT_MS = 240_000;
-/** With the two minutes that the check waits, that makes ten. */
+/** How long the fault must last without a fix. The check's own two-minute wait makes it ten. */
 const UNATTENDED_SECONDS = 8 * 60;
 
 /**
@@ -67,7 +67,7 @@ function findUndrawn({ run, session }: Attempt): string[] {
   return highlight.filter((subject) => !boxes.some((box) => isHighlighted(box, [subject])));
 }
 
-/** Judged by the last 15 requests, since earlier ones may be from before the failure. */
+/** Looks only at the last 15 requests, since earlier ones may predate the failure. */
 function impactOf(samples: readonly Sample[]): Impact {
   const recent = samples.slice(-15);
   const failed = recent.filter(({ error }) => error !== undefined).length;

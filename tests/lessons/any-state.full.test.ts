@@ -18,7 +18,7 @@ const SEEDS = isDeep ? 24 : 1;
 /** How long a fault gets to take effect before the step is solved. */
 const SETTLE_US = 12 * SECOND;
 
-/** A power cut loses what was written this recently, and nothing can bring back a CA's key. */
+/** A power cut loses writes more recent than this. Losing a CA's key that way can't be repaired. */
 const WRITEBACK_US = 30 * SECOND;
 
 /*
@@ -64,7 +64,10 @@ describe.each(selectedLessons)('$words.id', (lesson) => {
   });
 });
 
-/** Does each step without its essential action, then solves it to get to the next. */
+/**
+ * Attempts each step without its essential action and expects it to stay open. Then solves the step
+ * to reach the next one.
+ */
 async function expectActionsNeeded(
   lesson: Lesson,
   actions: Readonly<Record<string, string>>,

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { readChapter, readClickRuns } from './chapter-text.ts';
 
 const CLICKS_MAX = 4;
-/** A longer answer is a procedure to copy rather than something to recall. */
+/** The most commands in a collapsed answer. A reader would copy a longer one, not recall it. */
 const FOLDED_MAX = 3;
 
 const chapters = readdirSync('content', { recursive: true, encoding: 'utf8' })

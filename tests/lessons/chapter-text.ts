@@ -64,7 +64,10 @@ export function readChapter(file: string, text: string): Chapter {
   return { name: file.replace(/\.mdx$/, ''), lab, actions, taskSetup };
 }
 
-/** A question, a goal, a folded solution, code to write, a choice of failures, the final task. */
+/**
+ * Tags that make the reader decide something: a question, a goal, a collapsed solution, code to
+ * write, a choice of failures or the final task.
+ */
 const DECISIONS = [
   /<Predict\b/,
   /<Try\b.*?<\/Try>/,

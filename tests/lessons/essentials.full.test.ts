@@ -13,7 +13,7 @@ const chapters = ['control-plane', 'worker-nodes', 'high-availability'].map((nam
   text: readFileSync(`content/essentials/${name}.mdx`, 'utf8'),
 }));
 
-/** What the explanations say that the reader saw, by lab, step and task number. */
+/** Output that a task's explanation refers to, keyed by `LAB/STEP/TASK`. */
 const PRINTS: Readonly<Record<string, RegExp>> = {
   'control-plane/nodes/2': /(?=.*Running.*worker-1)(?=.*Running.*worker-2)/s,
   'control-plane/api-server/2': /Forbidden/,
@@ -41,11 +41,12 @@ describe.each(labs)('$words.id', (lesson) => {
     const name = lesson.words.id.replace('essentials-', '');
     const ids = lesson.words.steps.map(({ id }) => id);
     for (const [index, { id, tasks = [] }] of lesson.words.steps.entries()) {
-      // The text names the leader by its star, and the solution by its host.
+      // The solution assumes that cp-1 is the leader, whereas a reader looks for the star in the
+      // diagram.
       if (id === 'leader-election') moveLeaseToCp1(session);
       for (const [at, task] of tasks.entries()) {
         const place = `${name}/${id}/${at + 1}`;
-        // Neither time nor an unrelated command does a task.
+        // Waiting, or running an unrelated command, must not complete the task.
         if (task.waitSeconds === undefined) perform(session, ['sleep 20']);
         expect(resultOf(session, id), place).toMatchObject({ state: 'current', tasksDone: at });
         const output = perform(session, solutionOf(task));

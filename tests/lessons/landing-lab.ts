@@ -18,7 +18,7 @@ export async function openLanding() {
     if (plan.command)
       session.input({ type: 'type', terminal: 'workstation', text: `${plan.command}\r` });
   };
-  /** Runs an experiment until nothing is waiting, and returns each explanation on the way. */
+  /** Runs an experiment to its end, and returns every explanation shown along the way. */
   const run = (id: ExperimentId): Explanation[] => {
     start(id);
     const seen: Explanation[] = [];

@@ -40,7 +40,7 @@ describe.each(selectedLessons)('$words.id', (lesson) => {
     expect(lesson.words.profile).toBe(lesson.topology.profile);
   });
 
-  // Booting is slow and the first test changes nothing, so it hands its cluster to the second.
+  // Booting is slow, so the second test reuses the cluster that the first one left unchanged.
   let untouched: Session | undefined;
 
   test('opens with no step passed', async () => {
@@ -60,8 +60,9 @@ describe.each(selectedLessons)('$words.id', (lesson) => {
       expect(current?.id).toBe(id);
       expect(current?.why ?? '').toMatch(/\.$/);
       if (isUnguided) {
-        // A step's link solves the earlier steps. From there, a reader has only the section's own
-        // setup, not the solver's repairs.
+        // Do the unguided task as a reader would: run the setup commands in its section of the
+        // chapter, then type the solution. *Solve this step* repairs the cluster first, which would
+        // hide a missing setup command.
         const setup = chapters.find(({ lab }) => lab === lesson.words.id)?.taskSetup ?? [];
         expect(followText(session, setup, 0)).toEqual([]);
         attempt(session, id, solution);

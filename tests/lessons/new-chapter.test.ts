@@ -1,4 +1,5 @@
-// What `npm run new -- --course` writes, and what `npm run record` would add for it.
+// Tests the files that `npm run new -- --course` generates, and what `npm run record` would add for
+// them.
 import { existsSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';

@@ -23,7 +23,8 @@ test('every answer that a reader may have stored still selects its option', () =
     return options.some((option, at) => stored[at] !== option);
   });
   expect(lost.map(([id]) => id)).toEqual([]);
-  // One page with a lesson's own list, and one with the shared list.
+  // Make sure that both sources were read: `quorum` is in a lesson's own list, and `start` is in
+  // the shared one.
   const listed = Object.values(releasedQuestions).map(({ page }) => page);
   expect(listed).toEqual(expect.arrayContaining(['quorum', 'start']));
 });

@@ -14,7 +14,7 @@ import type { RunTag } from './chapter-text.ts';
 import { explainUnpassedStep } from './selected-lessons.ts';
 import { attempt } from './your-turn.ts';
 
-/** Commands that differ from a step's printed solution. */
+/** An attempt at a step that uses different commands from its printed solution. */
 interface StepCase {
   readonly what: string;
   readonly step: string;
@@ -47,7 +47,7 @@ export const fail = (command: string, fails: string): RunTag => ({
   fails,
 });
 
-/** Each case passes its step. */
+/** Tests that each case passes its step. */
 export function testValidSolutions(lesson: Lesson, cases: readonly StepCase[]): void {
   for (const one of cases) {
     test(`step ${one.step} accepts ${one.what}`, async () => {
@@ -56,7 +56,7 @@ export function testValidSolutions(lesson: Lesson, cases: readonly StepCase[]): 
   }
 }
 
-/** Each case leaves its step open. */
+/** Tests that each case leaves its step open. */
 export function testWrongSolutions(lesson: Lesson, cases: readonly StepCase[]): void {
   for (const one of cases) {
     test(`step ${one.step} rejects ${one.what}`, async () => {
@@ -65,7 +65,7 @@ export function testWrongSolutions(lesson: Lesson, cases: readonly StepCase[]): 
   }
 }
 
-/** Each case leaves its step open, and *Solve this step* then passes it. */
+/** Tests that each case leaves its step open, and that *Solve this step* then passes it. */
 export function testSolveAfter(lesson: Lesson, cases: readonly StepCase[]): void {
   for (const one of cases) {
     test(`step ${one.step} can be solved after ${one.what}`, async () => {
@@ -77,7 +77,10 @@ export function testSolveAfter(lesson: Lesson, cases: readonly StepCase[]): void
   }
 }
 
-/** Each case creates a wrong object. The card says what's wrong, and *Solve this step* fixes it. */
+/**
+ * Tests cases that create a wrong object. The step card must say what's wrong, and *Solve this
+ * step* must fix it.
+ */
 export function testMistakes(lesson: Lesson, cases: readonly Mistake[]): void {
   for (const one of cases) {
     test(`step ${one.step} explains and repairs: ${one.command}`, async () => {
@@ -93,7 +96,7 @@ export function testMistakes(lesson: Lesson, cases: readonly Mistake[]): void {
   }
 }
 
-/** Each case runs after the earlier steps have been solved, and gets advice instead of passing. */
+/** Tests that each case, run after the earlier steps are solved, gets advice instead of passing. */
 export function testNearMisses(lesson: Lesson, cases: readonly NearMiss[]): void {
   for (const one of cases) {
     test(`step ${one.step} answers a near miss with “${one.advice}”`, async () => {
@@ -109,7 +112,10 @@ export function testNearMisses(lesson: Lesson, cases: readonly NearMiss[]): void
   }
 }
 
-/** `run` types lines and lets the cluster settle. It returns the step's message, or 'passed'. */
+/**
+ * Opens a lab. The returned `run` types lines, lets the cluster settle, and returns the step's
+ * message or 'passed'.
+ */
 export async function openLab(lesson: Lesson) {
   const session = await openSession({ lesson });
   const run = (step: string, ...lines: StepText['solution']): string =>

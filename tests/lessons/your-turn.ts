@@ -43,7 +43,10 @@ export function testAttempts(lesson: Lesson, attempts: readonly Attempt[]): void
   }
 }
 
-/** For an attempt in stages. The result types lines, and returns the message or 'passed'. */
+/**
+ * Opens a lab at its unguided task, for an attempt in several stages. The returned function types
+ * lines, and returns the check's message or 'passed'.
+ */
 export async function startTask(
   lesson: Lesson,
 ): Promise<(...lines: StepText['solution']) => string> {

@@ -23,7 +23,7 @@ import { URL_LENGTH_MAX } from '../../src/lab/records/lab-link.ts';
 
 const page = readFileSync(new URL('../../content/limits.mdx', import.meta.url), 'utf8');
 
-/** By the start of their row. */
+/** Each limit in the code, keyed by the start of its table row on the limits page. */
 const limits = {
   'Work before the clock advances': cpu.BURST_WORK,
   'Work at full speed': cpu.FULL_SPEED_WORK,

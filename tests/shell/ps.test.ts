@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { makeMachine, runBash } from './run.ts';
 
-/* Scripts count processes with these ways of selecting them and omitting the header. */
+/* Scripts count processes by piping these forms to `wc -l`, so none may print a header. */
 test.each([
   'ps -C sleep --no-header',
   'ps -C sleep --no-headers',

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { formatFailure } from './failure.ts';
 import { simulate } from './simulation.ts';
 
-/** The total for both cluster sizes. `npm run test:deep` sets DEEP. */
+/** The number of seeds for both cluster sizes together. `npm run test:deep` sets DEEP. */
 const SEEDS = process.env['DEEP'] === '1' ? 4_000 : 300;
 const SEEDS_PER_TEST = 20;
 

@@ -50,7 +50,8 @@ export function clientProgram(options: ClientOptions): Program {
 
 function connect(process: Process, { endpoints }: ClientOptions): EtcdClient {
   const { random } = process;
-  // Use a single member half the time. With all endpoints, the client soon finds a healthy one.
+  // Half the time, use one member only. A client with every endpoint soon finds a healthy member,
+  // and so would see few faults.
   const some = random.chance(0.5) ? [random.pick(endpoints)] : endpoints;
   return new EtcdClient(process, { endpoints: some });
 }

@@ -16,7 +16,7 @@ const WANTS = `${UNIT_FOLDER}/multi-user.target.wants`;
 /** The maximum clock drift, in runs that have drift. */
 const CLOCK_SKEW_PERCENT = 15;
 
-/** A healthy disk's fsync. */
+/** How long an fsync takes on a healthy disk. */
 export const DISK_SYNC_US = 2 * MILLISECOND;
 
 export interface ClusterOptions {

@@ -6,7 +6,7 @@ export interface ScriptedInput {
   readonly input: Input;
 }
 
-/** Any seed works. */
+/** The lesson and seed that the script runs with. The choice of seed is arbitrary. */
 export const scriptLesson = 'quorum';
 export const scriptSeed = 'determinism';
 

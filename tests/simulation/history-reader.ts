@@ -5,7 +5,7 @@ import type { Change, Operation } from './history.ts';
 
 /** The history that `historyReaderProgram` has read back so far. */
 export interface RecoveredHistory {
-  /** Oldest first. Starts out with the changes that have been compacted. */
+  /** Oldest first. Initially holds the compacted changes, which can no longer be read back. */
   changes: Change[];
   readonly compactRevision: number;
   /** The endpoint that is currently being tried. */

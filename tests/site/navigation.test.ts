@@ -1,4 +1,4 @@
-// The levels, the sidebar and the order of pages, as the built site has them.
+// Tests the course levels, the sidebar and the page order in the built site.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readPages } from '../../scripts/site/built-site.mjs';

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 
-// Inside the project, so that `#course/incident` resolves.
+// The team folder must be inside the project, so that `#course/incident` resolves.
 mkdirSync('test-results', { recursive: true });
 const team = mkdtempSync('test-results/team-');
 afterAll(() => rmSync(team, { recursive: true }));
@@ -15,7 +15,7 @@ function run(...args: string[]): { status: number | null; output: string } {
 
 test('a new incident is one file that passes its test, and a mistake in it is named', () => {
   expect(run('scripts/new.mjs', 'incident', 'checkout-down').status).toBe(0);
-  // Neither a helper nor an editor's hidden file is an incident.
+  // Files that start with `_` or `.` must not be loaded as incidents.
   for (const name of ['_helper', '.backup']) {
     writeFileSync(`${team}/incidents/${name}.ts`, 'export const replicas = 2;\n');
   }

@@ -1,4 +1,5 @@
-// The manual describes what `npm run new` writes, and what a team's lab can import.
+// Checks that the docs cover the files that `npm run new` writes, and everything that a team's lab
+// can import.
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';

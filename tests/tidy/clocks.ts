@@ -9,7 +9,7 @@ import type { Rule } from './source.ts';
 const DATE_FUNCTION =
   /^(calendarTime|formatDate|formatRfc3339|formatTimestamp|formatZap|httpDate)$/;
 
-/** Findings: dates that are computed from monotonic time. */
+/** Reports dates that are computed from monotonic time. */
 export const checkClocks: Rule = (source) => {
   if (!source.path.startsWith('labs/')) return [];
   const findings: string[] = [];

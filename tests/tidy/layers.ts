@@ -54,15 +54,21 @@ const protocol = /^labs\/host\/protocol\//;
 const lessonSteps = /^labs\/lessons\/(?:[\w*-]+\/)?steps\.ts$/;
 /** The one exception: figures are drawn while the site is built, by running the node host. */
 const figureHost = /^labs\/host\/scene\.ts$/;
-/** Likewise, incident pages are built from summaries that leave out the causes. */
+/**
+ * An allowed import, as [importer, target]: incident pages are built from summaries that leave out
+ * the causes.
+ */
 const incidentList = ['src/incidents/catalogue.ts', 'labs/host/incident/summaries.ts'];
-/** The lessons are sorted by the table of chapters, which imports nothing. */
+/** An allowed import: lessons are sorted by the table of chapters, which imports nothing. */
 const lessonOrder = ['labs/lessons/index.ts', 'src/chapters.ts'];
-/** Quizzes are checked against the released questions while the site is built. */
+/** An allowed import: quizzes are checked against the released questions at build time. */
 const questions = ['src/components/quiz/storage-keys.ts', 'labs/lessons/*/released/questions.json'];
 const interpreter = /^labs\/shell\/(?:bash|editor)\//;
 const wiring = /^labs\/topology\/(?:cluster|profiles\/[\w-]+|kubernetes\/[\w-]+)\.ts$/;
-/** The diagram explains scheduling, eviction and proxy rules with the code that decides them. */
+/**
+ * These files may import components, so that the diagram explains scheduling, eviction and proxy
+ * rules with the same code that decides them.
+ */
 const observer = /^labs\/observers\/state\/(?:scheduling|services)\.ts$/;
 const worker = /^labs\/host\/worker\/[\w-]+-worker\.ts$/;
 /** etcdutl works on a stopped member's files, not over the network, so it needs etcd's code. */

@@ -9,7 +9,7 @@ import { run, wait } from '../host/records/terminal.ts';
 const lesson = findLesson('playground/manifests')!;
 const ZONE = 'topology.kubernetes.io/zone';
 const containers = [{ name: 'app', image: 'registry.example.com/app:1' }];
-/** Saves simulating the default five minutes. */
+/** A short toleration, so that the test needn't simulate the default five minutes. */
 const tolerations = [
   {
     key: 'node.kubernetes.io/unreachable',

@@ -1,4 +1,4 @@
-/* Credentials of a prebuilt cluster's CAs, for tests that put their own hosts together. */
+/* Issues credentials from a prebuilt cluster's CAs, for tests that assemble their own hosts. */
 import type { Subject } from '../../labs/cluster/api/index.ts';
 import { subjectOf, type KeyPair } from '../../labs/shell/kubeadm/generate/certificates.ts';
 import { kubeconfigSpec } from '../../labs/shell/kubeadm/generate/kubeconfigs.ts';
@@ -11,7 +11,7 @@ export function signPair(subject: Subject, sans: readonly string[] = []): KeyPai
   return sign({ subject, sans, usages: [sans.length > 0 ? 'server auth' : 'client auth'] });
 }
 
-/** The same from etcd's CA, whose servers are also clients of one another. */
+/** Like `signPair`, but from etcd's CA. Always allows client auth, as members call each other. */
 export function signEtcdPair(file: string, name: string, sans: readonly string[] = []): KeyPair {
   const server = sans.length > 0 ? (['server auth'] as const) : [];
   return sign(

@@ -21,7 +21,7 @@ export interface ObservedLab {
   readonly read: StateReader;
   readonly sh: (line: string, host?: string) => string[];
   readonly component: (host: string, name: string) => ComponentState;
-  /** Each as `host/client > host/server`. */
+  /** The connections with this status, each as `host/client > host/server`. */
   readonly connections: (status: string) => string[];
 }
 

@@ -61,7 +61,7 @@ test('observing changes nothing, and one late read equals many', async () => {
   expect(once.read().pods.filter(({ owner }) => owner?.name === 'shop')).toHaveLength(2);
 });
 
-/** Every copy of a value that has one part replaced with something else. */
+/** Yields copies of `value`, each with one nested part replaced by a value of the wrong type. */
 function* corruptions(value: unknown): Generator {
   yield* [null, 'x', {}];
   if (typeof value !== 'object' || value === null) return;

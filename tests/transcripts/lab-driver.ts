@@ -87,7 +87,7 @@ export class LabDriver {
     return this.openLesson(lesson, seed);
   }
 
-  /** For a cluster that no lesson of the course starts with. */
+  /** Opens a custom lesson, for a cluster that none of the course's lessons starts with. */
   openLesson(lesson: Lesson, seed?: string): string[] {
     const { profile, toolbox } = parts[lesson.topology.profile];
     this.#session = new Session({ lesson, profile, ...(seed !== undefined && { seed }) });

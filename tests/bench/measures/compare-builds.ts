@@ -1,5 +1,5 @@
-// `npm run bench -- --against CHECKOUT [RUNS]`: the first answer in this build and in another one.
-// Visits alternate, so a change in the machine's load affects both alike.
+// `npm run bench -- --against CHECKOUT [RUNS]` compares this build with another one, up to the
+// output of the first command. Visits alternate, so a change in machine load affects both alike.
 import { resolve } from 'node:path';
 import {
   gzippedKilobytes,

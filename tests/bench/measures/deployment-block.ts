@@ -4,7 +4,7 @@ import type { HostClock } from '../../../labs/host/server/pacer.ts';
 import { countRunning, lesson, createCommand } from './deployment.ts';
 import { cpuMs, timeOf } from './reference.ts';
 
-/** The limit on pacer turns for all pods to start. */
+/** All pods must start within this many turns of the pacer, which drives the simulated clock. */
 const TURNS_MAX = 100_000;
 
 /**

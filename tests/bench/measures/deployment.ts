@@ -8,7 +8,7 @@ import { heapUsed } from './heap.ts';
 import { timeOf } from './reference.ts';
 
 const WORKERS = 10;
-/** The limit on virtual time for all pods to start. */
+/** All pods must start within this many simulated seconds. */
 const SECONDS_MAX = 120;
 
 export const lesson: Lesson = { ...findLesson('wish')!, topology: stackedTopology(1, WORKERS) };

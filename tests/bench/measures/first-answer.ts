@@ -6,7 +6,7 @@ import { slownessOf } from './reference.ts';
 
 const RUNS = 9;
 
-/** Each answer has to come from the cluster, and isn't part of the command's echo. */
+/** Each `answer` is text that only the cluster prints, so the command's echo can't match it. */
 const firstCommands = {
   stacked: { command: 'kubectl get nodes', answer: 'control-plane' },
   quorum: { command: 'etcdctl member list', answer: 'started' },
@@ -16,7 +16,7 @@ export type Chapter = keyof typeof firstCommands;
 
 export interface Visit {
   readonly ms: number;
-  /** See reference.ts. */
+  /** How many times slower the browser was than the reference machine (see reference.ts). */
   readonly slowness: number;
   /** The scripts that the page and its worker requested before the answer. */
   readonly scripts: readonly string[];
@@ -38,7 +38,7 @@ export async function visit(place: BrowserSite, chapter: Chapter): Promise<Visit
     page.goto(`${place.origin}/${chapter}/`, { waitUntil: 'commit' }),
   ]);
   const result = { ms: Number(message.text().split(' ')[1]), scripts: [...scripts] };
-  // A running lab would slow the reference work down, and so flatter the result.
+  // Unload the lab first. It would slow the reference workload down and skew the scaled result.
   await page.goto('about:blank');
   const slowness = await slownessOf(page);
   await page.close();

@@ -17,7 +17,7 @@ export const test = base.extend<{ behavior: DoubleBehavior; double: Double }>({
 });
 
 export class ContainerPage extends LabPage {
-  /** In the More menu, which is normally closed. */
+  /** The toggle is in the More menu, which is normally closed, hence `includeHidden`. */
   readonly switch = this.lab.getByRole('button', {
     name: 'Run in a WebContainer',
     includeHidden: true,

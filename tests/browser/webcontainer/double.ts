@@ -71,7 +71,6 @@ export class Double {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
   }
 
-  /** The commands of the running processes. */
   get running(): string[] {
     return [...this.#processes.values()].map(({ command }) => command);
   }

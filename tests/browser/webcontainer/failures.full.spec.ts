@@ -66,8 +66,9 @@ test.describe('with a service that refuses the site', () => {
 });
 
 /**
- * Opens the lab under an edited copy of the policy in nginx.conf. That goes in a meta element,
- * because Chromium doesn't let a page from `route.fulfill` embed a loopback address.
+ * Asks for a WebContainer under an edited copy of nginx.conf's Content Security Policy. The policy
+ * goes in a meta element, because Chromium doesn't let a page served by `route.fulfill` embed a
+ * loopback address.
  */
 async function askUnderPolicy(lab: ContainerPage, edit: (policy: string) => string): Promise<void> {
   await openMarked(lab);
@@ -87,7 +88,7 @@ test('the reader can wait out a slow boot under nginx.conf’s security policy',
   const lab = new ContainerPage(page);
   await askUnderPolicy(lab, (policy) => policy.replace('https://stackblitz.com', double.origin));
   await expectWaitThenTimeout(lab, /^The WebContainer is booting\./);
-  // The policy blocks the probe, so the page can't say that the vendor is unreachable.
+  // The policy blocks the connectivity check, so the page can't report the service as unreachable.
   await expectLabIntact(lab, /hasn’t started yet\. You can keep using the lab/);
   finishBoot();
   await lab.expectInside();

@@ -1,4 +1,4 @@
-// A chapter's offer of a WebContainer, and the reader's files on their way there and back.
+// Tests a chapter that offers a WebContainer, and how the reader's files are copied in and out.
 import { expect, type Page } from '@playwright/test';
 import { ContainerPage, test } from './container-page.ts';
 

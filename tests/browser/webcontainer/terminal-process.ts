@@ -46,7 +46,7 @@ export class TerminalProcess {
         NODE_OPTIONS,
         ...env,
       },
-      // Its own process group, so that signals also reach what a shell has started.
+      // Start a new process group, so that signals also reach a shell's children.
       detached: true,
       stdio: ['pipe', 'pipe', 'inherit', 'ipc'],
     });

@@ -7,6 +7,6 @@ test('expected failure: a page error fails a test, even after navigation', async
   await expect.poll(() => window.pageErrors()).toHaveLength(2);
   await window.visit('about:blank');
   expect((await window.pageErrors()).join()).toMatch(/thrown.*rejected/s);
-  // Declared last, so that only the fixture's teardown can supply the expected failure.
+  // `test.fail()` comes last, so that only an error in the fixture's teardown can satisfy it.
   test.fail();
 });

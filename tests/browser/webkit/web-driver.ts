@@ -23,7 +23,7 @@ export async function startDriver(): Promise<Driver> {
   const driver = spawn(
     'dbus-run-session',
     ['--', 'WebKitWebDriver', '--host=127.0.0.1', `--port=${port}`],
-    // Its own process group, so that stopping the driver also stops its children.
+    // Start a new process group, so that stopping the driver also stops its children.
     { detached: true, env: { ...process.env, DISPLAY: `${display}` }, stdio: 'ignore' },
   );
   const stop = (): void => {

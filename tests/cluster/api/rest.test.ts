@@ -66,7 +66,7 @@ function machines(certificate: Certificate | undefined) {
   return { kernel, client, cp, serving };
 }
 
-/** Gets a Lease, and returns the elapsed seconds with the Lease's holder or the error. */
+/** Fetches a Lease. Returns the elapsed seconds, followed by the Lease's holder or the error. */
 function ask(lab: ReturnType<typeof machines>): string {
   const { kernel, client } = lab;
   let outcome = '';

@@ -15,7 +15,10 @@ const mutations = [{ patchType: 'JSONPatch', jsonPatch: { expression: '[]' } }];
 const devices = { requests: [{ name: 'gpu', exactly: { deviceClassName: 'gpu' } }] };
 export const backend = { service: { name: 'web', port: { number: 80 } } };
 
-/** A valid object of each inert kind, and its cells in `kubectl get` besides name and age. */
+/**
+ * For each kind that the lab stores but doesn't act on: a valid object, and its `kubectl get` cells
+ * besides name and age.
+ */
 export const samples: Readonly<Record<string, readonly [fields: object, cells: string]>> = {
   PodTemplate: [{ template }, 'web nginx app=old'],
   MutatingAdmissionPolicy: [

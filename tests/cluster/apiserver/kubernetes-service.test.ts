@@ -35,7 +35,8 @@ test('the kubernetes Service lists exactly the running API servers', () => {
   lab.nodes[1]!.apiserver!.signal('SIGTERM');
   lab.run(0.5);
   expect(listed(lab)).toEqual(twice(first!, third!));
-  // A killed server can't deregister. It stays until its etcd key expires and another reconciles.
+  // A killed server can't deregister. It stays listed until its etcd key expires and another server
+  // updates the list.
   lab.nodes[2]!.apiserver!.signal('SIGKILL');
   lab.run(5);
   expect(listed(lab)).toEqual(twice(first!, third!));
@@ -77,6 +78,6 @@ test('an API server that can’t write its endpoints retries every 10 s', () => 
     },
   });
   lab.run(25);
-  // The Service, the slice and the Endpoints, three times each.
+  // Three attempts each for the Service, the EndpointSlice and the Endpoints.
   expect(tries).toBe(9);
 });

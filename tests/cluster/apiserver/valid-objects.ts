@@ -81,7 +81,7 @@ const fields: Readonly<Record<string, object>> = {
     },
   },
   Lease: { spec: { holderIdentity: 'h', leaseDurationSeconds: 5, renewTime: time } },
-  // A custom type, so that a range that is left behind doesn't reject the other objects.
+  // Uses a custom limit type, so that a leftover LimitRange doesn't reject the other objects.
   LimitRange: { spec: { limits: [{ type: 'example.com/a', min: { cpu: 1 }, max: { cpu: 2 } }] } },
   Namespace: { spec: { finalizers: ['kubernetes'] } },
   Node: {

@@ -24,7 +24,10 @@ import { sign } from '../api/certificates.ts';
 
 const PORT = 6443;
 
-/** The drills' configuration. Without `option redispatch`, retries go to the same server. */
+/**
+ * The HAProxy configuration of the failure drills. It has no `option redispatch`, so retries go to
+ * the same server.
+ */
 export const configuration = `global
     log /dev/log local0
     maxconn 4000

@@ -36,7 +36,7 @@ test('the session log shows the retry count and the total time', () => {
   expect(sessionsOf(lab)[0]).toMatch(/^cp-1 1\/-1\/300\d 0 SC 1\/1\/0\/0\/3 0\/0$/);
 });
 
-// Measured with HAProxy 2.6.12: 9 ms, and `1/1/0/0/+1` in the log
+// HAProxy 2.6.12 took 9 ms for this, and logged `1/1/0/0/+1`.
 test('with redispatch and roundrobin, another server is tried immediately', () => {
   const lab = makeBalancerLab(redispatch);
   lab.servers[0]!.signal('SIGKILL');

@@ -10,7 +10,7 @@ import { makeBalancerLab } from './balancer-lab.ts';
 interface Recorded {
   readonly columns: string;
   readonly moments: readonly { readonly name: string; readonly rows: readonly string[] }[];
-  /** Its log while servers were set to maint, drain and ready. */
+  /** HAProxy's log while servers were set to maint, drain and ready. */
   readonly journal: readonly string[];
 }
 

@@ -14,7 +14,7 @@ function createJob(spec: object = {}, podSpec: object = {}): string {
   return name;
 }
 
-/** Ends the first pods that are still pending, one for each phase. */
+/** Moves the first pending pod to the first phase, the second pod to the second, and so on. */
 function finish(app: string, ...phases: string[]): void {
   const pending = lab.listOf(app).filter(({ status }) => status?.phase === 'Pending');
   for (const [at, phase] of phases.entries()) {

@@ -81,7 +81,7 @@ it.each([
   expect(actual).toEqual({ failed: [], missing: [], misscheduled: 0, surplus: [], ...expected });
 });
 
-// One letter per node: O and N are old and new pods, lower case isn't ready, and - has no pod.
+// Each letter is one node's pod: O is old, N is new, lower case means unready, and - means no pod.
 it.each([
   [1, 'OOO', ['0']],
   [2, 'OOO', ['0', '1']],

@@ -91,7 +91,7 @@ test('a rolling update stays within maxSurge and maxUnavailable', () => {
   lab.run(2);
   setImage('nginx:1.28');
   lab.run(1);
-  // 3 old and 2 new pods: one over the desired count, and one short of it available.
+  // With 3 old and 2 new pods, the total is one above the desired 4, and only 3 are available.
   expect(sizes()).toEqual({ 'nginx:1.27': 3, 'nginx:1.28': 2 });
   lab.run(30);
   expect(sizes()).toEqual({ 'nginx:1.27': 3, 'nginx:1.28': 2 });

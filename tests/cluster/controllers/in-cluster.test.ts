@@ -1,4 +1,4 @@
-/* What the controllers show in a whole cluster. The tests share one lab and run in order. */
+/* Tests the controllers in a full cluster. The tests share one lab and run in order. */
 import { beforeAll, expect, test } from 'vitest';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 
@@ -54,7 +54,7 @@ test('a controller is limited to 20 requests a second after a burst of 30', () =
   $(`kubectl patch deployment many -p '{"spec":{"template":{"spec":{"schedulerName":"none"}}}}'`);
   const count = (): number => Number($('kubectl get pods -l app=many --no-headers | wc -l'));
   $('kubectl scale deployment many --replicas=70; sleep 1');
-  // Its events count towards the same limit.
+  // The controller's events count towards the same rate limit.
   expect(count()).toBeGreaterThan(30);
   expect(count()).toBeLessThan(55);
   $('sleep 5');

@@ -1,7 +1,7 @@
 import type { Node, Pod, Taint } from '../../../labs/cluster/api/index.ts';
 import { EPOCH_SECONDS, formatRfc3339, SECOND } from '../../../labs/cluster/kernel/index.ts';
 
-/** The present in the rule tests, in seconds since 1970. */
+/** The current time in the `*-rules` tests, in seconds since 1970. */
 export const NOW = EPOCH_SECONDS + 10_000;
 
 export function secondsAgo(seconds: number): string {

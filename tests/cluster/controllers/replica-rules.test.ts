@@ -48,7 +48,7 @@ const restarts = (restartCount: number): PodFacts => ({
 });
 
 describe('ReplicaSet', () => {
-  // Where possible, the survivor would lose by the next rule.
+  // Where possible, the next rule would pick the other pod, so each row also tests rule order.
   it.each<[string, PodFacts, PodFacts]>([
     ['unscheduled before scheduled', { node: '' }, { phase: 'Pending' }],
     ['Pending before Unknown', { phase: 'Pending' }, { phase: 'Unknown', ready: false }],

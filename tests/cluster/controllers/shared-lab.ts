@@ -44,7 +44,7 @@ export class SharedLab extends ControlLab {
     return this.list(`${path}?labelSelector=app%3D${app}`);
   }
 
-  /** Each as "Type Reason: message". */
+  /** Returns an object's events, each formatted as "Type Reason: message". */
   eventsOf(name: string): string[] {
     return this.list<Event>(`/api/v1/events?fieldSelector=involvedObject.name%3D${name}`).map(
       ({ message, reason, type }) => `${type} ${reason}: ${message}`,

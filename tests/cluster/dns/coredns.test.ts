@@ -53,7 +53,10 @@ class Server {
     expect(this.#kernel.panics).toEqual([]);
   }
 
-  /** Takes a second. Returns the records with their TTLs, or the response code. */
+  /**
+   * Sends a query and waits one simulated second. Returns the records with their TTLs, or the
+   * response code.
+   */
   ask(query: string): string {
     const [name = '', type = 'A'] = query.split(' ');
     let result = '';

@@ -59,7 +59,10 @@ const names: ClusterListers = {
   serial: 7,
 };
 
-/** The next plugin refuses, so REFUSED means that the query was passed on. */
+/**
+ * Queries the kubernetes plugin. The plugin after it refuses every query, so REFUSED means that the
+ * query fell through.
+ */
 function ask(query: string, option = '', hasSynced = true): Answer {
   const [short = '', type = 'A'] = query.split(' ');
   const name = short.endsWith('.') ? short : `${short}.cluster.local.`;

@@ -34,7 +34,7 @@ const kills: readonly Row[] = [
   },
 ];
 
-/** The number of simulated medians, and the share of them outside the accepted interval. */
+/** How many medians to simulate. The accepted interval excludes `OUTSIDE_PERCENT` of them. */
 const MEDIANS = 1_000;
 const OUTSIDE_PERCENT = 5;
 /** Unless DEEP=1, medians are resampled from a pool of this many trials, to save time. */

@@ -10,7 +10,7 @@ export interface TestMember {
   readonly machine: Machine;
   readonly argv: readonly string[];
   process: Process | undefined;
-  /** Its stderr, accumulated across restarts. */
+  /** The member's stderr, accumulated across restarts. */
   log: string;
 }
 

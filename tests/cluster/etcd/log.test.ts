@@ -21,7 +21,7 @@ for (const section of readFileSync('tests/cluster/etcd/recorded-log.txt', 'utf8'
   for (const line of lines) known.add(line.slice(2));
 }
 
-/** Real etcd's version of this line also has the hash of the remaining keys. */
+/** Real etcd also logs a hash of the remaining keys on this line, and ours doesn't. */
 const SHORTENED = 'mvcc/kvstore_compaction.go:72';
 
 /** Masks the parts of a log line that vary between runs. */

@@ -9,7 +9,10 @@ import {
 } from '../../../labs/cluster/kernel/index.ts';
 import { makeHosts, spawn } from './bare-lab.ts';
 
-/** Sends 200 packets from the host with netem (to it if `isBack`), and returns their latencies. */
+/**
+ * Sends 200 packets and returns their latencies. netem is on the sender, or on the receiver if
+ * `isBack` is set.
+ */
 function latenciesOf(netem: { delayUs: number; jitterUs: number; loss: number }, isBack = false) {
   const { kernel, hosts } = makeHosts(2);
   const [from, to] = isBack ? [hosts[1], hosts[0]] : hosts;

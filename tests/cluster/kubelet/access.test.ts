@@ -10,7 +10,10 @@ interface Review {
   spec: { token?: string; resourceAttributes?: { verb: string; subresource: string } };
 }
 
-/** A kubelet whose API server knows the token `good`, and grants one right to everybody. */
+/**
+ * Sets up a kubelet whose API server accepts the token `good` and grants everyone the permission
+ * `right`.
+ */
 function setUp(right: string, own: object = {}) {
   const reviews: string[] = [];
   const client = {

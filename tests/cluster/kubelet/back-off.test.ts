@@ -50,7 +50,7 @@ describe('crash back-off', () => {
 });
 
 describe('image pulls', () => {
-  /** Returns a function that tries to get the image at a time, and lists the events' reasons. */
+  /** Returns a function that requests the image at a given time and lists the event reasons. */
   function puller(spec: Partial<Container>, isPresent: boolean, canPull: boolean) {
     const process = { nowUs: 0 };
     const runtime = {

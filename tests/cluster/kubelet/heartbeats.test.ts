@@ -23,7 +23,7 @@ const settings = {
   statusReportUs: 5 * MINUTE,
 };
 
-/** An API server that stores one object, and answers with an error where `refuse` gives a code. */
+/** A fake API server that stores one object. A request fails if `refuse` returns a status code. */
 class OneObjectServer<T extends object> {
   stored: T | undefined;
   refuse: (method: string, seconds: number) => number | false = () => false;

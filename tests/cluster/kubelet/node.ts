@@ -19,7 +19,6 @@ export interface ContainerBehaviour {
   status: number;
   /** If set, the container exits immediately with this code. */
   exitCode: number | undefined;
-  /** Whether the container ignores SIGTERM. */
   ignoresSigterm: boolean;
 }
 

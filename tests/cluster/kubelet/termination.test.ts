@@ -4,7 +4,7 @@ import { killContainer } from '../../../labs/cluster/kubelet/kill-container.ts';
 import type { Container, ContainerRuntime } from '../../../labs/cluster/kubelet/runtime/index.ts';
 import { runKubeletTask, webPod } from './fakes.ts';
 
-/** Kills a container whose exec hooks take as many seconds as they say, and exit with that. */
+/** Kills a container. Its fake exec hook takes a number N, runs for N seconds and exits with N. */
 function kill(podGrace: number | undefined, preStop: object | undefined, graceSeconds?: number) {
   const containers = [{ name: 'c', lifecycle: { preStop } }];
   const pod = webPod({ containers, terminationGracePeriodSeconds: podGrace });

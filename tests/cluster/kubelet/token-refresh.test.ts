@@ -5,7 +5,10 @@ import { Tokens } from '../../../labs/cluster/kubelet/volumes/tokens.ts';
 import type { Klog } from '../../../labs/cluster/logging/klog.ts';
 import { webPod } from './fakes.ts';
 
-/** A token manager without jitter, whose server numbers its tokens and grants this lifetime. */
+/**
+ * Sets up a token manager without jitter. Its fake API server issues token-1, token-2 and so on,
+ * each valid for `expirationSeconds`.
+ */
 function setUp(expirationSeconds: number) {
   const server = { isUp: true, requests: [] as unknown[] };
   const process = { wallUs: 0, random: { int: () => 0 } };

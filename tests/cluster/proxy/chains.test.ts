@@ -8,7 +8,8 @@ const recorded = (name: string): string =>
   readFileSync(new URL(`recorded/${name}`, import.meta.url), 'utf8');
 
 /**
- * Keeps these Services' rules, minus masquerade and nfacct rules. Sorted, as their order varies.
+ * Keeps only the test Services' rules, without masquerade and nfacct rules. Sorts them, because
+ * their order varies.
  */
 function comparable(lines: readonly string[]): string[] {
   return lines

@@ -22,7 +22,10 @@ import {
 
 const FITS = 'fits';
 
-/** The verdict on the first node. `!` marks one that preemption can't change. */
+/**
+ * Returns why the filters reject the first node, or `FITS`. A trailing `!` means that preemption
+ * can't help.
+ */
 function verdict(incoming: Pod, nodes: NodeInfo[], nominated: Pod[] = []): string {
   const cycle = cycleOf(incoming, nodes, { nominated: new Map([['a', nominated]]) });
   const rejection = createFilter(cycle)(nodes[0]!);

@@ -13,7 +13,7 @@ export interface PodOptions {
   readonly labels?: Record<string, string>;
   readonly metadata?: object;
   readonly status?: object;
-  /** Anything else is a field of the spec. */
+  /** Any other option is copied into the pod's spec. */
   readonly [field: string]: unknown;
 }
 
@@ -40,7 +40,7 @@ export interface NodeOptions {
   readonly unschedulable?: boolean;
 }
 
-/** Has 2 CPUs and 4Gi unless told otherwise. */
+/** A node with 2 CPUs and 4Gi of memory by default. */
 export function node(name: string, options: NodeOptions = {}): NodeInfo {
   const { labels, allocatable, pods, ...spec } = options;
   const object = {

@@ -46,7 +46,7 @@ export function storageClass(name: string, fields: object): object {
   return { apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass', metadata: { name }, ...fields };
 }
 
-/** A pod with the claim at /data. */
+/** A pod that mounts the claim at /data. */
 export function pod(
   name: string,
   claimName: string,

@@ -1,4 +1,6 @@
-/* A cluster built with kubeadm gives a client the same service under faults as a prebuilt one. */
+/*
+ * Checks that a cluster built with kubeadm handles faults like a prebuilt one, as seen by a client.
+ */
 import { expect, test } from 'vitest';
 import { runPreloaded } from '../../../labs/cluster/kernel/index.ts';
 import { runTrial } from '../../../labs/host/comparison/comparison.ts';

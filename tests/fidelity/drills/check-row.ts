@@ -7,16 +7,18 @@ import { reasonFor } from './misses.ts';
 import { recordingsOf, type Recording } from './recorded.ts';
 import { findRows, type Row } from './rows.ts';
 
-/** What must hold in every drill of a row, for any seed. Times are in seconds. */
+/** What must hold for any seed in one failure scenario (a `Row`). Times are in seconds. */
 export interface Facts {
-  /** The errors that requests through the load balancer may get, and those every drill has. */
+  /**
+   * Errors of requests through the load balancer: `may` are allowed, `must` occur in every drill.
+   */
   readonly fails: { readonly may: readonly string[]; readonly must: readonly string[] };
   /** How long the slowest failed request takes, to within `LATENESS_S`. */
   readonly slowestFailureS?: number;
   /** Whether reads and writes work before the repair. */
   readonly worksAfterwards: boolean;
   /**
-   * The latest that a request may fail after the repair. One drill in 100 may exceed it: an API
+   * How long after the repair a request may still fail. One drill in 100 may exceed this: an API
    * server has several etcd clients with separate backoffs, and the one used for health checks may
    * reconnect long before the one that serves requests.
    */
@@ -72,7 +74,7 @@ function measureOf(name: string, summaries: Summaries): number | undefined {
   return measures.find((known) => known.name.startsWith(name))!.of(summaries);
 }
 
-/** The measures where the drills miss a recorded value and misses.ts doesn't say why. */
+/** Lists the measures where simulation and recording disagree with no explanation in misses.ts. */
 function unexplained(
   row: Row,
   recordings: readonly Recording[],

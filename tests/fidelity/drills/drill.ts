@@ -29,13 +29,16 @@ export interface Observation {
 }
 
 const UP_WITHIN_US = 60 * SECOND;
-/** The longest wait before the probes start, then the bounds on probing before the fault. */
+/**
+ * The longest wait before the probes start. They then run for between `PROBED_MIN_US` and
+ * `PROBED_MAX_US` before the fault.
+ */
 const SETTLE_US = 12 * SECOND;
 const PROBED_MIN_US = 4 * SECOND;
 const PROBED_MAX_US = 8 * SECOND;
 /**
- * The delay before each kill. The recorder killed processes one at a time: the first kill reset a
- * request that started 0.03 s after the fault, and the fifth one that started at 0.16 s.
+ * The delay before each kill. In the recordings, processes were killed one at a time: the first
+ * kill reset a request sent 0.03 s after the fault, and the fifth kill reset one sent at 0.16 s.
  */
 const KILL_US = 30 * MILLISECOND;
 /** How long the recorder kept probing after the repair. */

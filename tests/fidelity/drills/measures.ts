@@ -14,7 +14,6 @@ export interface ProbeSummary {
   readonly bad_lat?: readonly number[] | undefined;
   /** When the last failed request started, relative to the repair. 0 if none failed after it. */
   readonly last_bad_after_restore: number;
-  /** The kinds of error seen. */
   readonly kinds: ReadonlySet<string>;
 }
 

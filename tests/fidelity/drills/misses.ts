@@ -15,9 +15,9 @@ const IN_FLIGHT =
   'random: a request was in flight when the server died, as in one simulated run in thirty';
 
 /**
- * One recorded value in ten falls outside p5 to p95 by chance, and each row has only one to three
- * recordings. The recordings were also made on a single two-core machine, whereas the simulation
- * has separate machines and doesn't model CPU time.
+ * Some misses are expected. One recorded value in ten falls outside p5 to p95 by chance, and each
+ * scenario has only one to three recordings. The recordings were also made on a single two-core
+ * machine, whereas the simulation has separate machines and doesn't model CPU time.
  */
 export const misses: readonly Miss[] = [
   {

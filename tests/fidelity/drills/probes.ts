@@ -6,7 +6,7 @@ export const NAMESPACE = '/api/v1/namespaces/default/configmaps';
 const CONFIG_MAP = `${NAMESPACE}/probe`;
 
 const PERIOD_US = 400 * MILLISECOND;
-/** In the recordings, each read follows its period's write by at most this much. */
+/** In the recordings, each read came at most this long after the write of the same period. */
 const READ_AFTER_WRITE_US = 50 * MILLISECOND;
 
 /**

@@ -23,7 +23,7 @@ interface WrittenRun {
 
 const file = new URL('./recorded.json', import.meta.url);
 
-/** By topology and fault, then by run. */
+/** The contents of recorded.json, keyed by `TOPOLOGY/FAULT` and then by run. */
 const written = JSON.parse(readFileSync(file, 'utf8')) as Readonly<
   Record<string, Readonly<Record<string, WrittenRun>>>
 >;

@@ -76,7 +76,7 @@ export const rows: readonly Row[] = [
     faults: (leader) => killMembers(leader),
   },
   {
-    // The recorded node ran the etcd leader: writes in flight failed after 7 s.
+    // In the recording, the killed node ran the etcd leader, so writes in flight failed after 7 s.
     name: 'external: an apiserver and a member',
     recordings: ['external/node-1of3'],
     setup: external,

@@ -2,7 +2,7 @@
 export interface RecordedCommand {
   readonly host: string;
   readonly line: string;
-  /** Both streams, followed by `[exit N]` unless the status was 0. */
+  /** Stdout and stderr, followed by `[exit N]` unless the status was 0. */
   readonly output: string;
 }
 
@@ -17,7 +17,7 @@ export function parseRecording(text: string): RecordedCommand[] {
   );
 }
 
-/** What may differ between two runs of the same kubeadm, and version numbers. */
+/** Masks version numbers, and values that may differ between two runs of the same kubeadm. */
 const masks: readonly (readonly [RegExp, string])[] = [
   [/[IWE]\d{4} [\d:.]+ +\d+ [\w.]+:\d+\]/g, 'KLOG'],
   [/\d{4}-\d\d-\d\d[T-][\d:.-]+Z?|[A-Z][a-z]{2} \d\d, \d{4} \d\d:\d\d UTC/g, 'DATE'],
@@ -32,7 +32,7 @@ const masks: readonly (readonly [RegExp, string])[] = [
   [/[ \t]+/g, ' '],
 ];
 
-/** The non-empty lines of an output, with those values masked. */
+/** The non-empty lines of an output, with `masks` applied. */
 export function comparableLines(output: string): string[] {
   return masks
     .reduce((text, [pattern, mask]) => text.replace(pattern, mask), output)

@@ -60,13 +60,13 @@ function report(file: string, { line }: RecordedCommand, missing: string[], adde
 /** Empty hosts with the packages and configuration files that the recordings had. */
 class Hosts {
   readonly #lab = new LabDriver();
-  /** Later commands must use the CA hash and certificate key of this cluster. */
+  /** This cluster's CA hash and certificate key, which replace the recorded ones in commands. */
   #hash = '';
   #key = '';
 
   constructor(folder: string, isLive: boolean) {
     this.#lab.run('! open playground/empty-3-2');
-    // The recorded cluster started below kubeadm's own version, so that it could be upgraded.
+    // The recorded cluster began on an older version than kubeadm, so that it could be upgraded.
     const version = isLive ? OLDER : LATEST_VERSION;
     for (const host of isLive ? ['cp-1', 'cp-2', 'worker-1'] : ['cp-1']) {
       const list = '/etc/apt/sources.list.d/kubernetes.list';
@@ -87,7 +87,10 @@ class Hosts {
     this.#run('cp-1', 'export KUBECONFIG=/etc/kubernetes/admin.conf');
   }
 
-  /** The recorded nodes were Ready without a CNI plugin, because their kubelets were stand-ins. */
+  /**
+   * Installs the CNI plugin so that nodes turn Ready. The recordings skip this step, because their
+   * fake kubelets reported Ready without one.
+   */
   installNetwork(): void {
     const copy = 'mkdir -p .kube; scp cp-1:/etc/kubernetes/admin.conf .kube/config';
     this.#run('workstation', `${copy}; kubectl apply -f ${CNI_PATH}; sleep 60`);
@@ -98,7 +101,7 @@ class Hosts {
     const got = this.#run(host, `${this.#adapt(line)}; echo "[exit $?]"`);
     this.#hash = /sha256:([0-9a-f]{64})/.exec(this.#hash ? '' : got)?.[1] ?? this.#hash;
     this.#key = /Using certificate key:\n(\w+)/.exec(got)?.[1] ?? this.#key;
-    // The recordings had no load balancer, which needs a moment to notice a node that is gone.
+    // Our load balancer needs time to notice that a node is gone. The recordings had none.
     if (line.includes('reset')) this.#lab.run('! wait 15s');
     return got.replace('[exit 0]', '');
   }

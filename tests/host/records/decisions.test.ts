@@ -1,4 +1,5 @@
-// A disturbed engine may repeat a choice by chance, so these tests ask for each possible outcome.
+// A simulator with different timing could repeat a saved choice by chance. To rule that out, these
+// tests try each possible outcome.
 import { expect, it } from 'vitest';
 import { SECOND, type Decision } from '../../../labs/cluster/kernel/index.ts';
 import { openSession } from '../../../labs/host/open-session.ts';

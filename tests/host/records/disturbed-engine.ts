@@ -3,10 +3,10 @@ import { Random } from '../../../labs/cluster/kernel/index.ts';
 import { parts } from '../../../labs/host/parts.ts';
 import type { Profile } from '../../../labs/topology/profiles/profiles.ts';
 
-/** The generators of network latency, a boot's process IDs, and each process's delays. */
+/** Matches the names of the random sources for network latency, process IDs and process delays. */
 const TIMING_SOURCE = /^network$|\/boot\/\d+$|^[^/]+\/\d+\/\d+\/(?!.*\/connections$)/;
 
-/** These delay the rest of the installation and shift every later resourceVersion. */
+/** Extra commands that delay the cluster's setup and shift every later resourceVersion. */
 const EXTRA_REQUESTS = [
   'kubectl --kubeconfig /etc/kubernetes/admin.conf create configmap extra -n kube-public',
   'sleep 2.3',
@@ -14,9 +14,9 @@ const EXTRA_REQUESTS = [
 ];
 
 /**
- * Runs `play` on an engine whose components boot, retry and call elections at other times, and that
- * makes extra API requests. Each `variant` is a different such engine. Frozen releases have their
- * own copy of the kernel, so they aren't affected.
+ * Runs `play` on a "disturbed engine": a simulator whose components boot, retry and call elections
+ * at different times, and which makes extra API requests. Each `variant` gives different timing.
+ * Frozen releases have their own copy of the kernel, so they aren't affected.
  */
 export async function onDisturbedEngine<T>(variant: string, play: () => Promise<T>): Promise<T> {
   const { fork } = Random.prototype;

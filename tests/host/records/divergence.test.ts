@@ -15,7 +15,7 @@ afterEach(() => void vi.unstubAllGlobals());
 
 const quorum = findLesson('quorum')!;
 
-/** Opens the saved lab in a build whose `~/script` does something else. Returns the notice. */
+/** Opens the saved lab in a build where `~/script` contains `script`, and returns the notice. */
 async function visit(script: string, lines: readonly string[] = []): Promise<string> {
   const topology = { ...quorum.topology, files: { '/root/script': script } };
   const harness = new LabHarness({ ...parts, labs: [{ ...quorum, topology }] });

@@ -1,4 +1,5 @@
-// Format 1 values that no migration could explain. Another seed stands in for the saving build.
+// A format 1 record may contain generated values, such as pod names, that a migration can't account
+// for, so the replay has to guess. A different seed simulates the build that saved the record.
 import { beforeAll, expect, it } from 'vitest';
 import { openSession } from '../../../labs/host/open-session.ts';
 import type { Replay } from '../../../labs/host/protocol/protocol.ts';

@@ -35,7 +35,7 @@ function generatedValues(extraRequests: number): string[] {
       'spec.clusterIP',
       'spec.ports[*].nodePort',
     ]),
-    // Not kube-system: add-ons are created together, so their node scores depend on timing.
+    // Skip kube-system: its add-ons are created together, so their placement depends on timing.
     ...list('pods', ['spec.nodeName', 'status.podIP', 'status.containerStatuses[*].containerID']),
   ];
 }

@@ -16,7 +16,10 @@ export interface Sample {
   readonly answers: readonly { readonly ask: string; readonly answer: string }[];
 }
 
-/** Types a pod name and a ClusterIP as they appear on the screen. Returns what to ask later. */
+/**
+ * Types a pod name and a ClusterIP copied from the screen. Returns the commands to run after a
+ * replay.
+ */
 function typeGeneratedValues(session: Session): string[] {
   run(session, 'kubectl create deployment sample --image=nginx --replicas=2');
   run(session, 'kubectl expose deployment sample --port=80');

@@ -19,7 +19,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-/** A real lab with a `hang` program, after which the page hears nothing more from it. */
+/** A real lab with a `hang` command. Once that runs, the lab sends no more replies. */
 const host: LabHost = (receive) => {
   let isSilent = false;
   function* hang() {

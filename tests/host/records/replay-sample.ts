@@ -15,7 +15,7 @@ import { onDisturbedEngine } from './disturbed-engine.ts';
 import type { Sample } from './make-samples.ts';
 import { run } from './terminal.ts';
 
-/** Samples that play no lesson through, such as one that types a pod IP. */
+/** Samples that cover one scenario, such as typing a pod IP, instead of a whole lesson. */
 const SCENARIOS = 'tests/host/records/samples';
 
 /** Each sample's file, by `COMMIT/NAME`. */
@@ -49,8 +49,9 @@ export function fullSamples(half: 0 | 1): string[] {
 }
 
 /**
- * Commands whose saved status is itself the result of a race, which no record can preserve. If one
- * ends differently, the reader must be told.
+ * For each sample, a command whose saved exit status depended on a race, so a replay can't
+ * guarantee it. The command may exit differently, as long as the lab shows the reader a notice
+ * about it.
  */
 const RACES: Readonly<Record<string, string>> = {
   // These timed out because kube-proxy was still backing off after an API server outage.
@@ -60,7 +61,9 @@ const RACES: Readonly<Record<string, string>> = {
 
 const VARIANTS = process.env['DEEP'] === '1' ? ['a', 'b', 'c'] : ['a'];
 
-/** Opens a sample as the page would, on today's engine and on a disturbed one. */
+/**
+ * Opens a sample as the page would, first on the current simulator and then with changed timing.
+ */
 export async function expectSampleOpens(name: string): Promise<void> {
   const text = readFileSync(files.get(name)!, 'utf8');
   const sample = { ...(JSON.parse(text) as Sample), race: RACES[name] };
@@ -104,7 +107,10 @@ async function expectRestored(
   expect(session.cluster.kernel.panics, engine).toEqual([]);
 }
 
-/** etcdctl picks one of its endpoints at random, and a sample may end with that member cut off. */
+/**
+ * Runs a command, retrying on a timeout: etcdctl picks an endpoint at random, and the sample may
+ * have left that member partitioned.
+ */
 function askLab(session: Session, question: string, attempts = 10): string {
   const answer = run(session, question);
   const mayRetry = attempts > 1 && answer.endsWith('Error: context deadline exceeded');

@@ -1,4 +1,5 @@
-// One reader copies every kind of generated value. The lab then reopens on a disturbed engine.
+// Simulates a reader who copies every kind of generated value into commands. The saved lab is then
+// reopened on a simulator with different timing.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { openSession } from '../../../labs/host/open-session.ts';
 import type { Recording, ReplayReport } from '../../../labs/host/protocol/protocol.ts';
@@ -16,7 +17,7 @@ const lesson = findLesson('playground/stacked-3-2')!;
 const PKI = '/etc/kubernetes/pki/etcd';
 const ETCDCTL = `etcdctl --cacert ${PKI}/ca.crt --cert ${PKI}/server.crt --key ${PKI}/server.key`;
 
-/** Facts that a reader could have acted on, asked of the lab after it has reopened. */
+/** Commands to run after the lab reopens. Each prints facts that a reader could have relied on. */
 const QUESTIONS = {
   'pod placement and IPs':
     'kubectl get pods -A -o custom-columns=:.metadata.name,:.spec.nodeName,:.status.podIP',
@@ -29,7 +30,7 @@ const QUESTIONS = {
   'a saved manifest': 'kubectl get configmap edited -o jsonpath={.data}; echo',
 };
 
-/** What the reader typed that is different in each run. */
+/** The generated values that the reader typed, by kind. */
 const typed = new Map<string, string>();
 
 function copy(kind: string, pattern: RegExp, output: string): string {
@@ -176,7 +177,7 @@ describe('on a disturbed engine', () => {
     const bare = await onDisturbedEngine('a', async () =>
       answersOf((await reopen({ ...original.recording, record, seed: base }, true)).session),
     );
-    // An election may have the same winner by chance. These can't.
+    // Compare only answers that can't match by chance, as an election's winner could.
     for (const what of ['pod placement and IPs', 'bootstrap tokens']) {
       expect(bare[what], what).not.toBe(original.answers[what]);
     }

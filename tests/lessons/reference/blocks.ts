@@ -5,9 +5,9 @@ export interface Block {
   readonly heading: string;
   /** The number of the step that the block belongs to, or 0. */
   readonly step: number;
-  /** The hosts to run it on. */
+  /** The block's title, which names the hosts to run it on. */
   readonly title: string;
-  /** The layout that the title names in parentheses, if the block is only for that one. */
+  /** The etcd layout in the title's parentheses, if the block applies to only one layout. */
   readonly variant: string | undefined;
   /** What the shell runs one by one when the block is pasted. A subshell is a single command. */
   readonly commands: readonly string[];

@@ -11,7 +11,9 @@ interface Layout {
 const PAGE = new URL('../../../content/reference/choosing-a-topology.mdx', import.meta.url);
 /** Long enough for the elections and the load balancer's health checks. */
 const FAILOVER_S = 25;
-/** A failover, plus the 50 s after which a silent worker's pods leave their Services. */
+/**
+ * A failover, plus the 50 s until an unresponsive worker's pods are removed from their Services.
+ */
 const SILENT_WORKER_S = 85;
 /** A Service picks a replica at random, so it takes several requests to reach both. */
 const REQUESTS = 16;

@@ -18,15 +18,15 @@ const LAYOUTS = {
 export type Layout = keyof typeof LAYOUTS;
 
 interface Options {
-  /** Defaults to all of them. */
+  /** The steps to run. Defaults to all of them. */
   readonly steps?: readonly number[];
   /** Commands that the page says will fail in this situation. */
   readonly mayFail?: RegExp;
   /** Values that the page tells the reader to change, as pairs of old and new text. */
   readonly edits?: Readonly<Record<string, string>>;
-  /** Pastes every block on this host, whichever its title names. */
+  /** Runs every block on this host, instead of on the hosts in the block's title. */
   readonly on?: string;
-  /** Skips every other host. */
+  /** Runs the blocks only on these hosts. */
   readonly only?: readonly string[];
 }
 
@@ -68,7 +68,10 @@ export class RunbookCluster extends PlaygroundShell {
     return output.join('\n');
   }
 
-  /** The page's example is three stacked nodes. Other readers fill in their own members. */
+  /**
+   * The page's commands assume three stacked nodes. Substitutes this cluster's members, as a reader
+   * would.
+   */
   #substitute(command: string, edits: Readonly<Record<string, string>>): string {
     const peers = this.members.map((host) => `${host}=https://${this.#addresses.get(host)}:2380`);
     const last = this.members.at(-1)!;

@@ -102,7 +102,8 @@ function replaceMember(cluster: RunbookCluster): void {
   cluster.follow('Back out of a replacement');
   expect(cluster.run('etcdctl member list', healthy).split('\n')).toHaveLength(2);
 
-  // A member ID is a hash of the peer URL and the current second, and a removed ID is banned.
+  // A member ID is a hash of the peer URL and the current second, and a removed ID can't be reused.
+  // Wait, so that the new member gets a different ID.
   cluster.apply('wait 2s');
   cluster.follow(REPLACE, { steps: [3, 4, 5, 6] });
   cluster.follow('Verify the replacement');
@@ -233,7 +234,7 @@ test('a rebuilt host joins in place of a failed control-plane node', () => {
   expectHealthy(cluster);
 });
 
-/** Leaves a control-plane node as good as a new host with the packages installed. */
+/** Resets a control-plane node to a fresh host that has only the packages installed. */
 function wipeHost(cluster: RunbookCluster, host: string): void {
   cluster.run('systemctl stop kubelet && crictl stop $(crictl ps -q)', host);
   cluster.run('rm -r /etc/kubernetes/{pki,*.conf,manifests/*} /var/lib/{etcd,kubelet}/*', host);

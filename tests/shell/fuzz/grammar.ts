@@ -2,7 +2,10 @@ import { runInNewContext } from 'node:vm';
 import { expect } from 'vitest';
 import { Random } from '../../../labs/cluster/kernel/index.ts';
 
-/** Alternatives by rule name. `‹name›` refers to a rule. A rule's first alternative must end. */
+/**
+ * Each rule's alternatives, by rule name. `‹name›` refers to another rule. A rule's first
+ * alternative must not recurse forever.
+ */
 export type Grammar = Readonly<Record<string, readonly string[]>>;
 
 export const IS_DEEP = process.env['DEEP'] === '1';

@@ -33,7 +33,10 @@ const valid = {
   ],
 };
 
-/** Replaces the value with this number, counted in the order JSON.stringify visits them. */
+/**
+ * Returns a valid record's JSON with value number `target` replaced. Values are numbered in the
+ * order that JSON.stringify visits them.
+ */
 function mutate(format: number, target: number, replacement: unknown): string {
   let count = 0;
   const text = JSON.stringify({ ...valid, head: { ...valid.head, format } }, (_, value: unknown) =>

@@ -108,7 +108,7 @@ class DocumentGenerator {
       list: () => this.#lineEnd() + this.#list(indent + random.int(isInMap ? 0 : 1, 4), depth),
     }[style]();
     if (anchor === '') return text;
-    // Recorded only now, so that a value never contains an alias of itself.
+    // Register the anchor after generating its value, so that the value can't alias itself.
     this.#anchors.push(anchor);
     if (style === 'map') this.#mapAnchors.push(anchor);
     return ` &${anchor}${text}`;

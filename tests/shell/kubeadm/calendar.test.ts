@@ -1,4 +1,5 @@
-// What a calendar jump does to a cluster. The tests share one, and move it through a year in order.
+// Tests what jumping the calendar forward does to a cluster. The tests share one cluster and run in
+// order, taking it through a year.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { EPOCH_SECONDS } from '../../../labs/cluster/kernel/index.ts';
 import { decodeJwt } from '../../../labs/cluster/net/tls/jwt.ts';

@@ -23,7 +23,7 @@ function placesOf(lab: ObservedLab): unknown[] {
     .map(({ id, x, y, width, height }) => [id, x, y, width, height]);
 }
 
-/** Nothing in any view looks broken, overlaps or is clipped. */
+/** Expects that nothing in any view looks broken, overlaps or is clipped. */
 function expectNoFaultsDrawn(lab: ObservedLab, views = VIEWS): void {
   const scene = lab.scene();
   for (const view of views) {

@@ -96,7 +96,8 @@ describe('without a cluster', () => {
 describe('kubeadm init', () => {
   test('matches the recording, both the first and the second time', () => {
     const [first, second] = parseRecording(read('live-init.txt'));
-    // The recording had a stand-in for the kubelet, and the components come up in any order.
+    // Ignore lines that depend on the recording's fake kubelet, and the order in which components
+    // come up.
     const lines = (text: string): string[] =>
       comparableLines(text.replace(/^(\[kubelet-finalize|.*Port-10250).*$/gm, '')).map((line) =>
         line.replace(/kube-\S+ is healthy/, 'COMPONENT is healthy'),

@@ -17,7 +17,9 @@ function run(host: string, line: string): string {
   return printed.filter((text) => !text.startsWith('… ')).join('\n');
 }
 
-/** Certificates are generated in random order; health checks and etcd retries depend on timing. */
+/**
+ * Sorts certificate and health check lines, whose order varies, and drops etcd's retry warnings.
+ */
 function comparable(output: string): string[] {
   const lines = comparableLines(output).filter((line) => !line.startsWith('{"level"'));
   const isUnordered = (line: string): boolean => /^\[certs\]|is healthy after/.test(line);

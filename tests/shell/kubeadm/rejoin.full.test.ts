@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 
-/* The tests of a topology share one cluster, and each leaves it whole. */
+/* The tests for each topology share one cluster, and each leaves it healthy. */
 
 const JOINED = 'a new control plane instance was created';
 const JOIN = 'ssh cp-3 $join --control-plane';

@@ -1,4 +1,4 @@
-/* Solve this step in a cluster that the reader builds. */
+/* Tests *Solve this step* in a cluster that the reader builds with kubeadm. */
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../labs/cluster/kernel/index.ts';
 import { openSession } from '../../../labs/host/open-session.ts';

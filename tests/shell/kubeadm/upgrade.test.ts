@@ -38,8 +38,9 @@ function editConfigMap(name: string, script: string): void {
 }
 
 /**
- * The recording goes from 1.34.0 to 1.34.3, and asks in vain for 1.36.0 and 1.34.9. Its worker had
- * no kube-proxy pod, so it got a warning for reading that pod's ConfigMap.
+ * Adapts the recording to the lab's versions. It upgrades 1.34.0 to 1.34.3, and its attempts at
+ * 1.36.0 and 1.34.9 fail. Its worker had no kube-proxy pod, which caused a warning about that pod's
+ * ConfigMap.
  */
 function translate(recording: string): string {
   return recording
@@ -87,7 +88,7 @@ describe('with stacked etcd', () => {
   });
 
   test('plan, diff, apply and node match the recording', () => {
-    // As on a node that ran `kubeadm init`, rather than starting with all its peers.
+    // Make etcd's flags those of a node that ran `kubeadm init`, which lists only itself as a peer.
     say(`sed -i '/cluster-state=/d; s/\\(initial-cluster=[^,]*\\),.*/\\1/' ${MANIFESTS}/etcd.yaml`);
     editConfigMap('kube-proxy', 's/^    kind: KubeProxyConfiguration/&\\n    mode: iptables/');
     say('sleep 40');

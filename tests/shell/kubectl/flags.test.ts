@@ -5,7 +5,7 @@ import { Workstation } from './workstation.ts';
 
 const workstation = new Workstation(new ApiLab('flags').start());
 
-/** What `--help` of kubectl 1.36.4 lists for each command, and the hidden `--record`. */
+/** The flags that kubectl 1.36.4 lists in each command's `--help`, plus the hidden `--record`. */
 const real = readFileSync(new URL('real-flags.txt', import.meta.url), 'utf8');
 
 test('no flag of the real kubectl is reported as unknown', () => {

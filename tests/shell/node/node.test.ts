@@ -100,7 +100,7 @@ describe('as a process', () => {
 
   test('it ends on Ctrl-C and pkill, and frees its memory', () => {
     const terminal = openTerminal();
-    // Seventeen programs that all kept their memory would be over the lab's total.
+    // If exited programs kept their memory, seventeen of them would exceed the lab's limit.
     for (let round = 0; round < 9; round++) {
       terminal.type(`node -e ${TICK}\n`).wait(1.5).type('\u0003');
       terminal.type(`node -e ${TICK} & sleep 1.5; pkill node\n`).wait(3);

@@ -56,7 +56,7 @@ function check(cluster: SimulatedCluster, leadership: Leadership): Finding | und
   return { rule: 'a healthy leader is not deposed', what };
 }
 
-/** Returns the current reign, which continues `before` if the leader and term are unchanged. */
+/** Returns the current `Leadership`, which continues `before` if leader and term are unchanged. */
 function observe(
   cluster: SimulatedCluster,
   before: Leadership | undefined,
@@ -78,7 +78,7 @@ function observe(
     return isReachableFollower(cluster, leader, follower) ? [follower] : [];
   });
   const isSame = before?.process === process && before.term === term;
-  // The reign only continues while its original followers still form a majority.
+  // The period continues only while the original followers still form a majority.
   const kept = isSame ? followers.filter((one) => isIn(before.followers, one.process)) : [];
   const needed = Math.floor(cluster.members.length / 2);
   if (isSame && kept.length >= needed) return { ...before, followers: kept };

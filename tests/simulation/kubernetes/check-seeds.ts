@@ -2,10 +2,12 @@ import { expect, test } from 'vitest';
 import { formatFailure } from '../failure.ts';
 import { simulate, type Outcome } from './simulation.ts';
 
-/** The total of odd and even seeds. `npm run test:deep` sets DEEP. */
+/** The number of seeds, odd and even together. `npm run test:deep` sets DEEP. */
 const SEEDS = process.env['DEEP'] === '1' ? 180 : 14;
 const SEEDS_PER_TEST = 4;
-/** Only one seed in ten makes a node Unknown, so it takes this many runs to expect one. */
+/**
+ * Only one seed in ten makes a node Unknown, so the test expects that only after this many runs.
+ */
 const MANY = 50;
 
 /** Declares the tests for every second seed, so that each half runs in its own Vitest worker. */

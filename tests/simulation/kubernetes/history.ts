@@ -13,7 +13,6 @@ export interface Operation {
   readonly via: string;
   /** 'peek' is a get with resourceVersion=0, which may be answered from a cache. */
   readonly kind: 'create' | 'update' | 'get' | 'peek';
-  /** The ConfigMap's name. */
   readonly name: string;
   readonly startUs: number;
   /** For a write, its ID, which is unique in the run. */

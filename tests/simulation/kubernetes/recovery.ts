@@ -54,7 +54,7 @@ export interface RecoveryOptions {
 
 const TIMEOUT_US = 3 * SECOND;
 const PAUSE_US = SECOND / 2;
-/** A leader renews every two seconds. */
+/** A Lease renewed within this time counts as held. A leader renews every two seconds. */
 const FRESH_LEASE_US = 10 * SECOND;
 
 /**

@@ -43,8 +43,6 @@ import { recoveryProgram, type Recovery } from './recovery.ts';
 import { Tally } from './tally.ts';
 import { tenantProgram } from './tenant.ts';
 
-/** Injects faults. `act` is called at `nextAtUs`, which is `Infinity` when there are no more. */
-
 export interface SimulationOptions {
   readonly seed: string;
   readonly bugs?: ReadonlySet<ElectionBug>;

@@ -15,8 +15,8 @@ const TIMEOUT_US = 5 * SECOND;
 const STAY_US = 2 * SECOND;
 
 /**
- * Creates and deletes namespaces through random API servers. Only the leading controller manager
- * may finalize a namespace, so this keeps it writing.
+ * Creates and deletes namespaces through random API servers. Each deletion makes the leading
+ * controller manager finalize a namespace, so the checkers always have leader writes to examine.
  */
 export function tenantProgram(servers: readonly string[], untilUs: number): Program {
   return function* (process) {

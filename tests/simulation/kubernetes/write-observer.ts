@@ -4,7 +4,7 @@ import type { ApiRequest } from '../../../labs/cluster/apiserver/pipeline/reques
 import type { Process } from '../../../labs/cluster/kernel/index.ts';
 
 export interface AcceptedWrite {
-  /** The client. Undefined if it exited before the request arrived. */
+  /** The client's process. Undefined if it exited before the request arrived. */
   readonly process: Process | undefined;
   readonly user: string;
   readonly userAgent: string;

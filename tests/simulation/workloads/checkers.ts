@@ -26,8 +26,8 @@ function checkNodes(): Checker {
 }
 
 /**
- * Per object per minute. A five-pod Deployment that rolls out every few seconds legitimately has
- * its status written 100 times a minute.
+ * The most writes to one object in a minute. A five-pod Deployment that rolls out every few seconds
+ * legitimately has its status written 100 times a minute.
  */
 const WRITES_MAX = 240;
 

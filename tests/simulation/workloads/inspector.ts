@@ -25,7 +25,10 @@ export interface Report {
 
 const PAUSE_US = SECOND;
 const REPLICAS = 4;
-/** Too short for a replacement pod to become ready and allow another eviction. */
+/**
+ * Evictions within this time count as simultaneous. It's too short for a replacement pod to become
+ * ready and allow another eviction.
+ */
 const AT_ONCE_US = 500 * MILLISECOND;
 
 /**

@@ -43,7 +43,9 @@ const START_US = 25 * SECOND;
 const DURATION_US = 45 * SECOND;
 const CHECK_INTERVAL_US = 100 * MILLISECOND;
 const STEPS_MAX = 400_000;
-/** This long because a crash-looping static pod backs off for minutes. */
+/**
+ * The deadline for convergence. It's long because a crash-looping static pod backs off for minutes.
+ */
 const SETTLED_WITHIN_US = 300 * SECOND;
 
 /** Runs one seed, stopping at the first invariant violation. */

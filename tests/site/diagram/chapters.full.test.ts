@@ -1,4 +1,7 @@
-/* The diagram after every step of every chapter. A fresh build has cached most of the scenes. */
+/*
+ * Checks the diagram after every step of every chapter. It's faster after a build, which caches
+ * most of the scenes.
+ */
 import { expect, test } from 'vitest';
 import { lessons } from '../../../labs/lessons/index.ts';
 import { drawView } from '../../../src/diagram/index.ts';

@@ -68,7 +68,7 @@ function rectBetween([x1, y1]: Point, [x2, y2]: Point): Rect {
   };
 }
 
-/** Rounding can make neighbours share this much. */
+/** Neighbouring boxes may overlap by this many pixels because of rounding. */
 const TOLERANCE = 0.6;
 
 function overlaps(a: Rect, b: Rect): boolean {

@@ -41,7 +41,7 @@ function flawsOf(topology: TopologySpec): string[] {
   });
 }
 
-/** An arrow must end at the component that it calls. */
+/** Finds arrows that don't end at the component they call. */
 function looseEnds({ boxes, lines }: Drawing): string[] {
   return lines.flatMap(({ hasArrow, id, points, target }) => {
     if (target?.type !== 'connection' || !hasArrow) return [];

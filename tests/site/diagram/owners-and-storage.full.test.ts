@@ -1,4 +1,4 @@
-/* The Workloads view, the inspector and traces against a running lab, which the tests share. */
+/* Tests the Workloads view, the inspector and traces against one shared, running lab. */
 import { beforeAll, expect, test } from 'vitest';
 import { openSession } from '../../../labs/host/open-session.ts';
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';

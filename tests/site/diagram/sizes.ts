@@ -3,7 +3,7 @@ import type { Size } from '../../../src/diagram/shapes/geometry.ts';
 
 export const VIEWS: readonly ViewName[] = ['architecture', 'workloads', 'network'];
 
-/** What the page leaves for the drawing. */
+/** The space available for the diagram in each window size, in CSS pixels. */
 export const SIZES = {
   '1366×641': { width: 784, height: 268 },
   '1366×768': { width: 784, height: 296 },

@@ -28,6 +28,6 @@ test('the incident that Essentials ends with lists the commands that it takes', 
   const { html } = pages.get('/incidents/node-not-ready/')!;
   const needed = ['get nodes', 'describe node', 'ssh ', 'systemctl start', 'systemctl enable'];
   expect(needed.filter((command) => !html.includes(command))).toEqual([]);
-  // Without this mark, a line can break between a host name and its full stop.
+  // Without `data-short`, a line can break between a host name and the full stop after it.
   expect(html).toMatch(/<code data-short[^>]*>worker-2<\/code>\./);
 });

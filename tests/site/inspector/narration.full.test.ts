@@ -1,4 +1,4 @@
-/* What is narrated as a real cluster changes. The tests share one cluster and run in order. */
+/* Tests the narration of changes in a running cluster. The tests share one and run in order. */
 import { beforeAll, expect, test } from 'vitest';
 import { openObservedLab, type ObservedLab } from './observed-lab.ts';
 
@@ -16,7 +16,7 @@ beforeAll(async () => {
 
 test('a failure that the kubelet keeps retrying is narrated once', () => {
   const init = { initContainers: [{ name: 'setup', image: 'busybox', command: ['false'] }] };
-  // Crash loops that begin together would share a line.
+  // Start these separately, because crash loops that begin together are narrated in one line.
   const lines = [
     'kubectl run typo --image=ngnix; kubectl run quits --image=busybox',
     'kubectl create deployment fails --image=busybox -- false; ' +

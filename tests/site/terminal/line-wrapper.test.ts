@@ -38,7 +38,7 @@ it.each([
   expect(rows.filter((row) => row.length > WIDTH)).toEqual([]);
   expect(rows.join('')).toBe(line);
   expect(terminal.buffer.active.getLine(1)?.isWrapped).toBe(true);
-  // A full-screen program narrows the terminal for a while.
+  // Resize and restore the terminal, as happens while a full-screen program runs.
   terminal.resize(WIDTH + 1, ROWS);
   terminal.resize(260, ROWS);
   expect(rowsOf(terminal)).toEqual(rows);

@@ -22,7 +22,10 @@ function way(...lines: string[]): LabRecord {
   return { head: head as LabRecord['head'], inputs };
 }
 
-/** The runs that a newly opened page would load, each as the first letter of its last command. */
+/**
+ * The stored runs as a new page would load them. Each is identified by the first letter of its last
+ * command.
+ */
 function stored(): string[] {
   return new Branches('quorum').all.value.map(({ inputs }) => actionsOf(inputs).at(-1)!.name[1]!);
 }

@@ -21,7 +21,7 @@ test('the nginx configuration has the base path, headers and inline script hashe
   expect(config).toContain('location ^~ /k8s/ {');
   expect(config).toContain('"~/_astro/" "public, max-age=31536000, immutable";');
   expect(config).toContain('add_header X-All "yes" always;');
-  // printf 'go()' | openssl dgst -sha256 -binary | base64
+  // The expected hash is from `printf 'go()' | openssl dgst -sha256 -binary | base64`.
   const [, scripts] = /script-src ([^;]+)/.exec(config)!;
   expect(scripts).toBe(
     `'self' 'wasm-unsafe-eval' 'sha256-5KYv+PUboo5h+0+YAtGRPbwv5d/QxzHslP4YGnUaxRw='`,
