@@ -29,7 +29,9 @@ async function openLab(page: Page, address: string): Promise<LabPage> {
   return lab;
 }
 
-test('tasks tick, the diagram grows, and a reload keeps the page @firefox', async ({ page }) => {
+test('tasks get ticked off, the diagram grows, and a reload keeps the page @firefox', async ({
+  page,
+}) => {
   const lab = await openLab(page, CONTROL_PLANE);
   await expect(lab.stage.locator('[data-target^="component/cp-1"]')).toHaveCount(0);
   await expect(shown(page).locator('.q-why')).toBeHidden();
@@ -55,7 +57,7 @@ test('tasks tick, the diagram grows, and a reload keeps the page @firefox', asyn
   await expectTicks(page, 2);
 });
 
-test('a skipped step blocks nothing, and the last one hides the diagram', async ({ page }) => {
+test('steps can be skipped, and the last step hides the diagram', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   const lab = await openLab(page, `${CONTROL_PLANE}#the-scheduler-picks-a-node`);
   await lab.shape('component/cp-1/kube-apiserver').press('ArrowDown');
@@ -84,7 +86,7 @@ test('a skipped step blocks nothing, and the last one hides the diagram', async 
   await expect(lab.machine('cp-1')).toBeVisible();
 });
 
-test('the HA chapter changes cluster with the page', async ({ page }) => {
+test('the HA chapter switches to the cluster that each page needs', async ({ page }) => {
   const lab = await openLab(page, HA);
   await expect(lab.machine('cp-2')).toHaveCount(0);
   await button(page, 'Next').click();

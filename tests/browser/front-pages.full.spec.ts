@@ -46,7 +46,7 @@ test('the front page fast-forwards to an eviction, restores and resets', async (
   await expect(explanation).toContainText('The cluster is healthy', { timeout: 30_000 });
 });
 
-test('the start button offers to continue, without a layout shift', async ({ page }) => {
+test('the start button changes to Continue without a layout shift', async ({ page }) => {
   // On a phone, the front page's cluster doesn't start by itself.
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/');

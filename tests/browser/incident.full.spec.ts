@@ -109,7 +109,9 @@ test('an embedded incident is playable at phone width and reports its result', a
   ]);
 });
 
-test('Page me respects the filters, and a bad link offers a new attempt', async ({ page }) => {
+test('the Page me button respects the filters, and a bad link offers a new attempt', async ({
+  page,
+}) => {
   // At this width no lab boots until it's opened.
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/');

@@ -57,7 +57,9 @@ test('a shared link opens the same cluster, after a confirmation', async ({ brow
   await expect(other.getByText('They’re separate downloads')).toBeVisible();
 });
 
-test('a link from the first release opens with the pod IPs that it typed', async ({ page }) => {
+test('a link from the first release opens with the pod IPs that its commands use', async ({
+  page,
+}) => {
   const sample = readFileSync('tests/host/records/samples/49e033c/pod-ips.json', 'utf8');
   const { answers, link } = JSON.parse(sample) as Sample;
   await page.goto(link);

@@ -4,7 +4,7 @@ import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
-test('can be completed by typing commands', { tag: '@firefox' }, async ({ page }) => {
+test('the quorum lab can be completed by typing', { tag: '@firefox' }, async ({ page }) => {
   // Two of the commands take five seconds to time out.
   test.slow();
   const lab = new LabPage(page);
@@ -45,7 +45,7 @@ test('can be completed by typing commands', { tag: '@firefox' }, async ({ page }
   await lab.expectDone(8);
 });
 
-test('can be used without a mouse', async ({ page }) => {
+test('the lab can be used without a mouse', async ({ page }) => {
   // This test makes hundreds of key presses, and each is a round trip to the browser.
   test.slow();
   const lab = new LabPage(page);
@@ -277,7 +277,7 @@ test('detects an unresponsive worker', async ({ page }) => {
   await lab.expectPrompt();
 });
 
-test('tells a network failure from a site update, and retries the download', async ({ page }) => {
+test('distinguishes a network failure from a site update, and retries', async ({ page }) => {
   const lab = new LabPage(page);
   const alert = lab.lab.getByRole('alert');
   const again = alert.getByRole('button', { name: 'Restart the lab' });

@@ -15,7 +15,7 @@ async function hold(page: Page, pattern: string): Promise<() => void> {
   return release;
 }
 
-test("the worker starts before the page's scripts, which then take it over", async ({ page }) => {
+test('the worker starts before the page’s scripts load, and they reuse it', async ({ page }) => {
   let workers = 0;
   page.on('worker', () => workers++);
   const release = await hold(page, '**/_astro/loader.*.js');
@@ -56,7 +56,7 @@ test(
   },
 );
 
-test('a Run command that waits for the boot keeps the keys typed after it', async ({ page }) => {
+test('keys typed after clicking Run during boot aren’t lost', async ({ page }) => {
   const lab = new LabPage(page);
   const release = await hold(page, WORKER);
   await page.goto(chapter, { waitUntil: 'commit' });

@@ -54,7 +54,7 @@ test('progress is shown, exported, imported and printed', { tag: '@smoke' }, asy
   await expect(page.getByRole('button')).toHaveCount(0);
 });
 
-test('an added step keeps a chapter ticked, and full storage offers an export', async ({
+test('a chapter stays complete when it gains a step, and full storage offers an export', async ({
   page,
 }) => {
   await page.goto('/start/');
@@ -93,7 +93,7 @@ test('an added step keeps a chapter ticked, and full storage offers an export', 
   await expect(notice).toBeHidden();
 });
 
-test('a path shows the lab, Your turn and incidents separately', async ({ page }) => {
+test('a learning path shows lab, Your turn and incident progress separately', async ({ page }) => {
   const pass = (steps: typeof words.steps): Promise<void> =>
     page.evaluate(
       (text) => localStorage.setItem('quorate:progress:1:kubelet', text),

@@ -16,7 +16,7 @@ function runButton(page: Page, command: string): Locator {
   return page.getByRole('button', { name: `Run ${command}`, exact: true });
 }
 
-test('a prediction is answered after its experiment, run or typed', async ({ page }) => {
+test('a prediction’s answer appears once its command is run or typed', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   const [questions, results] = [page.locator('.predict'), page.locator('.prediction-result')];
@@ -58,7 +58,7 @@ test('a prediction is answered after its experiment, run or typed', async ({ pag
   await expect(results.nth(1)).toContainText('Not this time.');
 });
 
-test('a reader who doesn’t run the lab is never held up', async ({ page }) => {
+test('a reader can continue through the chapter without running the lab', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/quorum/');
   const results = page.locator('.prediction-result');
@@ -72,7 +72,7 @@ test('a reader who doesn’t run the lab is never held up', async ({ page }) => 
   expect(page.workers()).toHaveLength(0);
 });
 
-test('a goal collapses its commands, except in print or if they answer a prediction', async ({
+test('a goal’s commands are collapsed, except in print or when they answer a prediction', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -113,7 +113,7 @@ test('a prediction with nothing to run is checked at once', async ({ page }) => 
   await expect(question.getByRole('status')).toHaveText('You predicted it.');
 });
 
-test('the text and the step card follow each other', async ({ page }) => {
+test('the chapter text and the step card stay in sync', async ({ page }) => {
   const lab = new LabPage(page);
   const heading = (name: string): Locator => page.getByRole('main').getByRole('heading', { name });
   await lab.open('/wish/#step-visitor');
@@ -212,7 +212,7 @@ test('a typed command is traced, and the next action replaces the trace', async 
   await expect(news).toBeEmpty();
 });
 
-test('inline output says that it scrolls, and can resume a paused lab', async ({ page }) => {
+test('inline output shows a scroll hint, and offers to resume a paused lab', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const lab = new LabPage(page);
   await page.goto('/wish/');

@@ -6,7 +6,7 @@ import { chapter, LabPage } from './lab-page.ts';
 
 const phone = { width: 390, height: 844 };
 
-test('Run shows its output in the text, and Back returns there from the terminal', async ({
+test('Run shows its output inline, and Back returns from the terminal to the text', async ({
   page,
 }) => {
   await page.setViewportSize(phone);
@@ -55,9 +55,7 @@ test('Run shows its output in the text, and Back returns there from the terminal
   await expect(progress).toHaveText('0 of 3 steps done');
 });
 
-test('a command can be stopped from the text, and a fault leads to the diagram', async ({
-  page,
-}) => {
+test('a command can be stopped from the text, and a fault opens the diagram', async ({ page }) => {
   await page.setViewportSize(phone);
   const lab = new LabPage(page);
   await page.goto(chapter);

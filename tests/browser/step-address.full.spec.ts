@@ -1,7 +1,7 @@
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
-test('a link to a step opens a separate lab there, and keeps the reader’s own', async ({
+test('a link to a step opens a separate lab at that step, and keeps the reader’s own lab', async ({
   page,
 }) => {
   const lab = new LabPage(page);

@@ -34,7 +34,7 @@ test('toggles full width by keyboard', async ({ page }) => {
   expect(await page.evaluate(() => window.scrollY)).toBe(scrolledTo);
 });
 
-test('sits between the text and the footer in a narrow window', async ({ page }) => {
+test('in a narrow window, the lab sits between the text and the footer', async ({ page }) => {
   await page.setViewportSize({ width: 1_000, height: 800 });
   await page.goto(chapter);
   const topOf = async (selector: string): Promise<number> =>
@@ -66,7 +66,7 @@ test('every terminal tab of the largest cluster is reachable on a laptop', async
   await lab.expectPrompt('etcd-1');
 });
 
-test('typing reaches a resized terminal and leaves the text where it is', async ({ page }) => {
+test('typing in a resized terminal doesn’t scroll the chapter text', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   const lab = new LabPage(page);
   await lab.open('/stacked/');

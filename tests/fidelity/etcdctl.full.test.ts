@@ -10,7 +10,7 @@ describe('etcdctl compared with recordings of the real one', () => {
   const reference = new ReferenceEtcd();
   for (const recorded of cases) {
     const reason = knownDifferences[recorded.id];
-    it(`${recorded.id}${reason ? ` (differs: ${reason})` : ''}`, () => {
+    it(`replays the case ${recorded.id}${reason ? ` (differs: ${reason})` : ''}`, () => {
       const got = comparable(recorded, reference.run(recorded));
       expect(reference.cluster.kernel.panics).toEqual([]);
       if (!isComparable(recorded)) return;

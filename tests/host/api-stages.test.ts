@@ -26,12 +26,12 @@ const details = (): string[] => latest()!.stages.map(({ detail }) => detail);
 
 beforeAll(() => lab.open({ lesson: 'apiserver' }));
 
-test('there is no request until the reader sends one', () => {
+test('no request is reported until the reader sends one to the API server', () => {
   lab.run('curl http://worker-1/', 1);
   expect(latest()).toBeUndefined();
 });
 
-test('an accepted write names the user, role, plugin and key', () => {
+test('the stages of an accepted write name the user, role, admission plugin and etcd key', () => {
   expect(send(RUN)).toBe('✓✓✓✓✓✓ create pods/hello 201');
   expect(details()).toEqual([
     'You are kubernetes-admin',
@@ -71,12 +71,12 @@ test.each([
   ['kubectl delete cm a', '✓✓✓-✓✓ delete configmaps/a 200', 'Deleted /registry/configmaps/'],
   [`curl -k ${NODES}`, '✓✕.... list nodes 403', 'You are system:anonymous'],
   [`curl -k -H 'Authorization: Bearer x' ${NODES}`, '✕..... list nodes 401', 'Invalid token'],
-])('%s', (line, expected, detail) => {
+])('reports the stage that rejects `%s`', (line, expected, detail) => {
   expect(send(line)).toBe(expected);
   expect(details().join('\n')).toContain(detail);
 });
 
-test('a trace has the same stages on its hops at the API server', () => {
+test('a trace’s hops through the API server carry the same stages', () => {
   lab.trace('kubectl run traced --image=nginx');
   const { hops } = lab.latest!;
   expect(hops[0]!.apiRequest).toEqual(latest());

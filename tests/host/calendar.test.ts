@@ -51,7 +51,7 @@ describe('a calendar jump', () => {
     expect(actionsOf(session.record)).toMatchObject([{ name: 'Jump the calendar 366 days ahead' }]);
   });
 
-  it('shows the page the same date as the hosts', () => {
+  it('gives the page the same date as the hosts have', () => {
     const midnightUs = (2 * DAY) / 3;
     for (const atUs of [midnightUs - 1_000, midnightUs]) {
       const date = new Date(`${formatLabDate(atUs, 58 * DAY)} UTC`).toISOString();
@@ -60,7 +60,7 @@ describe('a calendar jump', () => {
   });
 });
 
-describe('the limits', () => {
+describe('the limits on calendar jumps', () => {
   const range = 'A calendar jump must be a whole number of days from 1 to 7300.';
 
   it.each([0, -1, 1.5, 7_301, NaN])('refuse a jump of %s days', (days) => {
@@ -71,7 +71,7 @@ describe('the limits', () => {
     });
   });
 
-  it('apply to all jumps together', async () => {
+  it('apply to the sum of all jumps', async () => {
     const session = await openSession({ lesson });
     for (const days of [7_000, 301, 300]) jump(session, days);
     expect(daysOf(session)).toBe(7_300);
@@ -99,11 +99,14 @@ describe('Solve this step', () => {
     [4, 30],
     [25, 30],
     [40, 40],
-  ])('after %i days, jumps only what is missing and ends at %i', async (done, total) => {
-    const session = await openSession({ lesson: jumping });
-    if (done > 0) jump(session, done);
-    session.solve('later');
-    wait(session, 20);
-    expect([session.isSolving, daysOf(session)]).toEqual([false, total]);
-  });
+  ])(
+    'after a jump of %i days, jumps only the remainder, for a total of %i',
+    async (done, total) => {
+      const session = await openSession({ lesson: jumping });
+      if (done > 0) jump(session, done);
+      session.solve('later');
+      wait(session, 20);
+      expect([session.isSolving, daysOf(session)]).toEqual([false, total]);
+    },
+  );
 });

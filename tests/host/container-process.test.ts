@@ -33,7 +33,7 @@ test('an exit is noticed, along with output that arrives just after it', async (
   expect(note).toHaveBeenCalledWith('out of memory');
 });
 
-test('a key starts a new shell after the last one has exited', async () => {
+test('a key press starts a new shell after the previous one has exited', async () => {
   const { container, exit, spawn } = fakeContainer();
   const shell = new Shell(container);
   exit(0);

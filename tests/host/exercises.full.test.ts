@@ -10,7 +10,7 @@ const apply = (name: string): string => `kubectl apply -f scheduler-tests/${name
 describe.concurrent.each([
   ['against --serve', ServedExercise],
   ['in a WebContainer', ContainerExercise],
-])('%s', (_, Lab) => {
+])('when run %s', (_, Lab) => {
   test('the reference scheduler passes every step', async ({ onTestFinished }) => {
     const lab = new Lab(onTestFinished);
     await lab.open(scheduler.id);

@@ -3,7 +3,7 @@ import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { classifyCommand } from '../../labs/host/waits/commands.ts';
 import { LabHarness } from './lab-harness.ts';
 
-describe('in a lab', () => {
+describe('fast-forwarding in a lab', () => {
   const harness = new LabHarness();
   const clock = () => harness.all('clock').at(-1)!.clock;
   const type = (text: string): void =>
@@ -53,14 +53,14 @@ describe('in a lab', () => {
     expect(secondsAfter(`${line}\r`, 4_000)).toBeCloseTo(4, 0);
   });
 
-  it('follows only the foreground job of an ssh login', () => {
+  it('looks only at the foreground job of an ssh login', () => {
     secondsAfter('ssh cp-1\r', 1_000);
     expect(secondsAfter('sleep 60 & sleep 4\r', 5_000)).toBeCloseTo(5, 0);
     expect(secondsAfter('sleep 20\r', 3_000)).toBeGreaterThan(20);
     secondsAfter('exit\r', 500);
   });
 
-  it('waits in real time while a program outside the lab is connected', () => {
+  it('is off while a program outside the lab is connected', () => {
     const watch = (id: number, agent: string): void => {
       const path = '/api/v1/pods?watch=1';
       const headers = { host: 'localhost:8001', 'user-agent': agent };
@@ -85,7 +85,7 @@ describe('in a lab', () => {
     expect(sleepFor(2_000)).toBeGreaterThan(20);
   });
 
-  it('counts down, and yields to Pause, the setting and Ctrl-C', () => {
+  it('reports when the wait ends, and stops on Pause, Ctrl-C or being turned off', () => {
     secondsAfter('sleep 100\r', 300);
     const { fromUs, untilUs } = clock().fastForward!;
     expect(untilUs).toBe(fromUs + 100e6);

@@ -74,7 +74,7 @@ test('a rebooted host shuts down and comes back by itself', async () => {
   });
 });
 
-test('every fault replays', async () => {
+test('every kind of fault can be replayed', async () => {
   const faults: Fault[] = [
     { kind: 'slow', ...cable, delayMs: 100 },
     { kind: 'lossy', from: 'etcd-1', to: 'etcd-3', percent: 30 },

@@ -34,7 +34,7 @@ beforeEach(async () => {
   await mirror.sync();
 });
 
-test('source files reach the folder, and mirroring them adds nothing to the record', async () => {
+test('the lab’s source files are copied to the folder without adding to the record', async () => {
   for (const name of ['a.ts', 'lib/b.yaml', 'lab.mjs', '.kube/c.yaml']) saveInLab(name, 'two');
   await mirror.sync();
   expect(['a.ts', 'lib/b.yaml', 'lab.mjs', '.kube/c.yaml'].map(onDisk)).toEqual([
@@ -87,7 +87,7 @@ test('an edit waits while the workstation is off', async () => {
   expect([onDisk('a.ts'), inLab('a.ts')]).toEqual(['edited', 'edited']);
 });
 
-test('after a rewind, the folder follows the lab and not the other way round', async () => {
+test('after a rewind, the folder is reset to match the lab', async () => {
   saveInLab('later.ts', 'later');
   await mirror.sync();
   await startLab();

@@ -59,7 +59,7 @@ describe('frames', () => {
     expect(decodeAll([frames, 'a note\n'])).toEqual({ messages: [1, 2], diagnostics: 'a note\n' });
   });
 
-  it('become diagnostics if a warning splits them, without affecting the next', () => {
+  it('are treated as diagnostics if a warning splits them, and the next frame survives', () => {
     const [torn, next] = [encodeFrame('lab', 'torn'), encodeFrame('lab', 'whole')];
     const text = `${torn.slice(0, 6)}Warning: slow\n${torn.slice(6)}${next}`;
     const { diagnostics, messages } = decodeAll([text]);
@@ -67,7 +67,7 @@ describe('frames', () => {
     expect(diagnostics).toContain('Warning: slow');
   });
 
-  it('become diagnostics if the next frame starts before they end', () => {
+  it('are treated as diagnostics if the next frame starts before they end', () => {
     const [torn, next] = [encodeFrame('lab', 'torn'), encodeFrame('lab', 'whole')];
     expect(decodeAll([torn.slice(0, 9), next])).toEqual({
       messages: ['whole'],

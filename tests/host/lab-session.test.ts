@@ -23,7 +23,7 @@ function openReady() {
   return { session, asked, reply };
 }
 
-it('does not break a machine that only the other cluster of a chapter has', () => {
+it('ignores a fault on a machine that is only in the chapter’s other cluster', () => {
   const { session, asked } = openReady();
   session.fault({ kind: 'power-off', machine: 'lb-1' }, 'Done.');
   expect(session.statusMessage.value).toContain('This cluster has no `lb-1`');
@@ -33,7 +33,7 @@ it('does not break a machine that only the other cluster of a chapter has', () =
   session.close();
 });
 
-it('reports a queued command until it is typed, and then shows the narration again', () => {
+it('shows a queued command in place of the narration until it is typed', () => {
   const { session, reply } = openReady();
   const prompt = '\x1b[?2004hroot@workstation:~# ';
   session.runCommand('date');
@@ -50,7 +50,7 @@ it.each([
   ['kubectl sc\tdeploy shop --replicas=4\r', true],
   ['kubectl scale deploy shop --replicas=40\r', false],
   ['kubectl get pods\r', false],
-])('typing %j arms a trace: %s', (keys, isArmed) => {
+])('typing %j starts a trace: %s', (keys, isArmed) => {
   const { session, asked } = openReady();
   followTypedCommands(session, [
     { command: 'kubectl scale deploy shop --replicas=4; sleep 5', step: 'a', isTraced: true },
@@ -84,7 +84,7 @@ describe('input while the lab is restoring', () => {
     session.close();
   });
 
-  it.each(['Start over', 'a crash'])('is discarded by %s, and its sender is told', (cause) => {
+  it.each(['Start over', 'a crash'])('is discarded by %s, and its sender is notified', (cause) => {
     const { session, asked, reply } = openReady();
     const onDropped = vi.fn();
     reply({ type: 'boot', state: 'replaying' });
@@ -152,7 +152,7 @@ describe('a chapter’s buttons', () => {
     expect(sent()).toEqual(['first', 'second', 'fault', 'third']);
   });
 
-  it('inject a fault at once during a running command, or after a dropped one', () => {
+  it('inject a fault at once if a command is running or was dropped', () => {
     const { doIt, run, sent } = openChapter();
     run('watch date');
     run('date', 'lb-1');

@@ -100,7 +100,7 @@ describe('a lab that moves to another host', () => {
     expect(kernel.nowUs).toBe(nowUs + 1_000);
   });
 
-  it('carries over passed steps, an unfinished solution and an unfinished skip', async () => {
+  it('carries over passed steps, a running solution and a running time skip', async () => {
     const first = await openUsedLab();
     first.send({ type: 'solve', step: 'two-down' });
     first.send({ type: 'solve', step: 'back' });

@@ -56,7 +56,7 @@ describe('a lab in a terminal', () => {
     expect(await lab.code).toBe(0);
   }, 120_000);
 
-  it('finds an incident without its prefix', () => {
+  it('finds an incident by its name alone, without "incident/"', () => {
     expect(chooseByShortName('node-not-ready', 'lab')).toMatchObject({
       words: { id: expect.stringMatching(/^incident\/node-not-ready\//) },
     });

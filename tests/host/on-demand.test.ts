@@ -111,17 +111,20 @@ describe('loading on demand gives the same run as preloading', () => {
     return harness;
   }
 
-  it.each([AWK, `sleep 1; ${AWK}`])('for %s and the input behind it', (line) =>
+  it.each([AWK, `sleep 1; ${AWK}`])('for `%s` and the input queued after it', (line) =>
     expectSameRun(() => typeAndWait(line)),
   );
 
-  it("in a lesson's past", () =>
+  it('for the setup commands that run before a lesson opens', () =>
     expectSameRun(() => open({ ...quorum, topology: { ...quorum.topology, past: [AWK] } })));
 
-  it.each([false, true])('in a replay (of another build: %s)', async (isOfOtherBuild) => {
-    const replay = { ...(await recordOf(await typeAndWait(AWK))), isOfOtherBuild };
-    await expectSameRun(() => open(quorum, { replay }));
-  });
+  it.each([false, true])(
+    'during a replay (recorded by another build: %s)',
+    async (isOfOtherBuild) => {
+      const replay = { ...(await recordOf(await typeAndWait(AWK))), isOfOtherBuild };
+      await expectSameRun(() => open(quorum, { replay }));
+    },
+  );
 
   it('when taking over from another host', async () => {
     const recording = await recordOf(await typeAndWait(AWK));
@@ -133,7 +136,7 @@ describe('loading on demand gives the same run as preloading', () => {
     });
   });
 
-  it('for a step link', () => {
+  it('when opening a link to a step', () => {
     const steps = quorum.words.steps.map((step) => ({
       ...step,
       solution: ['sleep 1', AWK, ...step.solution],

@@ -52,7 +52,7 @@ describe('an opening lab', () => {
   });
 });
 
-it('keeps reporting during a slow boot, so the page doesn’t time out', async () => {
+it('keeps reporting progress during a slow boot, so the page doesn’t time out', async () => {
   // Simulate a slow device, on which each kernel step takes four milliseconds.
   const { run } = Kernel.prototype;
   let nowMs = 0;

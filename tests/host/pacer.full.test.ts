@@ -32,7 +32,7 @@ describe('time in a lab', () => {
     expect(passed).toBeLessThan(1_000 * speed);
   });
 
-  it('stays paused after an hour’s sleep, and resumes on the next key', () => {
+  it('stays paused after the computer sleeps for an hour, until a key press', () => {
     expect(during(() => harness.sleep(60 * MINUTE_MS))).toBeLessThan(1);
     expect(during(() => harness.pass(MINUTE_MS))).toBeLessThan(1_000);
     expect(clock().isAsleep).toBe(true);
@@ -89,7 +89,7 @@ describe('an unattended lab', () => {
     expect(harness.output()).toContain('woke 2');
   });
 
-  it('doesn’t count a skip as idle time', () => {
+  it('doesn’t count skipped time as idle time', () => {
     harness.send({ type: 'skip', byUs: 1_000_000_000 });
     expect(during(() => harness.pass(2_000))).toBeGreaterThan(1_000_000);
     expect(clock().isAsleep).toBe(false);

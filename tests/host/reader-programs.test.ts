@@ -53,7 +53,7 @@ test('a pod for another scheduler is shown waiting for it', () => {
   expect(labels('workloads').join('\n')).toMatch(/^mine.*no response/m);
 });
 
-test('a program outside the lab is drawn once it watches, and blamed for the wait', () => {
+test('an outside program is drawn once it watches, and the trace waits on it', () => {
   request(1, 'GET', '/api/v1/pods?watch=true');
   expect(scene().cluster!.programs).toMatchObject([
     { name: 'outside.ts', status: 'running', isExternal: true, watches: ['pods'], writes: 0 },
@@ -65,7 +65,7 @@ test('a program outside the lab is drawn once it watches, and blamed for the wai
   );
 });
 
-test('its binding continues the trace, and counts once', () => {
+test('the program’s binding continues the trace, and is counted once', () => {
   const binding = { metadata: { name: 'a' }, target: { kind: 'Node', name: 'worker-2' } };
   request(2, 'POST', `${PODS}/a/binding`, { apiVersion: 'v1', kind: 'Binding', ...binding });
   expect(lab.sentences[2]).toBe('Your outside.ts assigns a pod to worker-2.');
@@ -81,14 +81,14 @@ test('its binding continues the trace, and counts once', () => {
   expect(shown['Last error']).toMatch(/binding → 409/);
 });
 
-test('it counts as stopped once its watch has ended', () => {
+test('the program is shown as stopped once its watch ends', () => {
   lab.send({ type: 'http-cancel', id: 1 });
   lab.pass(12_000);
   expect(scene().cluster!.programs).toMatchObject([{ status: 'stopped', watches: [] }]);
   expect(lab.trace(runPod('b')).at(-1)).toMatch(/^✕ Your outside.ts is stopped/);
 });
 
-test('an operator in the lab takes over from a custom resource that nothing acted on', async () => {
+test('a trace stuck at a custom resource continues when an operator starts', async () => {
   const own = new TracedLab();
   await own.open({ lesson: 'write-operator' });
   own.run('kubectl apply -f website-crd.yaml');

@@ -77,7 +77,7 @@ describe('real clients of a served lab', () => {
     expect(JSON.parse(text).spec.volumes[0]).toMatchObject({ hostPath: { path: '/' } });
   });
 
-  it('can act as kube-scheduler: list what it waits for, and record an event', async () => {
+  it('can act as kube-scheduler: list the resources it needs, and record an event', async () => {
     const scheduler = lab.accessTo('kubernetes', 'system:kube-scheduler');
     const lists = {
       'api/v1': 'persistentvolumes persistentvolumeclaims replicationcontrollers',
@@ -104,7 +104,7 @@ describe('real clients of a served lab', () => {
     expect(ageMs).toBeLessThan(180_000);
   });
 
-  it('find OpenAPI v2, if they are allowed to', async () => {
+  it('can fetch OpenAPI v2 if they are authorized', async () => {
     const { definitions } = await get('/openapi/v2');
     expect(definitions['io.k8s.api.core.v1.PodSpec'].properties.containers).toMatchObject({
       items: { $ref: '#/definitions/io.k8s.api.core.v1.Container' },
@@ -140,7 +140,7 @@ it('decodes the preemption policy that `kubectl create priorityclass` sends', ()
   expect(decodeProtobuf(bytes)).toMatchObject({ preemptionPolicy: 'Never' });
 });
 
-it('keeps bytes intact wherever a stream is cut', () => {
+it('keeps bytes intact wherever a stream is split into chunks', () => {
   const [decoder, encoder] = [new ByteDecoder(), new ByteEncoder()];
   const text = [...binary].map((byte) => decoder.write(Buffer.of(byte))).join('') + decoder.end();
   expect(text).toContain('\u{1f4a9}');
@@ -189,7 +189,7 @@ describe('a client that is ten days ahead of the lab', () => {
     expect(shown(`${PODS}/a/log?timestamps=true`, line)).toBe(line.replace('-02', '-12'));
   });
 
-  it('sees steady dates, until the lab skips time', () => {
+  it('sees a constant date offset until the lab skips time', () => {
     offset.follow({ nowUs: 0 }, realMs + 400);
     expect(shown(PODS, body('02'))).toBe(body('12'));
     offset.follow({ nowUs: 0, skippedUs: 86_400_000_000 }, realMs);

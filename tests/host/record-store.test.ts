@@ -96,7 +96,7 @@ describe('a lab saved in the browser', () => {
     });
   });
 
-  it('rewrites only one chunk per keystroke, however long the record is', () => {
+  it('rewrites only one storage chunk per keystroke, however long the record is', () => {
     const { keeper } = open();
     keeper.handleReply(recorded(0, ...lines(5_000)));
     storage.written = 0;
@@ -133,7 +133,7 @@ describe('a lab saved in the browser', () => {
     expect(next.note.value).toContain('after `kubectl apply -f x` on workstation');
   });
 
-  it('stops before an input that crashed the replay, but keeps the rest stored', () => {
+  it('replays up to an input that crashed the replay, and keeps the rest stored', () => {
     open().keeper.handleReply(recorded(0, ...lines(9)));
     const before = new Map(storage.texts);
     const { keeper } = open();
@@ -216,15 +216,18 @@ describe('the storage format', () => {
     expect(states.slice(0, 4)).toEqual(['passed', 'passed', 'passed', 'current']);
   });
 
-  it.each(samples.filter((file) => file.startsWith('record')))('%s still opens', async (file) => {
-    restore(file);
-    const { request } = open();
-    const harness = new LabHarness();
-    await harness.open(request);
-    harness.pass(2_000);
-    expect(harness.output()).toContain('kept since this release');
-    expect(harness.all('steps').at(-1)?.steps[0]?.state).toBe('passed');
-  });
+  it.each(samples.filter((file) => file.startsWith('record')))(
+    'can still open the sample %s',
+    async (file) => {
+      restore(file);
+      const { request } = open();
+      const harness = new LabHarness();
+      await harness.open(request);
+      harness.pass(2_000);
+      expect(harness.output()).toContain('kept since this release');
+      expect(harness.all('steps').at(-1)?.steps[0]?.state).toBe('passed');
+    },
+  );
 
   it('restores unsaved edits', () => {
     restore('drafts-1.json');
@@ -254,7 +257,7 @@ describe('the storage format', () => {
     expect(readAnswers('choice-who')).toEqual(['The leader']);
   });
 
-  it('opens a fresh lab with a message if damaged or newer, and keeps the data', () => {
+  it('that is damaged or newer opens a fresh lab with a message, and is kept', () => {
     open().keeper.handleReply(recorded(0, ...lines(130)));
     const whole = new Map(storage.texts);
     const keys = [...whole.keys()];

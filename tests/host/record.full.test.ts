@@ -73,7 +73,7 @@ describe('a record', () => {
     await expectSameTrace(session);
   });
 
-  it('never merges keys into an input that was already handed out', async () => {
+  it('never merges keys into an input that was already reported', async () => {
     const session = await openSession({ lesson: quorum });
     type(session, 'echo o');
     const { record } = session.recording(0);

@@ -66,7 +66,7 @@ describe('a lab behind a relay', () => {
     expect(page.crashes).toBe(0);
   });
 
-  it('queues requests and speed changes while it’s held', async () => {
+  it('queues requests and speed changes while the relay is on hold', async () => {
     page = await new Page().open();
     page.connection.send({ type: 'speed', speed: 10 });
     page.relay.hold();
@@ -157,7 +157,7 @@ describe('a lab behind a relay', () => {
     expect(page.there.running).toBe(0);
   });
 
-  it('is restored after a crash, with the requests since the last record', async () => {
+  it('is restored after a crash, including requests sent since the last record', async () => {
     page = await new Page().open();
     await page.run('first=1');
     const recording = await page.relay.record(0);

@@ -8,6 +8,6 @@ it.each([
   ['when one command appears in two distant blocks', ['get', 'get', 'ls'], [0]],
   ['from the middle', ['start', 'get'], [4, 5]],
   ['out of order', ['wait', 'stop', 'get'], [3, 1, 5]],
-])('marks the blocks of commands that ran %s', (_, done, marked) => {
+])('marks the right code blocks when their commands ran %s', (_, done, marked) => {
   expect([...findRunBlocks(blocks, done)]).toEqual(marked);
 });

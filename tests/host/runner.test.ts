@@ -32,7 +32,7 @@ describe('a program', () => {
     expect(stdout).toMatch(/^4 \[\s+'.*[\\/]main\.ts',\s+'--flag'\s+\]/);
   });
 
-  test('that throws in the client is shown at its own line', () => {
+  test('that throws inside the client library is reported at the calling line', () => {
     const source = "import {\n  fail,\n} from './kube.ts';\ninterface A {\n}\nfail('no');\n";
     expect(run(source)).toMatchObject({
       status: 1,
@@ -47,7 +47,7 @@ describe('a program', () => {
     ["\nimport './kube';", /^main\.ts:2\n[^]*Did you mean '\.\/kube\.ts'/],
     ["\nimport { a } from './kube.ts'; a();", /^main\.ts:2\n[^]*module 'kube\.ts' does not/],
     ["setTimeout(async () => {\nthrow new Error('late'); });", /^main\.ts:2\n[^]*Error: late/],
-  ])('%j fails with its file and line', (source, message) => {
+  ])('with the source %j fails with its file and line', (source, message) => {
     expect(run(source)).toMatchObject({ status: 1, stderr: expect.stringMatching(message) });
   });
 });
@@ -71,11 +71,11 @@ describe('a kubeconfig', () => {
     ['for another host', served.replace('127.0.0.1', 'cluster.example')],
     ['for another local cluster', served.replaceAll('alice', 'minikube')],
     ['with a token', served.replaceAll('client-key-data', 'token')],
-  ])('%s is refused', (_, config) => {
+  ])('%s is rejected, since --serve didn’t write it', (_, config) => {
     expect(read(config)).toContain("isn't a kubeconfig as written by --serve");
   });
 
-  test('that is gone says that the lab has to run', () => {
+  test('that is missing gives an error saying that the lab must be running', () => {
     expect(readAccess(join(makeTestFolder(), 'config'))).toContain('only there while a lab runs');
   });
 });

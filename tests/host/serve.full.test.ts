@@ -142,7 +142,7 @@ describe('npm run lab', () => {
     [['quorum', '--serve'], "The lab 'quorum' has no API server to serve"],
     [['stacked', '--frob'], "Unknown option '--frob'"],
     [['stacked', '--serve', '--kubeconfig', '/no/such/place'], 'No such directory: /no/such'],
-  ])('%j: %s', (given, why) => {
+  ])('with the arguments %j fails with "%s"', (given, why) => {
     const { status, stderr } = spawnSync(process.execPath, ['labs/host/node/node.ts', ...given]);
     expect(stderr.toString()).toContain(why);
     expect(status).toBe(2);

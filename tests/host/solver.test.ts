@@ -4,7 +4,7 @@ import { openSession } from '../../labs/host/open-session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import type { LabView } from '../../labs/lessons/lesson.ts';
 
-test('a step is solved after the previous one has finished solving', async () => {
+test('solving a step waits for the previous step’s solution to finish', async () => {
   const lesson = findLesson('quorum')!;
   const session = await openSession({ lesson });
   const ids = lesson.words.steps.slice(0, 2).map(({ id }) => id);
@@ -16,7 +16,7 @@ test('a step is solved after the previous one has finished solving', async () =>
   expect(passed.map(({ id }) => id)).toEqual(ids);
 });
 
-test('a failed solution line is retried before the last line', async () => {
+test('a failed line of a solution is retried before the final line runs', async () => {
   const quorum = findLesson('quorum')!;
   const [first] = quorum.words.steps;
   const solution = ['cp /etc/ready /etc/done', 'cat /etc/done'];

@@ -43,7 +43,7 @@ it('keeps a passed step and its view until the next command', () => {
   expect(onScreen()).toBe('1 network cp-1');
 });
 
-it('stays on a passed step for a command from its own section', () => {
+it('stays on a passed step when a command from that step’s section runs', () => {
   navigator.show('0');
   navigator.handleCommand('button');
   expect(onScreen()).toBe('0 workloads cp-0');
@@ -57,13 +57,13 @@ it('closes a trace when the reader goes to another step', () => {
   expect([lab.trace.value, onScreen()]).toEqual([undefined, '1 network cp-1']);
 });
 
-it('closes a finished trace when a command moves the card on', () => {
+it('closes a finished trace when a command advances to the next step', () => {
   startTrace(false);
   navigator.handleCommand('keyboard');
   expect([lab.trace.value, onScreen()]).toEqual([undefined, '1 network cp-1']);
 });
 
-it('keeps a blocked trace through a command that may be the repair', () => {
+it('keeps a blocked trace open during a command, which might unblock it', () => {
   startTrace(true);
   navigator.handleCommand('keyboard');
   expect(onScreen()).toBe('1 architecture cp-0');
@@ -71,19 +71,19 @@ it('keeps a blocked trace through a command that may be the repair', () => {
   expect(onScreen()).toBe('1 network cp-1');
 });
 
-it('keeps an armed trace, which does not hold up the view', () => {
+it('keeps a trace that has no hops yet, and still switches the view', () => {
   lab.trace.value = { id: 1, hops: [], isStale: false };
   navigator.show('1');
   expect([lab.trace.value?.id, onScreen()]).toEqual([1, '1 network cp-1']);
 });
 
-it("returns to the step's view when a trace is left", () => {
+it('returns to the step’s view when a trace is closed', () => {
   startTrace(true);
   navigator.leaveTrace();
   expect(onScreen()).toBe('0 workloads cp-0');
 });
 
-it('takes the card and the text to the first unfinished step after a rewind', () => {
+it('moves the card and the text to the first unfinished step after a rewind', () => {
   const followed: unknown[] = [];
   lab.onNavigate.add((id) => followed.push(id));
   lab.run.value++;
@@ -108,7 +108,7 @@ it('offers to skip time only on steps that ask for a wait', () => {
   expect(waitSecondsOf({ solution, text: 'Find the pod that waits.' })).toBeUndefined();
 });
 
-it('moves forwards from a step that passed while an earlier one is open', () => {
+it('advances from a passed step even if an earlier one is unfinished', () => {
   lab.steps.value = [
     { id: '0', state: 'current' },
     { id: '1', state: 'passed' },

@@ -42,7 +42,7 @@ async function replay(keeper: RecordStore): Promise<LabHarness> {
   return harness;
 }
 
-it('has the steps, answers and predictions', () => {
+it('restores the steps, answers and predictions', () => {
   const guessed = 'choice-all-three-members-run-who-takes-a-write-';
   expect(readProgress('quorum')).toEqual(['leader', 'write']);
   expect(readAnswers('choice-a-cluster-has-five-members-how-many-may-fail-')).toEqual([
@@ -53,12 +53,12 @@ it('has the steps, answers and predictions', () => {
   expect(wasRevealed('choice-now-etcd-3-stops-too-what-will-a-write-do-')).toBe(true);
 });
 
-it('has the incident’s result and the help that was used', () => {
+it('restores the incident’s result and the help that was used', () => {
   expect(readResults('node-not-ready')).toMatchObject([{ attempt: '1aaaaa', seconds: 158 }]);
   expect(readHelp('node-not-ready', '1aaaaa').hints).toBe(1);
 });
 
-it('has the unsaved edit', () => {
+it('restores the unsaved edit', () => {
   expect(new Drafts('quorum').all.value).toMatchObject([
     { path: '/srv/notes.txt', text: 'saved text and a draft', base: 'saved text' },
   ]);
@@ -69,7 +69,7 @@ it('replays the lab with its saved file', async () => {
   expect(harness.output()).toMatch(/saved text\s+branch\s+current/);
 });
 
-it('replays the run that a rewind left behind', async () => {
+it('replays the run from before a rewind', async () => {
   const keeper = new RecordStore('quorum', 'later');
   keeper.adopt(new Branches('quorum').all.value[0]!);
   const harness = await replay(keeper);

@@ -30,13 +30,13 @@ test('a rollout starts new pods before it stops old ones', () => {
   );
 });
 
-test('a closed port refuses the connection', () => {
+test('the trace of a request to a closed port ends in a refused connection', () => {
   expect(lab.trace('kubectl exec p -- curl -m2 shop').at(-1)).toMatch(
     /^✕ Pod shop-\S+ refuses the connection on port 8080\.$/,
   );
 });
 
-test('deletions name their kinds', () => {
+test('the trace of a deletion names the deleted kind', () => {
   expect(lab.trace('kubectl delete deployment shop')[0]).toBe(
     'kubectl asks the API server to delete Deployment shop.',
   );
@@ -50,7 +50,7 @@ test('deletions name their kinds', () => {
   expect(hops).toContain('The kubelet calls containerd, which stops 2 containers.');
 });
 
-test('a Job that completes is not blocked, and every container is counted', () => {
+test('a completed Job’s trace isn’t blocked, and counts every container', () => {
   expect(lab.trace('kubectl create job ok --image=busybox -- true', 8).join(' ')).toMatch(
     /^[^✕]*Succeeded[^✕]*$/,
   );
@@ -79,14 +79,14 @@ test.each([
       `sed 's/"containers"/"serviceAccountName":"nope",&/' | kubectl apply -f -`,
     /ReplicaSet controller can't create a pod .*serviceaccount "nope" not found/,
   ],
-])('%s ends at a blocked hop', (line, reason) => {
+])('the trace of `%s` ends at a blocked hop', (line, reason) => {
   const hops = lab.trace(line, 15);
   expect(hops.at(-1)).toMatch(/^✕/);
   expect(hops.at(-1)).toMatch(reason);
   expect(hops.join()).not.toContain('as Running');
 });
 
-test('a failing readiness probe blocks a running pod', () => {
+test('a failing readiness probe blocks the trace at the running pod', () => {
   const containers = [{ name: 'web', image: 'nginx', readinessProbe: { tcpSocket: { port: 81 } } }];
   expect(lab.trace(runPod('probe', { containers }), 15).at(-1)).toMatch(/^✕ .*readiness probe/);
 });

@@ -18,7 +18,7 @@ const lab = new TracedLab({ ...parts, labs: [lesson] });
 
 beforeAll(() => lab.open({ lesson: 'playground/stacked-1-2' }));
 
-test('claims come before pods, and volumes before scheduling', () => {
+test('a trace shows claims before pods, and volumes before scheduling', () => {
   expect(lab.trace('kubectl apply -f db.json', 15).slice(3, 10)).toEqual([
     'The StatefulSet controller sees the change and creates 2 PersistentVolumeClaims.',
     'The StatefulSet controller sees the change and creates 2 pods.',

@@ -30,7 +30,7 @@ function podsAtEachHop(): string[] {
 
 beforeAll(() => lab.open({ lesson: 'names' }));
 
-test('creating a Deployment takes eight hops, without background traffic', () => {
+test('the trace of creating a Deployment has eight hops and no background traffic', () => {
   expect(lab.trace('ls')).toEqual([]);
   expect(lab.run('kubectl create deployment shop --image=nginx --replicas=3', 15)).toEqual([
     'kubectl asks the API server to create Deployment shop.',
@@ -66,14 +66,14 @@ test('each hop shows the pods as they were at that moment', () => {
   ]);
 });
 
-test('a later command is left out, and makes the trace stale', () => {
+test('a later command isn’t added to the trace, but marks it as stale', () => {
   const before = lab.latest!;
   expect(before.isStale).toBe(false);
   lab.run('kubectl scale deployment shop --replicas=1');
   expect(lab.latest).toEqual({ ...before, isStale: true });
 });
 
-test('a deleted pod is still there on the hops before it goes', () => {
+test('the trace of a pod deletion shows the pod until the hop that removes it', () => {
   expect(lab.trace('kubectl delete pod -l app=shop').join(' ')).toMatch(
     /deletion.*stops the container.*removes.*ReplicaSet.*Running/,
   );
@@ -94,7 +94,7 @@ test.each([
   ['kubectl exec deploy/shop -- curl -s shop', /kubelet.*CoreDNS resolves shop.*iptables.*200/],
   ['kubectl exec deploy/shop -- curl -s typo', /✕ CoreDNS .*NXDOMAIN/],
   ['kubectl run typo --image=ngnix', /✕ The container can't start .*ImagePull/],
-])('traces %s', (line, expected) => {
+])('the trace of `%s` describes what it did', (line, expected) => {
   expect(lab.trace(line).join(' ')).toMatch(expected);
 });
 
@@ -108,30 +108,39 @@ test("a request over ssh goes through that node's rules to a pod", () => {
 test.each([
   ['kube-scheduler', 2, 4],
   ['kube-controller-manager', 3, 2],
-])('stops at %s and continues when it returns', (name, replicas, blockedAt) => {
-  stop(name);
-  // Wait 35 s, which is longer than the kernel keeps attributing messages to a command.
-  const hops = lab.trace(`kubectl scale deployment shop --replicas=${replicas}`, 35);
-  expect(hops.slice(blockedAt)).toEqual([expect.stringContaining(`✕ ${name} is stopped`)]);
-  expect(restore().slice(7)).toEqual([running]);
-});
+])(
+  'a trace is blocked while %s is stopped, and continues once it restarts',
+  (name, replicas, blockedAt) => {
+    stop(name);
+    // Wait 35 s, which is longer than the kernel keeps attributing messages to a command.
+    const hops = lab.trace(`kubectl scale deployment shop --replicas=${replicas}`, 35);
+    expect(hops.slice(blockedAt)).toEqual([expect.stringContaining(`✕ ${name} is stopped`)]);
+    expect(restore().slice(7)).toEqual([running]);
+  },
+);
 
-test.each(['kubelet', 'containerd'])('stops at %s and continues when it returns', (name) => {
-  lab.run(`ssh worker-1 systemctl stop ${name}`, 1);
-  const pin = `--overrides='{"spec":{"nodeName":"worker-1"}}'`;
-  const hops = lab.trace(`kubectl run ${name} --image=nginx ${pin}`);
-  expect(hops.at(-1)).toContain(`✕ ${name} on worker-1 is stopped`);
-  expect(lab.run(`ssh worker-1 systemctl start ${name}`, 25).at(-1)).toBe(running);
-});
+test.each(['kubelet', 'containerd'])(
+  'a trace is blocked while %s is stopped, and continues once it restarts',
+  (name) => {
+    lab.run(`ssh worker-1 systemctl stop ${name}`, 1);
+    const pin = `--overrides='{"spec":{"nodeName":"worker-1"}}'`;
+    const hops = lab.trace(`kubectl run ${name} --image=nginx ${pin}`);
+    expect(hops.at(-1)).toContain(`✕ ${name} on worker-1 is stopped`);
+    expect(lab.run(`ssh worker-1 systemctl start ${name}`, 25).at(-1)).toBe(running);
+  },
+);
 
-test.each(['kube-apiserver', 'etcd'])('a failed request names %s, even after a repair', (name) => {
-  stop(name);
-  const hops = lab.trace('kubectl create configmap lost --request-timeout=3s', 15);
-  expect(hops.slice(1)).toEqual([expect.stringContaining(`✕ ${name} is stopped`)]);
-  expect(restore()).toEqual(hops);
-});
+test.each(['kube-apiserver', 'etcd'])(
+  'a failed request’s trace still blames %s after it is repaired',
+  (name) => {
+    stop(name);
+    const hops = lab.trace('kubectl create configmap lost --request-timeout=3s', 15);
+    expect(hops.slice(1)).toEqual([expect.stringContaining(`✕ ${name} is stopped`)]);
+    expect(restore()).toEqual(hops);
+  },
+);
 
-test('an etcd write is replicated, and stops without a quorum', async () => {
+test('an etcd write’s trace shows replication, or is blocked without a quorum', async () => {
   const etcd = new TracedLab();
   await etcd.open({ lesson: 'quorum' });
   expect(etcd.trace('etcdctl put a 1').join(' ')).toMatch(

@@ -38,20 +38,23 @@ const onDemand = [
 ];
 
 describe("a worker's first download", () => {
-  it.each(workers)('%s has bash, but no on-demand code or other lessons', async (worker) => {
-    const sources = await sourcesOf(worker);
-    expect(sources).toContain('labs/shell/bash/interactive.ts');
-    for (const pattern of onDemand) {
-      expect(sources.filter((source) => pattern.test(source))).toEqual([]);
-    }
-    const bundled = lessons
-      .map(({ words }) => words.id)
-      .filter((id) => sources.includes(`labs/lessons/${id}/lesson.ts`));
-    const expected = worker === 'etcd-worker' ? etcdLessons.map(({ words }) => words.id) : [];
-    expect(bundled, 'An etcd lesson needs an etcd-worker.ts, like quorum').toEqual(expected);
-  });
+  it.each(workers)(
+    'for %s includes bash, but no on-demand code or other lessons',
+    async (worker) => {
+      const sources = await sourcesOf(worker);
+      expect(sources).toContain('labs/shell/bash/interactive.ts');
+      for (const pattern of onDemand) {
+        expect(sources.filter((source) => pattern.test(source))).toEqual([]);
+      }
+      const bundled = lessons
+        .map(({ words }) => words.id)
+        .filter((id) => sources.includes(`labs/lessons/${id}/lesson.ts`));
+      const expected = worker === 'etcd-worker' ? etcdLessons.map(({ words }) => words.id) : [];
+      expect(bundled, 'An etcd lesson needs an etcd-worker.ts, like quorum').toEqual(expected);
+    },
+  );
 
-  it("can leave lessons out, because each one's id names its folder", async () => {
+  it('can omit lessons, because each lesson’s id matches its folder', async () => {
     for (const lesson of lessons) {
       const file = (await import(`../../labs/lessons/${lesson.words.id}/lesson.ts`)) as {
         lesson: unknown;

@@ -17,7 +17,7 @@ function randomFrom(seed: number): () => number {
   return () => (state = (state * 48_271) % 2_147_483_647) / 2_147_483_647;
 }
 
-test('shared codes keep their cause and host', () => {
+test('an attempt code always maps to the same cause and host', () => {
   const codes = ['3k7f2q', '300000', '4zzzzz', '2abcde', '100003'];
   expect(codes.map((code) => `${causeNumberOf(code)}/${hostIndexOf(code, 2)}`).join(' ')).toBe(
     '3/1 1/0 2/0 2/1 1/1',
@@ -38,7 +38,7 @@ test('new codes reach every cause on every host about equally often', () => {
   for (const { length } of groups.values()) expect(length).toBeGreaterThan(150);
 });
 
-test('a new code avoids resolved causes while any other is left', () => {
+test('a new code avoids causes that the reader has resolved, until none are left', () => {
   const random = randomFrom(2);
   const causes = (avoid: number[]) =>
     new Set(Array.from({ length: 40 }, () => causeNumberOf(makeAttemptCode(3, random, avoid))));
@@ -51,7 +51,7 @@ test.each(['', '3k7f2', '3k7f2qq', '0k7f2q', '4k7f2q', '3K7F2Q', '3k7f2/'])(
   (code) => expect(isAttemptCode(code, 3)).toBe(false),
 );
 
-test('the command line fills in what the name leaves out, and explains a wrong one', () => {
+test('the command line completes a partial incident name, and explains a wrong one', () => {
   const choose = (name: string): string => {
     const chosen = chooseIncident(name, 'quorate lab');
     return typeof chosen === 'string' ? chosen : chosen.words.id;

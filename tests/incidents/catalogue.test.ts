@@ -22,7 +22,7 @@ test('every file of the catalogue loads, with at least 24 incidents and 55 cause
   expect(causes.length).toBeGreaterThanOrEqual(55);
 });
 
-test('at least five are highly available, with both stacked and external etcd', () => {
+test('at least five incidents use HA clusters, covering stacked and external etcd', () => {
   const available = listIncidents().filter(({ controlPlaneNodes }) => controlPlaneNodes >= 3);
   expect(available.length).toBeGreaterThanOrEqual(5);
   expect(new Set(available.map(({ etcdHosts }) => etcdHosts))).toEqual(new Set([0, 3]));

@@ -107,7 +107,7 @@ test('a slow device gets progress reports throughout the setup, then gets the br
   expect(setup.filter((type) => type === 'loading').length).toBeGreaterThan(10);
 });
 
-describe('every incident refuses', () => {
+describe('an incident’s check', () => {
   const patch = (target: string, spec: string): string =>
     `kubectl patch ${target} -p 'spec: {template: {spec: ${spec}}}'`;
   const taint = 'kubectl taint node cp-1 node-role.kubernetes.io/control-plane:NoSchedule';
@@ -127,7 +127,7 @@ describe('every incident refuses', () => {
     ],
   ];
 
-  test('each standard shortcut, and passes once it is undone', async () => {
+  test('rejects each standard shortcut, and passes once the shortcut is undone', async () => {
     expect(shortcuts).toHaveLength(standardShortcuts.length);
     const attempt = await open();
     attempt.apply([FIX]);

@@ -23,7 +23,7 @@ export function proveCause(incident: NamedIncident, index: number): void {
       test('shows its symptom and evidence, stays broken, and the fix passes', async () =>
         proveReferenceFix(await open(host)));
       for (const [at, { verdict }] of wrongFixes.entries()) {
-        test(`wrong fix ${at + 1} is ${verdict}`, async () => {
+        test(`wrong fix number ${at + 1} is ${verdict}`, async () => {
           const attempt = await open(host + 1);
           const { run, says = '' } = attempt.run.scenario.cause.wrongFixes[at]!;
           attempt.apply(run);
@@ -33,7 +33,7 @@ export function proveCause(incident: NamedIncident, index: number): void {
         });
       }
       for (const at of otherFixes.keys()) {
-        test(`other fix ${at + 1} passes`, async () => {
+        test(`alternative fix number ${at + 1} passes the check`, async () => {
           const attempt = await open(host + 1 + at);
           attempt.apply(attempt.run.scenario.cause.otherFixes![at]!);
           expect(attempt.check()).toMatch(/^passed: /);

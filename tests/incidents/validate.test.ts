@@ -28,6 +28,6 @@ test.each([
   [withCause({ hosts: 'worker-1' }), '`hosts` must be a list'],
   [withCause({ view: 'workload' }), "`view` can't be 'workload'"],
   [withCause({ otherFixes: ['one line'] }), 'each entry of `otherFixes` must be a list'],
-])('mistake %# in an incident is reported', (change, problem) => {
+])('validation reports the mistake in sample incident number %#', (change, problem) => {
   expect(findProblem({ ...valid, ...change } as Incident)).toContain(problem);
 });

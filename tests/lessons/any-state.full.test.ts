@@ -25,13 +25,13 @@ const WRITEBACK_US = 30 * SECOND;
  * *Solve this step* must work whatever the reader did before, both in a fresh cluster (as after a
  * reload) and in a broken one. It must also keep the reader's own objects.
  */
-describe.each(selectedLessons)('$words.id', (lesson) => {
+describe.each(selectedLessons)('the lab $words.id', (lesson) => {
   const ids = lesson.words.steps.map(({ id }) => id);
 
   // lessons.test.ts covers the last step, as opened from its link.
   const chosen = ids.slice(0, -1).filter((_, at) => isDeep || at % 4 === 1);
 
-  test.each(chosen)('%s is solved in a new cluster', async (id) => {
+  test.each(chosen)('can solve step %s in a new cluster', async (id) => {
     const passed = lesson.needs?.[id] ?? ids.slice(0, ids.indexOf(id));
     const session = await openSession({ lesson, passed });
     playStep(session, id);
@@ -43,25 +43,30 @@ describe.each(selectedLessons)('$words.id', (lesson) => {
     test('passes no step without its essential action', () => expectActionsNeeded(lesson, actions));
   }
 
-  test.each(seedsOf(lesson.words.id))('is solved in a broken cluster: %s', async (seed) => {
-    const session = await openSession({ lesson });
-    let key: string | undefined;
-    for (const [at, id] of ids.entries()) {
-      key ??= createOwnObject(session);
-      const actions = Object.entries(pickDisturbances(session, `${seed} ${id}`));
-      const [name, action] = actions[(hash(seed) + at * 7) % actions.length]!;
-      if (name === 'off' && usesKubeadm(lesson.topology))
-        session.advance(session.nowUs + WRITEBACK_US, Number.MAX_SAFE_INTEGER);
-      applyAction(session, action);
-      session.advance(session.nowUs + SETTLE_US, Number.MAX_SAFE_INTEGER);
-      playStep(session, id);
-      const reason = explainUnpassedStep(session, id);
-      expect(reason && `After ${name}, ${JSON.stringify(action)}: ${reason}`).toBe('');
-    }
-    const members = [...session.cluster.machines.values()].flatMap((one) => viewMember(one) ?? []);
-    expect(members.some((member) => member.has(key ?? 'nothing'))).toBe(true);
-    expect(session.cluster.kernel.panics).toEqual([]);
-  });
+  test.each(seedsOf(lesson.words.id))(
+    'can be solved in a cluster broken with the seed %s',
+    async (seed) => {
+      const session = await openSession({ lesson });
+      let key: string | undefined;
+      for (const [at, id] of ids.entries()) {
+        key ??= createOwnObject(session);
+        const actions = Object.entries(pickDisturbances(session, `${seed} ${id}`));
+        const [name, action] = actions[(hash(seed) + at * 7) % actions.length]!;
+        if (name === 'off' && usesKubeadm(lesson.topology))
+          session.advance(session.nowUs + WRITEBACK_US, Number.MAX_SAFE_INTEGER);
+        applyAction(session, action);
+        session.advance(session.nowUs + SETTLE_US, Number.MAX_SAFE_INTEGER);
+        playStep(session, id);
+        const reason = explainUnpassedStep(session, id);
+        expect(reason && `After ${name}, ${JSON.stringify(action)}: ${reason}`).toBe('');
+      }
+      const members = [...session.cluster.machines.values()].flatMap(
+        (one) => viewMember(one) ?? [],
+      );
+      expect(members.some((member) => member.has(key ?? 'nothing'))).toBe(true);
+      expect(session.cluster.kernel.panics).toEqual([]);
+    },
+  );
 });
 
 /**

@@ -12,12 +12,15 @@ const chapters = readdirSync('content', { recursive: true, encoding: 'utf8' })
   .map((file) => ({ file, text: readFileSync(`content/${file}`, 'utf8') }))
   .filter(({ text }) => /^lab: (?!playground\b)/m.test(text));
 
-test.each(chapters)('$file has at most four commands between decisions', ({ file, text }) => {
-  expect(readClickRuns(text).filter(({ length }) => length > CLICKS_MAX)).toEqual([]);
-  const goals = text.match(/<Try\b.*?<\/Try>/gs) ?? [];
-  const sizes = goals.map((goal) => ({ goal, size: readChapter(file, goal).actions.length }));
-  expect(sizes.filter(({ size }) => size === 0 || size > FOLDED_MAX)).toEqual([]);
-});
+test.each(chapters)(
+  '$file asks the reader to decide something at least every four commands',
+  ({ file, text }) => {
+    expect(readClickRuns(text).filter(({ length }) => length > CLICKS_MAX)).toEqual([]);
+    const goals = text.match(/<Try\b.*?<\/Try>/gs) ?? [];
+    const sizes = goals.map((goal) => ({ goal, size: readChapter(file, goal).actions.length }));
+    expect(sizes.filter(({ size }) => size === 0 || size > FOLDED_MAX)).toEqual([]);
+  },
+);
 
 test('a prediction or a goal ends a run of commands, but prose and headings do not', () => {
   const run = '<Run command="ls" />\n';

@@ -19,7 +19,7 @@ const chapters = readChapters()
   .map((chapter, at) => ({ ...chapter, pauses: isDeep ? [0, 20] : [(at % 2) * 20] }))
   .filter(({ lab }) => isSelected(lab));
 
-describe.each(chapters)('$name', ({ name, lab, actions, pauses }) => {
+describe.each(chapters)('the chapter $name', ({ name, lab, actions, pauses }) => {
   test.each(pauses)('behaves as its text says, with pauses of %i s', async (pauseS) => {
     const session = await openSession({ lesson: findLesson(lab)! });
     expect(followText(session, actions, pauseS).join('\n')).toBe('');

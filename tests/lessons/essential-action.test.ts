@@ -4,7 +4,7 @@ import { essentialActions, leaveOut } from './essential-action.ts';
 
 const inDepth = lessons.filter(({ words }) => !words.id.startsWith('essentials'));
 
-describe.each(inDepth)('$words.id', ({ needs = {}, words: { id: lesson, steps } }) => {
+describe.each(inDepth)('the lab $words.id', ({ needs = {}, words: { id: lesson, steps } }) => {
   const ids = steps.map(({ id }) => id);
 
   test('names an essential action in the solution of every step', () => {
@@ -23,7 +23,7 @@ describe.each(inDepth)('$words.id', ({ needs = {}, words: { id: lesson, steps } 
   });
 });
 
-test('leaving out an action keeps the other commands of its line', () => {
+test('leaving out an action keeps the other commands on the same line', () => {
   const solution = [
     "ssh a 'stop; rm x'; sleep 5",
     'for n in 1 2; do rm $n; done',

@@ -35,7 +35,7 @@ const PRINTS: Readonly<Record<string, RegExp>> = {
   'stacked/leader-election/3': /manager +cp-[23]_/,
 };
 
-describe.each(labs)('$words.id', (lesson) => {
+describe.each(labs)('the lab $words.id', (lesson) => {
   test('ticks off each task when it is done, and not before', async () => {
     const session = await openSession({ lesson });
     const name = lesson.words.id.replace('essentials-', '');
@@ -78,7 +78,7 @@ test.each(chapters)('$name has a page for each step of its labs, in order', ({ t
   expect(text.match(/^## /gm)).toHaveLength(text.match(/<StepperPage\b/g)!.length);
 });
 
-test('the commands are everyday ones', () => {
+test('the tasks use only everyday commands', () => {
   const tasks = labs.flatMap(({ words }) => words.steps.flatMap((step) => step.tasks ?? []));
   const commands = tasks.flatMap(({ command }) => command ?? []);
   expect(commands.filter((line) => /[|;$]|jsonpath|sleep|\bmv\b/.test(line))).toEqual([]);
@@ -92,9 +92,12 @@ test.each([
   [4, 2, false, 'the quorum is 3'],
   [5, 0, true, '2 more can fail'],
   [7, 3, true, '4 of 7 up'],
-])('the quorum control, with %i members and %i failed', (members, failed, hasQuorum, text) => {
-  expect(describeQuorum(members, failed)).toEqual({
-    hasQuorum,
-    text: expect.stringContaining(text),
-  });
-});
+])(
+  'the quorum control describes a cluster of %i members with %i failed',
+  (members, failed, hasQuorum, text) => {
+    expect(describeQuorum(members, failed)).toEqual({
+      hasQuorum,
+      text: expect.stringContaining(text),
+    });
+  },
+);

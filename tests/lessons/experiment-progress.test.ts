@@ -6,13 +6,13 @@ import {
 
 const experiment = ['Power off cp-2', "ssh cp-1 'date'; sleep 20; kubectl get nodes"];
 
-test('an experiment can be typed in other lines, with other waits and quotes', () => {
+test('an experiment still counts if typed with other line breaks, waits or quotes', () => {
   const progress = new ExperimentProgress(experiment);
   const actions = ['Power off cp-2', 'ssh cp-1  date', 'sleep 30', 'ls && kubectl get nodes'];
   expect(actions.map((action) => progress.add(action))).toEqual([false, false, false, true]);
 });
 
-test('its last command alone doesn’t finish it', () => {
+test('running only an experiment’s last command doesn’t finish it', () => {
   expect(new ExperimentProgress(experiment).add('kubectl get nodes')).toBe(false);
 });
 
@@ -36,6 +36,9 @@ test.each([
   [1, 'Error from server (Forbidden)', 'Forbidden', true],
   [1, 'error: context "kim" does not exist', 'Forbidden', false],
   [0, 'No resources found', 'Forbidden', false],
-])('exit code %i with %j, where fails is %j: %s', (code, output, fails, isExpected) => {
-  expect(isExpectedOutcome({ code, output }, fails)).toBe(isExpected);
-});
+])(
+  'exit code %i and output %j match the expected failure %j: %s',
+  (code, output, fails, isExpected) => {
+    expect(isExpectedOutcome({ code, output }, fails)).toBe(isExpected);
+  },
+);

@@ -35,7 +35,7 @@ function subjectsOf({ topology, words }: Lesson, stepIndex: number): string[] {
   return [...hosts, ...objects, ...applied, ...programs, ...PREINSTALLED];
 }
 
-describe.each(kubernetesLessons)('$words.id', (lesson) => {
+describe.each(kubernetesLessons)('in the lab $words.id', (lesson) => {
   test('every step opens a view and highlights one or two things in its cluster', () => {
     for (const [index, { id, view, highlight = [] }] of lesson.words.steps.entries()) {
       expect(view, id).toBeDefined();

@@ -13,7 +13,7 @@ const chapters = readChapters();
  * Every lab is a test: no step is passed when it opens, and each printed solution passes its own
  * step but no later one.
  */
-describe.each(selectedLessons)('$words.id', (lesson) => {
+describe.each(selectedLessons)('the lab $words.id', (lesson) => {
   const { steps } = lesson.words;
 
   test('has exactly one check for each step', () => {
@@ -32,7 +32,7 @@ describe.each(selectedLessons)('$words.id', (lesson) => {
     expect(faults.join('\n')).toBe('');
   });
 
-  test('leaves “Your turn” to the step card, which adds it to the title', () => {
+  test('has no step title starting with “Your turn”, which the step card adds', () => {
     expect(steps.map(({ title }) => title).filter((one) => /^Your turn/i.test(one))).toEqual([]);
   });
 

@@ -29,7 +29,7 @@ test('a new chapter has no placeholder left, and its imports resolve', () => {
   }
 });
 
-test('its text completes the guided step, and leaves “Your turn” to the reader', async () => {
+test('a new chapter’s commands pass the guided step, but not “Your turn”', async () => {
   const session = await openSession({ lesson });
   const { actions } = readChapter('node-health.mdx', files.get('content/node-health.mdx')!);
   expect(followText(session, actions, 0)).toEqual([]);
@@ -38,7 +38,7 @@ test('its text completes the guided step, and leaves “Your turn” to the read
   expect(attempt(session, 'your-turn', lesson.words.steps[1]!.solution)).toBeUndefined();
 });
 
-test('it can’t take the name of a page or a lab', () => {
+test('a new chapter can’t reuse the name of a page or a lab', () => {
   for (const name of ['quorum', 'glossary', 'reference', 'balancer-pair', 'team']) {
     expect(checkCourseName(name), name).toContain('Choose another name');
   }
@@ -57,7 +57,7 @@ test.each([
   ['/essentials/high-availability/', 'labs/lessons/essentials-single-node/released'],
   ['/reference/etcd/', 'tests/tidy'],
   ['/#storage', 'tests/tidy'],
-])('%s is recorded in %s', (address, folder) => {
+])('the address %s is recorded under %s', (address, folder) => {
   expect(fileOfAddress(address, 'addresses.txt')).toBe(`${folder}/addresses.txt`);
 });
 

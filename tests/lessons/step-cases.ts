@@ -83,7 +83,7 @@ export function testSolveAfter(lesson: Lesson, cases: readonly StepCase[]): void
  */
 export function testMistakes(lesson: Lesson, cases: readonly Mistake[]): void {
   for (const one of cases) {
-    test(`step ${one.step} explains and repairs: ${one.command}`, async () => {
+    test(`step ${one.step} explains and repairs the mistake in: ${one.command}`, async () => {
       const session = await openAfter(lesson, one.step, one.command);
       expect(adviceOf(session)).toContain(one.advice);
       playStep(session, one.step);

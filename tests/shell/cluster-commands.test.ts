@@ -59,7 +59,7 @@ describe('on a control plane node', () => {
     ['scp worker-1:none .', /^scp: none: No such file or directory$/],
     ['scp d/e/f worker-1:/no/such', /^scp: dest open "\/no\/such": No such file or directory$/],
     ['scp d/e/f nohost:; echo $?', /Could not resolve hostname.*\nscp: Connection closed\n255$/],
-  ])('%s', (line, expected) => {
+  ])('`%s` prints the expected output', (line, expected) => {
     expect(run(line)).toMatch(expected);
   });
 

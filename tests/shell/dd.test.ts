@@ -28,7 +28,7 @@ test.each([
   ['if=/dev/zero of=endless', 'this lab only supports'],
   ['if=/dev/zero of=huge bs=1G count=100', "error writing 'huge': No space left on device"],
   ['if=/dev/zero of=/nope/x count=1', "failed to open '/nope/x': No such file or directory"],
-])('dd %s fails', (operands, message) => {
+])('dd %s fails with an explanation', (operands, message) => {
   const { code, err } = runBash(`dd ${operands}`);
   expect(err).toContain(message);
   expect(code).toBe(1);

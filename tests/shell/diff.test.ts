@@ -28,7 +28,7 @@ test('compares two directories', () => {
   );
 });
 
-test('the changes turn the old text into the new one, and none is a no-op', () => {
+test('applying the diff turns the old text into the new, and no change is empty', () => {
   const lines = fc.array(fc.constantFrom('a', 'b', 'c', 'd'), { maxLength: 12 });
   fc.assert(
     fc.property(lines, lines, (old, next) => {

@@ -57,11 +57,14 @@ const limits = {
   'Earlier runs': BRANCHES_KEPT,
 };
 
-test.each(Object.entries(limits))('the limits page matches the code: %s', (label, limit) => {
-  const row = page.split('\n').find((line) => line.startsWith(`| ${label}`));
-  const cell = row?.split('|')[2] ?? '';
-  expect(parseInt(cell.replaceAll(',', '')) * (cell.includes('MiB') ? sizes.MIB : 1)).toBe(limit);
-});
+test.each(Object.entries(limits))(
+  'the limits page gives the same value as the code for "%s"',
+  (label, limit) => {
+    const row = page.split('\n').find((line) => line.startsWith(`| ${label}`));
+    const cell = row?.split('|')[2] ?? '';
+    expect(parseInt(cell.replaceAll(',', '')) * (cell.includes('MiB') ? sizes.MIB : 1)).toBe(limit);
+  },
+);
 
 test('the limits page states the slowdown', () => {
   expect(page).toContain(`${cpu.SLOWDOWN} times slower`);

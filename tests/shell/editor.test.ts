@@ -7,7 +7,7 @@ const [UP, DOWN, RIGHT, LEFT] = ['\u001b[A', '\u001b[B', '\u001b[C', '\u001b[D']
 const [HOME, END, DELETE] = ['\u001b[H', '\u001b[F', '\u001b[3~'];
 const ctrl = (letter: string): string => String.fromCharCode(letter.charCodeAt(0) - 64);
 
-describe('keys', () => {
+describe('the line editor', () => {
   it.each([
     ['typing', 'abc', 'abc|'],
     ['cursor keys', `abc${LEFT}${LEFT}X${RIGHT}Y`, 'aXbY|c'],
@@ -40,7 +40,7 @@ describe('keys', () => {
     ['wide characters', `你好x${LEFT}${LEFT}a\u007f\u007f`, '|好x'],
     ['a combining mark goes with its letter', `e\u0301x${LEFT}\u007f`, '|x'],
     ['emoji', `😀b${LEFT}${LEFT}a`, 'a|😀b'],
-  ])('%s', (_, keys, expected) => {
+  ])('handles %s', (_, keys, expected) => {
     const terminal = new TestTerminal().type(keys);
     const at = expected.indexOf('|');
     expect(terminal.lastLine).toBe((P + expected.replace('|', '')).trimEnd());
@@ -74,7 +74,7 @@ describe('keys', () => {
 });
 
 describe('history', () => {
-  it('Up and Down move through it, and restore the unfinished line', () => {
+  it('is browsed with Up and Down, which restores the unfinished line', () => {
     const terminal = new TestTerminal().type('echo one\necho two\nbegun');
     expect(terminal.type(UP).lastLine).toBe(`${P}echo two`);
     expect(terminal.type(UP).lastLine).toBe(`${P}echo one`);
@@ -174,7 +174,7 @@ describe('multi-line input', () => {
     ['a here-document', 'cat <<E\none\ntwo\nE\n', 'one\ntwo'],
     ['a function', 'f() {\necho in f\n}\nf\n', 'in f'],
     ['a substitution', 'echo $(\necho x\n)\n', 'x'],
-  ])('%s', (_, keys, expected) => {
+  ])('continues on the next line after %s', (_, keys, expected) => {
     const terminal = new TestTerminal().type(keys);
     expect(terminal.text).toMatch(/^> /m);
     expect(terminal.text.endsWith(`\n${expected}\n${P.trimEnd()}`)).toBe(true);

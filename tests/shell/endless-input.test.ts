@@ -10,7 +10,7 @@ test.each([
   ['read', 'read a < /dev/zero', '4Mi'],
   ['xargs', 'xargs < /dev/zero', '4Mi'],
   ['substitution', 'a=$(yes 0123456789)', '4Mi'],
-])('%s of endless input runs into a memory limit', (name, line, memory) => {
+])('%s with endless input hits the container’s memory limit', (name, line, memory) => {
   const resources = { limits: { memory } };
   run(name, { command: ['sh', '-c', line], resources }, { restartPolicy: 'Never' });
   expect(type(`sleep 5; kubectl get pod ${name}`)).toContain('OOMKilled');

@@ -22,7 +22,7 @@ it.each([
   ['a {{- /* nothing */ -}} b {{- "c" }}', 'abc'],
   ['{{range .none}}x{{else}}none{{end}}', 'none'],
   ['{{"aGk=" | base64decode}} {{not .none}} {{and 1 .none}}', 'hi true <no value>'],
-])('%s', (template, text) => {
+])('renders the template %s', (template, text) => {
   expect(fillTemplate(template, list)).toBe(text);
 });
 

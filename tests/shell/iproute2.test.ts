@@ -103,7 +103,7 @@ test.each([
   ['ip addr add 10.7.0.1/32 dev nope', 'Cannot find device "nope"', 1],
   ['ip route show dev nope', 'Cannot find device "nope"', 1],
   ['ip route add default', 'ip: "ip route add" is not modelled in this lab', 255],
-])('%s', (line, err, code) => {
+])('`%s` fails with an error message', (line, err, code) => {
   expect(runBash(line)).toEqual({ out: '', err: `${err}\n`, code });
 });
 

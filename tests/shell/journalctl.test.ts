@@ -22,7 +22,7 @@ test.each([
   ['--priority=notice', EXITED + RESULT + FAILED],
   ['-p notice..warning', EXITED + RESULT],
   ['-p info..info', 'Starting job.service...\nE1102 broken\n'],
-])('journalctl %s', (options, out) => {
+])('journalctl %s prints only the matching entries', (options, out) => {
   expect(journalOfFailure(options)).toBe(out);
 });
 

@@ -22,7 +22,7 @@ const cases: readonly (readonly [filter: string, input: string, output: string])
   ['[.[].a?]', '[1,{"a":2}]', '[2]'],
 ];
 
-test.each(cases)('jq %j', (filter, input, output) => {
+test.each(cases)('the filter %j gives the same output as jq 1.6', (filter, input, output) => {
   const machine = makeMachine();
   machine.addPrograms(toolbox.programs);
   expect(runBash(`echo '${input}' | jq -c '${filter}'`, machine).out).toBe(`${output}\n`);

@@ -22,7 +22,7 @@ describe('less', () => {
     expect(lines[23]).toContain(status);
   });
 
-  it('pages endless input and gives the terminal back', () => {
+  it('pages endless input, and restores the terminal on exit', () => {
     const terminal = open('yes | less');
     expect(terminal.text).toMatch(/^y\ny\n/);
     expect(terminal.type('q').wait(1).lastLine).toBe('root@box:~#');

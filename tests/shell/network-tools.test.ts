@@ -19,12 +19,15 @@ function readRecording(name: string) {
   }));
 }
 
-describe.each(['iptables', 'tc'])('%s', (name) => {
+describe.each(['iptables', 'tc'])('the simulated %s', (name) => {
   const machine = makeMachine();
-  test.each(readRecording(name))('$line', ({ line, printed, code }) => {
-    const result = run(line, machine);
-    expect({ printed: result.out + result.err, code: result.code }).toEqual({ printed, code });
-  });
+  test.each(readRecording(name))(
+    'matches the recorded output of $line',
+    ({ line, printed, code }) => {
+      const result = run(line, machine);
+      expect({ printed: result.out + result.err, code: result.code }).toEqual({ printed, code });
+    },
+  );
 });
 
 test('tc adds, changes and deletes a netem qdisc', () => {
@@ -54,7 +57,7 @@ test.each([
   ['fallocate -l 1K a b', 'unexpected number of arguments'],
   ['fallocate -l 1 /nope/x', 'cannot open /nope/x: No such file or directory'],
   ['fallocate -l 1 /tmp', 'cannot open /tmp: Is a directory'],
-])('%s', (line, why) => {
+])('`%s` fails with an error message', (line, why) => {
   expect(run(line)).toEqual({ out: '', err: `fallocate: ${why}\n`, code: 1 });
 });
 
@@ -93,7 +96,7 @@ describe('iptables rules', () => {
     expect(out).not.toContain('DROP');
   });
 
-  test('can admit replies without admitting new connections', () => {
+  test('can accept replies without accepting new connections', () => {
     const machine = makeMachine();
     run(
       'iptables -P INPUT DROP; iptables -A INPUT -m state --state ESTABLISHED -j ACCEPT',
@@ -109,7 +112,7 @@ describe('iptables rules', () => {
     ['-A INPUT -m conntrack --ctstate OLD -j DROP', 'Bad ctstate "OLD"'],
     ['-A INPUT -m limit -m tcp -j DROP', '-m limit is not modelled'],
     ['-R INPUT 1 -j DROP', 'Index of replacement too big'],
-  ])('refuse %s', (words, error) => {
+  ])('are rejected if invalid: %s', (words, error) => {
     expect(run(`iptables ${words}`).err).toContain(error);
   });
 });

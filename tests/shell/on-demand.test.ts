@@ -10,7 +10,7 @@ it('lists every Linux tool and completion before its code is loaded', () => {
   expect([...toolbox.completions.keys()]).toEqual(expect.arrayContaining([...completions.keys()]));
 });
 
-it("keeps kubectl's boot commands together with their subcommands", () => {
+it('the kubectl commands needed at boot load together with their subcommands', () => {
   const hidden = commands
     .filter((command) => !bootCommands.includes(command))
     .filter(({ name }) => bootCommands.some((parent) => name.startsWith(`${parent.name} `)));

@@ -17,7 +17,7 @@ beforeAll(() => {
     ${SIGN} -CAkey ca.key -CAcreateserial -days 1 -out kim.crt`);
 });
 
-test('a CA signs a request for the days asked', () => {
+test('a CA signs a request for the given number of days', () => {
   expect(say('ls -l kim.key')).toMatch(/^-rw------- /);
   expect(say('openssl req -in kim.csr -noout -subject')).toBe('subject=O = dev, CN = kim\n');
   expect(say('openssl req -in kim.csr -noout -text')).toContain(' DNS:a\n');
@@ -33,7 +33,7 @@ test.each([
   ['', 'No extensions in certificate'],
   ['-copy_extensions copy', '    DNS:a'],
   ['-extfile <(echo subjectAltName = DNS:b, IP:10.0.0.1)', '    DNS:b, IP Address:10.0.0.1'],
-])('SANs when signing with "%s"', (options, last) => {
+])('signing with the options "%s" gives the expected SANs', (options, last) => {
   const text = say(`${SIGN} -CAkey ca.key ${options} -noout -ext subjectAltName`);
   expect(text.trimEnd().split('\n').at(-1)).toBe(last);
 });
@@ -68,7 +68,7 @@ test.each([
   ['openssl x509 -in kim.crt -checkend x', `x509: Can't parse "x" as a number`],
   ['openssl s_client -connect 127.0.0.1:1', 'connect:errno=111'],
   ['openssl ca', 'this lab supports only'],
-])('%s fails', (line, error) => {
+])('`%s` fails with an error message', (line, error) => {
   expect(say(`${line}; echo $?`)).toMatch(/\n1\n$/);
   expect(say(line)).toContain(error);
 });

@@ -10,7 +10,7 @@ test.each([
   ['exec 3< <(echo a); cat <&3', 'a\n'],
   ['cat <(cat <(echo a)) & wait', 'a\n'],
   ['jq .a <(echo \'{"a":1}\'); grep -c . <(seq 2); awk 1 <(echo c)', '1\n2\nc\n'],
-])('%s', (line, out) => {
+])('process substitution works in `%s`', (line, out) => {
   expect(runBash(line)).toEqual({ out, err: '', code: 0 });
 });
 

@@ -8,7 +8,7 @@ test.each([
   'ps -C sleep --noheading',
   'ps --no-header --pid $!',
   'ps --no-header --ppid=$$ | grep sleep',
-])('%s | wc -l', (line) => {
+])('`%s` prints one line for one process', (line) => {
   expect(runBash(`sleep 9 & ${line} | wc -l`)).toMatchObject({ out: '1\n', err: '' });
 });
 
@@ -22,7 +22,7 @@ test.each([
   ['--sort -pid', '879'],
   ['--sort=etime', '879'],
   ['--sort=-%mem,-args', '987'],
-])('ps %s', (option, order) => {
+])('ps %s lists processes in the requested order', (option, order) => {
   const start = 'for n in 9 7 8; do sleep $n & sleep 1; done';
   expect(runBash(`${start}; ps -C sleep -o args= ${option} | tr -dc 0-9`).out).toBe(order);
 });

@@ -10,10 +10,10 @@ const files = Object.fromEntries(
 );
 
 for (const name of readdirSync(folder)) {
-  describe(`matches the real programs: ${name}`, () => {
+  describe(`the recording ${name}`, () => {
     const cases = parseRecording(readFileSync(join(folder, name), 'utf8'));
-    it('has cases', () => expect(cases.length).toBeGreaterThan(10));
-    it.each(cases)('$line', ({ line, out, err, code }) => {
+    it('has more than ten cases', () => expect(cases.length).toBeGreaterThan(10));
+    it.each(cases)('is matched by the lab for $line', ({ line, out, err, code }) => {
       expect(runBash(line, makeMachine(files))).toEqual({ out, err, code });
     });
   });

@@ -50,7 +50,7 @@ function expectSameMatches(source: string, flags: string, text: string): void {
   );
 }
 
-describe('the engine', () => {
+describe('the regex engine', () => {
   it("finds the same matches and groups as JavaScript's", () => {
     const texts = fc.string({ unit: fc.constantFrom(...'aaabbAÉé1 -]\n\r\u00a0'), maxLength: 8 });
     fc.assert(
@@ -91,7 +91,7 @@ describe('the engine', () => {
     expect(new Regex('oomkilled|evicted|crashloop', 'iu').test(line)).toBe(true);
   });
 
-  it('bounds a series of matches that each read to the end', () => {
+  it('hits its step limit when many matches each scan to the end of the text', () => {
     expect(() => new Regex('a*b|a', 'u').replace('a'.repeat(100_000), () => '')).toThrow(
       '10,000,000 steps',
     );
@@ -123,7 +123,7 @@ function runCold(line: string): { out: string; requested: string[] } {
   return { out: out.text.trim(), requested };
 }
 
-describe('programs', () => {
+describe('programs that use regular expressions', () => {
   it.each([
     ['grep -cE "$re" f', '0'],
     ['grep -cwE "$re" f', '0'],
@@ -139,11 +139,11 @@ describe('programs', () => {
     [`pgrep -cf "$re"; : ${TEXT}`, '0'],
     ['killall -qr "$re"; echo $?', '1'],
     [String.raw`man -k '\(.*\)*@@' 2>/dev/null; echo $?`, '16'],
-  ])('load the engine and finish: %s', (line, out) => {
+  ])('load the engine on demand and finish: %s', (line, out) => {
     expect(runCold(line)).toEqual({ out, requested: ['regex'] });
   });
 
-  it("don't load it for globs, or without a pattern", () => {
+  it('don’t load the engine for globs, or without a pattern', () => {
     expect(runCold('echo *; jq -n 1; expr 1 + 1; journalctl >/dev/null')).toEqual({
       out: 'f\n1\n2',
       requested: [],
@@ -154,7 +154,7 @@ describe('programs', () => {
     [String.raw`echo 'it is is so' | sed 's/\<\(\w*\) \1\>/\1/'`, 'it is so\n'],
     [String.raw`echo 'a=1 port=80;' | grep -oP '(?<=port=)\d+(?=;)'`, '80\n'],
     [`printf '%2000s' | grep -cE '^ {2000}$'`, '1\n'],
-  ])('support what RE2 lacks: %s', (line, out) => {
+  ])('support features that RE2 lacks: %s', (line, out) => {
     expect(runBash(line)).toEqual({ out, err: '', code: 0 });
   });
 

@@ -49,7 +49,7 @@ test.each([
   [`jq -n '[range(99) | "a" * 9e6]'`, '2,000,000 work units'],
   ["jq -n 'reduce range(999) as $i (1; [.])'", '200 levels'],
   ["expr $(printf '( %.0s' {1..30000})", "the browser's call stack"],
-])('%s names its limit and the shell survives', (line, limit) => {
+])('`%s` reports the limit that it hit, and the shell survives', (line, limit) => {
   const terminal = openTerminal().type(`kept=42; ${line}\n`).wait(60);
   expect(terminal.text).toContain(`(lab limit: ${limit})`);
   expect(terminal.type('echo $kept\n').text).toMatch(/^42$/m);
@@ -75,7 +75,7 @@ test.each([
   ["x=$(printf 'a%.0s' {1..99}); [[ $x == *a*a*a*a*a*a*a*a*a*a*b ]]; echo $?", '1'],
   ["x=$(printf 'a%.0s' {1..99}); [[ $x == +(+(a))b ]]; echo $?", '1'],
   ['x=a.b.c; echo ${x%.*} ${x##*.} ${x//[ab]/-} ${x/.*/!} ${x/%?/z}', 'a.b c -.-.c a! a.b.z'],
-])('%s gives the whole result', (line, out) => {
+])('`%s` stays within the limits and gives its full result', (line, out) => {
   expect(runBash(line)).toEqual({ out: `${out}\n`, err: '', code: 0 });
 });
 

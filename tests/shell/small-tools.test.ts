@@ -5,7 +5,7 @@ import { makeMachine, runBash } from './run.ts';
 
 const ABC = 'ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad';
 
-describe('command lines', () => {
+describe('in a command line', () => {
   it.each([
     ['braces without a sequence stay', 'echo x={.a..b.c} {1..b}', 'x={.a..b.c} {1..b}\n', 0],
     ['other braces in the word still expand', 'echo {.a..b}{1..2}', '{.a..b}1 {.a..b}2\n', 0],
@@ -73,7 +73,7 @@ describe('command lines', () => {
     ["curl 'http://[::1]:80/'", 'curl: (7) Failed to connect to ::1 port 80'],
     ['ln -s a b', 'ln is not part of this lab'],
     ['getent services', 'services is not part of this lab'],
-  ])('%s says what is missing', (line, message) => {
+  ])('`%s` fails with an explanation', (line, message) => {
     expect(runBash(line).err).toContain(message);
   });
 });
@@ -88,7 +88,7 @@ describe('flags before a subcommand', () => {
     ['-ovalue run', 'run'],
     ['--other run', undefined],
     ['-- run', undefined],
-  ])('%s names %s', (line, name) => {
+  ])('are skipped, so that the subcommand in "%s" is %s', (line, name) => {
     expect(takeWord(line.split(' '), [flag('known', 'bool', 'false', '', 'k')])).toBe(name);
   });
 });

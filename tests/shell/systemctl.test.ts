@@ -21,7 +21,7 @@ test('start fails if a oneshot service does', () => {
   expect(run('Type=oneshot\nExecStart=/bin/sh -c "exit 1"', 'systemctl start job').code).toBe(1);
 });
 
-test('with RemainAfterExit, only restart runs it again', () => {
+test('with RemainAfterExit, a oneshot service reruns only on restart', () => {
   const { out } = run(
     `${oneshot}\nRemainAfterExit=yes`,
     'for verb in start start restart; do systemctl $verb job; done; cat log; ' +

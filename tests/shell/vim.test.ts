@@ -59,7 +59,7 @@ it.each([
   ['replaces everywhere', 'a/a\nba\n', [':%s/a/x/g\n'], 'x/x\nbx\n'],
   ['copies and joins', 'a\nb\n', ['yyjp', 'kJ'], 'a\nb a\n'],
   ['goes to the ends', '1\n2\n3\n', ['Gx', 'ggx', '2GA!'], '\n2!\n\n'],
-])('%s', (_what, before, keys, after) => {
+])('the editor %s', (_what, before, keys, after) => {
   expect(edit(before, ...keys)).toBe(after);
 });
 

@@ -15,7 +15,7 @@ export function testSeeds(members: 3 | 5): void {
     for (let seed = from; seed < from + 2 * SEEDS_PER_TEST && seed <= SEEDS; seed += 2) {
       seeds.push(String(seed));
     }
-    test(`${members} members: seeds ${seeds[0]}, ${seeds[1]} … ${seeds.at(-1)}`, () => {
+    test(`with ${members} members, for seeds ${seeds[0]}, ${seeds[1]} … ${seeds.at(-1)}`, () => {
       for (const seed of seeds) {
         const outcome = simulate({ seed });
         expect(outcome.violation, formatFailure(outcome)).toBeUndefined();

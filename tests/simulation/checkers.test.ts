@@ -136,7 +136,7 @@ test('flags a historical read with a wrong value or an unrequested compaction', 
 test.each([
   ['had expired by the previous leader’s clock', 1, undefined],
   ['had not', 2, 'leases never expire early'],
-])('a lease that expires soon after a renewal, and %s', (_what, before, rule) => {
+])('judges a lease that expires soon after a renewal, when it %s', (_what, before, rule) => {
   const checker = checkLeases();
   const seconds = (atUs: number, term: number) => ({ atUs: atUs * 1_000_000, term });
   checker.see?.({ ...seconds(5, 0), kind: 'role', from: 'etcd-2', what: 'leader@2' });

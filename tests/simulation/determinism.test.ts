@@ -50,7 +50,7 @@ function summary({ cluster, record }: Session) {
   return { hash: trace.hash, events: trace.count, steps, nowUs, record, panics };
 }
 
-describe('same seed and same inputs, same trace', () => {
+describe('the same seed and inputs give the same trace', () => {
   const first = playAtOnce(open());
   const expected = summary(first);
   const screen = first.takeOutput('workstation');

@@ -13,7 +13,7 @@ const SEARCH_MAX = 250;
 describe('the checkers catch a planted bug', () => {
   for (const planted of plantedBugs) {
     const { bug, plan, rule } = planted;
-    test(`${bug}, with ${plan ?? 'random faults'}: ${rule}`, () => {
+    test(`${bug} under ${plan ?? 'random faults'} violates "${rule}"`, () => {
       const found = search(planted);
       expect(found?.violation?.rule).toBe(rule);
       const report = formatFailure(found!);

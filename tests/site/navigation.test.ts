@@ -36,7 +36,7 @@ test('no two sections or links in the sidebar have the same label', () => {
   expect(labels.filter((label, at) => labels.indexOf(label) !== at)).toEqual([]);
 });
 
-test('Next leads through Essentials to the first incident, and from the overview on', () => {
+test('Next links lead from Essentials to an incident, and from the overview onward', () => {
   const chapters = ['control-plane', 'worker-nodes', 'high-availability', 'summary'];
   const order = [...chapters.map((name) => `/essentials/${name}/`), '/start/', '/wish/'];
   const next = order.map((address) => /href="([^"]+)" rel="next"/.exec(pages.get(address)!)?.[1]);
@@ -44,7 +44,7 @@ test('Next leads through Essentials to the first incident, and from the overview
   expect(next.slice(0, -1)).toEqual(expected.map((to) => expect.stringMatching(`${to}$`)));
 });
 
-test('the front page and the README give the same lengths', () => {
+test('the front page and the README give the same course lengths', () => {
   const [essentials, inDepth, practice] = capturesOf(
     pages.get('/')!,
     /class="length[^>]*>([^<]+)/g,

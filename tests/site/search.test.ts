@@ -68,7 +68,7 @@ async function search(query: string | null): Promise<Entry[]> {
   return Promise.all(results.map((result) => result.data()));
 }
 
-test.each(searches)('“%s” finds %s in the top three', async (query, page) => {
+test.each(searches)('a search for “%s” has %s in its top three results', async (query, page) => {
   const pages = (await search(query)).map((entry) => entry.raw_url);
   expect(pages.slice(0, 3), pages.join(' ')).toContain(page);
 });

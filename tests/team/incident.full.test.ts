@@ -13,7 +13,7 @@ function run(...args: string[]): { status: number | null; output: string } {
   return { status, output: stdout + stderr };
 }
 
-test('a new incident is one file that passes its test, and a mistake in it is named', () => {
+test('a generated incident passes its test, and a mistake in it is reported', () => {
   expect(run('scripts/new.mjs', 'incident', 'checkout-down').status).toBe(0);
   // Files that start with `_` or `.` must not be loaded as incidents.
   for (const name of ['_helper', '.backup']) {

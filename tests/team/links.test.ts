@@ -14,7 +14,7 @@ test('a broken link on a team’s page is reported with the page’s path', () =
   expect(checkTeamLinks(site)).toEqual([expect.stringMatching(/^\/team\/pager\/: .*run\.pdf/)]);
 });
 
-test("a broken link in the debrief of a team's incident is named", () => {
+test('a broken link in the debrief of a team’s incident is reported', () => {
   const site = mkdtempSync(join(tmpdir(), 'quorate-links-'));
   onTestFinished(() => rmSync(site, { recursive: true }));
   mkdirSync(`${site}/kubelet`);

@@ -7,11 +7,11 @@ import { readBase } from '../../scripts/site/site-base.mjs';
 describe('URLs and anchors are permanent', () => {
   const listed = readReleased('addresses.txt');
 
-  test('every listed one still resolves', () => {
+  test('every listed address still resolves', () => {
     expect(checkKept(listed, readPages())).toEqual([]);
   });
 
-  test('every one on the site is listed (npm run record adds new ones)', () => {
+  test('every address on the site is listed (npm run record adds new ones)', () => {
     const unlisted = addressesOf(readPages()).filter((address) => !listed.includes(address));
     expect(unlisted).toEqual([]);
   });

@@ -4,23 +4,23 @@ import { countPlaywright, countVitest, settle } from '../../scripts/testing/test
 const loaded = { status: 'failed', assertionResults: [{ status: 'failed' }] };
 const unloaded = { status: 'failed', assertionResults: [] };
 
-describe('the closing line counts', () => {
-  test('the totals that Vitest reports', () => {
+describe('the test run’s summary line', () => {
+  test('uses the totals that Vitest reports', () => {
     const report = { numPassedTests: 3, numFailedTests: 1, testResults: [loaded] };
     expect(countVitest(report)).toEqual({ passed: 3, failed: 1 });
   });
 
-  test('a file that could not be loaded as one failure', () => {
+  test('counts a file that could not be loaded as one failure', () => {
     const report = { numPassedTests: 3, numFailedTests: 1, testResults: [loaded, unloaded] };
     expect(countVitest(report)).toEqual({ passed: 3, failed: 2 });
   });
 
-  test('a flaky browser test as failed', () => {
+  test('counts a flaky browser test as failed', () => {
     const stats = { expected: 5, unexpected: 1, flaky: 1, skipped: 0 };
     expect(countPlaywright({ stats })).toEqual({ passed: 5, failed: 2 });
   });
 
-  test('a runner that crashed or ran no tests as one failure', () => {
+  test('counts a runner that crashed or ran no tests as one failure', () => {
     expect(settle({ passed: 4, failed: 0 }, 0)).toEqual({ passed: 4, failed: 0 });
     expect(settle({ passed: 4, failed: 2 }, 1)).toEqual({ passed: 4, failed: 2 });
     expect(settle({ passed: 4, failed: 0 }, 1)).toEqual({ passed: 4, failed: 1 });

@@ -93,14 +93,14 @@ const refused: [path: string, text: string, why: RegExp][] = [
   ['content/a.mdx', "import { run } from '../labs/host/scene.ts';\n", /page may import only/],
 ];
 
-describe('an import that is allowed', () => {
-  test.each(allowed)('%s: %s', (path, text) => {
+describe('the layer check allows', () => {
+  test.each(allowed)('the file %s to contain %s', (path, text) => {
     expect(check(path, text)).toEqual([]);
   });
 });
 
-describe('an import that is refused, with the reason', () => {
-  test.each(refused)('%s: %s', (path, text, why) => {
+describe('the layer check rejects, with the reason,', () => {
+  test.each(refused)('the file %s if it contains %s', (path, text, why) => {
     expect(check(path, text)).toEqual([expect.stringMatching(why)]);
   });
 });

@@ -52,7 +52,7 @@ const componentNames = [
 /** The messages between the page and a lab, and their framing. */
 const protocol = /^labs\/host\/protocol\//;
 const lessonSteps = /^labs\/lessons\/(?:[\w*-]+\/)?steps\.ts$/;
-/** The one exception: figures are drawn while the site is built, by running the node host. */
+/** src/figures/ may import this module, since the build draws figures by running a lab. */
 const figureHost = /^labs\/host\/scene\.ts$/;
 /**
  * An allowed import, as [importer, target]: incident pages are built from summaries that leave out

@@ -43,12 +43,12 @@ const broken: [html: string, why: RegExp][] = [
   ['<meta http-equiv="refresh" content="0;url=/raft/">', /broken link/],
 ];
 
-describe('a valid link is accepted', () => {
-  test.each(sound)('%s', (html) => expect(check(html)).toEqual([]));
+describe('the link check', () => {
+  test.each(sound)('accepts %s', (html) => expect(check(html)).toEqual([]));
 });
 
-describe('a broken link is reported with the reason', () => {
-  test.each(broken)('%s', (html, why) => {
+describe('the link check, given a broken link,', () => {
+  test.each(broken)('reports the reason for %s', (html, why) => {
     expect(check(html)).toEqual([expect.stringMatching(why)]);
   });
 });

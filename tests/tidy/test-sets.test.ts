@@ -25,7 +25,7 @@ test('the start order in tests/sequencer.ts names only files that exist', () => 
   expect(startFirst.filter((prefix) => !all.some((file) => file.startsWith(prefix)))).toEqual([]);
 });
 
-test('a new file is quick unless its name says otherwise', () => {
+test('a new test file is in the quick set unless its name says otherwise', () => {
   expect(setOf('tests/host/new.test.ts')).toBe('quick');
   expect(setOf('tests/host/new.full.test.ts')).toBe('full');
 });
@@ -38,7 +38,7 @@ test.each([
   ['chromium new.spec.ts like lab.full.spec.ts', true],
   ['chromium webcontainer\\moves.full.spec.ts title', false],
   ['firefox new.spec.ts title @smoke @firefox', false],
-])('browser test "%s" is quick: %s', (title, isQuick) => {
+])('the browser test "%s" is in the quick set: %s', (title, isQuick) => {
   expect(new RegExp(quickBrowserTests).test(title)).toBe(isQuick);
 });
 

@@ -212,7 +212,7 @@ const examples: Example[] = [
 const sources = readSources();
 
 describe.each(examples)('$about', ({ rule, good, bad }) => {
-  test('the project passes', () => {
+  test('holds throughout the project', () => {
     expect(sources.flatMap(rule)).toEqual([]);
   });
 
@@ -231,7 +231,7 @@ describe('each folder in labs/ opens with an overview', () => {
   const overview =
     '/*\n * What it is.\n * How ours works.\n * What it leaves out.\n */\nexport {};\n';
 
-  test('the project passes', () => {
+  test('holds throughout the project', () => {
     expect(checkOverviews(sources)).toEqual([]);
   });
 
@@ -264,7 +264,7 @@ describe('each folder in labs/ opens with an overview', () => {
 });
 
 describe('the lockfile has no registry URLs', () => {
-  test('the project passes', () => {
+  test('holds for the project’s lockfile', () => {
     expect(checkLockfile(readFileSync(`${root}package-lock.json`, 'utf8'))).toEqual([]);
   });
 

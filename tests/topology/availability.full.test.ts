@@ -46,7 +46,7 @@ const items = [
   },
 ];
 
-test('a zone failure shows who lost every replica, also after recovery and a replay', async () => {
+test('a zone failure shows which workloads lost every replica, even afterwards', async () => {
   const session = await openSession({ lesson });
   const read = observeCluster(session.cluster);
   const rows = () =>

@@ -14,7 +14,7 @@ beforeAll(async () => {
   session = await open('stacked-1-2');
 });
 
-it('starts the scheduler and controller manager once', () => {
+it('boots without restarting the scheduler or controller manager', () => {
   expect(run(session, RESTARTS)).toBe('0 0');
 });
 
@@ -58,14 +58,14 @@ it.each([
   expect(run(session, `nc -z cp-1 ${port} 2>/dev/null; echo $?`)).toBe(isReachable ? '0' : '1');
 });
 
-it('logs on the kubelet why it rejects a client certificate', () => {
+it('the kubelet logs why it rejects a client certificate', () => {
   const pair = `--cert ${PKI}/front-proxy-client.crt --key ${PKI}/front-proxy-client.key`;
   run(session, `ssh cp-1 curl -sk ${pair} https://worker-1:10250/pods`);
   const grep = 'grep -c "due to an error.*verifying certificate.*unknown authority"';
   expect(run(session, `ssh worker-1 journalctl -u kubelet | ${grep}`)).toBe('1');
 });
 
-it('restarts each once during a long API server outage, and recovers within a minute', () => {
+it('a long API server outage restarts the scheduler and controller manager once', () => {
   run(session, `ssh cp-1 mv ${MANIFESTS}/kube-apiserver.yaml .; sleep 200`);
   run(session, `ssh cp-1 mv kube-apiserver.yaml ${MANIFESTS}; sleep 20`);
   run(session, 'kubectl create deployment shop --image=nginx');

@@ -48,7 +48,7 @@ test.each([
   ['kube-scheduler', 'cp-1', 'kube-scheduler'],
   ['kube-controller-manager', 'cp-1', 'kube-controller'],
   ['kubelet', 'worker-1', 'kubelet'],
-])('%s lists the ports that it listens on', (page, host, program) => {
+])('the reference page for %s lists the ports that it listens on', (page, host, program) => {
   const sockets = shell(session, `ss -ltnp | grep '"${program}"'`, host).join('\n');
   expect(portsOn(page)).toEqual(captures(sockets, /:(\d+) /g));
 });
@@ -74,7 +74,7 @@ test('every path exists in the lab, apart from the listed exceptions', () => {
   expect(paths.filter((path) => !found.includes(path))).toEqual(pathsNotOnHosts);
 });
 
-test.each(Object.entries(flagTables))('%s names only flags that exist', (page, tables) => {
+test.each(Object.entries(flagTables))('the %s page names only flags that exist', (page, tables) => {
   const known = tables.flatMap((table) => listFlags(table).map(({ name }) => name));
   const named = captures(read(page), /`--([\w-]+)/g);
   expect(named).not.toEqual([]);

@@ -38,7 +38,7 @@ test('leader and quorum match etcdctl, and clients follow the virtual IP', async
   expect(read().etcd).toEqual({ members: 2, available: 2, hasQuorum: true });
 });
 
-test('observing changes nothing, and one late read equals many', async () => {
+test('reading the state doesn’t affect the run, however often it’s read', async () => {
   const play = (session: Session, between?: () => void): string => {
     for (const line of [
       'kubectl create deployment shop --image=nginx; kubectl expose deployment shop --port=80',

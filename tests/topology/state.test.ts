@@ -117,7 +117,7 @@ test('a firewall rule blocks only the connection that it matches', () => {
   sh('iptables -F INPUT', 'worker-1');
 });
 
-test('kubectl follows its kubeconfig', () => {
+test('the observed kubectl connection follows its kubeconfig', () => {
   sh('cp ~/.kube/config ~/saved; sed -i s/lb:6443/cp-1:6443/ ~/.kube/config');
   expect(connections('ok')).toContain('workstation/kubectl > cp-1/kube-apiserver');
   sh('echo "clusters: 7" > ~/.kube/config');
@@ -130,7 +130,7 @@ test('a kubelet reports a missing CNI configuration', () => {
   expect(component('worker-1', 'kubelet').problem).toBe('no CNI config');
 });
 
-test('running pods match crictl, including one that the API has lost', () => {
+test('running pods match crictl, including a force-deleted one', () => {
   sh('ssh worker-2 systemctl stop kubelet; kubectl delete pod web-2 --force');
   const running = read().pods.filter(({ isRunning, node }) => isRunning && node === 'worker-2');
   const listed = sh('crictl ps', 'worker-2').slice(1);
@@ -152,7 +152,7 @@ kubectl taint node worker-2 repair:NoExecute; sleep 1`);
   expect(pod('brief').status).toBe('Terminating');
 });
 
-test('a component with a bad flag stays crashing through its restarts', () => {
+test('a component with a bad flag is shown as crashing across its restarts', () => {
   sh('sed -i s/--leader-elect=/--typo=/ /etc/kubernetes/manifests/kube-scheduler.yaml', 'cp-1');
   const statuses: string[] = [];
   session.cluster.kernel.trace.observe(({ kind, what }) => {

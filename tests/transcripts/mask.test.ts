@@ -21,7 +21,7 @@ test.each([
   [`containerd://${'4b'.repeat(32)}`, 'containerd://<container1>'],
   ['etcd-endpoints://0x201192fa46/etcd-3', 'etcd-endpoints://<random>/etcd-3'],
   ['pod/shop-679786b6f9-f4pvq', 'pod/shop-<hash1>-<id1>'],
-])('masks %s', (line, masked) => {
+])('masks the varying values in %s', (line, masked) => {
   expect(mask(line)).toEqual([masked]);
 });
 
@@ -36,11 +36,11 @@ test.each([
   'kube-proxy web-https',
   `busybox@sha256:${'da'.repeat(32)}`,
   '| a |  b |    c | ',
-])('keeps %s', (line) => {
+])('leaves %s unmasked', (line) => {
   expect(mask(line)).toEqual([line]);
 });
 
-test('a value keeps its number for the whole transcript', () => {
+test('a masked value keeps its placeholder number for the whole transcript', () => {
   const run = withMasks((line) => [line.slice(2)]);
   const names = ['web-f4pvq', 'web-qbg2d', 'web-f4pvq'].flatMap((name) => run(`$ ${name}`));
   expect(names).toEqual(['web-<id1>', 'web-<id2>', 'web-<id1>']);

@@ -25,7 +25,7 @@ function render(text: string): string {
 
 describe('Raft transcripts', () => {
   const files = readdirSync(FOLDER).filter((name) => name.endsWith('.txt'));
-  test.each(files)('%s', (name) => {
+  test.each(files)('replay %s with the same output', (name) => {
     const file = new URL(name, FOLDER);
     const text = readFileSync(file, 'utf8');
     const rendered = render(text);

@@ -26,7 +26,7 @@ export function testTranscripts(title: string, folder: URL, driver: () => RunLin
   const isUpdate = process.env['UPDATE_TRANSCRIPTS'] === '1';
   const names = readdirSync(folder).filter((name) => name.endsWith('.txt'));
   describe(title, () => {
-    test.each(names)('%s', (name) => {
+    test.each(names)('%s replays with the same output', (name) => {
       const file = new URL(name, folder);
       const text = readFileSync(file, 'utf8');
       const rendered = render(text, driver());

@@ -49,7 +49,10 @@ test('the reader’s file runs in the shell, and no edit is lost', async ({ doub
   await expect(lab.screen).toContainText(/solutions\/scheduler\.ts.*from the shell.*worker-/s);
 });
 
-test('a page that isn’t isolated says so', async ({ double, page }) => {
+test('a page without cross-origin isolation explains why it offers no WebContainer', async ({
+  double,
+  page,
+}) => {
   await page.route(`**${CHAPTER}`, async (route) => {
     const response = await route.fetch();
     const { 'cross-origin-opener-policy': _, ...headers } = response.headers();
@@ -61,7 +64,10 @@ test('a page that isn’t isolated says so', async ({ double, page }) => {
   expect(double.running).toEqual([]);
 });
 
-test('a site that has turned it off says so, and has no menu item', async ({ double, page }) => {
+test('a site that disables WebContainers says so, and hides the menu item', async ({
+  double,
+  page,
+}) => {
   await page.route(`**${CHAPTER}`, async (route) => {
     const response = await route.fetch();
     const meta = `<meta name="quorate-labs" content='{"webContainer":"off"}'>`;

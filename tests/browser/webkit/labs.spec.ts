@@ -77,7 +77,7 @@ test('the quorum lab can be completed by typing', async ({ window }) => {
   }
 });
 
-test('the stacked lab is solved by Solve this step', async ({ window }) => {
+test('the stacked lab can be completed with the Solve this step button', async ({ window }) => {
   const { steps } = stacked;
   await openLab(window, '/stacked/');
   await setSpeed(window, 60);
@@ -88,7 +88,7 @@ test('the stacked lab is solved by Solve this step', async ({ window }) => {
 });
 
 // If two labs ran in one worker, both would answer the page and break Pause and Start over.
-test('quorum pauses, and starts over', async ({ window }) => {
+test('the quorum lab can be paused and started over', async ({ window }) => {
   await openLab(window, '/quorum/');
   await press(window, 'Pause');
   await window.click(TERMINAL);

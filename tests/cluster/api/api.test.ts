@@ -75,12 +75,12 @@ describe('selectors', () => {
     expect(parseLabelSelector('a=b=c')).toBe("found '=', expected: ',' or 'end of string'");
   });
 
-  it('find fields by path', () => {
+  it('look up a field by its dotted path', () => {
     expect(fieldOf(pod({ nodeName: 'worker-1' }), 'spec.nodeName')).toBe('worker-1');
     expect(fieldOf(pod({}), 'spec.nodeName')).toBe('');
   });
 
-  it('default unset boolean fields to false, and read an event’s source component', () => {
+  it('read an unset boolean as false, and an Event’s source as its component', () => {
     expect(podKind.readField(pod({}), 'spec.hostNetwork')).toBe('false');
     expect(podKind.readField(pod({ nodeName: 'worker-1' }), 'spec.nodeName')).toBe('worker-1');
     const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'n' } };

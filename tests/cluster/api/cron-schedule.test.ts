@@ -12,7 +12,7 @@ test.each([
   ['@monthly', '2026-12-01T00:00:00Z'],
   ['@every 90s', '2026-11-01T00:01:30Z'],
   ['0 0 31 2 *', undefined],
-])('%s next runs at %s', (text, expected) => {
+])('the schedule "%s" next runs at %s', (text, expected) => {
   const schedule = parseSchedule(text);
   if (typeof schedule === 'string') throw new Error(schedule);
   const next = schedule.next(START);

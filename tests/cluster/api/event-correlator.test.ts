@@ -45,7 +45,7 @@ test('an object is limited to a burst of 25 events, then one every five minutes'
   ]);
 });
 
-test('a new Job every minute retains no more entries after a day than after three hours', () => {
+test('with a new Job every minute, the cache stops growing within three hours', () => {
   const correlator = new EventCorrelator();
   const sizes = Array.from({ length: 1_440 }, (_, minute) => {
     const involvedObject = { kind: 'Job', name: `tick-${minute}` };

@@ -45,12 +45,15 @@ test.each<[string, JsonFields[], JsonFields[], JsonFields[]]>([
   ],
   ['adding a second protocol has no effect, as upstream', [udp], [udp, tcp], [udp]],
   ['deletions are applied before changes', [udp, tcp, metrics], [udp, metrics], [udp, metrics]],
-])('kubectl edit: %s', (_rule, before, wanted, result) => {
-  const patch = createTwoWayPatch('Service', service(before), service(wanted));
-  expect(applyStrategicMergePatch('Service', service(before), patch)).toEqual(service(result));
-});
+])(
+  'when kubectl edit changes a list with a repeated merge key, %s',
+  (_rule, before, wanted, result) => {
+    const patch = createTwoWayPatch('Service', service(before), service(wanted));
+    expect(applyStrategicMergePatch('Service', service(before), patch)).toEqual(service(result));
+  },
+);
 
-test('kubectl apply: removing one protocol removes both, as upstream', () => {
+test('removing a port’s TCP or UDP entry with kubectl apply removes both, as upstream', () => {
   const before = service([udp, tcp, metrics]);
   const patch = createThreeWayPatch('Service', before, service([udp, metrics]), before);
   expect(applyStrategicMergePatch('Service', before, patch)).toEqual(service([metrics]));
@@ -66,7 +69,7 @@ test('kubectl apply: changes and deletions are sent in the order of the file', (
 test.each<[string, JsonFields, JsonFields]>([
   ['$patch: replace', service([web]), service([{ $patch: 'replace' }, udp, tcp])],
   ['a new list', { spec: {} }, service([udp, tcp])],
-])('%s keeps both protocols', (_rule, before, patch) => {
+])('patching with %s keeps both the TCP and UDP port', (_rule, before, patch) => {
   expect(applyStrategicMergePatch('Service', before, patch)).toEqual(service([udp, tcp]));
 });
 

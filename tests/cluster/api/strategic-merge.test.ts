@@ -75,7 +75,7 @@ test.each([
   ],
   [{ spec: { $patch: 'merge' } }, 'unknown patch type: merge in map: map[$patch:merge]'],
   [{ spec: { $retainKeys: ['a'], nodeName: 'n' } }, 'invalid patch format of retainKeys'],
-] as const)('refuses %j', (patch, why) => {
+] as const)('rejects the malformed patch %j', (patch, why) => {
   const merged = applyStrategicMergePatch('Pod', pod, patch as unknown as JsonFields);
   expect(merged).toBeInstanceOf(MergeError);
   expect((merged as MergeError).message).toBe(why);

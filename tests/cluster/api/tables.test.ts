@@ -45,12 +45,12 @@ it('generates all three tables from the list of kinds', () => {
   expect(descriptions).toContain('ShelfSpec\n  size! | How much fits.\n');
 });
 
-it('names a kind or group that the Go source lacks', () => {
+it('reports a kind or group that is missing from the Go source', () => {
   expect(() => generate('Self', 'shop.k8s.io')).toThrow('has no type Self');
   expect(() => generate('Shelf', 'shed.k8s.io')).toThrow(/shed.v2.types\.go doesn't exist/);
 });
 
-it('has every served kind in each table: run `npm run tables` if not', () => {
+it('every table covers every served kind (if this fails, run `npm run tables`)', () => {
   for (const table of [typeTable + moreTypeTable, protoTable, descriptionTable]) {
     const typed = kinds.filter(({ group }) => group !== 'apiextensions.k8s.io');
     expect(typed.filter(({ kind }) => !new RegExp(`^${kind}\\b`, 'm').test(table))).toEqual([]);

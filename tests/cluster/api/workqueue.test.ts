@@ -59,7 +59,7 @@ describe('a work queue', () => {
     expect(notes).toEqual(['5 a', '15 a', '35 a', '75 a', '76 retries 0 of 1']);
   });
 
-  it('uses the shortest delay when a key is added with several', () => {
+  it('uses the shortest delay when a key is added with different delays', () => {
     const notes = run(function* (queue, _process, note): Task<void> {
       queue.addAfter('a', 50_000);
       queue.addAfter('a', 20_000);

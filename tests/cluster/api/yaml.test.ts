@@ -121,7 +121,7 @@ test('documents are parsed in order, up to the first invalid one', () => {
   expect(parseDocuments('a: 1\n--- b: 1')).toEqual({ values: [], fault });
 });
 
-test('input starting with a brace is JSON or YAML, or else gets the JSON error', () => {
+test('input starting with a brace parses as JSON or YAML, and errors come from JSON', () => {
   expect(parseDocuments('{"a":1}\n{"a":2}')).toEqual({ values: [{ a: 1 }, { a: 2 }] });
   expect(parseDocuments('{"a":1}\n---\na: 2')).toEqual({ values: [{ a: 1 }, { a: 2 }] });
   expect(parseDocuments('{a: 1, b: [2,]}\n---\n{c: 3}')).toEqual({
@@ -163,7 +163,7 @@ test.each([
   expect(parseDocuments(text).fault).toBe(`error converting YAML to JSON: yaml: ${why}`);
 });
 
-test('the kubelet and other readers of one document take the first, and add no newline', () => {
+test('parseOneYaml reads only the first document, and adds no final newline', () => {
   expect(parseOneYaml('a: |\n  x\n---\nb: 1\n')).toEqual({ value: { a: 'x\n' } });
   expect(parseOneYaml('a: |\n  x')).toEqual({ value: { a: 'x' } });
 });

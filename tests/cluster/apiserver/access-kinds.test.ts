@@ -56,7 +56,7 @@ describe('a Secret', () => {
 });
 
 describe('roles and their bindings', () => {
-  it('report the missing fields of a rule', () => {
+  it('are rejected if a rule lacks required fields', () => {
     const rules = [
       { verbs: [], apiGroups: [''], resources: ['pods'] },
       { verbs: ['get'], resources: [] },
@@ -74,7 +74,7 @@ describe('roles and their bindings', () => {
     ]);
   });
 
-  it('default apiGroup, and reject a change to roleRef', () => {
+  it('get a default apiGroup, and reject a change to roleRef', () => {
     const roleRef = { kind: 'ClusterRole', name: 'view' };
     const subjects = [{ kind: 'User', name: 'alice' }];
     const body = { metadata: { name: 'b' }, roleRef, subjects };

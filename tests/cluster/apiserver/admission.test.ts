@@ -13,7 +13,7 @@ beforeAll(() => {
   run('kubectl create namespace shop; kubectl config set-context --current --namespace=shop');
 }, 60_000);
 
-test("computed patches leave CoreDNS's two ports 53 alone", () => {
+test('computed patches keep both of CoreDNS’s entries for port 53', () => {
   const kubectl = 'kubectl -n kube-system';
   const ports = (): string =>
     run(
@@ -40,7 +40,7 @@ test('the deprecated serviceAccount field is a fallback for serviceAccountName',
   expect(accounts({ serviceAccount: 'other', serviceAccountName: 'porter' })).toBe('porter porter');
 });
 
-test('a mutating plugin rejects a pod under its generateName prefix', () => {
+test('a mutating plugin’s rejection names the pod by its generateName prefix', () => {
   const spec = { priorityClassName: 'gone', containers: [{ name: 'a', image: 'nginx' }] };
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { generateName: 'web-' }, spec };
   expect(run(`echo '${JSON.stringify(pod)}' | kubectl create -f -`)).toContain(
@@ -57,7 +57,7 @@ describe('Pod Security', () => {
     );
   });
 
-  test('warn admits a pod with a warning', () => {
+  test('warn mode admits a violating pod with a warning', () => {
     label('warn=baseline');
     expect(run('kubectl run new --image=nginx --privileged --dry-run=server')).toBe(
       `Warning: would violate PodSecurity "baseline:latest": ${PRIVILEGED}\npod/new created ` +
@@ -77,7 +77,7 @@ describe('Pod Security', () => {
     expect(label('enforce=baseline')).toBe('namespace/shop labeled');
   });
 
-  test('enforce rejects a new pod, but only after validation', () => {
+  test('enforce mode rejects a violating pod, but only after validation', () => {
     expect(run('kubectl run new --image=nginx --privileged')).toBe(
       'Error from server (Forbidden): pods "new" is forbidden: violates PodSecurity ' +
         `"baseline:latest": ${PRIVILEGED}`,
@@ -91,7 +91,7 @@ describe('Pod Security', () => {
     expect(run('kubectl debug a --image=busybox')).toContain('violates PodSecurity');
   });
 
-  test('a workload gets a warning, and its controller a FailedCreate event', () => {
+  test('a violating workload gets a warning, then a FailedCreate event', () => {
     label('enforce=restricted pod-security.kubernetes.io/warn-');
     const warning = 'Warning: would violate PodSecurity "restricted:latest": allowPrivilege';
     expect(run('kubectl create cronjob c --image=busybox --schedule=@yearly')).toContain(warning);
@@ -125,7 +125,7 @@ describe('admission flags', () => {
     );
   });
 
-  test('a plugin is turned on, turned off, or logged as ignored', () => {
+  test('the flags enable and disable plugins, and ignored plugins are logged', () => {
     const flags = '&,AlwaysPullImages,AlwaysAdmit\\n    - --disable-admission-plugins=PodSecurity';
     const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
     const edit = `sed -i 's/=NodeRestriction/${flags}/' ${manifest}`;

@@ -25,7 +25,7 @@ const crd = definition('CronTab', undefined, { shortNames: ['ct'], categories: [
 
 beforeAll(() => void lab.run('! open stacked'));
 
-it('needs a second apply for objects in the same file as their definition, like kubectl', () => {
+it('an object in the same file as its CRD needs a second apply, as upstream', () => {
   const first = send('apply', crd, cronTab('one'));
   expect(first).toContain('apiextensions.k8s.io/crontabs.example.com created');
   expect(first).toContain('ensure CRDs are installed first');
@@ -33,7 +33,7 @@ it('needs a second apply for objects in the same file as their definition, like 
   expect(send('apply', crd, cronTab('one'))).toMatch(/unchanged\ncrontab.example.com\/one created/);
 });
 
-it('prints, lists and explains the new kind', () => {
+it('kubectl can print, list and explain a custom kind', () => {
   expect(sh('kubectl get ct')).toBe('NAME   CRON\none    * * * * *');
   expect(sh('kubectl get timers -o wide')).toMatch(/REPLICAS\none .* 1$/);
   expect(sh('kubectl api-resources --api-group=example.com')).toMatch(/crontabs +ct .* CronTab/);
@@ -64,7 +64,7 @@ it('warns about a misspelled status field, and prunes it', () => {
   expect(read('ct extra', '{.status}')).not.toContain('replcias');
 });
 
-it('keeps spec and status apart, and counts only spec changes as generations', () => {
+it('updates spec and status separately, and only a spec change bumps the generation', () => {
   const both = `--type=merge -p '{"spec":{"replicas":3},"status":{"replicas":2}}'`;
   const state = (): string => read('ct one', '{.spec.replicas}/{.status}/{.metadata.generation}');
   sh(`kubectl patch ct one --subresource=status ${both}`);
@@ -93,7 +93,7 @@ it('accepts every patch type except strategic merge', () => {
   expect(read('ct one', '{.spec}')).toBe('{"cron":"* * * * *","replicas":4}');
 });
 
-it('streams changes, and applies RBAC', () => {
+it('custom resources can be watched, and are subject to RBAC', () => {
   const watch = 'timeout 3 kubectl get ct extra -w -o name & sleep 1';
   expect(sh(`(${watch}; kubectl label ct extra a=b >/dev/null; wait)`).split('\n')).toHaveLength(2);
   expect(sh('kubectl get ct --as=ann')).toContain('cannot list resource "crontabs" in API group');
@@ -112,7 +112,7 @@ it('serves other versions, and applies a changed schema to stored objects', () =
   send('apply', crd);
 });
 
-it('rejects names that are taken, and treats a kind named Pod as any other', () => {
+it('rejects a CRD whose names are taken, and allows a custom kind named Pod', () => {
   send('apply', definition('Pod', undefined, { shortNames: ['ct'] }));
   const reasons = (): string => read('crd pods.example.com', '{.status.conditions[*].reason}');
   expect(reasons()).toBe('ShortNamesConflict NotAccepted');
@@ -134,14 +134,14 @@ it('collects garbage with custom resources as owners and as dependents', () => {
   expect(read('ct', '{.items[*].metadata.name}{..ownerReferences}')).toBe('one orphan');
 });
 
-it('empties a deleted namespace', () => {
+it('deleting a namespace deletes its custom resources', () => {
   sh('kubectl create namespace team');
   expect(send('create -n team', cronTab('inside'))).toContain('created');
   sh('kubectl delete namespace team');
   expect(read('ct -A', '{.items[*].metadata.name}')).toBe('one orphan');
 });
 
-it('is served by every API server, also after a reboot', () => {
+it('every API server serves a custom resource, even after a reboot', () => {
   lab.run('! reboot cp-2');
   wait(60);
   for (const server of ['cp-1', 'cp-2', 'cp-3']) {
@@ -165,7 +165,7 @@ it('deletes the objects of a deleted definition, and waits for their finalizers'
   expect(sh('kubectl get ct')).toBe('No resources found in default namespace.');
 });
 
-it('comes back with its objects when etcd is restored', () => {
+it('an etcd restore brings back a CRD and its objects', () => {
   lab.run('! open scheduler');
   send('apply', crd);
   send('apply', cronTab('saved'));

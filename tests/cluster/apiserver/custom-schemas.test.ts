@@ -54,7 +54,7 @@ it.each<[object, string]>([
   [withField({ type: 'string', pattern: '((a{1000}){1000}){1000}' }), 'invalid repeat count'],
   [withField({ type: 'string', pattern: 'a'.repeat(5000) }), 'lab limit: 4,096 characters'],
   [withField({ type: 'string', 'x-kubernetes-validations': [{ rule: 'x' }] }), 'CEL rules are not'],
-])('reports the problem of definition %#', (json, problem) => {
+])('rejects invalid CRD number %# with the reason', (json, problem) => {
   expect(review(json)).toContain(problem);
 });
 
@@ -72,13 +72,16 @@ it.each<[Schema, Json, Json, string]>([
   [{ maxItems: 2 }, [1, 2], [1, 2, 3], 'Too many: 3: must have at most 2 items'],
   [{ 'x-kubernetes-list-type': 'set' }, [1, 2], [1, 1], 'Duplicate value: 1'],
   [{ oneOf: [{ required: ['b'] }, { required: ['c'] }] }, { b: 1 }, { b: 1, c: 1 }, 'Found 2'],
-])('checks values against %j', (schema, good, bad, problem) => {
-  expect(checkValue(schema, good, 'a')).toEqual([]);
-  expect(checkValue(schema, bad, 'a')[0]?.text).toContain(problem);
-  expect(checkValue(schema, bad, 'a', bad)).toEqual([]);
-});
+])(
+  'accepts a valid value and rejects an invalid one for the schema %j',
+  (schema, good, bad, problem) => {
+    expect(checkValue(schema, good, 'a')).toEqual([]);
+    expect(checkValue(schema, bad, 'a')[0]?.text).toContain(problem);
+    expect(checkValue(schema, bad, 'a', bad)).toEqual([]);
+  },
+);
 
-it('refuses a match that could take too long', () => {
+it('refuses a pattern match that could take too long', () => {
   expect(() => checkValue({ pattern: 'a{1000}b' }, 'a'.repeat(20_000), 'a')).toThrow('lab limit');
 });
 

@@ -26,9 +26,12 @@ test.each([
   ['GET', '0', [], 60],
   ['GET', '', ['--request-timeout=1m30s'], 90],
   ['POST', '', ['--request-timeout=10s'], 10],
-])('%s with timeout=%s and %j times out after %d s', (method, timeout, flags, seconds) => {
-  expect(limit(method, timeout, ...flags)).toBe(seconds);
-});
+])(
+  'a %s with ?timeout=%s and the server flags %j times out after %d s',
+  (method, timeout, flags, seconds) => {
+    expect(limit(method, timeout, ...flags)).toBe(seconds);
+  },
+);
 
 test('an invalid timeout parameter is rejected, except on a watch', () => {
   const judge = (query: ReadonlyMap<string, string>): unknown =>

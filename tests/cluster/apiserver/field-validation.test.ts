@@ -74,7 +74,7 @@ test.each([
       '`tolerationSeconds` is set',
   ],
   [{ volumes: [{ name: 'v' }] }, 'created'],
-] as const)('validates a pod with %j', (spec, why) => {
+] as const)('gives the expected validation result for a pod with %j', (spec, why) => {
   expect(refusal(spec)).toMatch(why);
 });
 
@@ -89,7 +89,7 @@ test.each([
   [{ livenessProbe: {} }, 'spec.containers[0].livenessProbe: Required value: must specify a handl'],
   [{ resources: { limits: { cpus: 1 } } }, /limits\[cpus\]: Invalid value: "cpus": must be a stan/],
   [{ resources: { requests: { cpu: -1 } } }, /\[cpu\]: Invalid value: "-1": must be greater than/],
-] as const)('validates a container with %j', (fields, why) => {
+] as const)('gives the expected validation result for a container with %j', (fields, why) => {
   expect(refusal({}, fields)).toMatch(why);
 });
 

@@ -39,11 +39,14 @@ function pathsIn(kind: string, object: object, old?: object): string[] {
   return warnings.map((warning) => warning.replace(' is not modelled in this lab', ''));
 }
 
-test.each(Object.entries(ignoredFields))('the ignored fields of %s exist', (type, entries) => {
-  const shape = shapeOf(type);
-  const names = entries.split(/\s+/).map((entry) => entry.split('=')[0]!);
-  expect(names.filter((name) => shape.is !== 'struct' || !shape.fields.has(name))).toEqual([]);
-});
+test.each(Object.entries(ignoredFields))(
+  'every field listed as ignored for %s exists in that type',
+  (type, entries) => {
+    const shape = shapeOf(type);
+    const names = entries.split(/\s+/).map((entry) => entry.split('=')[0]!);
+    expect(names.filter((name) => shape.is !== 'struct' || !shape.fields.has(name))).toEqual([]);
+  },
+);
 
 test.each<[string, object, string[]]>([
   ['Pod', { spec: { hostUsers: false, hostIPC: false } }, ['spec.hostUsers']],
@@ -81,7 +84,7 @@ test.each<[string, object, string[]]>([
   ],
   ['Endpoints', { subsets: [{}] }, ['subsets']],
   ['ConfigMap', { data: { 'kubernetes.io/egress-bandwidth': '1M' } }, []],
-])('a %s with %j warns about %j', (kind, object, paths) => {
+])('a %s with %j gets warnings for the fields %j', (kind, object, paths) => {
   expect(pathsIn(kind, object)).toEqual(paths);
 });
 

@@ -115,12 +115,12 @@ function listen(lab: ApiLab): string[] {
   return received;
 }
 
-describe('an informer catches up', () => {
+describe('an informer after an outage', () => {
   /** The last column is how many seconds the outage continues after the writes. */
   it.each([
     ['its API server is down', 'apiserver', 30],
     ['its server’s etcd member is down, and history is compacted', 'etcd', 900],
-  ] as const)('on changes missed while %s', (_why, part, seconds) => {
+  ] as const)('catches up on changes that it missed while %s', (_why, part, seconds) => {
     const lab = new ApiLab(`missed ${part}`, 3).start();
     const [first, second] = lab.nodes;
     const at = { node: second! };

@@ -51,7 +51,7 @@ describe('Job defaulting and validation', () => {
       { manualSelector: true },
       '[spec.selector: Required value, spec.template.metadata.labels: Invalid value',
     ],
-  ])('refuses %j', (spec, text) => {
+  ])('rejects a Job with the spec %j', (spec, text) => {
     const { message } = create('bad', spec);
     expect(message).toContain(`Job.batch "bad" is invalid: ${text}`);
   });

@@ -36,12 +36,12 @@ const patch = (path: string, spec: object): string | undefined => send('PATCH', 
 const deploy = (name: string, replicas: number): string | undefined =>
   create(`${apps}/deployments`, name, { ...replicated, replicas });
 
-describe('through the API', () => {
+describe('the lab’s size limits', () => {
   beforeEach(() => {
     lab = new ApiLab('lab-limits').start();
   });
 
-  test('every way to ask for too many pods is refused', () => {
+  test('reject every way of asking for too many pods', () => {
     expect(deploy('big', 100_000)).toBe(
       'deployments.apps "big" is forbidden: too many pods:\n100,000 requested, ' +
         '25,000 more during a rollout\n(lab limit: 3,000 pods)',
@@ -77,7 +77,7 @@ describe('through the API', () => {
     }
   });
 
-  test('pods count once, and only if they would run', () => {
+  test('count each pod once, and only if it would run', () => {
     deploy('web', 2_400);
     const ownerReferences = [
       { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web', uid: 'u', controller: true },
@@ -96,7 +96,7 @@ describe('through the API', () => {
     expect(patch(`${batch}/jobs/later`, { suspend: false })).toBe('ok');
   });
 
-  test('a full lab accepts small updates, and new objects after a delete', () => {
+  test('still allow small updates when reached, and new objects after a delete', () => {
     const data = { value: 'x'.repeat(1_000_000) };
     const store = (name: string): string | undefined =>
       send('POST', configMaps, { metadata: { name }, data });
@@ -115,7 +115,7 @@ test.each([
   { kind: podKind, max: 3_000 },
   { kind: serviceKind, max: 500 },
   { kind: eventKind, max: 20_000 },
-])('a lab holds $max $kind.plural', ({ kind, max }) => {
+])('a lab holds at most $max $kind.plural', ({ kind, max }) => {
   const admit = (operation: string, count: number): unknown => {
     const admissionContext = { usageOf: () => ({ count, bytes: 0 }) };
     const object = { metadata: { name: 'one' } };

@@ -123,7 +123,7 @@ test.each([
   [{ kind: 'Pod' }, 400, /^Incorrect version specified in apply patch/],
   [{ metadata: { name: 'w', managedFields: [] } }, 400, 'metadata.managedFields must be nil'],
   [{ metadata: { name: 'other' } }, 400, /does not match the name on the URL \(w\)/],
-] as const)('apply refuses %j', (fields, status, why) => {
+] as const)('server-side apply rejects the fields %j', (fields, status, why) => {
   const refused = apply('w', 'one', fields);
   expect(refused.status).toBe(status);
   expect(refused.said.message).toMatch(why);

@@ -112,15 +112,18 @@ test.each([
   ['n1', true, true],
   ['n2', true, false],
   ['n1', false, false],
-])('listing pods with spec.nodeName %s (equal: %s) is allowed: %s', (value, isEqual, isAllowed) => {
-  const fields = [{ path: 'spec.nodeName', value, isEqual }];
-  const request = { ...parseRequest(kubelet, 'list pods'), fields };
-  expect(authorizer.authorize(request).isAllowed).toBe(isAllowed);
-});
+])(
+  'a kubelet listing pods by spec.nodeName %s (equality selector: %s) is allowed: %s',
+  (value, isEqual, isAllowed) => {
+    const fields = [{ path: 'spec.nodeName', value, isEqual }];
+    const request = { ...parseRequest(kubelet, 'list pods'), fields };
+    expect(authorizer.authorize(request).isAllowed).toBe(isAllowed);
+  },
+);
 
 test.each<User>([
   { name: 'system:node:n1', groups: [] },
   { name: 'n1', groups: ['system:nodes'] },
-])('a kubelet needs both the name prefix and the group: %j', (user) => {
+])('a user without both the node name prefix and the nodes group is denied: %j', (user) => {
   expect(decide('list services', user).isAllowed).toBe(false);
 });

@@ -25,7 +25,7 @@ beforeAll(async () => {
   sh('kubectl create ns team; kubectl config set-context --current --namespace=team');
 });
 
-test('reads and dry runs leave a kind unused, so that no controller watches it', () => {
+test('reads and dry runs don’t make controllers start watching a kind', () => {
   const usedKinds = (): string => sh('kubectl get --raw /apis/lab.quorate/v1/usedkinds');
   sh('kubectl get all,ingress');
   apply('RuntimeClass', { handler: 'runsc' }, '--dry-run=server');
@@ -119,7 +119,7 @@ test.each([
     'not configured for dual-stack',
   ],
   ['ReplicationController', {}, 'spec.selector: Required value'],
-])('a bad %s is refused: %j', (kind, fields, message) => {
+])('rejects an invalid %s with the fields %j', (kind, fields, message) => {
   expect(apply(kind, { ...fields, metadata: { name: 'bad' } })).toContain(message);
 });
 
@@ -167,7 +167,7 @@ test('a ReplicationController runs, scales and exposes only its own pods', () =>
   expect(sh('kubectl get pods -o name')).toBe('pod/bystander');
 });
 
-test('after a restart, the controllers still collect these kinds and empty a namespace', () => {
+test('garbage collection and namespace deletion cover these kinds after a restart', () => {
   const uid = sh('kubectl get ingress shop -o jsonpath={.metadata.uid}');
   const ownerReferences = [
     { apiVersion: 'networking.k8s.io/v1', kind: 'Ingress', name: 'shop', uid },

@@ -75,7 +75,7 @@ describe('an API server that is started without etcd', () => {
 });
 
 describe('three API servers, each with a local etcd member', () => {
-  it('turn unready when their own member dies, and all do when quorum is lost', () => {
+  it('each turn unready when their member dies, and all do when quorum is lost', () => {
     const lab = new ApiLab('three', 3).start();
     const [one, two, three] = lab.nodes as [typeof lab.node, typeof lab.node, typeof lab.node];
     const isReady = (node: typeof one): boolean => {

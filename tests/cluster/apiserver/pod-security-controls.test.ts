@@ -42,7 +42,7 @@ const adding = (...add: string[]): Changes => ({
 const APPARMOR = 'container.apparmor.security.beta.kubernetes.io/a';
 const SECCOMP = 'seccomp.security.alpha.kubernetes.io/pod';
 
-describe('baseline', () => {
+describe('the baseline level', () => {
   test.each<[string, Changes]>([
     [
       'forbidden AppArmor profile (pod and container "a" must not set AppArmor profile type ' +
@@ -116,7 +116,7 @@ describe('baseline', () => {
   });
 });
 
-describe('restricted', () => {
+describe('the restricted level', () => {
   test.each<[string, Changes]>([
     [
       'allowPrivilegeEscalation != false (container "a" must set ' +
@@ -154,7 +154,7 @@ describe('restricted', () => {
         '"RuntimeDefault" or "Localhost")',
       { pod: { seccompProfile: undefined } },
     ],
-  ])('forbids what baseline allows: %s', (message, changes) => {
+  ])('forbids this setting, which baseline allows: %s', (message, changes) => {
     expect(check('restricted', changes)).toEqual([message]);
     expect(check('baseline', changes)).toEqual([]);
   });
@@ -177,7 +177,7 @@ describe('restricted', () => {
   });
 });
 
-describe('versions', () => {
+describe('across policy versions', () => {
   const userNamespace = { hostUsers: false };
 
   test.each<[string, number, Changes]>([
@@ -224,7 +224,7 @@ describe('versions', () => {
       'baseline',
       { spec: userNamespace, context: { procMount: 'Unmasked' } },
     ],
-  ])('%s is allowed from v1.%i at %s', (_what, minor, level, changes) => {
+  ])('%s is allowed from v1.%i at the %s level', (_what, minor, level, changes) => {
     expect(check(level, changes, minor - 1)).not.toEqual([]);
     expect(check(level, changes, minor)).toEqual([]);
   });
@@ -249,7 +249,7 @@ test.each<[Record<string, string>, string, string, number]>([
     'privileged:latest',
     2,
   ],
-])('the labels %j enforce %s and warn at %s', (modes, enforce, warn, errors) => {
+])('a namespace with the labels %j enforces %s and warns at %s', (modes, enforce, warn, errors) => {
   const labels = Object.entries(modes).map(([mode, value]) => [
     `pod-security.kubernetes.io/${mode}`,
     value,

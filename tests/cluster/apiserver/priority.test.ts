@@ -22,7 +22,7 @@ function createClass(name: string, fields: object): string | undefined {
   return answer.kind === 'Status' ? answer.message : undefined;
 }
 
-test('a pod gets its PriorityClass’s values, and outlives the class', () => {
+test('a pod gets its PriorityClass’s values, and keeps them if the class is deleted', () => {
   expect(createClass('idle', { value: -5, preemptionPolicy: 'Never' })).toBeUndefined();
   const pod = createPod('a', { priorityClassName: 'idle' });
   expect(pod.spec).toMatchObject({ priority: -5, preemptionPolicy: 'Never' });
@@ -35,7 +35,7 @@ test('a pod gets its PriorityClass’s values, and outlives the class', () => {
   );
 });
 
-test('only one class can be the global default, used by pods that name none', () => {
+test('only one class can be the global default, which applies to pods without a class', () => {
   expect(createPod('before').spec).toMatchObject({ priority: 0 });
   expect(createClass('usual', { value: 10, globalDefault: true })).toBeUndefined();
   expect(createClass('more', { value: 20, globalDefault: true })).toContain(

@@ -32,7 +32,7 @@ beforeAll(async () => {
   lab = await openObserved('stacked-1-2');
 });
 
-test('a pod quota holds against a burst, and is released when pods are deleted or finish', () => {
+test('a pod quota limits a burst of pods, and deleted or finished pods free it up', () => {
   enter('count', '--hard=pods=3,count/deployments.apps=1,configmaps=5');
   sh('kubectl create deployment web --image=nginx --replicas=12; sleep 10');
   expect(sh('kubectl get pods -o name | wc -l')).toBe('3');
@@ -108,7 +108,7 @@ test('a LimitRange bounds containers, pods and claims', () => {
   );
 });
 
-test('scopes select the pods that count', () => {
+test('a quota counts only the pods that match its scopes', () => {
   enter('scopes', '--hard=pods=0 --scopes=BestEffort,NotTerminating');
   expect(pod('plain')).toContain('exceeded quota');
   expect(pod('sized', { requests: { cpu: '10m' } })).toBe('pod/sized created');
@@ -124,7 +124,7 @@ test('scopes select the pods that count', () => {
   expect(used()).toEqual({ pods: '0' });
 });
 
-test('storage and node ports are charged, and a failed request is refunded', () => {
+test('storage and node ports count against a quota, unless the request fails', () => {
   const gold = 'gold.storageclass.storage.k8s.io/requests.storage';
   enter('other', `--hard=${gold}=3Gi,services.nodeports=0,secrets=5`);
   claim('one', '2Gi');
@@ -139,7 +139,7 @@ test('storage and node ports are charged, and a failed request is refunded', () 
   expect(used()).toMatchObject({ secrets: '1' });
 });
 
-test('a quota counts a custom resource that is defined after it', () => {
+test('a quota counts a custom resource whose CRD is created later', () => {
   enter('custom', '--hard=count/crontabs.example.com=1');
   const apply = (object: object): string =>
     sh(`echo '${JSON.stringify(object)}' | kubectl apply -f -; sleep 2`);
@@ -161,7 +161,7 @@ test.each([
   expect(sh(`kubectl create quota bad ${flags}`)).toContain(message);
 });
 
-test('a LimitRange must be consistent', () => {
+test('a LimitRange with contradictory limits is rejected', () => {
   const limits = [{ type: 'Container', min: { cpu: 2 }, max: { cpu: 1 } }];
   expect(create('LimitRange', 'bad', { limits })).toContain(
     'spec.limits[0].min[cpu]: Invalid value: "2": min value 2 is greater than max value 1',

@@ -105,7 +105,7 @@ test.each<[string, PolicyRule, allowed: string, denied: string]>([
   ['a trailing * matches a URL prefix', urls('/healthz/*'), 'get /healthz/etcd', 'get /healthz'],
   ['nonResourceURLs grant no resources', urls('*'), 'get /metrics', 'get pods a'],
   ['resources grant no URLs', everything, 'get pods a', 'get /metrics'],
-])('RBAC rule: %s', (_rule, granted, allowed, denied) => {
+])('in an RBAC rule, %s', (_rule, granted, allowed, denied) => {
   expect(may(grant('', [granted]), allowed)).toBe(true);
   expect(may(grant('', [granted]), denied)).toBe(false);
 });
@@ -148,7 +148,7 @@ describe('RBAC bindings', () => {
       'list pods',
       false,
     ],
-  ])('%s', (_rule, objects, request, isAllowed) => {
+  ])('decide access so that %s', (_rule, objects, request, isAllowed) => {
     expect(may(objects, request)).toBe(isAllowed);
   });
 
@@ -169,13 +169,13 @@ describe('RBAC bindings', () => {
     [bot, account('shop'), true],
     [bot, { name: 'bot', groups: [] }, false],
     [toAlice, { name: 'root', groups: ['system:masters'] }, true],
-  ])('the subject %j admits %j: %s', (subject, user, isAllowed) => {
+  ])('with the subject %j apply to the user %j: %s', (subject, user, isAllowed) => {
     const objects = [clusterRole, binding('shop', clusterRole, subject)];
     expect(may(objects, 'get pods shop/a', user)).toBe(isAllowed);
   });
 });
 
-describe('RBAC escalation', () => {
+describe('RBAC escalation prevention', () => {
   const named = rule('get', 'pods', '', ['a']);
 
   test.each<[string, held: PolicyRule[], wanted: PolicyRule, missing: PolicyRule[]]>([
@@ -193,7 +193,7 @@ describe('RBAC escalation', () => {
       [rule('get', 'pods', '', ['b'])],
     ],
     ['URLs', [urls('/logs/*')], urls('/logs/a', '/metrics'), [urls('/metrics')]],
-  ])('finds the missing permissions: %s', (_rule, held, wanted, missing) => {
+  ])('finds the permissions that a user lacks, given %s', (_rule, held, wanted, missing) => {
     expect(findMissing(held, [wanted])).toEqual(missing);
   });
 
@@ -238,7 +238,7 @@ describe('RBAC escalation', () => {
       aggregated,
       true,
     ],
-  ])('creating %s', (_rule, held, object, isAllowed) => {
+  ])('decides whether a user may create %s', (_rule, held, object, isAllowed) => {
     expect(isAdmitted(held, object)).toBe(isAllowed);
   });
 
@@ -257,9 +257,12 @@ describe('RBAC escalation', () => {
       { ...reader, metadata: { ...reader.metadata, finalizers: ['a/b'] } },
       true,
     ],
-  ])('changing %s without holding the permissions', (_rule, object, old, isAllowed) => {
-    expect(isAdmitted([], object, old)).toBe(isAllowed);
-  });
+  ])(
+    'decides whether a user without the permissions may change %s',
+    (_rule, object, old, isAllowed) => {
+      expect(isAdmitted([], object, old)).toBe(isAllowed);
+    },
+  );
 });
 
 describe('RBAC aggregation', () => {
@@ -290,7 +293,7 @@ describe('RBAC aggregation', () => {
       [{ matchLabels: { team: 'a' } }, { matchLabels: { team: 'b' } }],
       [pods, nodes],
     ],
-  ])('%s', (_rule, clusterRoleSelectors, rules) => {
+  ])('follows the rule that %s', (_rule, clusterRoleSelectors, rules) => {
     expect(aggregateRules({ ...self, aggregationRule: { clusterRoleSelectors } }, roles)).toEqual(
       rules,
     );

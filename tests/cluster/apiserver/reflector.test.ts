@@ -34,7 +34,7 @@ describe('a reflector', () => {
   it.each([
     ['get', /^failed to list \*v1.ConfigMap: .* cannot list /, []],
     ['list', /^configmaps is forbidden: .* cannot watch /, ['ConfigMap/a', 'ConfigMap/b']],
-  ])('falls back to a list when it may only %s', (verb, error, expected) => {
+  ])('falls back to a list when its only permitted verb is %s', (verb, error, expected) => {
     const lab = new ApiLab('reflector').start();
     const metadata = { name: 'reader' };
     const rules = [{ apiGroups: [''], resources: ['configmaps'], verbs: [verb] }];

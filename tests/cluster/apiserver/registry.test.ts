@@ -13,7 +13,7 @@ beforeAll(() => {
 });
 
 describe('an API server over etcd', () => {
-  it('creates, reads and lists', () => {
+  it('creates, reads and lists objects', () => {
     const created = lab.request('POST', maps, {
       body: { metadata: { name: 'c1' }, data: { a: 'b' } },
     });

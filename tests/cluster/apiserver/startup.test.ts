@@ -75,11 +75,11 @@ it.each([
   ['--authorization-mode=RBAC', '["Node" "RBAC" "RBAC"] has mode specified more than once'],
   ['--authorization-mode=Webhook', "Webhook's authorization config file not passed"],
   ['--authorization-policy-file=/pki/junk', '--authorization-policy-file without mode ABAC'],
-])('%s stops the API server, which logs why', (flag, message) => {
+])('the API server exits and logs why when started with %s', (flag, message) => {
   expect(failedLog(flag)).toContain(message);
 });
 
-it('logs the etcd address that refuses it, then gives up', () => {
+it('logs the etcd address that refuses connections, then exits', () => {
   const log = failedLog('--secure-port=65535');
   expect(log).toContain('createTransport failed to connect to {Addr: "127.0.0.1:2379"');
   expect(log).toContain('dial tcp 127.0.0.1:2379: connect: connection refused');
@@ -95,7 +95,7 @@ it('reports a port in use without waiting for etcd', () => {
   expect(lab.node.log.text).toContain('listen tcp 0.0.0.0:2380: bind: address already in use');
 });
 
-it('warns about an authorization mode and an omitted flag that have no effect', () => {
+it('warns that ABAC mode and omitting --allow-privileged aren’t modelled', () => {
   const log = failedLog('--authorization-mode=ABAC', '--authorization-policy-file=/pki/junk');
   expect(log).toContain('This lab does not model --authorization-mode=ABAC');
   expect(log).toContain('This lab does not model omitting --allow-privileged');

@@ -8,10 +8,13 @@ test.each([
   { what: 'large objects', count: 100, bytes: 1_000_000, everyUs: 0, kept: 8 },
   { what: 'a burst that fits', count: 1_024, bytes: 5_000, everyUs: 0, kept: 1_024 },
   { what: 'a longer burst', count: 1_025, bytes: 5_000, everyUs: 0, kept: 769 },
-])('keeps the last $kept changes of $what', ({ bytes, count, everyUs, kept }) => {
-  const history = new WatchHistory<number>();
-  const changes = Array.from({ length: count }, (_, at) => at);
-  for (const change of changes) history.add(change, bytes, change * everyUs);
-  expect(history.changes).toEqual(changes.slice(-kept));
-  expect(history.hasDropped).toBe(kept < count);
-});
+])(
+  'the watch history keeps the last $kept changes, given $what',
+  ({ bytes, count, everyUs, kept }) => {
+    const history = new WatchHistory<number>();
+    const changes = Array.from({ length: count }, (_, at) => at);
+    for (const change of changes) history.add(change, bytes, change * everyUs);
+    expect(history.changes).toEqual(changes.slice(-kept));
+    expect(history.hasDropped).toBe(kept < count);
+  },
+);

@@ -37,7 +37,7 @@ test('a frozen server is marked down when its health checks time out', () => {
 });
 
 // Measured with HAProxy 2.6.12: the handshake timed out after 2 s, the response after 5 s.
-test('timeout check applies to the response, not to the handshake', () => {
+test('the "timeout check" setting applies to the response, not to the handshake', () => {
   const lab = makeBalancerLab(
     configuration.replace('retries 3', 'retries 3\n    timeout check 5s'),
   );

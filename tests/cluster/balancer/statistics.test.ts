@@ -186,7 +186,7 @@ const usage =
   'usage: set server <backend>/<server> addr | agent | agent-addr | agent-port | agent-send | ' +
   'check-addr | check-port | fqdn | health | ssl | state | weight\n\n';
 
-describe('the admin socket responds like the real one', () => {
+describe('the admin socket', () => {
   test.each([
     ['disable server', "Require 'backend/server'.\n\n"],
     ['disable server nope/cp-1', 'No such backend.\n\n'],
@@ -201,7 +201,7 @@ describe('the admin socket responds like the real one', () => {
     ['clear counters', '\n'],
     ['show version;show cli level', '2.6.12-1+deb12u4\n\nadmin\n\n'],
     ['quit', ''],
-  ])('to %s', (line, answer) => {
+  ])('answers "%s" like the real HAProxy', (line, answer) => {
     expect(open().tell(line)).toBe(answer);
   });
 
@@ -210,7 +210,7 @@ describe('the admin socket responds like the real one', () => {
     'disable server nope/x',
     'clear counters all',
     'shutdown sessions server a/b',
-  ])('to %s without admin level', (line) => {
+  ])('denies "%s" unless it has the admin level', (line) => {
     expect(open('').tell(line)).toBe('Permission denied\n\n');
   });
 });

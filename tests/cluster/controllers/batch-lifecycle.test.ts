@@ -33,11 +33,11 @@ describe('a Job', () => {
     [{ parallelism: 3 }, 3],
     [{ parallelism: 0 }, 0],
     [{ managedBy: 'example.com/queue' }, 0],
-  ])('with %j starts %i pods', (spec, count) => {
+  ])('with the spec %j starts %i pods', (spec, count) => {
     expect(lab.listOf(createJob(spec))).toHaveLength(count);
   });
 
-  it('without completions starts no pod after a success, and completes when all have ended', () => {
+  it('with completions unset stops starting pods after one succeeds, then completes', () => {
     const app = createJob({ parallelism: 2 });
     finish(app, 'Succeeded');
     expect(lab.listOf(app)).toHaveLength(2);
@@ -93,14 +93,17 @@ describe('a Job', () => {
     expect(lab.listOf(app)).toHaveLength(1);
   });
 
-  it.each(['Succeeded', 'Failed'])('counts its TTL from the end when its pod has %s', (phase) => {
-    const app = createJob({ ttlSecondsAfterFinished: 6, backoffLimit: 0 });
-    lab.run(7);
-    finish(app, phase);
-    expect(lab.has(`${JOBS}/${app}`)).toBe(true);
-    lab.run(6);
-    expect(lab.has(`${JOBS}/${app}`)).toBe(false);
-  });
+  it.each(['Succeeded', 'Failed'])(
+    'counts its TTL from the time that it finished, when its pod has %s',
+    (phase) => {
+      const app = createJob({ ttlSecondsAfterFinished: 6, backoffLimit: 0 });
+      lab.run(7);
+      finish(app, phase);
+      expect(lab.has(`${JOBS}/${app}`)).toBe(true);
+      lab.run(6);
+      expect(lab.has(`${JOBS}/${app}`)).toBe(false);
+    },
+  );
 
   it('with a TTL of zero is deleted as soon as it ends', () => {
     const app = createJob({ ttlSecondsAfterFinished: 0 });
@@ -109,7 +112,7 @@ describe('a Job', () => {
   });
 });
 
-it('a CronJob names Jobs by their minute, and keeps the newest of each outcome', () => {
+it('a CronJob names Jobs by scheduled minute, and applies both history limits', () => {
   const limits = { failed: [5, 1], succeeded: [1, 5] };
   for (const [name, [successfulJobsHistoryLimit, failedJobsHistoryLimit]] of Object.entries(
     limits,

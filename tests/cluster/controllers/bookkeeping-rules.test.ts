@@ -68,31 +68,34 @@ it.each([
   [-1, [0, 1, 1, 2, 2, 2, 2, 3]],
   [0, [0]],
   [1, [0, 1, 1]],
-])('pods are created in doubling batches, until number %i fails', (failing, batches) => {
-  const started: number[] = [];
-  let isSettled: boolean | undefined;
-  run(function* (process) {
-    const expectations = new Expectations(process);
-    const tasks = Array.from({ length: 8 }, function* (_, at): Task<string | undefined> {
-      started.push(Math.floor(process.nowUs / SECOND));
-      yield* sleep(SECOND);
-      return at === failing ? 'refused' : undefined;
+])(
+  'pods are created in doubling batches, which stop if creation number %i fails',
+  (failing, batches) => {
+    const started: number[] = [];
+    let isSettled: boolean | undefined;
+    run(function* (process) {
+      const expectations = new Expectations(process);
+      const tasks = Array.from({ length: 8 }, function* (_, at): Task<string | undefined> {
+        started.push(Math.floor(process.nowUs / SECOND));
+        yield* sleep(SECOND);
+        return at === failing ? 'refused' : undefined;
+      });
+      const { made } = yield* slowStartBatch(
+        { expectations, key: 'a', process } as ReconcileContext,
+        tasks,
+      );
+      for (let seen = 0; seen < made; seen++) {
+        expect(expectations.isMet('a')).toBe(false);
+        expectations.sawCreation('a');
+      }
+      isSettled = expectations.isMet('a');
     });
-    const { made } = yield* slowStartBatch(
-      { expectations, key: 'a', process } as ReconcileContext,
-      tasks,
-    );
-    for (let seen = 0; seen < made; seen++) {
-      expect(expectations.isMet('a')).toBe(false);
-      expectations.sawCreation('a');
-    }
-    isSettled = expectations.isMet('a');
-  });
-  expect(started).toEqual(batches);
-  expect(isSettled).toBe(true);
-});
+    expect(started).toEqual(batches);
+    expect(isSettled).toBe(true);
+  },
+);
 
-it('retries double from 5 ms to 1000 s, and start over after a success', () => {
+it('the retry delay doubles from 5 ms to 1000 s, and resets after a success', () => {
   const waits: number[] = [];
   run(function* (process) {
     const queue = new WorkQueue(process);
@@ -132,7 +135,7 @@ describe('Deployment', () => {
       { [REVISION]: '3', [HISTORY]: '1' },
       { [REVISION]: '5', [HISTORY]: '1,3' },
     ],
-  ])('revision 5 turns the annotations %j into %j, plus the change cause', (before, expected) => {
+  ])('at revision 5, the annotations %j become %j plus the change cause', (before, expected) => {
     const cause = { 'kubernetes.io/change-cause': 'fix' };
     const annotations: object = {
       ...cause,
@@ -150,7 +153,7 @@ describe('Deployment', () => {
     ['True', 'B', 'new', 'old'],
     ['False', 'B', 'new', 'new'],
   ] as const)(
-    'a condition going from True/A to %s/%s has the %s update and %s transition time',
+    'a condition changed from True/A to %s/%s gets the %s update time and the %s transition time',
     (status, reason, lastUpdateTime, lastTransitionTime) => {
       const before = withCondition([], { type: 'Progressing', status: 'True', reason: 'A' }, 'old');
       expect(withCondition(before, { type: 'Progressing', status, reason }, 'new')).toMatchObject([
@@ -172,12 +175,15 @@ it.each([
   ['not-ready', 'NoSchedule', 'keep'],
   ['memory-pressure', 'NoSchedule', 'run'],
   ['pid-pressure', 'NoSchedule', 'run'],
-] as const)('DaemonSet placement under %s:%s is %s', (key, effect, expected) => {
-  const template = podTemplateOf({ spec: { template: { spec: {} } } } as DaemonSet, 'new');
-  expect(placementOn(template, node('a', [{ key: `node.kubernetes.io/${key}`, effect }]))).toBe(
-    expected,
-  );
-});
+] as const)(
+  'on a node tainted %s:%s, the placement decision for a daemon pod is "%s"',
+  (key, effect, expected) => {
+    const template = podTemplateOf({ spec: { template: { spec: {} } } } as DaemonSet, 'new');
+    expect(placementOn(template, node('a', [{ key: `node.kubernetes.io/${key}`, effect }]))).toBe(
+      expected,
+    );
+  },
+);
 
 describe('Job', () => {
   const ended = (ago: number): object => ({
@@ -189,7 +195,7 @@ describe('Job', () => {
     ['0,1', [0, 1]],
     ['0-2,4,6-8', [0, 1, 2, 4, 6, 7, 8]],
     ['2,10', [2, 10]],
-  ])('completedIndexes %s stands for %j', (text, indexes) => {
+  ])('completedIndexes "%s" encodes the indexes %j', (text, indexes) => {
     expect(formatIndexes(indexes.toReversed())).toBe(text);
     expect(parseIndexes(text, 11)).toEqual(indexes);
   });
@@ -229,23 +235,26 @@ describe('Job', () => {
   it.each([
     ['Pending', 'BackoffLimitExceeded'],
     ['Succeeded', undefined],
-  ])('init and main container restarts add up across pods: a %s one gives %s', (phase, reason) => {
-    const job = {
-      spec: { backoffLimit: 2, template: { spec: { restartPolicy: 'OnFailure' } } },
-    } as Job;
-    const restarted = [{ restartCount: 1 }];
-    const pods = [
-      pod('a', { status: { containerStatuses: restarted } }),
-      pod('b', { phase, status: { initContainerStatuses: restarted } }),
-    ];
-    expect(finishingCondition(job, pods, 0, 0)?.reason).toBe(reason);
-  });
+  ])(
+    'restarts add up across pods and init containers: with a %s pod, the failure reason is %s',
+    (phase, reason) => {
+      const job = {
+        spec: { backoffLimit: 2, template: { spec: { restartPolicy: 'OnFailure' } } },
+      } as Job;
+      const restarted = [{ restartCount: 1 }];
+      const pods = [
+        pod('a', { status: { containerStatuses: restarted } }),
+        pod('b', { phase, status: { initContainerStatuses: restarted } }),
+      ];
+      expect(finishingCondition(job, pods, 0, 0)?.reason).toBe(reason);
+    },
+  );
 });
 
 it.each([
   [100, false],
   [101, true],
-])('a CronJob that missed %i runs has missed too many: %s', (missed, hasMissedMany) => {
+])('%i missed runs count as too many for a CronJob: %s', (missed, hasMissedMany) => {
   const created = NOW - (NOW % 60);
   const cronJob = {
     metadata: { creationTimestamp: secondsAgo(NOW - created) },

@@ -38,9 +38,12 @@ it.each([
   [{ maxUnavailable: '50%' }, 5, 3],
   [{ maxUnavailable: 9 }, 5, 5],
   [{ maxUnavailable: 1 }, 0, 0],
-])('a budget of %j with %i of 5 replicas allows %i disruptions', (spec, count, expected) => {
-  expect(allowed(spec, replicas(count))).toBe(expected);
-});
+])(
+  'the budget %j allows, with %i of 5 replicas present, %i disruptions',
+  (spec, count, expected) => {
+    expect(allowed(spec, replicas(count))).toBe(expected);
+  },
+);
 
 it.each<[string, PodFacts, Record<string, string>]>([
   ['an unready', { ready: false }, {}],

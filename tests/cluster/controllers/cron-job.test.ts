@@ -66,15 +66,18 @@ test.each([
   ['Allow', 3],
   ['Forbid', 1],
   ['Replace', 1],
-] as const)('a Job still running at the next schedule: %s', (concurrencyPolicy, count) => {
-  create({ concurrencyPolicy });
-  lab.secondsUntil(() => names().length === 1, 61);
-  const [first] = names();
-  lab.run(121);
-  expect(names()).toHaveLength(count);
-  expect(names().includes(first!)).toBe(concurrencyPolicy !== 'Replace');
-  expect(reasons().includes('JobAlreadyActive')).toBe(concurrencyPolicy === 'Forbid');
-});
+] as const)(
+  'applies concurrencyPolicy %s when the previous Job is still running',
+  (concurrencyPolicy, count) => {
+    create({ concurrencyPolicy });
+    lab.secondsUntil(() => names().length === 1, 61);
+    const [first] = names();
+    lab.run(121);
+    expect(names()).toHaveLength(count);
+    expect(names().includes(first!)).toBe(concurrencyPolicy !== 'Replace');
+    expect(reasons().includes('JobAlreadyActive')).toBe(concurrencyPolicy === 'Forbid');
+  },
+);
 
 test('after a controller manager outage, only the latest missed run starts', () => {
   create();

@@ -41,7 +41,7 @@ it.each([
   ['an unreachable node', 'run', {}, taint('NoExecute', 'node.kubernetes.io/unreachable')],
   ['no pod network', 'keep', {}, noNetwork],
   ['no pod network but hostNetwork', 'run', { hostNetwork: true }, noNetwork],
-])('DaemonSet placement with %s is %s', (_case, expected, spec, taints) => {
+])('given %s, the placement decision for a daemon pod is "%s"', (_case, expected, spec, taints) => {
   expect(placementOn(template(spec), node('worker-1', taints))).toBe(expected);
 });
 
@@ -92,16 +92,19 @@ it.each([
   [1, '-OO', []],
   [1, 'Ooo', ['1', '2']],
   [1, 'NNN', []],
-])('a DaemonSet update with maxUnavailable %s and pods %s replaces %j', (max, nodes, expected) => {
-  const updateStrategy = { rollingUpdate: { maxUnavailable: max } };
-  const onNode = [...nodes].map((letter, at) => {
-    const labels = { 'controller-revision-hash': /n/i.test(letter) ? 'new' : 'old' };
-    const own = pod(String(at), { metadata: { labels }, ready: /[A-Z]/.test(letter) && 60 });
-    return [String(at), letter === '-' ? [] : [own]] as const;
-  });
-  const set = { spec: { updateStrategy } } as DaemonSet;
-  expect(names(outdatedPods(set, 'new', new Map(onNode), NOW))).toEqual(expected);
-});
+])(
+  'a DaemonSet update with maxUnavailable %s and the pods %s replaces those at %j',
+  (max, nodes, expected) => {
+    const updateStrategy = { rollingUpdate: { maxUnavailable: max } };
+    const onNode = [...nodes].map((letter, at) => {
+      const labels = { 'controller-revision-hash': /n/i.test(letter) ? 'new' : 'old' };
+      const own = pod(String(at), { metadata: { labels }, ready: /[A-Z]/.test(letter) && 60 });
+      return [String(at), letter === '-' ? [] : [own]] as const;
+    });
+    const set = { spec: { updateStrategy } } as DaemonSet;
+    expect(names(outdatedPods(set, 'new', new Map(onNode), NOW))).toEqual(expected);
+  },
+);
 
 it('the back-off for failed daemon pods doubles from a second to 15 minutes', () => {
   const backoff = new FailureBackoff();
@@ -118,7 +121,7 @@ it.each([
   [9, []],
   [10, ['old']],
 ])(
-  'with minReadySeconds 10, a new daemon pod ready for %i s lets %j be replaced',
+  'with minReadySeconds 10, once a new daemon pod is ready for %i s, the update replaces %j',
   (ready, expected) => {
     const onNode = ['new', 'old'].map((name) => {
       const metadata = { labels: { 'controller-revision-hash': name } };

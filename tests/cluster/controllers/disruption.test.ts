@@ -140,7 +140,7 @@ test('handles unowned pods, overlapping budgets and invalid specs', () => {
   expect(refuse({ minAvailable: 1, selector })).toContain('"Has": not a valid selector operator');
 });
 
-test('a pod in disruptedPods that isn’t deleted counts again after two minutes', () => {
+test('a pod in disruptedPods that isn’t deleted counts as healthy after two minutes', () => {
   runSet(2);
   createBudget({ minAvailable: 1 });
   const { name } = lab.list<Pod>(pods)[0]!.metadata;

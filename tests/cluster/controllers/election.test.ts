@@ -18,7 +18,7 @@ function startThreeManagers(seed: string): {
   return { lab, managers, leader: managers.find((manager) => lab.isLeader(manager))! };
 }
 
-test('a killed leader is replaced in 13 to 20 s, and there are never two', () => {
+test('a killed leader is replaced in 13 to 20 s, with never two leaders at once', () => {
   for (const seed of ['a', 'b', 'c']) {
     const { lab, managers, leader } = startThreeManagers(seed);
     const leaders = (): number => managers.filter((manager) => lab.isLeader(manager)).length;
@@ -50,7 +50,7 @@ test('the leader doesn’t release its Lease on SIGTERM', () => {
   expect(managers.filter((manager) => lab.isLeader(manager))).toHaveLength(1);
 });
 
-test('without quorum the leader exits, as does a new instance that looks up its CA', () => {
+test('without etcd quorum, the leader exits and a new instance fails its CA lookup', () => {
   const { lab, managers, leader } = startThreeManagers('quorum');
   for (const node of lab.nodes.slice(0, 2)) node.etcd!.signal('SIGKILL');
   const lostUs = lab.kernel.nowUs;

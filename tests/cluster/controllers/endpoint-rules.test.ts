@@ -59,7 +59,7 @@ it.each([
   ['the protocol must match', 'http', [listening(8080, 'UDP')], [[]]],
   ['equal ports share a slice', 'http', [listening(80), listening(80)], [[80]]],
   ['different ports get their own slices', 'http', [listening(80), listening(81)], [[80], [81]]],
-])('targetPort: %s', (_rule, targetPort, pods, expected) => {
+])('when resolving targetPort, %s', (_rule, targetPort, pods, expected) => {
   const slices = desiredSlices(service(targetPort), pods);
   expect(slices.map(({ ports }) => ports.map(({ port }) => port))).toEqual(expected);
   expect(slices.flatMap(({ endpoints }) => endpoints)).toHaveLength(pods.length);
@@ -80,16 +80,21 @@ it.each<[PodFacts, object, string[]]>([
   [{ ready: false }, {}, ['notReadyAddresses']],
   [{ ready: false }, published, ['addresses']],
   [{ isTerminating: true }, {}, []],
-])('Endpoints list a pod with %j and %j under %j', (facts, spec, expected) => {
-  const fields = subsetsOf(service(80, spec), [pod('a', facts)]).flatMap((one) => Object.keys(one));
-  expect(fields.filter((field) => field !== 'ports')).toEqual(expected);
-});
+])(
+  'for a pod with %j and a Service with %j, the Endpoints have the fields %j',
+  (facts, spec, expected) => {
+    const fields = subsetsOf(service(80, spec), [pod('a', facts)]).flatMap((one) =>
+      Object.keys(one),
+    );
+    expect(fields.filter((field) => field !== 'ports')).toEqual(expected);
+  },
+);
 
 it.each([
   ['Always', [8080]],
   [undefined, []],
 ])(
-  'a named port of an init container with restartPolicy %s gives %j',
+  'a port named by an init container with restartPolicy %s resolves to %j',
   (restartPolicy, expected) => {
     const initContainers = [{ restartPolicy, ports: [{ name: 'http', containerPort: 8080 }] }];
     const [slice] = desiredSlices(service('http'), [pod('a', { spec: { initContainers } })]);
@@ -101,7 +106,7 @@ it('Endpoints leave out a pod that lacks the named port', () => {
   expect(subsetsOf(service('web'), [listening(8080)])).toEqual([]);
 });
 
-it('Endpoints list the pods of a headless Service without ports', () => {
+it('Endpoints list the pods of a headless Service that has no ports', () => {
   const headless = service(80, { clusterIP: 'None', ports: [] });
   expect(subsetsOf(headless, [pod('a')])).toMatchObject([{ addresses: [{ ip: '10.244.1.2' }] }]);
 });

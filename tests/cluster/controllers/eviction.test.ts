@@ -19,7 +19,7 @@ test('computes how long a pod tolerates NoExecute taints', () => {
   expect(secondsTolerated([{ key: 'own', effect: 'NoExecute' }], [equal])).toBe(0);
 });
 
-test('pods on an unreachable node are evicted after 300 s, or as they tolerate', () => {
+test('pods on an unreachable node are evicted after 300 s, or their tolerationSeconds', () => {
   const lab = new ControlLab('evict').start();
   lab.startManager();
   const [first] = ['n1', 'n2', 'n3'].map((name) => lab.startKubelet(name));

@@ -32,7 +32,7 @@ it.each([
   [2, 2, 'FailedGetResourceMetric'],
   [0, 0, 'ScalingDisabled'],
 ])(
-  'an autoscaler for 2 to 4 replicas without metrics takes %i to %i: %s',
+  'without metrics, an autoscaler with a range of 2 to 4 scales %i replicas to %i (%s)',
   (replicas, expected, reason) => {
     const name = lab.newName();
     const path = '/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers';
@@ -100,7 +100,7 @@ describe('a Service', () => {
     expect([...lab.listOf(app, SLICES), ...lab.listOf(app, `${CORE}/endpoints`)]).toEqual([]);
   });
 
-  it('that is headless marks its slices and Endpoints', () => {
+  it('that is headless has its EndpointSlices and Endpoints labelled as headless', () => {
     expose('headless', { clusterIP: 'None', selector: { a: 'b' } });
     const marked = [{ metadata: { labels: { 'service.kubernetes.io/headless': '' } } }];
     for (const path of [SLICES, `${CORE}/endpoints`])
@@ -117,7 +117,7 @@ describe('a Service', () => {
         }),
     ],
     ['starts terminating', (path) => lab.request('DELETE', path)],
-  ])('stops using a pod that %s', (_case, change) => {
+  ])('drops the endpoint of a pod that %s', (_case, change) => {
     const app = createPod({ nodeName: 'silent' });
     lab.patch(`${PODS}/${app}/status`, {
       status: { podIP: '10.244.1.2', podIPs: [{ ip: '10.244.1.2' }] },
@@ -170,7 +170,7 @@ describe('the garbage collector', () => {
   });
 
   it.each([true, false])(
-    'in the foreground waits for a dependent if blockOwnerDeletion is %s',
+    'honours blockOwnerDeletion=%s during a foreground deletion',
     (blockOwnerDeletion) => {
       const name = lab.newName();
       const { uid } = lab.create(maps, { metadata: { name } }).metadata;
@@ -244,7 +244,7 @@ it('a stale DisruptionTarget is reset after two minutes, unless the kubelet set 
   expect(statuses()).toEqual(['False', 'True']);
 });
 
-it('a pod of a missing node fails with DeletionByPodGC after a quarantine of 40 s', () => {
+it('a pod on a missing node fails with DeletionByPodGC after 40 s', () => {
   const path = `${PODS}/${createPod({ nodeName: 'missing' }, { finalizers: HOLD })}`;
   lab.run(39);
   expect(lab.read<Pod>(path).status?.phase).toBe('Pending');

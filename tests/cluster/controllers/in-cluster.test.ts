@@ -25,7 +25,7 @@ function createToken(name: string, account: string): void {
 
 beforeAll(() => void lab.run('! open playground/stacked-1-2'));
 
-test('a token Secret is filled, and authenticates until its ServiceAccount is deleted', () => {
+test('a token Secret gets a token, which works until its ServiceAccount is deleted', () => {
   $('kubectl create serviceaccount robot');
   createToken('key', 'robot');
   expect($('kubectl get secret key')).toMatch(/service-account-token +3 /);

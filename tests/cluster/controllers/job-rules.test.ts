@@ -36,9 +36,12 @@ it.each([
   [40, 0, 600],
   [1, 9, 1],
   [1, 11, 0],
-])('Job back-off after %i failures, the last %i s ago, is %i s', (count, ago, seconds) => {
-  expect(remainingBackoffUs({ count, lastAt: NOW - ago }, NOW_US)).toBe(seconds * SECOND);
-});
+])(
+  'after %i failures, the last one %i s ago, a Job has %i s of back-off left',
+  (count, ago, seconds) => {
+    expect(remainingBackoffUs({ count, lastAt: NOW - ago }, NOW_US)).toBe(seconds * SECOND);
+  },
+);
 
 it.each([
   ['adds new failures', [], [5, 9], { count: 5, lastAt: NOW - 5 }],
@@ -59,7 +62,7 @@ it.each([
   [0, 'OnFailure', 0, 0, false],
   [0, 'OnFailure', 0, 1, true],
 ])(
-  'backoffLimit %i (%s) with %i failed pods and %i restarts is exceeded: %s',
+  'a Job with backoffLimit %i, restartPolicy %s, %i failed pods and %i restarts has failed: %s',
   (backoffLimit, policy, failed, restartCount, expected) => {
     const pods = [pod('a', { status: { containerStatuses: [{ restartCount }] } })];
     const reason = finishingCondition(job({ backoffLimit }, policy), pods, failed, NOW_US)?.reason;
@@ -71,7 +74,7 @@ it.each([
   [{ activeDeadlineSeconds: 61 }, undefined],
   [{ activeDeadlineSeconds: 60 }, 'DeadlineExceeded'],
   [{ activeDeadlineSeconds: 1, suspend: true }, undefined],
-])('after 60 s, a Job with %j fails with %s', (spec, reason) => {
+])('after 60 s, the failure reason of a Job with %j is %s', (spec, reason) => {
   expect(finishingCondition(job(spec), [], 0, NOW_US)?.reason).toBe(reason);
 });
 
@@ -80,9 +83,12 @@ it.each<[PodFacts, string, boolean]>([
   [{ isTerminating: true }, 'Failed', false],
   [{ isTerminating: true }, 'TerminatingOrFailed', true],
   [{ isTerminating: true, phase: 'Succeeded' }, 'TerminatingOrFailed', false],
-])('a pod with %j under podReplacementPolicy %s has failed: %s', (facts, policy, expected) => {
-  expect(hasFailed(pod('a', facts), job({ podReplacementPolicy: policy }))).toBe(expected);
-});
+])(
+  'a pod with %j counts as failed under podReplacementPolicy %s: %s',
+  (facts, policy, expected) => {
+    expect(hasFailed(pod('a', facts), job({ podReplacementPolicy: policy }))).toBe(expected);
+  },
+);
 
 it.each([
   [59, undefined, undefined],
@@ -91,7 +97,7 @@ it.each([
   [330, 31, 300],
   [330, 29, undefined],
 ])(
-  'a CronJob %i s after its last run, with deadline %s, starts the run of second %s',
+  '%i s after its last run, a CronJob with starting deadline %s starts the run due at second %s',
   (since, deadline, expected) => {
     const last = NOW - (NOW % 60);
     const status = { lastScheduleTime: secondsAgo(NOW - last) };

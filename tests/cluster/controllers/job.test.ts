@@ -152,7 +152,7 @@ test('suspending a Job deletes its pods without counting them as failed', () => 
 test.each([
   ['created suspended', true],
   ['suspended while running', false],
-])('the deadline of a job %s starts when it is resumed', (_, suspend) => {
+])('the deadline of a Job that was %s counts from when it is resumed', (_, suspend) => {
   create({ activeDeadlineSeconds: 30, suspend });
   lab.run(20);
   patch(`${jobs}/pi`, { spec: { suspend: true } });
@@ -189,16 +189,19 @@ test('pods that finish while the controller manager is down are counted once', (
   expect(active()).toHaveLength(2);
 });
 
-test.each([0, 1, 2, 3, 4, 5, 6, 7])('a pod counts once if the manager is killed (%s)', (at) => {
-  create({ completions: 2 });
-  lab.run(2);
-  for (const pod of active()) patchPodStatus(pod, { phase: 'Succeeded' });
-  lab.run(1 + at * 0.002);
-  manager.process.signal('SIGKILL');
-  lab.startManager();
-  lab.run(30);
-  expect(get().status).toMatchObject({ succeeded: 1, active: 1, uncountedTerminatedPods: {} });
-});
+test.each([0, 1, 2, 3, 4, 5, 6, 7])(
+  'a pod is counted once if the controller manager is killed (timing %s)',
+  (at) => {
+    create({ completions: 2 });
+    lab.run(2);
+    for (const pod of active()) patchPodStatus(pod, { phase: 'Succeeded' });
+    lab.run(1 + at * 0.002);
+    manager.process.signal('SIGKILL');
+    lab.startManager();
+    lab.run(30);
+    expect(get().status).toMatchObject({ succeeded: 1, active: 1, uncountedTerminatedPods: {} });
+  },
+);
 
 test('deleting a Job deletes its pods', () => {
   create({ parallelism: 2, completions: 2 });

@@ -4,7 +4,7 @@ import { SharedLab } from './shared-lab.ts';
 const UNREACHABLE = 'node.kubernetes.io/unreachable';
 const EXCLUDED = { 'node.kubernetes.io/exclude-disruption': '' };
 
-it('NoExecute taints are lifted when the last non-excluded node fails too', () => {
+it('NoExecute taints are removed once every node is down, ignoring excluded nodes', () => {
   const lab = SharedLab.open(
     'outage',
     '--node-monitor-grace-period=15s',

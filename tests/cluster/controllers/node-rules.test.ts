@@ -48,7 +48,7 @@ it.each<[string, string[], Toleration[], number | undefined]>([
     9,
   ],
   ['by the first toleration that matches', ['a'], [tolerate('a', 60), tolerate('a', 9)], 60],
-])('a NoExecute taint evicts %s', (_rule, keys, tolerations, seconds) => {
+])('the NoExecute eviction time is: %s', (_rule, keys, tolerations, seconds) => {
   expect(secondsTolerated(keys.map(taint), tolerations)).toBe(seconds);
 });
 
@@ -62,7 +62,7 @@ describe('node lifecycle', () => {
     ['DiskPressure', 'True', ['disk-pressure']],
     ['PIDPressure', 'True', ['pid-pressure']],
     ['NetworkUnavailable', 'True', ['network-unavailable']],
-  ])('%s=%s gives the NoSchedule taints %j', (type, status, keys) => {
+  ])('the node condition %s=%s gives the NoSchedule taints %j', (type, status, keys) => {
     const taints = keys.map((key) => ({ key: `node.kubernetes.io/${key}`, effect: 'NoSchedule' }));
     expect(conditionTaints({ status: { conditions: [{ type, status }] } } as Node)).toEqual(taints);
   });
@@ -87,18 +87,24 @@ describe('node lifecycle', () => {
     ['FullDisruption', 3, 10 * SECOND],
     ['PartialDisruption', 50, 'never'],
     ['PartialDisruption', 51, 100 * SECOND],
-  ])('a %s zone of %i nodes taints one every %s µs', (state, size, rate) => {
-    expect(rateFor(state, size)).toBe(rate);
-  });
+  ])(
+    'in a zone in state %s with %i nodes, one node is tainted every %s µs',
+    (state, size, rate) => {
+      expect(rateFor(state, size)).toBe(rate);
+    },
+  );
 
   it.each<[ZoneState, ZoneState, string]>([
     ['Normal', 'FullDisruption', 'enter'],
     ['FullDisruption', 'FullDisruption', 'none'],
     ['FullDisruption', 'Normal', 'exit'],
     ['Normal', 'PartialDisruption', 'adjust'],
-  ])('when the only zone goes from %s to %s, the step is %s', (before, now, kind) => {
-    expect(nextStep(new Map([['', before]]), new Map([['', now]])).kind).toBe(kind);
-  });
+  ])(
+    'when the only zone goes from %s to %s, the controller’s next step is "%s"',
+    (before, now, kind) => {
+      expect(nextStep(new Map([['', before]]), new Map([['', now]])).kind).toBe(kind);
+    },
+  );
 
   it.each([
     ['a renewed Lease', 5, 20, true],
@@ -106,7 +112,7 @@ describe('node lifecycle', () => {
     ['no change', 10, 20, false],
     ['an older Lease', 15, 20, false],
   ])(
-    '%s (Lease %i s, status %i s old) is a heartbeat: %s',
+    '%s counts as a heartbeat (Lease age %i s, status age %i s): %s',
     (_case, leaseAge, statusAge, isHeartbeat) => {
       const ready = (age: number): NodeCondition => ({
         type: 'Ready',
@@ -131,7 +137,7 @@ describe('pod garbage collector', () => {
     [true, 'Unknown', 'unreachable', false],
     [false, 'Unknown', 'out-of-service', false],
   ])(
-    'terminating=%s, node Ready=%s, taint %s: force-deleted %s',
+    'given terminating=%s, node Ready=%s and the taint %s, force-deletes the pod: %s',
     (isTerminating, ready, key, expected) => {
       const host = node('worker-1', [taint(`node.kubernetes.io/${key}`)], ready);
       expect(isOnOutOfServiceNode(pod('a', { isTerminating }), host)).toBe(expected);
@@ -143,7 +149,7 @@ describe('pod garbage collector', () => {
     [3, []],
     [2, ['evicted']],
     [1, ['evicted', 'old']],
-  ])('a threshold of %i finished pods deletes %j', (threshold, expected) => {
+  ])('with a threshold of %i finished pods, deletes %j', (threshold, expected) => {
     const pods = [
       pod('new', { phase: 'Succeeded', age: 10 }),
       pod('old', { phase: 'Failed', age: 20 }),

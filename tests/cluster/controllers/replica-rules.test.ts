@@ -64,7 +64,7 @@ describe('ReplicaSet', () => {
       { ...restarts(1), ready: 1_000 },
       { ready: 900 },
     ],
-  ])('scaling down deletes %s', (_rule, victim, survivor) => {
+  ])('scaling down orders pods for deletion: %s', (_rule, victim, survivor) => {
     const pods = [pod('a', survivor), pod('z', victim)];
     const related = ['x', 'y'].map((name) => pod(name, { node: 'crowded' }));
     expect(names(choosePodsToDelete(pods, related, 1, NOW))).toEqual(['z']);
@@ -140,10 +140,13 @@ describe('Deployment', () => {
     [8, 3, 5],
     [1, 9, 10],
     [11, 3, 3],
-  ])('maxSurge limits the new set: beside %i old pods, %i grows to %i', (old, size, expected) => {
-    const sets = [replicaSet(old), replicaSet(size)];
-    expect(nextSizeOf(deployment(10, 3, 2), sets, size)).toBe(expected);
-  });
+  ])(
+    'with %i old pods, maxSurge lets the new ReplicaSet grow from %i to %i',
+    (old, size, expected) => {
+      const sets = [replicaSet(old), replicaSet(size)];
+      expect(nextSizeOf(deployment(10, 3, 2), sets, size)).toBe(expected);
+    },
+  );
 
   it.each([
     ['by maxUnavailable at first', replicaSet(10), replicaSet(3, 0), 8],
@@ -152,7 +155,7 @@ describe('Deployment', () => {
     ['by unavailable pods first', replicaSet(10, 8), replicaSet(3, 0), 8],
     ['within the limit even if all its pods are down', replicaSet(10, 0), replicaSet(3, 0), 8],
     ['to zero at the end', replicaSet(1), replicaSet(10), 0],
-  ])('the old set shrinks %s', (_rule, old, newest, expected) => {
+  ])('the old ReplicaSet shrinks %s', (_rule, old, newest, expected) => {
     expect(scaleDownOld(deployment(10, 3, 2), newest, [old]).at(-1)?.[1]).toBe(expected);
   });
 
@@ -160,22 +163,28 @@ describe('Deployment', () => {
     [15, [11, 7]],
     [5, [5, 3]],
     [0, [0, 0]],
-  ])('scaling to %i during a rollout is proportional: %j', (replicas, expected) => {
-    const sizes = scaleProportionally(deployment(replicas, 3, 2), replicaSet(5, 0, 13), [
-      replicaSet(8, 8, 13),
-    ]);
-    expect(sizes.map(([, size]) => size)).toEqual(expected);
-  });
+  ])(
+    'scaling to %i during a rollout resizes the ReplicaSets proportionally, to %j',
+    (replicas, expected) => {
+      const sizes = scaleProportionally(deployment(replicas, 3, 2), replicaSet(5, 0, 13), [
+        replicaSet(8, 8, 13),
+      ]);
+      expect(sizes.map(([, size]) => size)).toEqual(expected);
+    },
+  );
 
   it.each([
     [8, 'True'],
     [7, 'False'],
-  ])('Available needs replicas minus maxUnavailable: %i of 10 is %s', (available, status) => {
-    const set = replicaSet(10, available);
-    const counted = countStatus(deployment(10, 3, 2), [set], set, secondsAgo(0));
-    expect(counted.conditions).toMatchObject([{ type: 'Available', status }]);
-    expect(counted.unavailableReplicas).toBe(10 - available);
-  });
+  ])(
+    'with %i of 10 replicas available and maxUnavailable applied, Available is %s',
+    (available, status) => {
+      const set = replicaSet(10, available);
+      const counted = countStatus(deployment(10, 3, 2), [set], set, secondsAgo(0));
+      expect(counted.conditions).toMatchObject([{ type: 'Available', status }]);
+      expect(counted.unavailableReplicas).toBe(10 - available);
+    },
+  );
 
   const done = { replicas: 3, updatedReplicas: 3, availableReplicas: 3, observedGeneration: 2 };
 
@@ -185,7 +194,7 @@ describe('Deployment', () => {
     [{ updatedReplicas: 2 }, false],
     [{ availableReplicas: 2 }, false],
     [{ observedGeneration: 1 }, false],
-  ])('a rollout with %j is complete: %s', (change, expected) => {
+  ])('a rollout whose status has %j counts as complete: %s', (change, expected) => {
     expect(isComplete(deployment(3, 1, 1), { ...done, ...change })).toBe(expected);
   });
 
@@ -204,21 +213,24 @@ describe('Deployment', () => {
     ['ReplicaSetUpdated', 599, 1],
     ['ReplicaSetUpdated', 600, 0],
     ['NewReplicaSetAvailable', 900, undefined],
-  ])('the progress deadline after %s %i s ago is in %s s', (reason, ago, expected) => {
-    const condition = { type: 'Progressing', status: 'True' as const, reason };
-    const conditions = [{ ...condition, lastUpdateTime: secondsAgo(ago) }];
-    expect(secondsUntilDeadline(deployment(3, 1, 1), { conditions }, NOW)).toBe(expected);
-  });
+  ])(
+    'when the last progress was %s, %i s ago, the deadline is %s s away',
+    (reason, ago, expected) => {
+      const condition = { type: 'Progressing', status: 'True' as const, reason };
+      const conditions = [{ ...condition, lastUpdateTime: secondsAgo(ago) }];
+      expect(secondsUntilDeadline(deployment(3, 1, 1), { conditions }, NOW)).toBe(expected);
+    },
+  );
 });
 
-describe('Deployment with several old sets', () => {
-  it('takes pods from the oldest set first, and no more than maxUnavailable in all', () => {
+describe('a Deployment with several old ReplicaSets', () => {
+  it('scales down the oldest set first, by at most maxUnavailable in total', () => {
     const old = [replicaSet(1), replicaSet(9)];
     const sizes = new Map(scaleDownOld(deployment(10, 3, 2), replicaSet(3, 0), old));
     expect(old.map((set) => sizes.get(set))).toEqual([0, 8]);
   });
 
-  it('takes unavailable pods before those of an older set', () => {
+  it('removes unavailable pods first, even from a newer set', () => {
     const old = [replicaSet(8), replicaSet(2, 0)];
     const sizes = new Map(scaleDownOld(deployment(10, 3, 2), replicaSet(3, 0), old));
     expect(old.map((set) => sizes.get(set))).toEqual([8, 0]);
@@ -232,7 +244,7 @@ describe('Deployment with several old sets', () => {
     expect([sizes.size, sizes.get(newest)]).toEqual([1, 4]);
   });
 
-  it('empties the old sets when scaled to the size of an available new set', () => {
+  it('scales old sets to zero when the new set already has enough available pods', () => {
     const old = replicaSet(2, 2, 6);
     expect(scaleProportionally(deployment(4, 1, 1), replicaSet(4, 4, 6), [old])).toEqual([
       [old, 0],

@@ -40,14 +40,17 @@ it.each([
   [0, 1, 1],
   [10, 8, 0],
   [10, 12, 1],
-])('with minReadySeconds %i, a pod ready for %i s makes %i available', (min, seconds, expected) => {
-  const name = `web-${min}-${seconds}`;
-  createHalfReady(name, min);
-  lab.run(seconds);
-  const status = statusOf(name);
-  expect(status).toMatchObject({ replicas: 2, readyReplicas: 1 });
-  expect(status?.availableReplicas ?? 0).toBe(expected);
-});
+])(
+  'with minReadySeconds %i and one pod ready for %i s, availableReplicas is %i',
+  (min, seconds, expected) => {
+    const name = `web-${min}-${seconds}`;
+    createHalfReady(name, min);
+    lab.run(seconds);
+    const status = statusOf(name);
+    expect(status).toMatchObject({ replicas: 2, readyReplicas: 1 });
+    expect(status?.availableReplicas ?? 0).toBe(expected);
+  },
+);
 
 it("a pod without one of the template's labels is a replica, but not fully labeled", () => {
   patch(createHalfReady('relabeled', 0), { metadata: { labels: { tier: null } } });

@@ -210,7 +210,7 @@ describe('a DaemonSet', () => {
     expect(statusOf(app)).toMatchObject({ numberAvailable: 1 });
   });
 
-  it('follows the labels and taints of a node', () => {
+  it('adds and removes its pod as a node’s labels and taints change', () => {
     const app = create(DAEMONS, {}, { nodeSelector: { gpu: 'yes' } });
     const change = (patch: object): number => {
       lab.patch('/api/v1/nodes/worker-1', patch);
@@ -259,28 +259,33 @@ describe('a DaemonSet', () => {
 });
 
 describe('a ReplicaSet that scales down', () => {
-  it.each(['worker-1', 'worker-2'])("deletes the pod next to a sibling's pod on %s", (crowded) => {
-    const [app, sibling] = [lab.newName(), lab.newName()];
-    const owner = lab.create('/api/v1/namespaces/default/configmaps', { metadata: { name: app } });
-    const { uid } = owner.metadata;
-    const ownerReferences = [
-      { apiVersion: 'v1', kind: 'ConfigMap', name: app, uid, controller: true },
-    ];
-    for (const nodeName of ['worker-1', 'worker-2']) {
-      const metadata = { name: `${app}-${nodeName}`, labels: { app } };
-      lab.create(PODS, { ...templateOf(app, { nodeName }), metadata });
-    }
-    lab.run(0.5);
-    for (const [name, replicas] of [
-      [app, 2],
-      [sibling, 1],
-    ] as const) {
-      const set = workload(name, { replicas }, { nodeName: crowded });
-      lab.create(SETS, { ...set, metadata: { name, ownerReferences } });
-    }
-    lab.run(0.5);
-    update(SETS, app, { replicas: 1 });
-    const deleted = lab.listOf(app).filter(({ metadata }) => metadata.deletionTimestamp);
-    expect(deleted.map(({ spec }) => spec.nodeName)).toEqual([crowded]);
-  });
+  it.each(['worker-1', 'worker-2'])(
+    'prefers to delete its pod on %s, where a sibling ReplicaSet also has one',
+    (crowded) => {
+      const [app, sibling] = [lab.newName(), lab.newName()];
+      const owner = lab.create('/api/v1/namespaces/default/configmaps', {
+        metadata: { name: app },
+      });
+      const { uid } = owner.metadata;
+      const ownerReferences = [
+        { apiVersion: 'v1', kind: 'ConfigMap', name: app, uid, controller: true },
+      ];
+      for (const nodeName of ['worker-1', 'worker-2']) {
+        const metadata = { name: `${app}-${nodeName}`, labels: { app } };
+        lab.create(PODS, { ...templateOf(app, { nodeName }), metadata });
+      }
+      lab.run(0.5);
+      for (const [name, replicas] of [
+        [app, 2],
+        [sibling, 1],
+      ] as const) {
+        const set = workload(name, { replicas }, { nodeName: crowded });
+        lab.create(SETS, { ...set, metadata: { name, ownerReferences } });
+      }
+      lab.run(0.5);
+      update(SETS, app, { replicas: 1 });
+      const deleted = lab.listOf(app).filter(({ metadata }) => metadata.deletionTimestamp);
+      expect(deleted.map(({ spec }) => spec.nodeName)).toEqual([crowded]);
+    },
+  );
 });

@@ -49,7 +49,7 @@ test.each([
   ['creates in parallel', parallel, '1:unready', '+0 +2'],
   ['scales down in parallel', { ...parallel, replicas: 1 }, '0:unready 1 2', '-db-2 -db-1'],
   ['updates one at a time, even in parallel', parallel, '0:old 1:old 2:unready', ''],
-])('%s', (_what, spec, pods, expected) => {
+])('a StatefulSet %s', (_what, spec, pods, expected) => {
   const set = statefulSet('db', { replicas: 3, ...spec });
   const { missing, victims } = planPods(set, pods.split(' ').map(podOf), 'new', NOW_SECONDS);
   const changes = [

@@ -14,18 +14,18 @@ it.each([
   ['job', false],
   ['replicaset', true],
   ['-replicaset,replicaset', false],
-])('--controllers=%s runs the ReplicaSet controller: %s', (flag, expected) => {
+])('with --controllers=%s, the ReplicaSet controller is enabled: %s', (flag, expected) => {
   expect(isEnabled('replicaset-controller', flag.split(','))).toBe(expected);
 });
 
 it.each([
   ['*,bootstrapsigner,-statefulset', undefined],
   ['*,-jobs', '"jobs" is not in the list of known controllers'],
-])('--controllers=%s is rejected with %s', (flag, error) => {
+])('validating --controllers=%s returns the error %s', (flag, error) => {
   expect(validateSwitches(flag.split(','))).toBe(error);
 });
 
-it('runs the token cleaner only if it is named', () => {
+it('runs the token cleaner only if --controllers lists it by name', () => {
   expect(isEnabled('token-cleaner-controller', ['*'])).toBe(false);
   expect(isEnabled('token-cleaner-controller', ['*', 'tokencleaner'])).toBe(true);
 });

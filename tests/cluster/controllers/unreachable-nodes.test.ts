@@ -96,7 +96,7 @@ test('a NotReady node is tainted not-ready, then unreachable if heartbeats stop'
   expect(lab.taints('n1')).toEqual([`${UNREACHABLE}:NoExecute`, `${UNREACHABLE}:NoSchedule`]);
 });
 
-test('matches a real cluster for a lone node with no Lease and only a Ready condition', () => {
+test('treats a single node with no Lease as a recorded real cluster does', () => {
   const lab = new ControlLab('recorded').start();
   lab.startManager();
   lab.run(5);

@@ -124,7 +124,7 @@ it.each([
     '192.0.2.10 9',
   ],
   ['cache stays in its zones', `cache 30 io\n${FORWARD}`, 'example.com.', '192.0.2.10 300'],
-])('%s', (_, corefile, query, expected) => {
+])('in a Corefile, %s', (_, corefile, query, expected) => {
   expect(new Server(corefile).ask(query)).toBe(expected);
 });
 
@@ -164,7 +164,7 @@ it.each([
 it.each([
   ['sequential', 0],
   ['round_robin', 2],
-])('with policy %s, a silent second upstream delays %i of 4 queries', (policy, count) => {
+])('with policy %s, an unresponsive second upstream delays %i of 4 queries', (policy, count) => {
   const server = new Server(`${FORWARD} 10.0.0.3 { policy ${policy} }`);
   const answers = [1, 2, 3, 4].map(() => server.ask('example.com.'));
   expect(answers.filter((answer) => answer !== '192.0.2.10 300')).toHaveLength(count);
@@ -189,12 +189,15 @@ it.each([
   ['reload', 10, '192.0.2.10 300'],
   ['reload', 46, '10.0.0.99 3600'],
   ['errors', 90, '192.0.2.10 300'],
-])('with only %s, %i s after a Corefile change the answer is %s', (plugin, seconds, expected) => {
-  const server = new Server(plugin, FORWARD);
-  server.configure('hosts {', '10.0.0.99 example.com', '}');
-  server.wait(seconds);
-  expect(server.ask('example.com.')).toBe(expected);
-});
+])(
+  'with only the %s plugin added, a query %i s after a Corefile change returns %s',
+  (plugin, seconds, expected) => {
+    const server = new Server(plugin, FORWARD);
+    server.configure('hosts {', '10.0.0.99 example.com', '}');
+    server.wait(seconds);
+    expect(server.ask('example.com.')).toBe(expected);
+  },
+);
 
 describe('CoreDNS', () => {
   it.each([
@@ -222,7 +225,7 @@ describe('CoreDNS', () => {
       'loop\nforward . 127.0.0.1',
       '-> :53) detected for zone ".", see https://coredns.io/plugins/loop',
     ],
-  ])('exits on %j', (corefile, message) => {
+  ])('exits with an error when the Corefile has %j', (corefile, message) => {
     const { log, process } = new Server(corefile);
     expect(log.text).toContain(message);
     expect(process.exit?.code).toBe(1);
@@ -236,18 +239,21 @@ describe('CoreDNS', () => {
     ['errors\nforward . 10.0.0.2:54', '->10.0.0.2:54: read: connection refused'],
     [`log\nloop\n${FORWARD}`, '"HINFO IN '],
     [`log . { class success }\n${FORWARD}`, '"A IN example.com. udp'],
-  ])('keeps running and logs for %j', (corefile, message) => {
+  ])('keeps running and logs the expected line when the Corefile has %j', (corefile, message) => {
     const server = new Server(corefile);
     server.ask('example.com.');
     expect(server.log.text).toContain(message);
     expect(server.process.state).toBe('running');
   });
 
-  it.each(['log io', 'log . { class denial error }'])('leaves a query out for %j', (line) => {
-    const server = new Server(line, FORWARD);
-    server.ask('example.com.');
-    expect(server.log.text).not.toContain('example.com');
-  });
+  it.each(['log io', 'log . { class denial error }'])(
+    'doesn’t log a query that %j doesn’t match',
+    (line) => {
+      const server = new Server(line, FORWARD);
+      server.ask('example.com.');
+      expect(server.log.text).not.toContain('example.com');
+    },
+  );
 
   it('reloads a valid Corefile, and keeps the old one after an error', () => {
     const server = new Server('reload 2s', FORWARD);

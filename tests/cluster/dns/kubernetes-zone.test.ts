@@ -140,7 +140,7 @@ it('a missing name is SERVFAIL until the first sync', () => {
   expect(ask('nobody.default.svc', '', false).code).toBe('SERVFAIL');
 });
 
-it('ttl applies to answers and to the SOA of a denial', () => {
+it('the ttl option applies to answers and to the SOA record of a negative answer', () => {
   expect(ask('web.default.svc').answers).toMatchObject([{ ttl: 5 }]);
   expect(ask('nobody.default.svc', 'ttl 30').authority).toMatchObject([{ type: 'SOA', ttl: 30 }]);
 });

@@ -47,7 +47,7 @@ describe('permissions', () => {
     expect(isCovered(gap, 'READ', { key: 'd' })).toBe(true);
   });
 
-  it('cover either a single key or an open-ended range', () => {
+  it('can cover a single key or an open-ended range', () => {
     expect(isCovered([permission('READ', 'a')], 'READ', { key: 'a' })).toBe(true);
     expect(isCovered([permission('READ', 'a')], 'READ', { key: 'a', range_end: 'b' })).toBe(false);
     const open = [permission('READ', 'm', '\0')];

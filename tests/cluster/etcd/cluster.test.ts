@@ -80,7 +80,7 @@ describe('three members', () => {
     expect(hashes[0]).toBe(hashes[1]);
   });
 
-  it('keep working with one follower down, whose status times out after 5 s', () => {
+  it('keep working with one follower down, and its status request times out after 5 s', () => {
     const cluster = started('three');
     const [dead] = cluster.followers();
     dead!.process!.signal('SIGKILL');
@@ -143,7 +143,7 @@ describe('three members', () => {
     expect(result.seconds).toBeCloseTo(16, 1);
   });
 
-  it('time out a write sent to a follower as the leader dies, after 7 s', () => {
+  it('take 7 s to time out a write sent to a follower just as the leader dies', () => {
     const cluster = started('six');
     const [follower] = cluster.followers();
     const url = urlOf(cluster, follower!);

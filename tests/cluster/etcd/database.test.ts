@@ -60,7 +60,7 @@ describe('a snapshot', () => {
     expect(late).toContain("cannot access 't.db*'");
   });
 
-  it('that is missing or invalid is reported, as are extra arguments', () => {
+  it('command reports a missing or invalid file, and rejects extra arguments', () => {
     const cluster = started('none');
     expect(run(cluster, 'etcdutl snapshot status nowhere')).toBe(
       'Error: stat nowhere: no such file or directory\n',
@@ -129,7 +129,7 @@ describe('a restored cluster', () => {
     expect(run(cluster, 'etcdctl get a')).toBe('a\n1\n');
   });
 
-  it('skips ahead with --bump-revision and --mark-compacted', () => {
+  it('starts at a higher revision with --bump-revision and --mark-compacted', () => {
     const cluster = started('bumped');
     run(cluster, 'etcdctl put a 1; etcdctl put b 1; etcdctl del b');
     cluster.runFor(0.5);

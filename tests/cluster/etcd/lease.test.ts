@@ -45,7 +45,7 @@ describe('a lessor', () => {
     expect(lessor.nextEndUs).toBe(Infinity);
   });
 
-  it('detaches a key that is put with another lease or none, or is deleted', () => {
+  it('detaches a key from its lease when the key is overwritten or deleted', () => {
     const store = new Store();
     for (const id of ['a', 'b']) store.leases.grant(id, 10);
     const keysOf = (id: string): string[] => [...store.leases.lookup(id)!.keys];
@@ -108,7 +108,7 @@ describe('leases in a three-member cluster', () => {
     expect(run(cluster, 'get k', survivor)).toBe('');
   });
 
-  it('aren’t revoked by a re-elected leader’s expiry check from its old term', () => {
+  it('aren’t revoked by an expiry check left over from the leader’s previous term', () => {
     const cluster = started('six');
     const id = grant(cluster, 3);
     run(cluster, `put k v --lease=${id}`);
@@ -153,7 +153,7 @@ describe('leases in a three-member cluster', () => {
     expect(run(cluster, 'get k')).toBe('');
   });
 
-  it('stay alive under keep-alive, which exits once they are revoked', () => {
+  it('stay alive while etcdctl lease keep-alive runs, and it exits on a revoke', () => {
     const cluster = started('five');
     const id = grant(cluster, 3);
     const env = { ETCDCTL_ENDPOINTS: 'http://etcd-1:2379,http://etcd-2:2379' };

@@ -145,7 +145,7 @@ describe('a member that is removed', () => {
     expect(cluster.kernel.panics).toEqual([]);
   });
 
-  it('while it is down exits when it returns, even after the others restarted', () => {
+  it('while offline exits when it comes back, even if the others have restarted', () => {
     const cluster = settled('remove-absent', ['--snapshot-count=20']);
     const [gone, other] = cluster.followers();
     const id = idOf(cluster, gone!.name);
@@ -165,7 +165,7 @@ describe('a member that is removed', () => {
     expect(run(cluster, 'get 39 --print-value-only', at).stdout).toBe('x\n');
   });
 
-  it('can be the leader, and a new one is elected', () => {
+  it('while it is the leader is replaced by a newly elected one', () => {
     const cluster = settled('remove-leader');
     const old = cluster.leader!;
     expect(run(cluster, `member remove ${idOf(cluster, old.name)}`).code).toBe(0);
@@ -176,7 +176,7 @@ describe('a member that is removed', () => {
     expect(run(cluster, 'put after 1', cluster.members.indexOf(other!)).code).toBe(0);
   });
 
-  it('stays if the remaining members would lose quorum', () => {
+  it('stays in the cluster if removing it would break quorum', () => {
     const cluster = settled('too-few');
     const [down] = cluster.followers();
     const [leader, healthyFollower] = [cluster.leader!, cluster.followers()[1]!];

@@ -37,7 +37,7 @@ describe('the MVCC store', () => {
     expect(store.revision).toBe(1);
   });
 
-  it('reads ranges: prefix, from a key, limit, order, count, keys', () => {
+  it('supports range reads with prefix, from-key, limit, order, count and keys-only', () => {
     const store = new Store();
     for (const key of ['a', 'b1', 'b2', 'b3', 'c']) put(store, key, `v${key}`);
     const prefix = { key: 'b', range_end: 'c' };

@@ -85,7 +85,7 @@ describe('a member that requires client certificates', () => {
       'curl -s --cacert ca.crt --cert client.crt --key client.key https://localhost:2379/health',
       /t/,
     ],
-  ])('%s', (line, out) => {
+  ])('accepts the command %s', (line, out) => {
     expect(type(line)).toMatchObject({ code: 0, out: expect.stringMatching(out) as string });
   });
 
@@ -101,7 +101,7 @@ describe('a member that requires client certificates', () => {
       `${E} --cacert ca.crt --cert wrong.crt --key wrong.key get a`,
       `${PREFACE}: remote error: tls: unknown certificate authority`,
     ],
-  ])('etcdctl %s times out', (words, why) => {
+  ])('makes etcdctl time out with the arguments %s', (words, why) => {
     const { code, err } = type(`etcdctl ${words}`);
     expect(err).toContain(`latest balancer error: connection error: desc = \\"${why}`);
     expect(err).toMatch(/\nError: context deadline exceeded\n$/);
@@ -118,7 +118,7 @@ describe('a member that requires client certificates', () => {
       'tls: failed to find certificate PEM data in certificate input, but did find a private ' +
         'key; PEM inputs may have been switched',
     ],
-  ])('etcdctl %s fails before connecting', (words, why) => {
+  ])('can’t be reached by etcdctl with %s, which fails before connecting', (words, why) => {
     const { code, err } = type(`etcdctl ${E} ${words} get a`);
     expect({ code, err }).toEqual({ code: 128, err: `Error: ${why}\n` });
   });
@@ -131,7 +131,7 @@ describe('a member that requires client certificates', () => {
       56,
       'error:0A000418:SSL routines::tlsv1 alert unknown ca, errno 0',
     ],
-  ])('curl %s exits with %i', (words, status, why) => {
+  ])('makes curl %s exit with code %i', (words, status, why) => {
     const { code, err } = type(`curl -sS ${words}/health`);
     expect(err).toContain(why);
     expect(code).toBe(status);

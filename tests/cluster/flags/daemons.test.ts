@@ -44,7 +44,7 @@ const values: Readonly<Record<FlagType, string>> = {
   version: 'false',
 };
 
-describe.each(daemons)('$name', ({ name, program, table }) => {
+describe.each(daemons)('the $name daemon', ({ name, program, table }) => {
   const all = listFlags(table);
 
   it('accepts every flag of the real program', () => {

@@ -17,7 +17,7 @@ it.each([
   ['2000ns', 2],
   ['0', 0],
   ['-0', 0],
-])('reads %s as Go does', (text, us) => {
+])('parses the duration %s as Go does', (text, us) => {
   expect(parseDuration(text)).toBe(us);
   expect(checkDuration(text)).toBeUndefined();
 });
@@ -34,7 +34,7 @@ it.each([
   ['1 s', 'time: unknown unit " s" in duration "1 s"'],
   ['1toString', 'time: unknown unit "toString" in duration "1toString"'],
   ['3000000h', 'time: invalid duration "3000000h"'],
-])('refuses %j as Go does', (text, why) => {
+])('rejects the duration %j with Go’s error', (text, why) => {
   expect(parseDuration(text)).toBeUndefined();
   expect(checkDuration(text)).toBe(why);
 });

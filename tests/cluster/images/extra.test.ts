@@ -24,7 +24,7 @@ test.each([
   ['snapshot', [], '--now', /^saved\nunsaved$/m],
   ['unsaved', ['--save', ''], '', /^saved$(?!\nunsaved)/m],
   ['append-only', ['--save', '', '--appendonly', 'yes'], '', /^saved\nunsaved$/m],
-])('redis keeps its data in /data: %s', (name, args, how, kept) => {
+])('redis persists its data to /data in %s mode', (name, args, how, kept) => {
   const volumes = [{ name: 'data', hostPath: { path: `/srv/${name}` } }];
   const container = { image: 'redis', args, volumeMounts: [{ name: 'data', mountPath: '/data' }] };
   run(name, container, { volumes });

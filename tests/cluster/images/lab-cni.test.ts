@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import * as build from '../../fidelity/drills/by-hand.ts';
 import { openObservedLab } from '../../site/inspector/observed-lab.ts';
 
-test('the CNI plugin explains a cluster that has no pod network range', async () => {
+test('the CNI plugin reports that the cluster has no pod network range', async () => {
   const lab = await openObservedLab('playground/empty-3-2');
   for (const line of [...build.init(''), build.installCni]) lab.run(line);
   lab.wait(40);

@@ -67,7 +67,7 @@ test.each([
   ['mysqladmin ping --user root --password=secret', `${warning('mysqladmin')}mysqld is alive\n0`],
   ['mysql -psecret --execute=select+1', `${warning('mysql')}1\n1\n0`],
   ['mysql -h 127.0.0.1 -pwrong', `${warning('mysql')}ERROR 1045 (28000): ${denied('YES')}\n1`],
-])('once the server is up, %s is authenticated', (line, expected) => {
+])('once the server is up, it checks the credentials of `%s`', (line, expected) => {
   kernel.run(15 * SECOND);
   expect(ask(line)).toBe(expected);
 });
@@ -106,7 +106,7 @@ test.each([
     { MYSQL_ROOT_PASSWORD: 'a', MYSQL_USER: 'shop' },
     /\[Warn\] \[Entrypoint\]: MYSQL_USER specified, but missing MYSQL_PASSWORD;[^]*runs$/,
   ],
-])('handles %j like the real entrypoint script', (env, expected) => {
+])('handles the environment %j like the real entrypoint script', (env, expected) => {
   expect(tryVariables(env)).toMatch(expected);
 });
 

@@ -13,6 +13,6 @@ it.each([
   ['nginx:1.27-musl', false],
   ['busybox:1.36-musl', true],
   ['alpine:3.20-alpine', false],
-])('the registry has %s: %s', (image, expected) => {
+])('the image %s exists in the simulated registry: %s', (image, expected) => {
   expect(extraCatalogue.find(`docker.io/library/${image}`) !== undefined).toBe(expected);
 });

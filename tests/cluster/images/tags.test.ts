@@ -11,7 +11,7 @@ test.each([
   ['busybox:1.28', 'nslookup kubernetes.default', /Address 1: 10\.96\.0\.1 kubernetes\.default\./],
   ['busybox:1.28.4', 'nslookup nope', /Address 1: \S+ kube-dns.*can't resolve 'nope'/s],
   ['busybox', 'netstat -tln', /netstat: not part of this lab/],
-])('%s runs %s', (image, line, expected) => {
+])('in the image %s, `%s` prints the expected output', (image, line, expected) => {
   const name = image.replace(/\W/g, '-');
   run(name, { image, command: line.split(' ') }, { restartPolicy: 'Never' });
   expect(type(`sleep 16; kubectl logs ${name}`)).toMatch(expected);

@@ -48,7 +48,7 @@ test('both start as BACKUP, and the one with the higher priority takes the VIP',
   expect(lab.kernel.panics).toEqual([]);
 });
 
-test('after SIGKILL, the backup waits three adverts plus skew, then both hold the VIP', () => {
+test('after the master gets SIGKILL, the backup takes over and both hold the VIP', () => {
   const lab = settled();
   const [, lines] = newLines(lab, () => {
     lab.command(lab.one, 'pkill -9 keepalived');
@@ -114,7 +114,7 @@ test('the VIP moves away when HAProxy stops, and back when it starts', () => {
   expect([lab.holders(), lab.ask()]).toEqual([['lb-1'], 'lb-1']);
 });
 
-test('a failed first check counts immediately, and a higher priority fails over sooner', () => {
+test('a failed first check counts at once, and a higher priority fails over sooner', () => {
   const lab = makeBalancerPair({}, { scriptMore: 'weight 100' });
   lab.two.systemd.request('stop', 'haproxy.service');
   lab.two.systemd.request('restart', 'keepalived.service');

@@ -62,7 +62,7 @@ test('a killed VRRP child is respawned, removes the stale VIP and starts as BACK
   expect(lab.holders()).toEqual(['lb-1']);
 });
 
-test('respawns are delayed more each time the child dies soon after starting', () => {
+test('the respawn delay grows each time the child dies soon after starting', () => {
   const lab = settled();
   const lines = newLines(lab.one, 'main', () => {
     for (let round = 0; round < 3; round++) {

@@ -41,7 +41,7 @@ test('only heavy work takes virtual time', () => {
 });
 
 test.each([1, 20])(
-  '%i runaway processes share one budget and leave small commands alone',
+  '%i runaway processes share one CPU budget, and don’t slow small commands',
   (count) => {
     const host = makeHost();
     for (let started = 0; started < count; started++) compute(host, 1e8);

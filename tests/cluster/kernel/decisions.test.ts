@@ -13,7 +13,7 @@ function open(saved: readonly Decision[] = []) {
 
 const always = (): boolean => true;
 
-it('reproduces each use of a key in turn, unless the saved value no longer fits', () => {
+it('replays a key’s saved decisions in order, unless one is no longer valid', () => {
   const { decisions, recorded } = open([
     ['node/a', 'x'],
     ['node/a#1', 'gone'],
@@ -27,7 +27,7 @@ it('reproduces each use of a key in turn, unless the saved value no longer fits'
   ]);
 });
 
-it('stops recording a kind that is full, but not other kinds or saved decisions', () => {
+it('a kind of decision at its limit records only saved ones; other kinds continue', () => {
   const { decisions, recorded } = open([['ip/late', 'x']]);
   for (let pod = 0; pod < 1_000; pod++) decisions.decide(`ip/${pod}`, 'own', always);
   expect(recorded).toHaveLength(DECISIONS_PER_KIND_MAX);
@@ -39,7 +39,7 @@ it('stops recording a kind that is full, but not other kinds or saved decisions'
   ]);
 });
 
-it('lets a losing candidate campaign only when it did in the saved run', () => {
+it('a replay holds a losing candidate back until the time of the saved election', () => {
   const first = open();
   first.clock.nowUs = 7;
   expect([first.decisions.mayStand('e', 'a'), first.decisions.mayStand('e', 'b')]).toEqual([
@@ -54,7 +54,7 @@ it('lets a losing candidate campaign only when it did in the saved run', () => {
   expect(decisions.mayStand('e', 'a')).toBe(true);
 });
 
-it('delays an election by at most ten seconds, and records why', () => {
+it('a replay waits at most ten seconds for the saved winner of an election', () => {
   const { clock, decisions, recorded } = open([['e', 'dead']]);
   expect(decisions.mayStand('e', 'a')).toBe(false);
   decisions.forgetUnused();

@@ -48,7 +48,7 @@ test('syncs queue up: two take twice as long as one', () => {
   expect(endedUs).toEqual([2 * MILLISECOND, 4 * MILLISECOND]);
 });
 
-test('dirty data is written back after 30 s, but a newer overwrite is lost', () => {
+test('unsynced data survives a power loss after 30 s, but a later overwrite doesn’t', () => {
   const { kernel, hosts } = makeHosts(1);
   const [host] = hosts;
   host.disk.write('/file', 'old');

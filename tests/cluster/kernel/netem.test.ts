@@ -37,7 +37,7 @@ test('delay applies to outgoing packets only', () => {
   expect(Math.max(...latenciesOf(delay, true))).toBeLessThan(MILLISECOND);
 });
 
-test('jitter varies the delay in both directions', () => {
+test('jitter makes packets both faster and slower than the base delay', () => {
   const flights = latenciesOf({ ...none, delayUs: 100 * MILLISECOND, jitterUs: 20 * MILLISECOND });
   expect(Math.min(...flights)).toBeGreaterThan(80 * MILLISECOND);
   expect(Math.min(...flights)).toBeLessThan(85 * MILLISECOND);

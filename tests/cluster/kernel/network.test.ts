@@ -88,7 +88,7 @@ test('data sent during a partition arrives afterwards, in order and once', () =>
   expect(got).toEqual([0, 1, 2, 3, 4]);
 });
 
-test('unacknowledged data closes a connection at its user timeout', () => {
+test('a connection closes when data stays unacknowledged for its user timeout', () => {
   const { kernel, hosts } = makeHosts(2);
   listen(hosts[1], []);
   const client = dial(hosts[0]);
@@ -204,7 +204,7 @@ test('the trace is the same for the same seed, and differs for another', () => {
   expect(hashOf('a')).not.toBe(hashOf('b'));
 });
 
-test('a handler gets messages immediately, after SIGCONT, and never after a crash', () => {
+test('a handler gets messages at once, or on SIGCONT if stopped, but not after a crash', () => {
   const { kernel, hosts } = makeHosts(2);
   const got: unknown[] = [];
   const server = spawn(hosts[1], function* (process) {

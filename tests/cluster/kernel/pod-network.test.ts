@@ -101,7 +101,7 @@ test('a host’s netem delays its pods’ outbound traffic, but not local traffi
   expect(kernel.network.path(a, b).latencyUs).toBeLessThan(SECOND / 1000);
 });
 
-test('a deleted pod’s IP is unreachable, or times out if its host is too', () => {
+test('dialing a deleted pod’s IP fails as unreachable, or times out if its host is down', () => {
   const { a, dial, kernel, one, outside, serve } = makeLab();
   serve(a);
   a.close();

@@ -114,7 +114,7 @@ test('a host can’t send from a VIP that it has released', () => {
   expect(held.heard).toEqual(['h1']);
 });
 
-test('with two holders, each client uses the last announcement it received', () => {
+test('when two hosts hold the VIP, each client follows its latest announcement', () => {
   const lab = makeLab();
   const { client, network, one, other, two } = lab;
   take(lab, one);
@@ -130,7 +130,7 @@ test('with two holders, each client uses the last announcement it received', () 
 });
 
 test.each(['one', 'two'] as const)(
-  'a client with no ARP entry picks the nearer holder, not %s',
+  'a client with no ARP entry picks the nearer VIP holder when host %s is far away',
   (far) => {
     const lab = makeLab();
     take(lab, lab.one);

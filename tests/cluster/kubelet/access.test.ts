@@ -50,7 +50,7 @@ it.each([
   ['GET /containerLogs/shop/web/c', 'get proxy', 200],
   ['POST /exec/shop/web/c', 'get proxy', 403],
   ['POST /exec/shop/web/c', 'create proxy', 200],
-])('%s with permission to %s gets %i', (line, right, status) => {
+])('%s from a caller who may "%s" returns %i', (line, right, status) => {
   expect(setUp(right).ask(line)).toBe(status);
 });
 
@@ -63,7 +63,7 @@ it.each([
   [{ authorizationMode: 'AlwaysAllow' }, '', 401],
   [{ authorizationMode: 'AlwaysAllow' }, 'good', 200],
 ])(
-  'with %j, a caller with the token "%s" and no permissions gets %i',
+  'with the settings %j, a caller with the token "%s" and no permissions gets status %i',
   (settings, token, status) => {
     expect(setUp('none', settings).ask('GET /pods', token)).toBe(status);
   },

@@ -62,7 +62,7 @@ test('a pod gets its token, CA and namespace files, and the token is renewed', (
   expect(endOf(second) - endOf(first)).toBeGreaterThan(40 * 60);
 });
 
-test('a pod can opt out of the token volume, and the others all get the CA', () => {
+test('a pod can opt out of the token volume, and every other pod gets the CA', () => {
   const cluster = started(['a', {}], ['b', {}], ['none', { automountServiceAccountToken: false }]);
   expect(podNamed(cluster, 'none').spec.volumes).toBeUndefined();
   expect(podNamed(cluster, 'none').status?.phase).toBe('Running');

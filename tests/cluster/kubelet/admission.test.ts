@@ -27,14 +27,17 @@ it.each([
   [{ memory: '401' }, [{ memory: '600' }], 'memory, requested: 401, used: 600, capacity: 1000'],
   [{ 'example.com/gpu': '2' }, [], 'example.com/gpu, requested: 2, used: 0, capacity: 1'],
   [{ 'example.com/unlisted': '2' }, [], undefined],
-])('a pod that requests %j beside %j is short of %s', (requests, others, short) => {
-  expect(checkAdmission(asking(requests), others.map(asking), nodeWith())).toEqual(
-    short && {
-      reason: `OutOf${short.split(',')[0]}`,
-      message: `Node didn't have enough resource: ${short}`,
-    },
-  );
-});
+])(
+  'for a pod that requests %j while other pods request %j, the lacking resource is %s',
+  (requests, others, short) => {
+    expect(checkAdmission(asking(requests), others.map(asking), nodeWith())).toEqual(
+      short && {
+        reason: `OutOf${short.split(',')[0]}`,
+        message: `Node didn't have enough resource: ${short}`,
+      },
+    );
+  },
+);
 
 const tolerations = [{ key: 'a', operator: 'Exists' }];
 
@@ -45,10 +48,13 @@ it.each([
   [{}, ['a:NoExecute'], 'TaintToleration'],
   [{ tolerations }, ['a:NoExecute'], undefined],
   [{ tolerations }, ['a:NoExecute', 'b:NoExecute'], 'TaintToleration'],
-])('a pod with %j on a node with the taints %j is rejected for %s', (spec, taints, reason) => {
-  const node = nodeWith(taints.map((one) => ({ key: one[0], effect: one.slice(2) })));
-  expect(checkAdmission(webPod(spec), [], node)?.reason).toBe(reason);
-});
+])(
+  'for a pod with %j on a node with the taints %j, the rejection reason is %s',
+  (spec, taints, reason) => {
+    const node = nodeWith(taints.map((one) => ({ key: one[0], effect: one.slice(2) })));
+    expect(checkAdmission(webPod(spec), [], node)?.reason).toBe(reason);
+  },
+);
 
 it.each([
   [[100, 200], [], [], 300],
@@ -57,11 +63,14 @@ it.each([
   [[100], [250, 150], [], 250],
   [[100], [0], [], Infinity],
   [[100], [], [50], 150],
-])('memory limits %j, init %j and sidecar %j limit the pod to %d', (main, init, side, expected) => {
-  const limited = (memory: number) => ({ resources: { limits: { memory: String(memory) } } });
-  const sidecars = side.map((one) => ({ ...limited(one), restartPolicy: 'Always' }));
-  const initContainers = [...init.map(limited), ...sidecars];
-  expect(podMemoryLimitOf(webPod({ containers: main.map(limited), initContainers }))).toBe(
-    expected,
-  );
-});
+])(
+  'memory limits of %j (main), %j (init) and %j (sidecar) give a pod limit of %d',
+  (main, init, side, expected) => {
+    const limited = (memory: number) => ({ resources: { limits: { memory: String(memory) } } });
+    const sidecars = side.map((one) => ({ ...limited(one), restartPolicy: 'Always' }));
+    const initContainers = [...init.map(limited), ...sidecars];
+    expect(podMemoryLimitOf(webPod({ containers: main.map(limited), initContainers }))).toBe(
+      expected,
+    );
+  },
+);

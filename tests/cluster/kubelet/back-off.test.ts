@@ -23,19 +23,25 @@ describe('crash back-off', () => {
   it.each([
     [20 * SECOND - 1, true],
     [20 * SECOND, false],
-  ])('of 20 s counts from the exit: %i µs later, waiting is %s', (sinceUs, expected) => {
-    expect(afterFailures(2).isWaiting('key', SECOND, SECOND + sinceUs)).toBe(expected);
-  });
+  ])(
+    'counts from the exit: %i µs into a 20 s back-off, the container is still waiting: %s',
+    (sinceUs, expected) => {
+      expect(afterFailures(2).isWaiting('key', SECOND, SECOND + sinceUs)).toBe(expected);
+    },
+  );
 
   it.each([
     [600 * SECOND, true, 80],
     [600 * SECOND + 1, false, 10],
-  ])('resets after ten minutes: a run of %i µs waits (%s), then %i s', (ranUs, waits, next) => {
-    const backOff = afterFailures(3);
-    expect(backOff.isWaiting('key', ranUs, ranUs)).toBe(waits);
-    backOff.next('key', ranUs, ranUs + 40 * SECOND);
-    expect(backOff.get('key')).toBe(next * SECOND);
-  });
+  ])(
+    'resets only after ten minutes: after running %i µs, waiting is %s and the next delay is %i s',
+    (ranUs, waits, next) => {
+      const backOff = afterFailures(3);
+      expect(backOff.isWaiting('key', ranUs, ranUs)).toBe(waits);
+      backOff.next('key', ranUs, ranUs + 40 * SECOND);
+      expect(backOff.get('key')).toBe(next * SECOND);
+    },
+  );
 
   it('resets for a container that has run for ten minutes, and not before', () => {
     const node = makeNode({ 'web.yaml': manifest() });
@@ -81,7 +87,7 @@ describe('image pulls', () => {
     ['Never', true, false, 'Pulled ok'],
     ['Never', false, true, 'ErrImageNeverPull ErrImageNeverPull'],
   ] as const)(
-    'policy %s, present %s, in the registry %s: %s',
+    'with policy %s (image cached: %s, in the registry: %s) result in "%s"',
     (imagePullPolicy, isPresent, canPull, expected) => {
       expect(puller({ imagePullPolicy }, isPresent, canPull)(0)).toBe(expected);
     },

@@ -38,7 +38,7 @@ describe('the kubelet', () => {
     expect(load(text)).toMatchObject({ problem: '', log: '' });
   });
 
-  it('maps fields only to flags that exist', () => {
+  it('maps each config field to a flag that exists', () => {
     const names = new Set(listFlags(table).map(({ name }) => name));
     expect([...fields.values()].filter(({ flag }) => flag && !names.has(flag))).toEqual([]);
   });
@@ -60,7 +60,7 @@ describe('the kubelet', () => {
     ['evictionSoft: {memory.available: 1Gi}', 'grace period must be specified'],
     ['kubeReserved: {gpu: "1"}', 'cannot reserve "gpu" resource'],
     ['kubeReserved: {cpu: 2001m}', 'Expected capacity >= reservation'],
-  ])('exits on %s', (line, error) => {
+  ])('exits when its config file has the line %s', (line, error) => {
     expect(load(HEAD + line).problem).toContain(error);
   });
 
@@ -68,7 +68,7 @@ describe('the kubelet', () => {
     ['', 'kubelet config file "/c.yaml" was empty'],
     ['kind: KubeletConfiguration', "Object 'apiVersion' is missing"],
     [HEAD.replace('v1beta1', 'v1'), 'is registered for version "kubelet.config.k8s.io/v1"'],
-  ])('exits on the file %j', (text, error) => {
+  ])('exits when its config file is %j', (text, error) => {
     expect(load(text).problem).toContain(error);
   });
 
@@ -76,7 +76,7 @@ describe('the kubelet', () => {
     ['--node-labels=node-role.kubernetes.io/worker=', "unknown 'kubernetes.io' or 'k8s.io' labels"],
     ['--register-with-taints=a=b:Never', 'invalid taint effect: Never'],
     ['--eviction-hard=memory.available=1Gi', 'malformed pair, expect string<string'],
-  ])('exits on %s', (flag, error) => {
+  ])('exits when started with %s', (flag, error) => {
     expect(load(HEAD, [flag]).problem).toContain(error);
   });
 
@@ -93,11 +93,14 @@ describe('the kubelet', () => {
       ['--read-only-port=1', '--root-dir=/x'],
       /^This .* --read-only-port, --root-dir: ignored$/,
     ],
-  ])('starts with %j %j, and logs what it ignores', (lines, args, logged) => {
-    const { log, problem } = load(HEAD + lines, args);
-    expect(problem).toBe('');
-    expect(log).toMatch(logged);
-  });
+  ])(
+    'starts with the config %j and the flags %j, and logs any ignored settings',
+    (lines, args, logged) => {
+      const { log, problem } = load(HEAD + lines, args);
+      expect(problem).toBe('');
+      expect(log).toMatch(logged);
+    },
+  );
 
   it('applies the file, then drop-ins in name order, then flags', () => {
     const { result } = load(
@@ -133,6 +136,6 @@ it.each<[string, object]>([
     containerdConfig.replace('true', 'false'),
     { warning: expect.stringContaining('SystemdCgroup') },
   ],
-])("containerd's config.toml: %#", (text, expected) => {
+])('containerd reads its settings from sample config.toml number %#', (text, expected) => {
   expect(loadRuntimeConfig({ read: () => text }, [])).toMatchObject(expected);
 });

@@ -15,7 +15,7 @@ it.each([
   [['own'], [], 'own'],
   [[], ['arg'], 'entrypoint arg'],
   [['own'], ['arg'], 'own arg'],
-])('command %j with args %j runs "%s"', (command, args, expected) => {
+])('a container with command %j and args %j runs "%s"', (command, args, expected) => {
   const image = { entrypoint: ['entrypoint'], command: ['cmd'] } as unknown as ImageContent;
   expect(commandOf({ command, args, image: 'web' }, image).join(' ')).toBe(expected);
 });
@@ -41,7 +41,7 @@ it.each([
   ['Never', 'remote', 'ErrImageNeverPull Failed', 'ErrImageNeverPull'],
   ['IfNotPresent', 'UPPER', 'InspectFailed Failed', 'InvalidImageName'],
 ] as const)(
-  'pull policy %s, image %s: events %s, waiting for %s',
+  'pull policy %s with the image "%s" gives the events "%s" and the waiting reason %s',
   (policy, image, events, reason) => {
     const runtime = {
       images: { get: () => (image.startsWith('cached') ? {} : undefined) },
@@ -72,7 +72,7 @@ it.each<[Partial<LogOptions>, string]>([
   [{ since: time(5) }, ''],
   [{ limitBytes: 5 }, 'one\nt'],
   [{ tailLines: 1, limitBytes: 2 }, 'th'],
-])('a log with a split line, read with %j, is %j', (options, expected) => {
+])('reading a log that has a split line with the options %j returns %j', (options, expected) => {
   const lines = ['stdout P o', 'stdout F ne', 'stderr F two', 'stdout F three'];
   const file = lines.map((line, index) => `${time(index + 1)} ${line}\n`).join('');
   const runtime = { store: { machine: { files: { read: () => file } } } };

@@ -105,7 +105,7 @@ it.each([
   ['root-user', "Error: container's runAsUser breaks non-root policy"],
   ['other-user', 'Container started'],
   ['root-allowed', 'Container started'],
-])('runAsNonRoot, where the container overrides the pod: %s has "%s"', (pod, expected) => {
+])('a container’s runAsNonRoot overrides the pod’s: pod %s has the event "%s"', (pod, expected) => {
   expect(events(pod)).toContain(expected);
 });
 
@@ -136,7 +136,7 @@ it.each([
   ['no-links', 'MY_DB_SERVICE_HOST', undefined],
   ['no-links', 'KUBERNETES_SERVICE_PORT', '443'],
   ['override', 'MY_DB_PORT', 'own'],
-])('Service variables: in pod %s, %s is %s', (pod, name, expected) => {
+])('in pod %s, the Service variable %s is %s', (pod, name, expected) => {
   expect(new RegExp(`^${name}=(.*)`, 'm').exec(type(`kubectl logs ${pod}`))?.[1]).toBe(expected);
 });
 
@@ -152,7 +152,7 @@ it.each([
   ['no-program', '{.status.phase} {..terminated.reason} {..exitCode}', 'Failed StartError 128'],
   ['not-restarted', '{.status.phase} {..restartCount}', 'Failed 0'],
   ['too-big', '{.status.phase} {.status.message}', "Failed Pod was rejected: Node didn't have"],
-])('pod %s ends with %s as "%s"', (pod, fields, expected) => {
+])('the final status of pod %s, read with %s, is "%s"', (pod, fields, expected) => {
   expect(type(`kubectl get pod ${pod} -o jsonpath='${fields}'; echo`)).toContain(expected);
 });
 

@@ -46,7 +46,7 @@ it.each([
     { pod: webPod({ restartPolicy: 'Never' }), containers: [run(0, 9)], reasons: backOff },
     { state: { terminated: { exitCode: 9 } } },
   ],
-])('the status of a container that is %s', (_title, facts, expected) => {
+])('reports the status of a container that is %s', (_title, facts, expected) => {
   expect(statusOf(facts).containerStatuses![0]).toMatchObject(expected);
 });
 
@@ -61,7 +61,10 @@ it.each<[number | undefined, PodStatus, number]>([
   [20, { phase: 'Running' }, 25],
   [20, { phase: 'Succeeded' }, Infinity],
   [20, { phase: 'Failed', reason: 'Evicted' }, Infinity],
-])('a deadline of %s s from a start at 5 s, with %j, is at %d s', (seconds, status, expected) => {
-  const pod = { ...webPod({ activeDeadlineSeconds: seconds }), status };
-  expect(deadlineUsOf(pod, 5 * SECOND)).toBe(expected * SECOND);
-});
+])(
+  'a pod started at 5 s with activeDeadlineSeconds %s and the status %j expires at %d s',
+  (seconds, status, expected) => {
+    const pod = { ...webPod({ activeDeadlineSeconds: seconds }), status };
+    expect(deadlineUsOf(pod, 5 * SECOND)).toBe(expected * SECOND);
+  },
+);

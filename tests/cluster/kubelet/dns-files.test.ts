@@ -61,9 +61,12 @@ it.each([
     { resolvConf: '/etc/full.conf' },
     'search corp cluster.local\nnameserver 10.0.0.2\noptions ndots:2 edns0\n',
   ],
-])('resolv.conf of a pod with %j on a kubelet with %j', (spec, settings, expected) => {
-  expect(podFile('/etc/resolv.conf', spec, settings)).toBe(expected);
-});
+])(
+  'builds resolv.conf from the pod spec %j and the kubelet settings %j',
+  (spec, settings, expected) => {
+    expect(podFile('/etc/resolv.conf', spec, settings)).toBe(expected);
+  },
+);
 
 it.each([
   [{}, '\n10.244.1.2\tweb\n'],
@@ -83,12 +86,15 @@ it.each([
   [{}, ['10.96.0.10'], false],
   [{ dnsPolicy: 'Default' }, [], false],
   [{ hostNetwork: true }, [], false],
-])('a pod with %j and clusterDNS %j gets MissingClusterDNS: %s', (spec, clusterDns, expected) => {
-  const events = runKubeletTask(1, { ...defaults, clusterDns }, function* (context) {
-    expect(checkPodDns(context, webPod(spec))).toBeUndefined();
-  });
-  expect(events.join().startsWith('Warning MissingClusterDNS')).toBe(expected);
-});
+])(
+  'a pod with %j and clusterDNS %j gets a MissingClusterDNS event: %s',
+  (spec, clusterDns, expected) => {
+    const events = runKubeletTask(1, { ...defaults, clusterDns }, function* (context) {
+      expect(checkPodDns(context, webPod(spec))).toBeUndefined();
+    });
+    expect(events.join().startsWith('Warning MissingClusterDNS')).toBe(expected);
+  },
+);
 
 it("a pod's full name in its hosts file ends in the kubelet's clusterDomain", () => {
   const hosts = podFile('/etc/hosts', { subdomain: 'all' }, { clusterDomain: 'corp' });
@@ -99,12 +105,15 @@ it.each([
   [['10.0.0.7', '10.0.0.8'], false],
   [['10.0.0.7', '10.0.0.8', '10.96.0.10'], false],
   [['10.0.0.7', '10.0.0.8', '10.0.0.9'], true],
-])('a pod that adds nameservers %j gets DNSConfigForming: %s', (nameservers, isWarned) => {
-  const events = runKubeletTask(1, defaults, function* (context) {
-    checkPodDns(context, webPod({ dnsConfig: { nameservers } }));
-  });
-  const warning =
-    'Warning DNSConfigForming Nameserver limits were exceeded, some nameservers have been ' +
-    'omitted, the applied nameserver line is: 10.96.0.10 10.0.0.7 10.0.0.8';
-  expect(events).toEqual(isWarned ? [warning] : []);
-});
+])(
+  'a pod that adds the nameservers %j gets a DNSConfigForming event: %s',
+  (nameservers, isWarned) => {
+    const events = runKubeletTask(1, defaults, function* (context) {
+      checkPodDns(context, webPod({ dnsConfig: { nameservers } }));
+    });
+    const warning =
+      'Warning DNSConfigForming Nameserver limits were exceeded, some nameservers have been ' +
+      'omitted, the applied nameserver line is: 10.96.0.10 10.0.0.7 10.0.0.8';
+    expect(events).toEqual(isWarned ? [warning] : []);
+  },
+);

@@ -39,10 +39,13 @@ describe("a container's environment", () => {
     ['secretKeyRef', 'app', 'B', true, {}],
     ['secretKeyRef', 'gone', 'A', undefined, 'secret "gone" not found'],
     ['secretKeyRef', 'gone', 'A', true, {}],
-  ])('with %s %s, key %s and optional %s is %j', (source, name, key, optional, expected) => {
-    const valueFrom = { [source]: { name, key, optional } };
-    expect(resolve({ env: [{ name: 'V', valueFrom }] })).toStrictEqual(expected);
-  });
+  ])(
+    'resolves a %s (name %s, key %s, optional %s) to %j',
+    (source, name, key, optional, expected) => {
+      const valueFrom = { [source]: { name, key, optional } };
+      expect(resolve({ env: [{ name: 'V', valueFrom }] })).toStrictEqual(expected);
+    },
+  );
 
   it.each([
     ['configMapRef', 'app', undefined, { X_A: 'plain', X_EMPTY: '' }],
@@ -52,10 +55,13 @@ describe("a container's environment", () => {
     ['secretRef', 'app', undefined, { X_A: 'hidden' }],
     ['secretRef', 'gone', undefined, 'secret "gone" not found'],
     ['secretRef', 'gone', true, {}],
-  ])('with a prefixed %s %s and optional %s is %j', (source, name, optional, expected) => {
-    const envFrom = [{ prefix: 'X_', [source]: { name, optional } }];
-    expect(resolve({ envFrom })).toStrictEqual(expected);
-  });
+  ])(
+    'resolves an envFrom %s with a prefix (name %s, optional %s) to %j',
+    (source, name, optional, expected) => {
+      const envFrom = [{ prefix: 'X_', [source]: { name, optional } }];
+      expect(resolve({ envFrom })).toStrictEqual(expected);
+    },
+  );
 
   it.each(['secretKeyRef', 'configMapKeyRef'])('never expands a value from a %s', (source) => {
     const env = [
@@ -69,7 +75,7 @@ describe("a container's environment", () => {
   it.each([
     [[], '10.96.0.1'],
     [[{ name: 'KUBERNETES_SERVICE_HOST', value: 'own' }], 'own'],
-  ])('expands a Service variable after %j to %s', (before, host) => {
+  ])('expands a Service variable that follows the entries %j to %s', (before, host) => {
     const env = [...before, { name: 'V', value: '$(KUBERNETES_SERVICE_HOST)' }];
     expect(resolve({ env }, { KUBERNETES_SERVICE_HOST: '10.96.0.1' })).toStrictEqual({
       KUBERNETES_SERVICE_HOST: host,

@@ -25,7 +25,7 @@ const PLENTY = 2_000 * MIB;
 const track = (config: KubeletConfiguration) =>
   new PressureTracker(thresholdsOf(config), 300 * SECOND);
 
-describe('thresholds', () => {
+describe('eviction thresholds', () => {
   const custom = { evictionHard: { 'memory.available': '25%' } };
   it.each<[string, KubeletConfiguration, number, number, string[]]>([
     ['exactly 100Mi is enough', {}, 100 * MIB, 1_000, []],
@@ -44,7 +44,7 @@ describe('thresholds', () => {
       ['imagefs.available'],
     ],
     ['100% disables a signal', { evictionHard: { 'memory.available': '100%' } }, 0, 0, []],
-  ])('%s', (_name, config, memory, disk, signals) => {
+  ])('are evaluated so that %s', (_name, config, memory, disk, signals) => {
     expect(
       track(config)
         .observe(free(memory, disk), 0)
@@ -55,15 +55,18 @@ describe('thresholds', () => {
   it.each([
     [300 * SECOND - 1, ['MemoryPressure', 'DiskPressure']],
     [300 * SECOND, []],
-  ])('conditions last for the transition period: after %i µs, %j', (laterUs, conditions) => {
-    const tracker = track({});
-    tracker.observe(free(0, 0), 0);
-    tracker.observe(free(0, 0), SECOND);
-    expect(tracker.observe(free(PLENTY), SECOND + laterUs)).toEqual([]);
-    expect(tracker.conditions).toEqual(conditions);
-  });
+  ])(
+    'keep node conditions for the transition period: %i µs later, the node has %j',
+    (laterUs, conditions) => {
+      const tracker = track({});
+      tracker.observe(free(0, 0), 0);
+      tracker.observe(free(0, 0), SECOND);
+      expect(tracker.observe(free(PLENTY), SECOND + laterUs)).toEqual([]);
+      expect(tracker.conditions).toEqual(conditions);
+    },
+  );
 
-  it('a soft threshold sets the condition at once, but evicts after its grace period', () => {
+  it('that are soft set the condition at once, but evict after the grace period', () => {
     const tracker = track({
       evictionSoft: { 'memory.available': '1Gi' },
       evictionSoftGracePeriod: { 'memory.available': '30s' },
@@ -74,14 +77,14 @@ describe('thresholds', () => {
     expect([due(2_000, 10), due(500, 20), due(500, 49), due(500, 50)]).toEqual([0, 0, 0, 1]);
   });
 
-  it('a met threshold holds until the minimum reclaim is reached', () => {
+  it('stay met until evictionMinimumReclaim has been freed', () => {
     const tracker = track({ evictionMinimumReclaim: { 'memory.available': '50Mi' } });
     const due = [120, 99, 149, 150, 120].map((mib) => tracker.observe(free(mib * MIB), 0).length);
     expect(due).toEqual([0, 1, 1, 0, 0]);
   });
 });
 
-describe('ranking', () => {
+describe('the eviction ranking', () => {
   type Row = readonly [usedMib: number | undefined, requestMib: number, priority: number];
   const usage = ([used, request, priority]: Row, name: string) => ({
     pod: pod({ memory: `${request}Mi` }, { priority }, name),
@@ -97,7 +100,7 @@ describe('ranking', () => {
     ['within requests, lower priority first', [1, 10, 0], [9, 10, 1]],
     ['within requests, the closest first', [9, 10, 0], [50, 100, 0]],
     ['no statistics first', [undefined, 10, 9], [900, 0, 0]],
-  ])('%s', (_name, first, second) => {
+  ])('orders pods by this rule: %s', (_name, first, second) => {
     const [a, b] = [usage(first, 'a'), usage(second, 'b')];
     expect([rankPods([a, b], 'memory')[0], rankPods([b, a], 'memory')[0]]).toEqual([a, a]);
   });
@@ -105,12 +108,15 @@ describe('ranking', () => {
   it.each([
     [10, ''],
     [11, 'Container c was using 11Mi, request is 10Mi, has larger consumption of memory. '],
-  ])('the message names a container only if it is over its request: %iMi', (used, rest) => {
-    const threshold = thresholdsOf({})[0]!;
-    expect(formatEvictionMessage(usage([used, 10, 0], 'a'), threshold, free(5 * MIB))).toBe(
-      `The node was low on resource: memory. Threshold quantity: 100Mi, available: 5Mi. ${rest}`,
-    );
-  });
+  ])(
+    'names a container in the message only if it exceeds its request (using %iMi)',
+    (used, rest) => {
+      const threshold = thresholdsOf({})[0]!;
+      expect(formatEvictionMessage(usage([used, 10, 0], 'a'), threshold, free(5 * MIB))).toBe(
+        `The node was low on resource: memory. Threshold quantity: 100Mi, available: 5Mi. ${rest}`,
+      );
+    },
+  );
 });
 
 it.each<[KubeletConfiguration, Requests]>([
@@ -132,13 +138,16 @@ it.each<[KubeletConfiguration, Requests]>([
     },
     { memory: '4027484Ki' },
   ],
-])('allocatable is capacity less reservations and hard thresholds: %j', (config, expected) => {
-  const { allocatable, capacity } = nodeResourcesOf(config);
-  expect(allocatable).toMatchObject(expected);
-  expect(capacity).toMatchObject({ cpu: '2', memory: '4027484Ki', pods: allocatable['pods'] });
-});
+])(
+  'allocatable is capacity minus reservations and hard thresholds, given %j',
+  (config, expected) => {
+    const { allocatable, capacity } = nodeResourcesOf(config);
+    expect(allocatable).toMatchObject(expected);
+    expect(capacity).toMatchObject({ cpu: '2', memory: '4027484Ki', pods: allocatable['pods'] });
+  },
+);
 
-describe('admission', () => {
+describe('kubelet admission', () => {
   const tolerations = [{ operator: 'Exists' as const }];
   const fromFile = { annotations: { 'kubernetes.io/config.source': 'file' } };
 
@@ -149,12 +158,15 @@ describe('admission', () => {
     ['almost critical', pod({}, { priority: 1_999_999_999 }), false, false],
     ['critical', pod({}, { priority: 2_000_000_000 }), true, true],
     ['static', { ...pod(), metadata: fromFile }, true, true],
-  ])('a %s pod under pressure', (_name, one, underMemory, underDisk) => {
-    expect(checkPressure(one, [])).toBeUndefined();
-    expect(!checkPressure(one, ['MemoryPressure'])).toBe(underMemory);
-    expect(!checkPressure(one, ['DiskPressure'])).toBe(underDisk);
-    expect(!checkPressure(one, ['MemoryPressure', 'DiskPressure'])).toBe(underDisk);
-  });
+  ])(
+    'decides whether to admit a %s pod under memory or disk pressure',
+    (_name, one, underMemory, underDisk) => {
+      expect(checkPressure(one, [])).toBeUndefined();
+      expect(!checkPressure(one, ['MemoryPressure'])).toBe(underMemory);
+      expect(!checkPressure(one, ['DiskPressure'])).toBe(underDisk);
+      expect(!checkPressure(one, ['MemoryPressure', 'DiskPressure'])).toBe(underDisk);
+    },
+  );
 
   const node = (effect: 'NoSchedule' | 'NoExecute' = 'NoSchedule'): Node => ({
     ...{ apiVersion: 'v1', kind: 'Node', metadata: { name: 'n', labels: { disk: 'ssd' } } },
@@ -178,7 +190,7 @@ describe('admission', () => {
     ['a free host port', port(81), [port(80)], node(), undefined],
     ['a NoExecute taint', pod(), [], node('NoExecute'), 'TaintToleration'],
     ['a tolerated one', pod({}, { tolerations }), [], node('NoExecute'), undefined],
-  ])('%s', (_name, one, others, on, reason) => {
+  ])('gives the right result for %s', (_name, one, others, on, reason) => {
     expect(checkAdmission(one, others, on)?.reason).toBe(reason);
   });
 });

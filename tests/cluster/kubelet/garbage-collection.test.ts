@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { makeNode, manifest } from './node.ts';
 
-it("only a crashing container's last two logs are kept", () => {
+it('only the last two logs of a crashing container are kept', () => {
   const { behaviour, machine, run } = makeNode({ 'web.yaml': manifest() });
   behaviour.exitCode = 1;
   run(200);
@@ -12,7 +12,7 @@ it("only a crashing container's last two logs are kept", () => {
   expect(machine.files.list('/var/log/containers')).toHaveLength(logs.length);
 });
 
-it('an emptyDir outlives a container, and goes with the pod and its logs', () => {
+it('an emptyDir survives a container restart, and is deleted with the pod and its logs', () => {
   const volume = '  volumes: [{name: scratch, emptyDir: {}}]\n';
   const { machine, manifests, run, web } = makeNode({ 'web.yaml': manifest(volume) });
   const { files } = machine;

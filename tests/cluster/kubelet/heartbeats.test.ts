@@ -72,7 +72,7 @@ describe('the node lease', () => {
   }
 
   it.each([40, 20])(
-    'of %i s is renewed every quarter of that, plus up to 4 percent',
+    'is renewed every quarter of its %i s duration, plus up to 4 percent jitter',
     (duration) => {
       const server = run(100, {}, duration);
       expect(Math.min(...server.pauses('PUT'))).toBeGreaterThanOrEqual(duration / 4);
@@ -97,10 +97,13 @@ describe('the node lease', () => {
   it.each([
     [500, 2],
     [409, 12],
-  ])('gets two rounds of five tries on status %i, with %i reads in total', (code, reads) => {
-    const server = run(15, { refuse: (method) => method === 'PUT' && code });
-    expect([server.times('PUT').length, server.times('GET').length]).toEqual([10, reads]);
-  });
+  ])(
+    'is updated in two rounds of five attempts on HTTP %i, with %i reads in total',
+    (code, reads) => {
+      const server = run(15, { refuse: (method) => method === 'PUT' && code });
+      expect([server.times('PUT').length, server.times('GET').length]).toEqual([10, reads]);
+    },
+  );
 });
 
 describe('the node status', () => {
@@ -123,12 +126,12 @@ describe('the node status', () => {
     });
   });
 
-  it('is registered again after 200 ms, doubling up to 7 s', () => {
+  it('retries a failed registration after 200 ms, doubling up to 7 s', () => {
     const { server } = run(21, { refuse: () => 500 });
     expect(server.pauses('POST')).toEqual([0.2, 0.4, 0.8, 1.6, 3.2, 6.4, 7]);
   });
 
-  it('is tried five times in each round', () => {
+  it('gets five update attempts in each round', () => {
     const { server } = run(0.5, { refuse: (method) => method === 'GET' && 500 });
     expect(server.times('GET')).toHaveLength(5);
   });
@@ -139,7 +142,7 @@ describe('the node status', () => {
     expect(condition('Ready').lastTransitionTime).not.toBe(condition('Ready').lastHeartbeatTime);
   });
 
-  it('is written within one period of a change, which moves only that transition time', () => {
+  it('is written within one period of a change, and only that condition gets a new time', () => {
     const { condition, events, server } = run(211, {}, 200);
     expect(server.times('PATCH')).toHaveLength(1);
     const { lastHeartbeatTime: now } = condition('Ready');

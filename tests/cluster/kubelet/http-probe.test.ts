@@ -31,7 +31,7 @@ it.each([
   [399, true],
   [400, false],
   [503, false],
-])('an HTTP probe answered with %i succeeds: %s', (status, isSuccess) => {
+])('an HTTP probe that gets status %i counts as a success: %s', (status, isSuccess) => {
   expect(probe(`/${status}/0`)).toMatchObject({ isSuccess });
 });
 
@@ -40,6 +40,9 @@ it.each([
   [1_100, undefined, false],
   [1_900, 2, true],
   [2_100, 2, false],
-])('an answer after %i ms with timeoutSeconds %s is in time: %s', (delay, timeout, isSuccess) => {
-  expect(probe(`/200/${delay}`, timeout)).toMatchObject({ isSuccess });
-});
+])(
+  'a probe answered after %i ms with timeoutSeconds %s counts as a success: %s',
+  (delay, timeout, isSuccess) => {
+    expect(probe(`/200/${delay}`, timeout)).toMatchObject({ isSuccess });
+  },
+);

@@ -15,14 +15,19 @@ test.each([
   ['localhost:5000/shop', 'localhost:5000/shop:latest'],
   ['registry.k8s.io/pause:3.10', 'registry.k8s.io/pause:3.10'],
   [`nginx:1.27@${digest}`, `docker.io/library/nginx@${digest}`],
-])('%s normalizes to %s', (name, whole) => {
+])('the image name %s normalizes to %s', (name, whole) => {
   expect(normalizeImageName(name)).toBe(whole);
   expect(checkImageName(name)).toBeUndefined();
 });
 
-test.each(['Nginx', 'nginx:', 'nginx image', 'nginx@sha256:12', ''])('rejects “%s”', (name) => {
-  expect(checkImageName(name)).toMatch(/^couldn't parse image name ".*": invalid reference format/);
-});
+test.each(['Nginx', 'nginx:', 'nginx image', 'nginx@sha256:12', ''])(
+  'rejects the image name “%s”',
+  (name) => {
+    expect(checkImageName(name)).toMatch(
+      /^couldn't parse image name ".*": invalid reference format/,
+    );
+  },
+);
 
 test('each tag has its own digest, and a digest reference maps to itself', () => {
   const name = digestNameOf('docker.io/library/nginx:1.27');

@@ -20,7 +20,7 @@ const hold = (name: string): string =>
   type(`kubectl patch pod ${name} -p '{"metadata":{"finalizers":["example.com/keep"]}}'`);
 
 describe('sidecars', () => {
-  it('hold back the next container until their startup probe passes, and no longer', () => {
+  it('delay the next container only until their startup probe passes', () => {
     const startupProbe = {
       exec: { command: ['cat', '/up'] },
       periodSeconds: 1,
@@ -104,20 +104,25 @@ it.each([
   ['startup', 4, 4],
   ['liveness', undefined, 7],
   ['startup', undefined, 7],
-])('a failed %s probe with grace period %s kills after %i s', (kind, own, expected) => {
-  const name = `${kind}-${expected}`;
-  const probe = {
-    exec: { command: ['false'] },
-    periodSeconds: 1,
-    failureThreshold: 1,
-    terminationGracePeriodSeconds: own,
-  };
-  const rest = { restartPolicy: 'Never', terminationGracePeriodSeconds: 7 } as const;
-  run(name, { ...shell('sleep 9999'), [`${kind}Probe`]: probe }, rest);
-  const log = type(`sleep 14; ssh worker-1 journalctl -u kubelet | grep Killing.*default/${name}`);
-  expect(log.match(/gracePeriod=\d+/g)).toEqual([`gracePeriod=${expected}`]);
-  expect(row(name)).toBe('0/1 Error 0');
-});
+])(
+  'a failed %s probe with its own grace period of %s kills the container after %i s',
+  (kind, own, expected) => {
+    const name = `${kind}-${expected}`;
+    const probe = {
+      exec: { command: ['false'] },
+      periodSeconds: 1,
+      failureThreshold: 1,
+      terminationGracePeriodSeconds: own,
+    };
+    const rest = { restartPolicy: 'Never', terminationGracePeriodSeconds: 7 } as const;
+    run(name, { ...shell('sleep 9999'), [`${kind}Probe`]: probe }, rest);
+    const log = type(
+      `sleep 14; ssh worker-1 journalctl -u kubelet | grep Killing.*default/${name}`,
+    );
+    expect(log.match(/gracePeriod=\d+/g)).toEqual([`gracePeriod=${expected}`]);
+    expect(row(name)).toBe('0/1 Error 0');
+  },
+);
 
 it('a kubelet restart leaves a probed pod started and ready, until its probe fails', () => {
   const probe = { exec: { command: ['cat', '/up'] }, periodSeconds: 4 };
@@ -153,12 +158,12 @@ it('a changed annotation refreshes mounted ConfigMaps at once', () => {
   expect(type('sleep 2; kubectl exec mount -- cat /c/k; echo')).toContain('new');
 });
 
-it('a pod on the host network is told where the API server is', () => {
+it('a hostNetwork pod gets the API server’s address', () => {
   run('host', shell('sleep 9999'), { hostNetwork: true });
   expect(type('sleep 4; kubectl exec host -- env')).toContain('KUBERNETES_SERVICE_HOST=10.96.0.1');
 });
 
-it('a new sandbox is announced, and runs the init containers again', () => {
+it('a recreated sandbox is reported in an event, and reruns the init containers', () => {
   run('again', {}, { initContainers: [{ name: 'i', image: 'nginx', ...shell('true') }] });
   type('sleep 8; ssh worker-1 reboot; sleep 60');
   expect(type('kubectl events --for pod/again')).toContain('SandboxChanged');

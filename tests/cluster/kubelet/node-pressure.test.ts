@@ -11,7 +11,7 @@ const taints = (): string => get('node worker-1', '[{.spec.taints[*].key}]');
 const restart = (before: string, after = ''): string =>
   type(`ssh worker-1 '${before}; systemctl restart kubelet; sleep 3; ${after}'`);
 
-test('settings change the node and its pods, and an added resource becomes allocatable', () => {
+test('kubelet settings apply to the node and pods, and extended resources are allocatable', () => {
   const patch = '{"status":{"capacity":{"a.test/b":"2"}}}';
   type(`kubectl patch node worker-1 --subresource=status -p '${patch}'`);
   const lines = 'maxPods: 9\\nresolvConf: /etc/up\\nevictionPressureTransitionPeriod: 30s\\n';
@@ -64,7 +64,7 @@ test('disk pressure spares static and critical pods, and ends after the transiti
   expect(taints()).toContain('[]');
 });
 
-test('the OOM killer ends a critical pod, which the kubelet may not evict', () => {
+test('the OOM killer kills a critical pod, which the kubelet can’t evict', () => {
   run('vip', hog, { priorityClassName: 'system-node-critical', restartPolicy: 'Never' });
   expect(type('sleep 45; kubectl get pod vip')).toContain('OOMKilled');
 });

@@ -40,17 +40,20 @@ beforeAll(() => {
   after = type('placeholders on; sleep 6; kubectl get pods');
 });
 
-test.each(Object.keys(servers))('%s fails to pull, then is ready without a back-off', (name) => {
-  expect(before).toMatch(new RegExp(`^${name} +0/1 +(ImagePullBackOff|ErrImage)`, 'm'));
-  expect(after).toMatch(new RegExp(`^${name} +1/1 +Running +0 `, 'm'));
-});
+test.each(Object.keys(servers))(
+  'pod %s fails to pull, and is ready as soon as placeholders are on',
+  (name) => {
+    expect(before).toMatch(new RegExp(`^${name} +0/1 +(ImagePullBackOff|ErrImage)`, 'm'));
+    expect(after).toMatch(new RegExp(`^${name} +1/1 +Running +0 `, 'm'));
+  },
+);
 
 test('init containers and Jobs complete, and sidecars keep running', () => {
   expect(type('sleep 15; kubectl get pod init')).toMatch(/2\/2 +Running +0 /);
   expect(type('kubectl get job report')).toMatch(/Complete +1\/1/);
 });
 
-test('the logs, the response, the events and the status say that it is a placeholder', () => {
+test('a placeholder identifies itself in its logs, response, events and status', () => {
   expect(type('kubectl logs command')).toMatch(/placeholder for \S+app:7.*args are ignored/s);
   expect(type('kubectl exec http -- curl -s localhost:8080/x')).toContain(
     `Placeholder for ${image}, served by http`,
@@ -60,16 +63,16 @@ test('the logs, the response, the events and the status say that it is a placeho
   );
 });
 
-test('a placeholder leaves another container’s port and image alone', () => {
+test('a placeholder doesn’t affect another container’s port or image', () => {
   expect(after).toMatch(/^shared +2\/2 +Running +0 /m);
   expect(type('kubectl exec shared -c watcher -- curl -s localhost')).toContain('Welcome to nginx');
 });
 
-test.each(['tutorial', 'component'])('the %s image still fails', (name) => {
+test.each(['tutorial', 'component'])('the %s image gets no placeholder', (name) => {
   expect(type(`kubectl get pod ${name}`)).toMatch(/ErrImagePull|ImagePullBackOff/);
 });
 
-test('turned off, new pods fail to pull again', () => {
+test('once placeholders are turned off, new pods fail to pull again', () => {
   expect(type('placeholders of')).toContain('expected "on" or "off", not "of"');
   type('placeholders off');
   run('later', { image });

@@ -35,21 +35,27 @@ describe('restart policy', () => {
     ['Always', rule('In'), 41, false],
     ['Always', rule('NotIn'), 42, false],
     ['Never', rule('NotIn'), 0, true],
-  ])('pod %s, container %j, exit code %i: restarts is %s', (restartPolicy, own, code, expected) => {
-    const container = { name: 'c', ...own };
-    const spec = { restartPolicy, containers: [container] } as PodSpec;
-    expect(shouldRestart(spec, container, code)).toBe(expected);
-  });
+  ])(
+    'with pod policy %s, a container with %j that exits with %i is restarted: %s',
+    (restartPolicy, own, code, expected) => {
+      const container = { name: 'c', ...own };
+      const spec = { restartPolicy, containers: [container] } as PodSpec;
+      expect(shouldRestart(spec, container, code)).toBe(expected);
+    },
+  );
 
   it.each([
     ['init', 'Always', 0, false],
     ['init', 'Always', 1, true],
     ['init', 'Never', 1, false],
     ['sidecar', 'Never', 0, true],
-  ])('%s container, pod %s, exit code %i: restarts is %s', (name, policy, code, expected) => {
-    const { spec } = podWith({ [name]: 'waiting' }, policy) as Pod;
-    expect(shouldRestart(spec, spec.initContainers![0]!, code)).toBe(expected);
-  });
+  ])(
+    'the %s container in a pod with policy %s is restarted after exit code %i: %s',
+    (name, policy, code, expected) => {
+      const { spec } = podWith({ [name]: 'waiting' }, policy) as Pod;
+      expect(shouldRestart(spec, spec.initContainers![0]!, code)).toBe(expected);
+    },
+  );
 
   it.each<[Partial<Container>, string]>([
     [{ restartPolicy: 'Sometimes' }, 'restartPolicy: Unsupported value: "Sometimes"'],
@@ -87,14 +93,14 @@ describe('pod phase', () => {
     [{ side: 'backoff 1', a: 'ready' }, 'Never', 'Running'],
     [{ side: 'ready', a: 'exited 0' }, 'Never', 'Running'],
     [{ side: 'exited 137', a: 'exited 0' }, 'Never', 'Succeeded'],
-  ])('%j with policy %s is %s', (containers, policy, expected) => {
+  ])('for the containers %j with restartPolicy %s is %s', (containers, policy, expected) => {
     expect(phase(containers, policy, false)).toBe(expected);
   });
 
   it.each([
     ['exited 0', 'Succeeded'],
     ['exited 137', 'Failed'],
-  ])('a deleted pod whose container %s is %s, even with policy Always', (a, expected) => {
+  ])('of a deleted pod whose container %s is %s, even with restartPolicy Always', (a, expected) => {
     expect(phase({ a }, 'Always', true)).toBe(expected);
   });
 
@@ -103,7 +109,7 @@ describe('pod phase', () => {
     [{ init1: 'waiting', init2: 'waiting', a: 'waiting' }, false, 'ContainerStatusUnknown - -'],
     [{ init1: 'exited 1', init2: 'waiting', a: 'waiting' }, false, 'Error - -'],
   ])(
-    'the final status of %j terminates only the containers that were due to start',
+    'when a pod with %j ends, only containers that were due to start are marked terminated',
     (all, isInit, expected) => {
       const final = withContainersEnded(podWith(all).status, isInit);
       const statuses = [...final.initContainerStatuses!, ...final.containerStatuses!];
@@ -138,16 +144,19 @@ describe('pod conditions', () => {
       'Initialized',
       'False ContainersNotInitialized [side2]',
     ],
-  ])('%j in phase %s: %s is %s', (containers, phase, type, expected) => {
-    const { status, reason, message } = condition(podWith(containers) as Pod, type, phase);
-    expect([status, reason, message?.replace(/.*: /, '')].join(' ').trim()).toBe(expected);
-  });
+  ])(
+    'for the containers %j in phase %s, the condition %s is %s',
+    (containers, phase, type, expected) => {
+      const { status, reason, message } = condition(podWith(containers) as Pod, type, phase);
+      expect([status, reason, message?.replace(/.*: /, '')].join(' ').trim()).toBe(expected);
+    },
+  );
 
   it.each([
     [undefined, 'False'],
     ['False', 'False'],
     ['True', 'True'],
-  ] as const)('a readiness gate that is %s makes Ready %s', (status, expected) => {
+  ] as const)('a readiness gate with status %s sets Ready to %s', (status, expected) => {
     const pod = podWith({ a: 'ready' }) as Pod;
     pod.spec.readinessGates = [{ conditionType: 'gate' }];
     pod.status!.conditions = status ? [{ type: 'gate', status }] : [];
@@ -158,11 +167,14 @@ describe('pod conditions', () => {
   it.each([
     ['True', 0],
     ['False', 60],
-  ] as const)('a true condition that was %s last changed at %i s', (status, seconds) => {
-    const previous = [{ type: 'Ready', status, lastTransitionTime: formatRfc3339(0) }];
-    const ready = condition(podWith({ a: 'ready' }) as Pod, 'Ready', 'Running', previous);
-    expect(ready.lastTransitionTime).toBe(formatRfc3339(seconds * SECOND));
-  });
+  ] as const)(
+    'when Ready is True and was %s before, its last transition time is %i s',
+    (status, seconds) => {
+      const previous = [{ type: 'Ready', status, lastTransitionTime: formatRfc3339(0) }];
+      const ready = condition(podWith({ a: 'ready' }) as Pod, 'Ready', 'Running', previous);
+      expect(ready.lastTransitionTime).toBe(formatRfc3339(seconds * SECOND));
+    },
+  );
 });
 
 describe('the READY, STATUS and RESTARTS columns, when each container has restarted once', () => {
@@ -181,7 +193,7 @@ describe('the READY, STATUS and RESTARTS columns, when each container has restar
     [{ a: 'exited 0', b: 'exited 1' }, 'Initialized', '0/2 Error 2'],
     [{ a: 'exited 0', b: 'ready' }, 'Initialized', '1/2 NotReady 2'],
     [{ a: 'exited 0', b: 'ready' }, 'Ready', '1/2 Running 2'],
-  ])('%j with condition "%s" is %s', (containers, type, expected) => {
+  ])('for the containers %j with the condition "%s" read %s', (containers, type, expected) => {
     const pod = podWith(containers) as Pod;
     const status = pod.status!;
     Object.assign(status, { phase: 'Running', conditions: [{ type, status: 'True' }] });
@@ -194,7 +206,7 @@ describe('the READY, STATUS and RESTARTS columns, when each container has restar
   it.each([
     ['Running', 'Terminating'],
     ['Succeeded', 'Completed'],
-  ] as const)('a deleted pod in phase %s is %s', (phase, expected) => {
+  ] as const)('for a deleted pod in phase %s show %s', (phase, expected) => {
     const pod = podWith({ a: 'exited 0' }) as Pod;
     pod.metadata.deletionTimestamp = formatRfc3339(0);
     pod.status!.phase = phase;
@@ -216,7 +228,7 @@ describe('QoS class', () => {
     [[{ limits: both }, {}], 'Burstable'],
     [[{}, { limits: both }], 'Burstable'],
     [[{ limits: both }, { limits: both }], 'Guaranteed'],
-  ])('a container and its init containers with %j are %s', (all, expected) => {
+  ])('for a main container and init containers with the resources %j is %s', (all, expected) => {
     const [main, ...initContainers] = all.map((resources) => ({ name: 'c', resources }));
     expect(qosClassOf({ containers: [main!], initContainers })).toBe(expected);
   });

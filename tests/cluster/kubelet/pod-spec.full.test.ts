@@ -114,7 +114,7 @@ describe('probes', () => {
     ],
     ['an open port, by its name', { tcpSocket: { port: 'web' } }, true, undefined],
     ['a port without gRPC', { grpc: { port: 8099 } }, false, /failed to connect service at/],
-  ])('%s', (title, action, isReady, expectedEvent) => {
+  ])('set readiness correctly for %s', (title, action, isReady, expectedEvent) => {
     const name = title.replace(/\W+/g, '-').toLowerCase();
     const ports = [{ name: 'web', containerPort: ++port }];
     const probe = { ...action, ...quick };
@@ -187,7 +187,7 @@ describe('container configuration', () => {
     send('POST', '/api/v1/namespaces/default/configmaps', { metadata: { name: 'told' }, data });
   });
 
-  test('comes from ConfigMap and downward API environment variables', () => {
+  test('can set environment variables from a ConfigMap and the downward API', () => {
     const greeting = { configMapKeyRef: { name: 'told', key: 'greeting' } };
     const env = [
       { name: 'GREETING', valueFrom: greeting },

@@ -14,11 +14,14 @@ it.each([
   ['+', false],
   ['++', true],
   ['+-+', false],
-])('with thresholds of 2 successes and 3 failures, the results %s count: %s', (results, counts) => {
-  let streak: Streak | undefined;
-  for (const result of results) streak = extendStreak(streak, 'id', result === '+');
-  expect(reachesThreshold({ successThreshold: 2, failureThreshold: 3 }, streak!)).toBe(counts);
-});
+])(
+  'the probe results %s reach the threshold of 2 successes or 3 failures: %s',
+  (results, counts) => {
+    let streak: Streak | undefined;
+    for (const result of results) streak = extendStreak(streak, 'id', result === '+');
+    expect(reachesThreshold({ successThreshold: 2, failureThreshold: 3 }, streak!)).toBe(counts);
+  },
+);
 
 it("a restarted container doesn't inherit probe failures", () => {
   const streak = { containerId: 'old', isSuccess: false, length: 2 };
@@ -35,7 +38,7 @@ it.each([
   ['startup', 5 * SECOND, false, true],
   ['startup', 5 * SECOND, true, false],
 ] as const)(
-  'a %s probe delayed by 5 s, at %i µs, started %s: due is %s',
+  'a %s probe with a 5 s initial delay is due at %i µs (container started: %s): %s',
   (kind, us, hasStarted, expected) => {
     expect(isProbeDue(kind, { initialDelaySeconds: 5 }, us, hasStarted)).toBe(expected);
   },

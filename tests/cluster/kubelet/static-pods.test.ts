@@ -217,7 +217,7 @@ test('after a power loss the pod comes back, and it counts as a restart', () => 
 test.each([
   ['a comment', `${manifest()}# note\n`],
   ['a default that is spelled out', `${manifest()}  restartPolicy: Always\n`],
-])('%s in a manifest restarts nothing', (_change, text) => {
+])('adding %s to a manifest doesn’t restart the pod', (_change, text) => {
   const node = makeNode({ 'web.yaml': manifest() });
   node.run(5);
   const { pid } = node.web()!;

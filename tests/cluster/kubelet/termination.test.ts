@@ -37,7 +37,7 @@ it.each([
   [30, 10, 5, 5, 2],
   [0, 10, undefined, 0, 2],
 ])(
-  'grace period %s, preStop sleep %s, override %s: SIGTERM at %i s, SIGKILL %i s later',
+  'grace period %s, preStop sleep %s and override %s give SIGTERM at %i s and SIGKILL %i s later',
   (grace, seconds, override, signalAt, left) => {
     const hook = seconds === undefined ? undefined : { sleep: { seconds } };
     expect(kill(grace, hook, override).stopped).toEqual([signalAt, left]);

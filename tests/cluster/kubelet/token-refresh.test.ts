@@ -40,18 +40,24 @@ it.each([
   [600, 481, 'token-2'],
   [864_000, 86_399, 'token-1'],
   [864_000, 86_401, 'token-2'],
-])('tokens refresh at 4/5 of %i s or after a day: at %i s, %s', (lifetime, seconds, expected) => {
-  expect(setUp(lifetime).at(seconds)).toBe(expected);
-});
+])(
+  'a token valid for %i s is refreshed at 80 percent or after a day: at %i s it is %s',
+  (lifetime, seconds, expected) => {
+    expect(setUp(lifetime).at(seconds)).toBe(expected);
+  },
+);
 
 it.each([
   [3_600, /^token-1$/],
   [3_601, /expired and refresh failed/],
-])("a token that can't be refreshed is used until it expires: %i s", (seconds, expected) => {
-  const { at, server } = setUp(3_600);
-  server.isUp = false;
-  expect(at(seconds)).toMatch(expected);
-});
+])(
+  'a token that can’t be refreshed is used only until it expires (checked at %i s)',
+  (seconds, expected) => {
+    const { at, server } = setUp(3_600);
+    server.isUp = false;
+    expect(at(seconds)).toMatch(expected);
+  },
+);
 
 it('tokens are bound to the pod, and requested for each audience and lifetime', () => {
   const { at, server } = setUp(3_600);
@@ -69,7 +75,7 @@ it('tokens are bound to the pod, and requested for each audience and lifetime', 
 it.each([
   ['uid', 'token-2'],
   ['other', 'token-1'],
-])('deleting pod %s drops only its own tokens', (uid, expected) => {
+])('deleting the pod with UID "%s" drops only that pod’s tokens', (uid, expected) => {
   const { at, tokens } = setUp(3_600);
   tokens.forget(uid);
   expect(at(1)).toBe(expected);

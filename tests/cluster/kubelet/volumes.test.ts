@@ -25,7 +25,7 @@ const objects = {
   },
 } as unknown as ApiObjects;
 
-describe('the files of a volume', () => {
+describe('a volume', () => {
   const items = ['z', 'a'].map((key) => ({ key, path: `dir/${key}` }));
   const app = { configMap: { name: 'app' } };
 
@@ -44,7 +44,7 @@ describe('the files of a volume', () => {
     [{ projected: { sources: [app, { secret: { name: 'app' } }] } }, { a: 'hidden', b: '2' }],
     [{ projected: { sources: [app, { secret: { name: 'gone' } }] } }, 'secret "gone" not found'],
     [{ projected: { sources: [{ serviceAccountToken: { path: 't' } }] } }, { t: 'jwt' }],
-  ])('from %j are %j', (source, expected) => {
+  ])('with the source %j contains the files %j', (source, expected) => {
     expect(payloadOf(objects, webPod(), source).next().value).toStrictEqual(expected);
   });
 });
@@ -69,30 +69,36 @@ describe('setting up volumes', () => {
     ['FileOrCreate', '/srv/new', undefined, ''],
     ['FileOrCreate', '/srv/file', undefined, 'kept'],
     ['Socket', '/srv/file', 'socket file', 'kept'],
-  ])('hostPath type "%s" at %s lacks a %s and leaves %j', (type, path, lacks, left) => {
-    const machine = newMachine();
-    const pod = webPod({ volumes: [{ name: 'v', hostPath: { path, type } }] });
-    expect(setUpVolumes(machine, objects, pod).next().value).toBe(lacks && failed(path, lacks));
-    expect(machine.files.isDirectory(path) ? 'directory' : machine.files.read(path)).toBe(left);
-  });
+  ])(
+    'checks hostPath type "%s" at %s (missing: %s), and the path then holds %j',
+    (type, path, lacks, left) => {
+      const machine = newMachine();
+      const pod = webPod({ volumes: [{ name: 'v', hostPath: { path, type } }] });
+      expect(setUpVolumes(machine, objects, pod).next().value).toBe(lacks && failed(path, lacks));
+      expect(machine.files.isDirectory(path) ? 'directory' : machine.files.read(path)).toBe(left);
+    },
+  );
 
   it.each([
     ['Socket', '/run/app.sock', undefined],
     ['Socket', '/var/run/app.sock', undefined],
     ['Socket', '/run/other.sock', 'socket file'],
     ['File', '/run/app.sock', 'file'],
-  ])('with a socket at /run/app.sock, hostPath type %s at %s lacks a %s', (type, path, lacks) => {
-    const machine = newMachine();
-    const server = machine.spawn({ argv: ['app'], streams: [], program: () => wait(never) });
-    machine.sockets.listen(server, '/run/app.sock', {});
-    const pod = webPod({ volumes: [{ name: 'v', hostPath: { path, type } }] });
-    expect(setUpVolumes(machine, objects, pod).next().value).toBe(lacks && failed(path, lacks));
-  });
+  ])(
+    'checks hostPath type %s at %s when /run/app.sock is a socket (missing: %s)',
+    (type, path, lacks) => {
+      const machine = newMachine();
+      const server = machine.spawn({ argv: ['app'], streams: [], program: () => wait(never) });
+      machine.sockets.listen(server, '/run/app.sock', {});
+      const pod = webPod({ volumes: [{ name: 'v', hostPath: { path, type } }] });
+      expect(setUpVolumes(machine, objects, pod).next().value).toBe(lacks && failed(path, lacks));
+    },
+  );
 
   it.each([
     ['/srv/file', ['file']],
     ['/run/app.sock', []],
-  ])('a directory with a mount of %s lists %j', (from, expected) => {
+  ])('when %s is mounted over /srv/file, /srv lists %j', (from, expected) => {
     const own = newMachine().files;
     const files = new MountedFiles(
       () => own,
@@ -125,7 +131,7 @@ describe('setting up volumes', () => {
     [{ name: 'v', secret: {} }, 'key', [{ at: '/m', from: `${ROOT}secret/v/key` }]],
     [{ name: 'v', hostPath: { path: '/srv' } }, 'sub', [{ at: '/m', from: '/srv/sub' }]],
     [{ name: 'other', emptyDir: {} }, '', 'cannot find volume "v" to mount into container "c"'],
-  ])('%j with subPath "%s" is mounted as %j', (volume, subPath, expected) => {
+  ])('mounts the volume %j with subPath "%s" as %j', (volume, subPath, expected) => {
     const volumeMounts = [{ name: 'v', mountPath: '/m', subPath }];
     expect(
       mountsOf(newMachine(), objects, webPod({ volumes: [volume] }), { name: 'c', volumeMounts }),
@@ -147,7 +153,7 @@ it.each([
   ['status.podIP', '10.244.1.2'],
   ['status.podIPs', '10.244.1.2,fd00::2'],
   ['status.phase', undefined],
-])('the downward API gives %s as %j', (path, expected) => {
+])('the downward API resolves the field %s to %j', (path, expected) => {
   const pod: Pod = webPod({ nodeName: 'worker-1', serviceAccountName: 'robot' });
   pod.metadata.labels = { tier: 'front', app: 'web' };
   pod.metadata.annotations = { note: 'a\n"b"' };

@@ -31,7 +31,7 @@ it.each([
   ['[Service]\nRestart=yes', { restart: 'always' }, /Failed to parse service restart specifier/],
   ['[Service]\nEnvironment=A=--a --b', {}, /Invalid environment assignment, ignoring: --b/],
   ['[Service]\nMemoryMax=1G', {}, /a.conf:2: This lab does not model MemoryMax=: ignored/],
-])('the drop-in %j', (text, expected, warning) => {
+])('a unit file is merged with the drop-in %j', (text, expected, warning) => {
   const file = read({ [`${ETC}/a.conf`]: text });
   expect(file).toMatchObject(expected);
   expect(file.warnings.join('\n')).toMatch(warning);

@@ -36,16 +36,16 @@ it.each<[string, object]>([
   ],
   ['mdoe: ipvs', { strictError: 'strict decoding error: unknown field "mdoe"' }],
   ['mode: [', failure('failed complete: failed to decode: yaml:')],
-])('a KubeProxyConfiguration with %j', (text, expected) => {
+])('parses or rejects a KubeProxyConfiguration with %j', (text, expected) => {
   expect(parse(HEAD + text, '--config=/c')).toMatchObject(expected);
 });
 
-it('the file must exist and have a kind', () => {
+it('the --config file must exist and have a kind', () => {
   expect(parse(undefined, '--config=/c')).toEqual(failure('open /c: no such file or directory'));
   expect(parse('mode: ipvs', '--config=/c')).toEqual(failure("Object 'Kind' is missing"));
 });
 
-it('the file replaces every flag but --hostname-override', () => {
+it('the --config file overrides every flag except --hostname-override', () => {
   const flags = ['--kubeconfig=/k', '--hostname-override=b'];
   expect(parse(undefined, ...flags)).toMatchObject({ kubeconfig: '/k', node: 'b' });
   expect(parse(`${HEAD}hostnameOverride: a`, '--config=/c', ...flags)).toMatchObject({

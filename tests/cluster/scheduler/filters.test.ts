@@ -41,7 +41,7 @@ type Row = [
 ];
 
 function table(rows: Row[]): void {
-  it.each(rows)('%s', (...[, incoming, first, expected, second]) => {
+  it.each(rows)('gives the right verdict: %s', (...[, incoming, first, expected, second]) => {
     expect(verdict(incoming, [node('a', first), ...(second ? [node('b', second)] : [])])).toBe(
       expected,
     );

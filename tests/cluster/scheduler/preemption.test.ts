@@ -43,7 +43,7 @@ const vip = (cpu: string, rest?: PodOptions): Pod => running('vip', cpu, 100, re
 const since = (year: number): PodOptions => ({ status: { startTime: `${year}-01-01T00:00:00Z` } });
 const guarded = { labels: WEB };
 
-describe('victims on a node', () => {
+describe('preemption victims on a node', () => {
   it.each<[string, Pod, Pod[], string]>([
     ['have a lower priority', vip('1'), [running('a', '2', 99)], 'a'],
     [
@@ -113,7 +113,7 @@ describe('victims on a node', () => {
   });
 });
 
-describe('the chosen node', () => {
+describe('the node chosen for preemption', () => {
   const pair = (first: number, second: number): Pod[] => [
     running('a', '1', first),
     running('b', '1', second),

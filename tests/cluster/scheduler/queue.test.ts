@@ -64,7 +64,7 @@ describe('an unschedulable pod', () => {
     ['node-deleted', ['PodTopologySpread']],
     ['node-added', [...nodeRules, 'NodePorts', FIT, 'VolumeBinding', ...peers]],
     ['node-changed', [...nodeRules, FIT, 'VolumeBinding', ...peers]],
-  ])('is requeued on %s if rejected by %j', (event, expected) => {
+  ])('is requeued on a %s event only if one of the plugins %j rejected it', (event, expected) => {
     const woken = plugins
       .map(({ name }) => name)
       .filter((name) => shouldRequeue({ event }, new Set([name]), () => cycleOf(picky, [])));
@@ -130,14 +130,14 @@ describe('the scheduling queue', () => {
     [4, 8],
     [5, 10],
     [9, 10],
-  ])('backs off after error %i for %i s', (attempts, seconds) => {
+  ])('backs off after failed attempt %i for %i s', (attempts, seconds) => {
     const { queue, run } = open();
     queue.retry({ pod: named('a'), attempts, sinceUs: 0, refusedBy: new Set() });
     expect([run(seconds * SECOND - MILLISECOND), run(2 * MILLISECOND)]).toEqual(['', 'a']);
   });
 });
 
-it('a nomination releases room only when it moves or ends', () => {
+it('a nominated pod’s reserved room is freed only if its nomination moves or ends', () => {
   const [nominations, one] = [new Nominations(), pod()];
   expect(['a', 'a', 'b', '', ''].map((name) => nominations.set(one, name))).toEqual([
     false,

@@ -113,7 +113,7 @@ it.each<[string, string, Pod, NodeOptions[], number[] | undefined]>([
   ],
   [SPREAD, 'spreads replicas by default', pod({ labels: WEB }), [has(1), {}], [66, 100]],
   [SPREAD, 'drops the default for a pod with constraints', spreadPod(), [has(1), {}], undefined],
-])('%s %s', (name, _, incoming, options, expected) => {
+])('the %s score plugin %s', (name, _, incoming, options, expected) => {
   const nodes = options.map((one, at) => node(`n${at}`, one));
   const plugin = plugins.find((one) => one.name === name)!;
   expect(plugin.judge(cycleOf(incoming, nodes, { siblings: WEB })).score?.(nodes)).toEqual(
@@ -148,7 +148,7 @@ it.each<[string, Pod, NodeOptions, string[]]>([
     { labels: { x: '' }, pods: [using('2', '4Gi')] },
     ['a'],
   ],
-])('in the total, %s', (_, incoming, first, expected) => {
+])('when all scores are added up, %s', (_, incoming, first, expected) => {
   const { best } = decide(cycleOf(incoming, [node('a', first), node('b')]));
   expect(best.map(({ name }) => name)).toEqual(expected);
 });

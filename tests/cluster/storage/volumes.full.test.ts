@@ -23,7 +23,7 @@ beforeAll(async () => {
 });
 
 describe('a local volume', () => {
-  test('a pod waits for its missing claim, and the claim for the provisioner', () => {
+  test('a pod waits for its missing claim, and the claim waits for the provisioner', () => {
     scaleProvisioner(0);
     lab.apply(pod('a', 'a', on('worker-1')));
     expect(lab.events('a')).toContain(
@@ -43,7 +43,7 @@ describe('a local volume', () => {
     expect(lab.sh('kubectl get sc')).toContain('local (default)');
   });
 
-  test('only the node that uses them may read the claim and the volume', () => {
+  test('only the node that mounts it may read its claim and PersistentVolume', () => {
     const name = lab.field('pvc a', '.spec.volumeName');
     const canRead = (node: string): string[] =>
       ['pvc/a', `pv/${name}`].map((object) =>
@@ -73,7 +73,7 @@ describe('a local volume', () => {
     expect(read('a')).toBe('kept');
   });
 
-  test('readOnly and subPath apply', () => {
+  test('honours readOnly and subPath', () => {
     lab.apply(pod('ro', 'a', {}, { readOnly: true }), pod('sub', 'a', {}, { subPath: 'x/y' }));
     expect(write('ro', 'changed')).toContain('Read-only file system');
     expect(read('ro')).toBe('kept');
@@ -144,7 +144,7 @@ describe('static volumes', () => {
     expect([phase('pv v4'), phase('pvc t')]).toEqual(['Bound', 'Bound']);
   });
 
-  test('a bound volume is protected, and its claim is lost without it', () => {
+  test('a bound volume is protected from deletion, and removing it makes the claim Lost', () => {
     lab.sh('kubectl delete pv v4 --wait=false; sleep 2');
     expect(lab.sh('kubectl get pv v4')).toContain('Terminating');
     lab.sh(`kubectl patch pv v4 -p '{"metadata":{"finalizers":null}}'; sleep 2`);

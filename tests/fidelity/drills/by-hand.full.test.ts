@@ -26,16 +26,19 @@ test.each<[Layout, Loss, boolean]>([
   ['stacked', 'two-members', false],
   ['external', 'two-machines', true],
   ['external', 'two-members', false],
-])('%s etcd, losing %s', (layout, loss, keepsServing) => {
-  const [prebuilt, built] = [
-    findLesson(`playground/${topologyNames[layout]}`)!,
-    builtByHand(layout),
-  ].map((lesson) =>
-    runPreloaded(runTrial(lesson, profile, layout, { losses: [loss], checkSeconds: 2 })),
-  );
-  expect(built!.requests.filter(({ end, hasWorked }) => end < 0 && !hasWorked)).toEqual([]);
-  expect(built!.scene.cluster?.etcd).toEqual(prebuilt!.scene.cluster?.etcd);
-  expect(built!.requests.at(-1)?.hasWorked).toBe(keepsServing);
-  for (const measure of ['withoutReads', 'withoutWrites'] as const)
-    expect(Math.abs(built![measure] - prebuilt![measure]), measure).toBeLessThan(TOLERANCE_S);
-});
+])(
+  'a kubeadm-built cluster with %s etcd handles the loss of %s like a prebuilt one',
+  (layout, loss, keepsServing) => {
+    const [prebuilt, built] = [
+      findLesson(`playground/${topologyNames[layout]}`)!,
+      builtByHand(layout),
+    ].map((lesson) =>
+      runPreloaded(runTrial(lesson, profile, layout, { losses: [loss], checkSeconds: 2 })),
+    );
+    expect(built!.requests.filter(({ end, hasWorked }) => end < 0 && !hasWorked)).toEqual([]);
+    expect(built!.scene.cluster?.etcd).toEqual(prebuilt!.scene.cluster?.etcd);
+    expect(built!.requests.at(-1)?.hasWorked).toBe(keepsServing);
+    for (const measure of ['withoutReads', 'withoutWrites'] as const)
+      expect(Math.abs(built![measure] - prebuilt![measure]), measure).toBeLessThan(TOLERANCE_S);
+  },
+);

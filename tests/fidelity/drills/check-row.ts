@@ -36,7 +36,7 @@ const LATENESS_S = 0.03;
 export function testRow(name: string, facts: Facts): void {
   const row = findRows(name)[0]!;
   const recordings = recordingsOf(row);
-  test(`${row.name}: ${SEEDS} seeds`, () => {
+  test(`the drill "${row.name}" behaves as recorded, over ${SEEDS} seeds`, () => {
     const drills = drillAll(row, recordings[0]!.windowUs);
     for (const summaries of drills) checkFacts(summaries, facts, recordings);
     const late = drills.filter((one) => servesAgainAfterS(one) > facts.servesAgainWithinS);

@@ -19,7 +19,7 @@ it.each([
   [1, 3],
   [2, 1],
   [3, 2],
-])('elects etcd-%i, which hands over to etcd-%i when it stops', async (first, second) => {
+])('replays a saved election of etcd-%i, and its handover to etcd-%i', async (first, second) => {
   const session = await open('quorum', [
     ['etcd-leader', `etcd-${first}`],
     ['etcd-successor', `etcd-${second}`],
@@ -33,26 +33,29 @@ it.each([
 it.each([
   ['cp-2', 'worker-1', 0],
   ['cp-3', 'worker-2', 1],
-])('gives %s the lease, %s the pods, and deletes pod %i', async (holder, node, victim) => {
-  const session = await open('playground/stacked-3-2', [
-    ['lease/kube-scheduler', holder],
-    [`cidr/${node}`, '10.244.77.0/24'],
-  ]);
-  const $ = (line: string): string => run(session, line);
-  expect($('kubectl get lease -n kube-system kube-scheduler')).toContain(`${holder}_`);
-  const { decisions } = session.cluster.kernel;
-  decisions.expect([
-    ['node/default/one', node],
-    ['ip/default/one', '10.244.77.200'],
-  ]);
-  $('kubectl run one --image=nginx; kubectl create deployment two --image=nginx --replicas=2');
-  wait(session, 10);
-  expect($('kubectl get pod one -o wide')).toMatch(new RegExp(`10.244.77.200 +${node}`));
-  const pods = $('kubectl get pods -l app=two').match(/two-\S+/g)!;
-  decisions.expect([[`victims/default/${pods[0].slice(0, -6)}`, pods[victim]!]]);
-  $('kubectl scale deployment two --replicas=1; sleep 5');
-  expect($('kubectl get pods -l app=two').match(/two-\S+/g)).toEqual([pods[1 - victim]]);
-});
+])(
+  'replays saved decisions: lease holder %s, pods on %s, and scale-down victim %i',
+  async (holder, node, victim) => {
+    const session = await open('playground/stacked-3-2', [
+      ['lease/kube-scheduler', holder],
+      [`cidr/${node}`, '10.244.77.0/24'],
+    ]);
+    const $ = (line: string): string => run(session, line);
+    expect($('kubectl get lease -n kube-system kube-scheduler')).toContain(`${holder}_`);
+    const { decisions } = session.cluster.kernel;
+    decisions.expect([
+      ['node/default/one', node],
+      ['ip/default/one', '10.244.77.200'],
+    ]);
+    $('kubectl run one --image=nginx; kubectl create deployment two --image=nginx --replicas=2');
+    wait(session, 10);
+    expect($('kubectl get pod one -o wide')).toMatch(new RegExp(`10.244.77.200 +${node}`));
+    const pods = $('kubectl get pods -l app=two').match(/two-\S+/g)!;
+    decisions.expect([[`victims/default/${pods[0].slice(0, -6)}`, pods[victim]!]]);
+    $('kubectl scale deployment two --replicas=1; sleep 5');
+    expect($('kubectl get pods -l app=two').match(/two-\S+/g)).toEqual([pods[1 - victim]]);
+  },
+);
 
 it('ignores saved values that the cluster could never have chosen', async () => {
   const session = await open('wish', [
@@ -64,7 +67,7 @@ it('ignores saved values that the cluster could never have chosen', async () => 
   expect(run(session, 'kubectl get pod one -o wide')).toMatch(/Running.* 10\.244\.\d\.\d +worker/);
 });
 
-it('waits for a pod that the reader saw running before the next command', async () => {
+it('a replay delays a command until a pod that the reader saw running is running', async () => {
   const original = await open('wish');
   run(original, 'kubectl run one --image=nginx');
   wait(original, 5);

@@ -38,7 +38,7 @@ it('names the first command that exits differently, on every visit', async () =>
   expect(await visit('exit 3')).toMatch(notice);
 });
 
-it('tells a slower command from one that no longer finishes', async () => {
+it('distinguishes a slower command from one that no longer finishes', async () => {
   await visit('sleep 1', ['sh script']);
   expect(await visit('sleep 20')).toBe('');
   expect(await visit('cat')).toMatch(/`sh script`.*didn’t finish/);
@@ -51,7 +51,7 @@ it('skips a fault on a host that the lab no longer has, and says so', async () =
   expect(formatReplay(report)).toContain('no longer has `etcd-9`');
 });
 
-it('replays a full record exactly, up to the first input that didn’t fit', async () => {
+it('a record that hit its input limit replays exactly up to that point', async () => {
   const session = await openSession({ lesson: quorum });
   run(session, 'etcdctl put saved yes');
   for (let id = 1; id < INPUTS_KEPT; id++) session.input({ type: 'http-cancel', id });

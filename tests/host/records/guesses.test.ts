@@ -44,7 +44,7 @@ beforeAll(async () => {
   }
 });
 
-it('rewrites generated values, even typed key by key, but not typos or chosen values', async () => {
+it('rewrites generated values, even if typed key by key, but not other text', async () => {
   const session = await open('new');
   const report = await playRecord(session, format1ReplayOf(original));
   expect(codesOf(original).filter((code) => code !== 0)).toEqual([1, 1]);
@@ -55,7 +55,7 @@ it('rewrites generated values, even typed key by key, but not typos or chosen va
   expect(formatReplay(report)).toMatch(/had to guess what you meant by (`\S+`, ){3}`\S+`\.$/);
 });
 
-it('rewrites nothing if the values still match, not even the name of a replaced pod', async () => {
+it('rewrites nothing if generated values still match, even for a replaced pod', async () => {
   const [replaced] = podsOf(original).filter(
     (pod) => !JSON.stringify(original.record).includes(pod),
   );

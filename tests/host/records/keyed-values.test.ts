@@ -46,7 +46,7 @@ it('generates the same names, UIDs, addresses and placement after an extra reque
   expect(generatedValues(1)).toEqual(values);
 });
 
-it('doesn’t use up a name on a dry run or a rejected request, and never reuses a UID', async () => {
+it('dry runs and rejected requests use up no names, and UIDs are never reused', async () => {
   const session = await openSession({ lesson: findLesson('wish')! });
   const create = (data: string, flags = ''): string =>
     run(
@@ -68,7 +68,7 @@ it('doesn’t use up a name on a dry run or a rejected request, and never reuses
   expect(recreate()).not.toBe(recreate());
 });
 
-it('keeps values unique after it has forgotten its oldest keys', () => {
+it('generated values stay unique after the oldest keys are evicted', () => {
   const root = new Random('seed');
   const keyed = new KeyedRandom(root, false);
   const first = keyed.claim('pod', root).random.hex(16);

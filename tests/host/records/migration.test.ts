@@ -44,19 +44,22 @@ it.each([
   [1, 'team/quorum'],
   [4, 'quorum'],
   [4, 'team/quorum'],
-])('keeps the leader of a format %i record of %s on any engine', async (format, lesson) => {
-  const harness = await open(format, lesson);
-  expect(formatReplay(harness.all('replayed')[0]!)).toBe('');
-  for (const variant of ['a', 'b', 'c', 'd']) {
-    const disturbed = await onDisturbedEngine(variant, () => open(format, lesson));
-    expect(leaderOf(disturbed)).toBe(leaderOf(harness));
-  }
-  const { record, seed } = harness.recording();
-  expect(parseSeed(seed).release).toBeUndefined();
-  expect(record[0]?.results).toMatchObject([{ code: 0 }]);
-});
+])(
+  'a format %i record of %s keeps its etcd leader, whatever the simulator’s timing',
+  async (format, lesson) => {
+    const harness = await open(format, lesson);
+    expect(formatReplay(harness.all('replayed')[0]!)).toBe('');
+    for (const variant of ['a', 'b', 'c', 'd']) {
+      const disturbed = await onDisturbedEngine(variant, () => open(format, lesson));
+      expect(leaderOf(disturbed)).toBe(leaderOf(harness));
+    }
+    const { record, seed } = harness.recording();
+    expect(parseSeed(seed).release).toBeUndefined();
+    expect(record[0]?.results).toMatchObject([{ code: 0 }]);
+  },
+);
 
-it('reports each input of the migration, so the page can tell which one hangs it', async () => {
+it('a migration reports each input, so the page can tell which one hangs', async () => {
   const { replies } = await open(1, 'quorum');
   const early = replies.slice(
     0,
@@ -65,7 +68,7 @@ it('reports each input of the migration, so the page can tell which one hangs it
   expect(early).toContainEqual(expect.objectContaining({ type: 'replaying', inputs: 1 }));
 });
 
-it('shows the migration, the boot and the replay as one bar that only moves forward', async () => {
+it('migration, boot and replay share one progress bar that never goes back', async () => {
   const { replies } = await open(4, 'quorum');
   const shares = replies.flatMap((one) => (one.type === 'replaying' ? one.nowUs / one.endUs : []));
   expect(shares).toEqual(shares.toSorted((a, b) => a - b));
@@ -74,7 +77,7 @@ it('shows the migration, the boot and the replay as one bar that only moves forw
   expect(replies[booting + 1]).toMatchObject({ type: 'replaying', nowUs: 10e6 });
 });
 
-it('doesn’t replay a long idle stretch on the earlier release as well', async () => {
+it('a migration skips a long idle stretch on the earlier release', async () => {
   const request = requestFor(4, 'quorum', [STATUS]);
   const { migration } = (await startMigration(quorum, request.seed, parts))!;
   let reachedUs = 0;
@@ -86,7 +89,7 @@ it('doesn’t replay a long idle stretch on the earlier release as well', async 
   expect(reachedUs).toBeLessThan(11 * MINUTE);
 });
 
-it('opens on a host without the frozen builds, and says that details may differ', async () => {
+it('without the frozen releases, an old record opens with a warning', async () => {
   const harness = await open(4, 'quorum', { lacksReleases: true });
   expect(leaderOf(harness)).toMatch(/^10\.0\.0\.1\d$/);
   expect(formatReplay(harness.all('replayed')[0]!)).toContain('details may differ');

@@ -63,17 +63,20 @@ async function load(columns: number, ...lines: string[]): Promise<LabSession> {
 
 const saved = ({ recordStore }: LabSession): string[] => previewActions(recordStore!.inputs.value);
 
-it.each(['hang', 'sleep 4; hang'])('reopens just before `%s` and names it', async (line) => {
-  (await load(90, 'echo kept', line)).close();
-  const session = await load(100);
-  await pass(25);
-  expect([session.boot.value, session.failure.value]).toEqual(['ready', undefined]);
-  expect(session.recordStore!.note.value).toContain(`after \`${line}\` on workstation`);
-  expect(saved(session)).toEqual(['`echo kept` on workstation']);
-  expect(previewActions(branchesOf(session.recordStore!).all.value[0]!.inputs)).toHaveLength(2);
-  session.close();
-  expect(saved(await load(110))).toEqual(['`echo kept` on workstation']);
-});
+it.each(['hang', 'sleep 4; hang'])(
+  'a lab that hung on `%s` reopens just before that command, and names it',
+  async (line) => {
+    (await load(90, 'echo kept', line)).close();
+    const session = await load(100);
+    await pass(25);
+    expect([session.boot.value, session.failure.value]).toEqual(['ready', undefined]);
+    expect(session.recordStore!.note.value).toContain(`after \`${line}\` on workstation`);
+    expect(saved(session)).toEqual(['`echo kept` on workstation']);
+    expect(previewActions(branchesOf(session.recordStore!).all.value[0]!.inputs)).toHaveLength(2);
+    session.close();
+    expect(saved(await load(110))).toEqual(['`echo kept` on workstation']);
+  },
+);
 
 it('notices a hang without a key press, even in the first command', async () => {
   const session = await load(80, 'sleep 2; hang');
@@ -83,7 +86,7 @@ it('notices a hang without a key press, even in the first command', async () => 
   expect(session.recordStore!.note.value).toContain('`sleep 2; hang`');
 });
 
-it('blames the running command, quoted exactly, and not one typed ahead', async () => {
+it('attributes a hang to the running command, not to one typed ahead', async () => {
   const session = await load(80, 'sleep `echo 3`; hang', 'echo innocent');
   await pass(20);
   session.open();

@@ -6,7 +6,7 @@ import { readReleased } from '../../../scripts/released/files.ts';
 import { formatRevisions } from '../../../scripts/released/lab-lines.ts';
 import { run } from './terminal.ts';
 
-it('opens a record on the cluster that its lesson had at the time', async () => {
+it('opens a record on the cluster that its lesson had when it was saved', async () => {
   const before = findLesson('quorum')!;
   const { seed } = (await openSession({ lesson: before })).recording(0);
   const { topology } = findLesson('playground/etcd-5')!;
@@ -16,7 +16,7 @@ it('opens a record on the cluster that its lesson had at the time', async () => 
   expect(run(await openSession({ lesson }), members)).toBe('5');
 });
 
-it('keeps every starting cluster that a saved lab may name', () => {
+it('keeps every starting cluster that a saved lab may refer to', () => {
   const lines = [...lessons, ...playgrounds].flatMap(formatRevisions);
   const advice = 'Put a changed cluster’s old form in `earlierRevisions`, then `npm run record`';
   expect(lines.toSorted(), advice).toEqual(readReleased('revisions.txt').toSorted());

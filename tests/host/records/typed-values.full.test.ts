@@ -124,14 +124,14 @@ beforeAll(async () => {
   };
 });
 
-it('replays to the same trace on the same engine, and records the same', async () => {
+it('with unchanged timing, a replay gives the same trace and the same record', async () => {
   expect(new Set(original.codes)).toEqual(new Set([0]));
   const { recording, report } = await reopen(original.recording, true);
   expect(report).toEqual({ replacements: [] });
   expect(recording).toEqual(original.recording);
 });
 
-describe('on a disturbed engine', () => {
+describe('a replay with changed timing', () => {
   let report: ReplayReport;
   let codes: number[];
   let answers: Record<string, string>;
@@ -157,7 +157,7 @@ describe('on a disturbed engine', () => {
     expect(answers[what]).toBe(original.answers[what]);
   });
 
-  it('replaces the values that it can’t reproduce, and says so', () => {
+  it('substitutes typed values that it can’t regenerate, and reports them', () => {
     const replaced = report.replacements.map(([value]) => value);
     expect([...typed].filter(([, value]) => !replaced.includes(value))).toEqual([]);
     expect(needsAttention(formatReplay(report))).toBe(false);
@@ -171,7 +171,7 @@ describe('on a disturbed engine', () => {
     expect(hashes[1]).toBe(hashes[0]);
   });
 
-  it('diverges without the record’s saved decisions', async () => {
+  it('gives different results if the record’s saved decisions are removed', async () => {
     const { base } = parseSeed(original.recording.seed);
     const record = original.recording.record.map((input) => ({ ...input, decisions: [] }));
     const bare = await onDisturbedEngine('a', async () =>

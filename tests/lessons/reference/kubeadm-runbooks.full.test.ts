@@ -10,7 +10,7 @@ function expectWorking(cluster: KubeadmCluster): void {
   cluster.run('kubectl rollout status deployment/check --timeout=90s', 'cp-1');
 }
 
-test('certificates are renewed in time, and backing out restores the old ones', () => {
+test('certificates are renewed before expiry, and backing out restores the old ones', () => {
   const cluster = new KubeadmCluster('stacked-1-2');
   const expiry = 'openssl x509 -noout -enddate -in /etc/kubernetes/pki/apiserver.crt';
   const before = cluster.run(expiry, 'cp-1');

@@ -39,7 +39,7 @@ describe('the etcd runbooks', () => {
     ['pgrep', SURVIVOR, 3],
     ['jq', NOSPACE, 2],
     ['etcdctl', NOSPACE, 2],
-  ])('without %s, "%s" stops at step %i', (tool, heading, step) => {
+  ])('without %s installed, "%s" stops harmlessly at step %i', (tool, heading, step) => {
     expectHarmless(cluster, tool, () => cluster.follow(heading, { steps: [step] }));
   });
 
@@ -61,7 +61,7 @@ describe('the etcd runbooks', () => {
     expectHarmless(cluster, 'pgrep', () => cluster.follow(REPLACE, { steps: [3], mayFail }));
   });
 
-  test('pasting the swap a second time keeps both the old and the restored data', () => {
+  test('running the data directory swap twice keeps both the old and restored data', () => {
     const before = listFiles(cluster);
     expect(() => cluster.follow(RESTORE, { steps: [6] })).toThrow('No such file or directory');
     expect(listFiles(cluster)).toBe(before);
@@ -78,16 +78,16 @@ describe('certificate renewal', () => {
   test.each([
     ['cp', 2],
     ['pgrep', 3],
-  ])('without %s, it stops at step %i', (tool, step) => {
+  ])('without %s installed stops harmlessly at step %i', (tool, step) => {
     expectHarmless(cluster, tool, () => cluster.follow(RENEW, HOST, [step]));
   });
 
-  test('backing out in a new shell copies nothing', () => {
+  test('copies nothing when backed out from a new shell that lacks $OLD_CERTS', () => {
     cluster.run('unset OLD_CERTS', HOST);
     expect(() => cluster.follow('Back out of a renewal', HOST)).toThrow('OLD_CERTS: parameter');
   });
 
-  test('without crictl, it still restarts every component', () => {
+  test('restarts every component even without crictl', () => {
     const listPids = (): string[] =>
       cluster.run("pgrep -x 'etcd|kube-(apiserver|controller|scheduler)'", HOST).split('\n');
     const before = listPids();

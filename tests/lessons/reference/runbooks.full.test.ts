@@ -150,36 +150,39 @@ function recoverFromNospace(cluster: RunbookCluster, isQuotaRaised: boolean): vo
 }
 
 // The tests of one layout share a cluster, and each leaves it healthy for the next.
-describe.each<Layout>(['stacked', 'external systemd', 'external static pods'])('%s', (layout) => {
-  let cluster: RunbookCluster;
-  beforeAll(() => {
-    cluster = new RunbookCluster(layout);
-  }, BUILD_TIMEOUT_MS);
+describe.each<Layout>(['stacked', 'external systemd', 'external static pods'])(
+  'the runbooks for the etcd layout "%s"',
+  (layout) => {
+    let cluster: RunbookCluster;
+    beforeAll(() => {
+      cluster = new RunbookCluster(layout);
+    }, BUILD_TIMEOUT_MS);
 
-  if (layout === 'external static pods') {
-    test('the hosts match kubeadm’s guide', () => {
-      const hasKey = (host: string): boolean =>
-        cluster.attempt('ls /etc/kubernetes/pki/etcd/ca.key', host).code === 0;
-      expect(cluster.members.filter(hasKey)).toEqual(['etcd-1']);
-      expect(cluster.attempt('nc -z 127.0.0.1 2379', 'etcd-1').code).toBe(1);
-    });
-  }
+    if (layout === 'external static pods') {
+      test('the hosts match kubeadm’s guide', () => {
+        const hasKey = (host: string): boolean =>
+          cluster.attempt('ls /etc/kubernetes/pki/etcd/ca.key', host).code === 0;
+        expect(cluster.members.filter(hasKey)).toEqual(['etcd-1']);
+        expect(cluster.attempt('nc -z 127.0.0.1 2379', 'etcd-1').code).toBe(1);
+      });
+    }
 
-  test('a backup is restored, and backing out brings the newer data back', () =>
-    restoreBackupAndBackOut(cluster));
+    test('a backup is restored, and backing out brings the newer data back', () =>
+      restoreBackupAndBackOut(cluster));
 
-  test('a Secret written after the backup survives the loss of two members', () =>
-    recoverFromRunningSurvivor(cluster));
+    test('a Secret written after the backup survives the loss of two members', () =>
+      recoverFromRunningSurvivor(cluster));
 
-  test('the Secret is recovered from the files of a survivor that doesn’t answer', () =>
-    recoverFromSurvivorsFiles(cluster));
+    test('the Secret is recovered from the files of a survivor that doesn’t answer', () =>
+      recoverFromSurvivorsFiles(cluster));
 
-  test('a member that lost its data is replaced, after backing out of a first attempt', () =>
-    replaceMember(cluster));
+    test('a member that lost its data is replaced, after backing out of a first attempt', () =>
+      replaceMember(cluster));
 
-  test('three members recover from NOSPACE without losing an object', () =>
-    recoverFromNospace(cluster, layout !== 'stacked'));
-});
+    test('three members recover from NOSPACE without losing an object', () =>
+      recoverFromNospace(cluster, layout !== 'stacked'));
+  },
+);
 
 test('a cluster is rebuilt from the only host that is left, and new hosts join it', () => {
   const cluster = new RunbookCluster('stacked');

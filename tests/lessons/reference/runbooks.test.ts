@@ -12,7 +12,7 @@ test('a single control-plane node is backed up and restored', () => {
 });
 
 // A shell runs every pasted command, whether or not the one before it failed.
-test('no block has a command that runs after a failed one', () => {
+test('a pasted block never keeps running after one of its commands fails', () => {
   for (const { commands } of [...etcdBlocks, ...readBlocks('kubeadm-runbooks')]) {
     for (const command of commands.slice(0, -1)) expect(command).toMatch(/^(export )?[A-Z_]+=/);
     expect(commands.at(-1)).toMatch(/^\( set -euo pipefail\n|^[^(]/);

@@ -51,7 +51,7 @@ test('a reload replays the script once, and Start over runs it again', async () 
   expectMessage(restarted, etcdProblem);
 });
 
-test('a problem is saved apart from the playground and from other problems', async () => {
+test('each problem’s lab is saved separately from the playground and the others', async () => {
   const store = storeFor(etcdProblem);
   await openLab(store);
   expect(store.isKnown).toBe(true);

@@ -42,7 +42,7 @@ test('awk programs never hang or panic', () => {
   fuzz(grammars.awk, 150, (program) => checkCommand(['awk', program]));
 });
 
-test('YAML never hangs or throws', () => {
+test('the YAML parser never hangs or throws', () => {
   fuzz(grammars.yaml, 500, parseDocuments);
 });
 

@@ -53,7 +53,7 @@ const odd = fc.oneof(
   fc.array(fc.jsonValue({ maxDepth: 1 })),
 );
 
-it('refuses or replays a link with any one value changed', async () => {
+it('a link with any one value corrupted is either refused or replays safely', async () => {
   const outcomes = new Set<string>();
   const property = fc.asyncProperty(
     fc.nat(80),

@@ -90,7 +90,7 @@ describe('after 360 days', () => {
     expect(sh('kubectl get csr')).toBe('No resources found');
   });
 
-  it('only their pods have fresh tokens', () => {
+  it('only pods on running kubelets have fresh tokens', () => {
     const issued = (host: string): number => {
       const token = sh(`ssh ${host} 'cat $(ls ${TOKENS} | head -1); echo'`);
       return Math.round(((decodeJwt(token) as { iat: number }).iat - EPOCH_SECONDS) / 86_400);
@@ -113,7 +113,7 @@ describe('after 366 days', () => {
     wait(session, 45);
   });
 
-  it('kubectl fails on the server’s certificate, and then on its own', () => {
+  it('kubectl fails on the server’s expired certificate, then on its own', () => {
     expect(sh('kubectl get nodes')).toContain(EXPIRED);
     expect(sh('kubectl get nodes --insecure-skip-tls-verify')).toContain('(Unauthorized)');
   });
@@ -157,7 +157,7 @@ describe('after 366 days', () => {
     expect([...findFileActions(session.repairContextOf(''))]).toEqual([]);
   });
 
-  it('kube-proxy and CoreDNS aren’t refused with the tokens they started with', () => {
+  it('kube-proxy and CoreDNS never get Unauthorized errors for their tokens', () => {
     wait(session, 600);
     for (const name of ['kube-proxy', 'coredns']) {
       const logs = `'cat /var/log/pods/kube-system_${name}*/*/*.log'`;

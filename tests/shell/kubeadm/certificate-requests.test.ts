@@ -63,7 +63,7 @@ describe('a CertificateSigningRequest', () => {
     ['/CN=a', { expirationSeconds: 599 }, 'less than 600 seconds'],
     ['/CN=a', { usages: ['login'] }, 'spec.usages[0]: Unsupported value'],
     ['/CN=a', { signerName: 'mine' }, 'must be a fully qualified domain and path'],
-  ])('is rejected for %s with %o', (subject, spec, error) => {
+  ])('is rejected for the subject %s with the spec %o', (subject, spec, error) => {
     expect(request('bad', subject, spec)).toContain(error);
   });
 
@@ -84,7 +84,7 @@ describe('a CertificateSigningRequest', () => {
     expect(run('kubectl --as kim certificate approve other')).toContain('not permitted to approve');
   });
 
-  it('is approved automatically for a node that renews its own name, not another’s', () => {
+  it('is auto-approved if a node requests its own name, but not another node’s', () => {
     const spec = { signerName: `${CLIENT}-kubelet`, usages: ['digital signature', 'client auth'] };
     const as = '--as system:node:worker-1 --as-group system:nodes';
     request('own', '/CN=system:node:worker-1/O=system:nodes', spec, as);
@@ -104,7 +104,7 @@ describe('a bootstrap token', () => {
     expect(signature).toBe(createHmac('sha256', TOKEN.slice(7)).update(signed).digest('base64url'));
   });
 
-  it('is deleted when it expires, with its signature and what it owns', () => {
+  it('is deleted on expiry, along with its signature and the objects it owns', () => {
     const soon = lab.run('$ date -u -d @$(( $(date +%s) + 10 )) +%FT%TZ')[0];
     createToken('brief1.0123456789abcdef', `expiration=${soon}`);
     const name = 'bootstrap-token-brief1';

@@ -68,7 +68,7 @@ test('kubeconfig user issues a working kubeconfig', () => {
   expect(say('kubectl --kubeconfig john.conf auth whoami')).toMatch(/johndoe[^]*appdevs/);
 });
 
-test('without its key, a CA is external and renews nothing', () => {
+test('a CA without its key counts as external, and its certificates aren’t renewed', () => {
   say(`mv ${PKI}/ca.key .`);
   expect(say('kubeadm certs check-expiration')).toMatch(/^apiserver .* ca +yes/m);
   expect(say('kubeadm certs renew apiserver')).toContain(

@@ -112,7 +112,7 @@ describe('building a stacked cluster', () => {
     expectNoFaultsDrawn(lab);
   });
 
-  test('a component that is stopped after it ran is a fault', () => {
+  test('a component that ran and was then stopped is shown as a fault', () => {
     lab.perform({ type: 'component', host: 'cp-1', name: 'kube-scheduler' }, 'Stop kube-scheduler');
     lab.wait(10);
     expect(labelOf(lab, 'kube-scheduler on cp-1')).toBe('stopped');

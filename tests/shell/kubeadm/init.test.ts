@@ -62,7 +62,7 @@ describe('without a cluster', () => {
       'kubeadm init phase preflight --config external.yaml --ignore-preflight-errors all',
       /WARNING ExternalEtcdVersion[^]*images pull'$/,
     ],
-  ])('%s', (line, expected) => expect(run(line)).toMatch(expected));
+  ])('`%s` prints the expected output', (line, expected) => expect(run(line)).toMatch(expected));
 
   test.each([
     ['apiServer: {certSANs: lb}', 'string into Go struct field ClusterConfiguration.apiServer'],
@@ -70,7 +70,7 @@ describe('without a cluster', () => {
     ['etcd: {local: {}, external: {endpoints: [http://a]}}', 'are mutually exclusive'],
     ['etcd: {external: {}}', 'at least one endpoint must be specified'],
     ['featureGates: {A: true}', 'does not model featureGates: ignored\nok'],
-  ])('validates %s', (body, expected) => {
+  ])('validates a ClusterConfiguration with %s', (body, expected) => {
     write('one.yaml', document('ClusterConfiguration', body));
     expect(run('kubeadm config validate --config one.yaml')).toContain(expected);
   });

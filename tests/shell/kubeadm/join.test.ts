@@ -77,7 +77,9 @@ test.each([
   ['kubeadm join --discovery-file a.conf', '--discovery-file is not simulated'],
   ['kubeadm join phase etcd-join --control-plane', 'admin.conf does not exists'],
   ['echo n | kubeadm reset', "won't proceed"],
-])('%s', (line, expected) => expect(run('worker-1', line)).toContain(expected));
+])('`%s` stops with an explanation', (line, expected) =>
+  expect(run('worker-1', line)).toContain(expected),
+);
 
 test('a worker and a control-plane node join as recorded', () => {
   replay('live-join.txt');

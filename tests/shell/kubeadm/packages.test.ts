@@ -34,7 +34,7 @@ describe('on a prebuilt node', () => {
     ['apt-get constructor', /^E: Invalid operation constructor$/],
     ['kubectl version', /^Client Version: v1\.36\.3\n/],
     ['crictl images | grep -c v1.35', /^0$/],
-  ])('%s', (line, expected) => expect(run(line)).toMatch(expected));
+  ])('`%s` prints the expected output', (line, expected) => expect(run(line)).toMatch(expected));
 
   it('offers another minor version only after changing the repository and updating', () => {
     run(`sed -i s/v1.36/v1.35/ ${SOURCES}`);
@@ -58,7 +58,7 @@ describe('on a prebuilt node', () => {
     expect(run(`systemctl restart kubelet; sleep 15; ${nodeVersion}`)).toBe('v1.35.7');
   });
 
-  it('upgrades only what is not held', () => {
+  it('upgrades only packages that aren’t on hold', () => {
     run(`apt-mark hold kubelet; sed -i s/v1.35/v1.36/ ${SOURCES}`);
     expect(run('apt update')).toContain('2 packages can be upgraded.');
     expect(run('apt-get upgrade -y')).toContain(
@@ -96,7 +96,7 @@ describe('on an empty host', () => {
     expect(run('apt-get install -y kubeadm')).toMatch(/E: Unable to locate package kubeadm$/);
   });
 
-  it('installs a kubelet that waits for kubeadm in a crash loop, even after a power cut', () => {
+  it('installs a kubelet that crash-loops until kubeadm runs, even after a reboot', () => {
     expect(run('apt-get update && apt-get install -y kubelet kubeadm kubectl')).toContain(
       '0 upgraded, 3 newly installed',
     );

@@ -51,7 +51,7 @@ describe('stacked etcd', () => {
     return members;
   }
 
-  test('after a power cut that leaves a learner, a reset and a second join are enough', () => {
+  test('a join cut off at the learner stage needs only a reset and a second join', () => {
     expect(interruptAt('Announced new etcd member')).toMatch(/unstarted, , .*0\.23:2380, , true/);
     run('ssh cp-3 kubeadm reset -f');
     expect(run(`${JOIN} --certificate-key $key`)).toContain(JOINED);
@@ -59,7 +59,7 @@ describe('stacked etcd', () => {
     expectHealthyCluster();
   });
 
-  test('after a power cut that leaves a voting member, that member must be removed first', () => {
+  test('a join cut off after promotion needs its etcd member removed first', () => {
     expect(interruptAt('Waiting for the new etcd member')).toMatch(/started, cp-3, .*false/);
     run('ssh cp-3 kubeadm reset -f');
     expect(run(MEMBERS)).toContain('cp-3');

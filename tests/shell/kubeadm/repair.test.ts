@@ -26,7 +26,7 @@ const lesson: Lesson = {
   },
 };
 
-test('keeps the work of kubeadm, and undoes only what was broken by hand', async () => {
+test('solving a step keeps kubeadm’s work, and repairs only what the reader broke', async () => {
   const session = await openSession({ lesson });
   const solve = (): string[] => {
     const { length } = session.commands;

@@ -82,7 +82,7 @@ describe('with stacked etcd', () => {
     [`echo n | ${APPLY}`, "won't proceed"],
     ['kubeadm upgrade apply v1.36.9 -f', '[ERROR ImagePull]'],
     ['ssh worker-1 kubeadm upgrade plan', 'failed to load admin kubeconfig'],
-  ])('%s changes nothing', (line, error) => {
+  ])('`%s` fails without changing anything', (line, error) => {
     expect(say(line)).toContain(error);
     expect(tags()).toBe('v1.35 v1.35 v1.35');
   });
@@ -106,7 +106,7 @@ describe('with stacked etcd', () => {
     }
   });
 
-  test('kube-proxy is upgraded and keeps its configuration, and the kubelets stay', () => {
+  test('kube-proxy is upgraded and keeps its configuration, but kubelets aren’t upgraded', () => {
     lab.run('! on cp-1');
     expect(say('kubectl -n kube-system get ds kube-proxy -o wide')).toContain('proxy:v1.36.3');
     expect(say('kubectl -n kube-system get cm kube-proxy -o yaml')).toContain('mode: iptables');
@@ -140,7 +140,7 @@ describe('with external etcd', () => {
     say('systemctl start kubelet; sleep 30');
   });
 
-  test('an upgrade can be repeated after a power cut, and keeps only what ConfigMaps say', () => {
+  test('an upgrade can be rerun after a power cut, and keeps only ConfigMap settings', () => {
     const before = serial();
     say(`sed -i 's/^    - kube-scheduler$/&\\n    - --v=3/' ${MANIFESTS}/kube-scheduler.yaml`);
     editConfigMap(
@@ -169,7 +169,10 @@ test.each([
   ['v1.36.3', 'v1.34.0', 'v1.34.0', 1, 0],
   ['v1.35.7', 'v1.36.3', 'v1.35.7', 0, 1],
   ['v1.34.0', 'v1.36.3', 'v1.34.0', 2, 1],
-])('kubeadm 1.36.3 to %s from %s with a %s kubelet', (target, cluster, kubelet, ...counts) => {
-  const errors = checkSkew({ target, cluster, kubeadm: 'v1.36.3', kubelets: [kubelet] });
-  expect([errors.fatal.length, errors.skippable.length]).toEqual(counts);
-});
+])(
+  'checks version skew for an upgrade to %s from %s with a %s kubelet',
+  (target, cluster, kubelet, ...counts) => {
+    const errors = checkSkew({ target, cluster, kubeadm: 'v1.36.3', kubelets: [kubelet] });
+    expect([errors.fatal.length, errors.skippable.length]).toEqual(counts);
+  },
+);

@@ -60,7 +60,7 @@ test('--server-side takes over the fields of an earlier client-side apply', () =
   expect(refused).toContain('re-run the apply\n  command with the `--force-conflicts` flag');
 });
 
-test('apply rejects empty input, and tolerations that drop a pod’s existing ones', () => {
+test('apply rejects empty input, and removing a pod’s existing tolerations', () => {
   const added = ', tolerations: [{key: k, operator: Exists}]';
   const { stderr, stdout } = workstation.run('kubectl apply -f - --dry-run=client', '');
   expect(stdout + stderr).toBe('error: no objects passed to apply\n');

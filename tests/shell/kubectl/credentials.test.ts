@@ -7,7 +7,7 @@ const say = (line: string): string => workstation.run(`{ ${line}; } 2>&1`).stdou
 const ALICE = '--client-certificate pki/alice.crt --client-key pki/alice.key';
 const WHOAMI = 'auth whoami -o jsonpath={.status.userInfo.username}';
 
-test.each(['true', 'false'])('builds a kubeconfig from scratch, --embed-certs=%s', (embed) => {
+test.each(['true', 'false'])('builds a kubeconfig from scratch with --embed-certs=%s', (embed) => {
   const kubectl = `kubectl --kubeconfig ${embed}/config`;
   const cluster = `--server $S --certificate-authority pki/ca.crt --embed-certs=${embed}`;
   expect(
@@ -19,7 +19,7 @@ test.each(['true', 'false'])('builds a kubeconfig from scratch, --embed-certs=%s
   expect(say(`grep -c -e -data: ${embed}/config`)).toBe(embed === 'true' ? '3\n' : '0\n');
 });
 
-test('the TLS flags override the kubeconfig, or do without one', () => {
+test('the TLS flags override the kubeconfig, and work without one', () => {
   expect(say(`kubectl ${ALICE} ${WHOAMI}`)).toBe('alice');
   const flags = `-s $S --certificate-authority pki/ca.crt ${ALICE}`;
   expect(say(`KUBECONFIG= kubectl ${flags} ${WHOAMI}`)).toBe('alice');
@@ -44,6 +44,6 @@ test.each([
   ['set-credentials u --embed-certs', 'a --client-certificate or --client-key to embed'],
   ['set-credentials u --embed-certs --client-key no', 'could not stat client-key file no'],
   ['set-cluster c --certificate-authority a --insecure-skip-tls-verify', 'at the same time'],
-])('kubectl config %s fails', (words, error) => {
+])('kubectl config %s fails with an explanation', (words, error) => {
   expect(say(`kubectl config ${words}`)).toContain(error);
 });

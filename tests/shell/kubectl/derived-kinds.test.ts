@@ -57,7 +57,7 @@ describe('autoscaling/v1', () => {
     },
   });
 
-  it('is stored as v2, whose other metrics survive a change', () => {
+  it('is stored as v2, and an update through v1 keeps the other metrics', () => {
     expect(say('kubectl apply -f -', autoscaler(50))).toContain('autoscaling/a created');
     const target = { type: 'Utilization', averageUtilization: 70 };
     const value = { type: 'Resource', resource: { name: 'memory', target } };
@@ -69,26 +69,26 @@ describe('autoscaling/v1', () => {
     expect(say(old)).toContain('targetCPUUtilizationPercentage: 60');
   });
 
-  it('is an API version, but not a second resource', () => {
+  it('is listed as an API version, but not as a second resource', () => {
     expect(say('kubectl api-versions')).toContain('autoscaling/v1\nautoscaling/v2\n');
     expect(say('kubectl api-resources').match(/HorizontalPodAutoscaler/g)).toHaveLength(1);
     expect(say('kubectl get all -o name').match(/autoscaling\/a/g)).toHaveLength(1);
   });
 });
 
-it('has an APIService for each group version, and the Service range', () => {
+it('lists an APIService for each group version, and the Service IP range', () => {
   expect(say('kubectl get apiservices')).toMatch(/^v1\.apps +Local +True/m);
   expect(say('kubectl get servicecidrs')).toMatch(/^kubernetes +10\.\S+\/\d+ /m);
 });
 
-it('has an IPAddress for as long as its Service exists', () => {
+it('a Service has an IPAddress object for as long as it exists', () => {
   say('kubectl create service clusterip shop --tcp=80 --clusterip=10.96.0.77');
   expect(say('kubectl get ip')).toMatch(/^10.96.0.77 +services\/default\/shop$/m);
   say('kubectl delete service shop');
   expect(say('kubectl get ip 10.96.0.77')).toContain('not found');
 });
 
-it('probes the components for their status', () => {
+it('componentstatuses probes each component’s health', () => {
   const table = say('kubectl get componentstatuses');
   expect(table).toMatch(/^scheduler +Unhealthy .*127.0.0.1:10259: connect: connection refused/m);
   expect(table).toMatch(/^etcd-0 +Healthy +ok/m);

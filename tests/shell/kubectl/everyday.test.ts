@@ -68,7 +68,7 @@ test('--sort-by compares the numbers in names numerically', () => {
   );
 });
 
-test('an unknown kind skips one document, and a YAML error stops at that document', () => {
+test('a document of an unknown kind is skipped, but a YAML error stops the file', () => {
   const map = (name: string): string => {
     return `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n---\n`;
   };
@@ -167,7 +167,7 @@ test('kubectl delete --ignore-not-found is silent about a missing object', () =>
   expect(run).toMatchObject({ stdout: '', stderr: '', code: 0 });
 });
 
-test('kubectl logs headers at -v=7, and bodies at -v=8', () => {
+test('kubectl prints headers at -v=7, and bodies at -v=8', () => {
   const headers = outputOf('kubectl get namespace default -v=7');
   expect(headers).toMatch(/"Request" verb="GET" url=\S+ headers=<\n\tAccept: /);
   expect(headers).not.toContain('Body');

@@ -34,7 +34,7 @@ describe('JSONPath', () => {
     ['a filter compares booleans', '{.items[?(@.paused==true)].meta.name}', 'c'],
     ['a range repeats its body', '{range .items[*]}{.want}{"\\t"}{end}.', '2\t3\t1\t.'],
     ['a range needs no end', '{range .items[*]}{.want},', '2,3,1,'],
-  ])('%s', (_, template, expected) => {
+  ])('follows the rule: %s', (_, template, expected) => {
     expect(runTemplate(template, data)).toBe(expected);
   });
 
@@ -48,7 +48,7 @@ describe('JSONPath', () => {
     ['{....name}', 'invalid multiple recursive descent'],
     ['{items[0]}', 'unrecognized identifier items'],
     ['{.items[?(@.want=2)]}', 'unrecognized filter operator ='],
-  ])('rejects %s', (template, message) => {
+  ])('rejects the template %s', (template, message) => {
     expect(runTemplate(template, data)).toEqual({ error: expect.stringContaining(message) });
   });
 });

@@ -56,7 +56,7 @@ describe('kubectl and curl compared with recordings of the real ones', () => {
   makeNodes(workstation, 3);
   workstation.run('kubectl create cm kube-root-ca.crt --from-literal=ca.crt=x');
   it.each(cases.filter(({ id }) => !id.startsWith('fault')).map((one) => [one.id, one]))(
-    '%s',
+    'match in the case %s',
     (_, recorded) => {
       if (recorded.id === '138-delete-force') workstation.run('kubectl create -f -', hugecpu);
       check(workstation, recorded);
@@ -79,7 +79,7 @@ describe('with components killed', () => {
     }
   };
   it.each(cases.filter(({ id }) => id.startsWith('fault')).map((one) => [one.id, one]))(
-    '%s',
+    'the output matches the recorded case %s',
     (_, recorded) => {
       prepare(recorded.id);
       check(workstation, recorded);

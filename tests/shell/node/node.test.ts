@@ -33,7 +33,7 @@ describe('a program', () => {
        console.log(bytes.map((b) => decoder.decode(Uint8Array.of(b), { stream: true })).join(''))`,
       'é😀',
     ],
-  ])('runs %s', (source, out) => {
+  ])('runs correctly with the source %s', (source, out) => {
     expect(run(source)).toMatchObject({ out: `${out}\n`, err: '', code: 0 });
   });
 
@@ -57,7 +57,7 @@ describe('a program', () => {
     expect(run(source, 'node a.ts & node a.ts; wait').out).toBe(out);
   });
 
-  test('sees nothing of its host, and its fetch stays in the lab', () => {
+  test('can’t see the real host, and its fetch calls stay in the lab', () => {
     const realFetch = vi.fn();
     vi.stubGlobal('fetch', realFetch);
     const { out } = run(`
@@ -87,18 +87,18 @@ test.each([
   ["import './b'", 'Add the extension .ts'],
   ["import { B } from './b.ts'", 'import { type B }'],
   ['function f() { f(); } f()', 'RangeError: Maximum call stack size exceeded'],
-])('%s is reported with its file and line', (line, message) => {
+])('that fails on `%s` is reported with its file and line', (line, message) => {
   const { code, err } = run(`interface A {\r\n}\r\n${line}\r\n`);
   expect(err).toContain(message);
   expect(err.split('\n').slice(0, 2)).toEqual(['/srv/a.ts:3', line]);
   expect(code).toBe(1);
 });
 
-describe('as a process', () => {
+describe('a program’s process', () => {
   const TICK = `"setInterval(() => console.log('tick'), 1000)"`;
   const openTerminal = () => new TestTerminal(200, new Map(), new Map([...shellPrograms, ...node]));
 
-  test('it ends on Ctrl-C and pkill, and frees its memory', () => {
+  test('exits on Ctrl-C and pkill, and frees its memory', () => {
     const terminal = openTerminal();
     // If exited programs kept their memory, seventeen of them would exceed the lab's limit.
     for (let round = 0; round < 9; round++) {
@@ -110,7 +110,7 @@ describe('as a process', () => {
     expect(terminal.text).not.toMatch(/^tick|out of memory/m);
   });
 
-  test('--watch restarts it when an import is saved, even after an error', () => {
+  test('restarts under --watch when an import is saved, even after an error', () => {
     const edit = (text: string) => `sleep 1; echo '${text}' > b.ts`;
     const { err, out } = run(
       "import { b } from './b.ts'; console.log(b); setInterval(() => 0, 99)",
@@ -121,7 +121,7 @@ describe('as a process', () => {
   });
 });
 
-test('the engine is not prefetched', async () => {
+test('the JavaScript engine is not prefetched', async () => {
   const [engine, other] = [vi.fn(), vi.fn()];
   await prefetchModules({ node: engine, other });
   loadedModules.delete('other');

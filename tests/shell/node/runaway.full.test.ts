@@ -13,7 +13,7 @@ describe('a runaway program', () => {
     ['for (;;) setTimeout(() => 0, 99)', 'too many timers'],
     ["for (;;) fetch('http://10.0.0.1/')", 'too many open requests'],
     ["eval('('.repeat(1e5))", 'nested too deeply'],
-  ])('%s is stopped without affecting anything else', (source, message) => {
+  ])('such as `%s` is stopped without affecting anything else', (source, message) => {
     const { err, out } = run(source, 'node a.ts > /dev/null; echo $?; node -p 6*7');
     expect(err).toContain(message);
     expect(out).toBe('1\n42\n');

@@ -18,7 +18,7 @@ export function testSeeds(first: 1 | 2): void {
     for (let seed = from; seed < from + 2 * SEEDS_PER_TEST && seed <= SEEDS; seed += 2) {
       seeds.push(String(seed));
     }
-    test(`seeds ${seeds.join(', ')}`, () => {
+    test(`with the seeds ${seeds.join(', ')}`, () => {
       for (const seed of seeds) {
         const outcome = simulate({ seed });
         const report = formatFailure(outcome, 'tests/simulation/kubernetes/run.ts');

@@ -13,7 +13,7 @@ const SEARCH_MAX = 30;
 describe('the checkers catch a bug planted in leader election', () => {
   for (const planted of plantedBugs) {
     const { bug, plan, rule } = planted;
-    test(`${bug}, with ${plan ?? 'random faults'}: ${rule}`, () => {
+    test(`${bug} under ${plan ?? 'random faults'} violates "${rule}"`, () => {
       const found = search(planted);
       expect(found?.violation?.rule).toBe(rule);
       const report = formatFailure(found!, 'tests/simulation/kubernetes/run.ts');

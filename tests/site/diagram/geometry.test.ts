@@ -52,7 +52,7 @@ function looseEnds({ boxes, lines }: Drawing): string[] {
 }
 
 describe.each([...shipped, ...teams].map((one) => [one.name, one] as const))(
-  '%s',
+  'the diagram of the %s topology',
   (_, topology) => {
     test('has nothing overlapping, clipped or crossed in any view and size', () => {
       expect(flawsOf(topology)).toEqual([]);
@@ -86,16 +86,19 @@ test.each(['1366×641', '1366×768', '1920×1080', '390×844'] as const)(
   },
 );
 
-test.each(VIEWS)('%s shows every worker of a large cluster, and which are down', (view) => {
-  const topology = shipped.find(({ name }) => name === 'manifests')!;
-  const scene = fakeScene(topology, 'healthy', 3);
-  const machines = scene.machines.map((one) => ({ ...one, isOn: one.name !== 'worker-5' }));
-  const { boxes } = drawView(view, { ...scene, machines }, SIZES['1366×768']);
-  const tones = [1, 2, 3, 4, 5, 6].map(
-    (n) => boxes.find(({ id }) => id === `host/worker-${n}`)?.tone,
-  );
-  expect(tones).toEqual(['normal', 'normal', 'normal', 'normal', 'fault', 'normal']);
-});
+test.each(VIEWS)(
+  'the %s view shows every worker of a large cluster, and which are down',
+  (view) => {
+    const topology = shipped.find(({ name }) => name === 'manifests')!;
+    const scene = fakeScene(topology, 'healthy', 3);
+    const machines = scene.machines.map((one) => ({ ...one, isOn: one.name !== 'worker-5' }));
+    const { boxes } = drawView(view, { ...scene, machines }, SIZES['1366×768']);
+    const tones = [1, 2, 3, 4, 5, 6].map(
+      (n) => boxes.find(({ id }) => id === `host/worker-${n}`)?.tone,
+    );
+    expect(tones).toEqual(['normal', 'normal', 'normal', 'normal', 'fault', 'normal']);
+  },
+);
 
 test.each([1, 2])('%i of the reader’s programs fit beside kubectl in every cluster', (count) => {
   const programs = ['scheduler.ts', 'a-program-with-a-long-name.ts'].slice(0, count).map(

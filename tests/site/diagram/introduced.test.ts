@@ -9,7 +9,7 @@ import { SIZES } from './sizes.ts';
 const scene = fakeScene(stackedTopology(1, 2), 'healthy', 2);
 const whole = drawView('architecture', scene, SIZES['1366×768']);
 
-test('a component that comes later keeps its place, but has no name and no lines', () => {
+test('a component that isn’t introduced yet keeps its place, without name or lines', () => {
   const drawing = hideComponents(whole, ['kube-scheduler', 'kubelet']);
   const shapes = JSON.stringify([
     drawing.boxes.map(({ label, texts }) => [label, texts]),

@@ -10,7 +10,7 @@ import { SIZES, VIEWS } from './sizes.ts';
 
 const scene = fakeScene(stackedTopology(1, 2), 'healthy', 3);
 
-test('Network fits a phone that also shows a notice, with its cards aligned', () => {
+test('the Network view fits a phone below a notice, with its cards aligned', () => {
   const { boxes, height } = drawView('network', scene, { width: 358, height: 556 });
   expect(height).toBeLessThanOrEqual(556);
   expect(new Set(boxes.filter(({ kind }) => kind === 'card').map(right)).size).toBe(1);
@@ -22,13 +22,13 @@ test.each(['1366×768', '390×844'] as const)('progress arrows join two boxes at
   expect(ends.filter((end) => boxes.some((box) => touches(box, end)))).toHaveLength(4);
 });
 
-test('an external etcd member without power is drawn as a cause', () => {
+test('a powered-off external etcd member is drawn as the cause of a failure', () => {
   const off = fakeScene(externalTopology(3, 3, 2), 'off', 0);
   const { boxes } = drawView('architecture', off, SIZES['1366×768']);
   expect(boxes.find(({ id }) => id === 'component/etcd-1/etcd')?.tone).toBe('fault');
 });
 
-test('a status is shortened before it touches the border', () => {
+test('a status text is shortened so that it doesn’t touch its box’s border', () => {
   const statusWith = (margin: number): string | undefined =>
     drawBox('component', rect(0, 0, textWidth('leader · 2 of 3', 'detail') + 2 * margin, 34), {
       name: ['etcd'],
@@ -38,29 +38,32 @@ test('a status is shortened before it touches the border', () => {
   expect([statusWith(4), statusWith(6)]).toEqual(['leader', 'leader · 2 of 3']);
 });
 
-test.each(['narrow figure', '390×844'] as const)('a rollout has both ReplicaSets at %s', (size) => {
-  const replicaSets = [
-    { name: 'shop-c6c4f84d6', desired: 2, current: 2, ready: 0 },
-    { name: 'shop-5c6f69dfdd', desired: 3, current: 3, ready: 3 },
-  ];
-  const shop = { ...scene.cluster!.workloads[0]!, desired: 4, ready: 3, updated: 2, replicaSets };
-  const stuck = { ...scene, cluster: { ...scene.cluster!, workloads: [shop] } };
-  const drawing = drawView('workloads', stuck, SIZES[size]);
-  const objects = drawing.boxes.filter(({ kind }) => kind === 'object');
-  expect(objects.map(({ texts }) => texts[1]?.text)).toEqual([
-    expect.stringMatching(/^2 (of 4 )?updated$/),
-    '0 of 2 ready',
-    expect.stringMatching(/3 of 3 pods$/),
-  ]);
-  expect(objects.map(({ texts }) => texts[0]?.text)).toEqual([
-    'shop',
-    expect.stringMatching(/^(New )?ReplicaSet$/),
-    'Old ReplicaSet',
-  ]);
-  expect(geometryFlaws(drawing)).toEqual([]);
-});
+test.each(['narrow figure', '390×844'] as const)(
+  'a rollout shows both ReplicaSets at the size %s',
+  (size) => {
+    const replicaSets = [
+      { name: 'shop-c6c4f84d6', desired: 2, current: 2, ready: 0 },
+      { name: 'shop-5c6f69dfdd', desired: 3, current: 3, ready: 3 },
+    ];
+    const shop = { ...scene.cluster!.workloads[0]!, desired: 4, ready: 3, updated: 2, replicaSets };
+    const stuck = { ...scene, cluster: { ...scene.cluster!, workloads: [shop] } };
+    const drawing = drawView('workloads', stuck, SIZES[size]);
+    const objects = drawing.boxes.filter(({ kind }) => kind === 'object');
+    expect(objects.map(({ texts }) => texts[1]?.text)).toEqual([
+      expect.stringMatching(/^2 (of 4 )?updated$/),
+      '0 of 2 ready',
+      expect.stringMatching(/3 of 3 pods$/),
+    ]);
+    expect(objects.map(({ texts }) => texts[0]?.text)).toEqual([
+      'shop',
+      expect.stringMatching(/^(New )?ReplicaSet$/),
+      'Old ReplicaSet',
+    ]);
+    expect(geometryFlaws(drawing)).toEqual([]);
+  },
+);
 
-test('a pod’s name and status are the real ones, or show what is left out', () => {
+test('a pod’s name and status are shown in full, or visibly truncated', () => {
   const broken = fakeScene(stackedTopology(1, 2), 'stopped', 5);
   const texts = VIEWS.flatMap((view) =>
     Object.values(SIZES).flatMap((size) =>
@@ -80,12 +83,15 @@ test('a pod’s name and status are the real ones, or show what is left out', ()
   expect(texts.filter((pair) => !isFaithful(pair))).toEqual([]);
 });
 
-test.each([4, 5, 6, 9])('Workloads fits %i workers on a laptop, with their names', (workers) => {
-  const size = SIZES['1366×768'];
-  const wide = fakeScene(stackedTopology(3, workers), 'healthy', 3);
-  const { boxes, height } = drawView('workloads', wide, size);
-  expect(height).toBeLessThanOrEqual(size.height);
-  expect(
-    boxes.filter(({ id }) => id.startsWith('host/')).map(({ texts }) => texts[0]!.text),
-  ).toEqual(Array.from({ length: workers }, (_, at) => `worker-${at + 1}`));
-});
+test.each([4, 5, 6, 9])(
+  'the Workloads view fits %i workers on a laptop, with their names',
+  (workers) => {
+    const size = SIZES['1366×768'];
+    const wide = fakeScene(stackedTopology(3, workers), 'healthy', 3);
+    const { boxes, height } = drawView('workloads', wide, size);
+    expect(height).toBeLessThanOrEqual(size.height);
+    expect(
+      boxes.filter(({ id }) => id.startsWith('host/')).map(({ texts }) => texts[0]!.text),
+    ).toEqual(Array.from({ length: workers }, (_, at) => `worker-${at + 1}`));
+  },
+);

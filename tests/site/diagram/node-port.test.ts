@@ -12,7 +12,7 @@ const cases = Object.entries(SIZES).flatMap(([name, size]) =>
 );
 
 test.each(cases)(
-  'a NodePort request passes through the rules of $via at $name',
+  'a NodePort request is drawn through the rules on $via at the size $name',
   ({ size, via }) => {
     const request = { ...scene.cluster!.requests[0]!, id: 1, host: 'workstation' };
     const cluster = { ...scene.cluster!, requests: [{ ...request, service: 'default/shop', via }] };

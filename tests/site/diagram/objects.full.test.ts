@@ -35,7 +35,7 @@ beforeEach(async ({ task }) => {
   lab = await openObserved(task.name.includes('virtual IP') ? 'stacked-3-2-vip' : 'stacked-1-2');
 });
 
-test('rules are stale when they lack an endpoint, but not under a local traffic policy', () => {
+test('proxy rules missing an endpoint are drawn as stale, unless the policy is Local', () => {
   createShop();
   lab.sh(`kubectl patch service shop -p '{"spec":{"internalTrafficPolicy":"Local"}}'; sleep 3`);
   const rules = { type: 'rules', node: 'worker-1', namespace: 'default', name: 'shop' } as const;
@@ -55,7 +55,7 @@ test('a wrong kubeconfig is not blamed on the load balancer', () => {
   expect(summary('architecture')).toContain('kubectl on workstation: no API');
 });
 
-test('a component with a wrong image or manifest says so', () => {
+test('a component with a wrong image or manifest shows that as the reason', () => {
   const manifest = '/etc/kubernetes/manifests/kube-scheduler.yaml';
   lab.sh(`sed -i '/image:/s/:v1.*/:v9/' ${manifest}; sleep 60`, 'cp-1');
   expect(summary('architecture')).toContain('kube-scheduler on cp-1: image can’t be pulled');
@@ -75,7 +75,7 @@ test('a failed Job, a completed Job and a restart loop look different', () => {
   expect(summary('workloads')).toMatch(/Pod loop: (Completed, keeps restarting|CrashLoopBackOff)/);
 });
 
-test('a stuck rollout is not healthy', () => {
+test('a stuck rollout is not drawn as healthy', () => {
   createShop();
   lab.sh('kubectl set image deployment shop nginx=nginx:nope; sleep 10');
   expect(summary('workloads')).toContain('Deployment shop: 1 of 2 updated, 2 ready');
@@ -97,7 +97,7 @@ test('Services are told apart by namespace, and a broken one is drawn first', ()
   expect(summary('network', focus)).toContain('Service c/web');
 });
 
-test('a full disk stays full', () => {
+test('a full disk keeps being shown as full', () => {
   lab.session.input({ type: 'fault', fault: { kind: 'fill-disk', machine: 'cp-1' } });
   for (let seconds = 0; seconds < 130; seconds += 2) {
     run(lab.session, 2);

@@ -63,7 +63,7 @@ test.each([
 test.each([
   ['workloads', 'Deployment/f', 'workload/Deployment/default/f'],
   ['network', 'Service/f', 'rules/worker-1/default/f'],
-] as const)('%s makes room for the object in focus', (view, subject, id) => {
+] as const)('the %s view makes room for the highlighted object', (view, subject, id) => {
   const ids = (focus: string[]): string[] =>
     drawView(view, scene, size, focus).boxes.map((box) => box.id);
   expect(ids([])).not.toContain(id);

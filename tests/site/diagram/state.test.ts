@@ -41,7 +41,7 @@ function podsOn(node: string, selector = 'app=shop'): string[] {
   );
 }
 
-describe('one control-plane node', () => {
+describe('the diagram of a cluster with one control-plane node', () => {
   beforeAll(async () => {
     lab = await openObserved('stacked-1-2');
     lab.sh('kubectl create deployment shop --image=nginx --replicas=2');
@@ -148,7 +148,7 @@ describe('one control-plane node', () => {
     lab.sh('kubectl delete pod typo; kubectl scale deployment shop --replicas=2; sleep 5');
   });
 
-  test('a dead node shows both the API and reality, and counts down to the eviction', () => {
+  test('a dead node shows its reported and real state, and an eviction countdown', () => {
     const [pod] = podsOn('worker-1');
     lab.session.input({ type: 'fault', fault: { kind: 'power-off', machine: 'worker-1' } });
     run(lab.session, 5);
@@ -171,7 +171,7 @@ describe('one control-plane node', () => {
   });
 });
 
-describe('three control-plane nodes', () => {
+describe('the diagram of a cluster with three control-plane nodes', () => {
   const leaders = (name: string): string[] =>
     draw('architecture').boxes.flatMap(({ target, tone }) =>
       tone === 'leader' && target?.type === 'component' && target.name === name ? target.host : [],
@@ -183,7 +183,7 @@ describe('three control-plane nodes', () => {
     lab = await openObserved('stacked-3-2');
   });
 
-  test('the stars are on the holders of the Leases and on the Raft leader', () => {
+  test('stars mark the Lease holders and the Raft leader', () => {
     for (const name of ['kube-scheduler', 'kube-controller-manager']) {
       const [, holder] = table(`kubectl -n kube-system get lease ${name}`)[0]!;
       expect(leaders(name)).toEqual([holder!.split('_')[0]]);

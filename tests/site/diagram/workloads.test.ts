@@ -39,24 +39,27 @@ function references({ boxes, lines }: Drawing): string[] {
     .map(({ points }) => `${at(points[0]!)} > ${at(points.at(-1)!)}`);
 }
 
-test.each(Object.entries(APPLICATIONS))('%s: nothing overlaps or is clipped', (_, parts) => {
-  const scenes = [2, 3, 5].flatMap((workers) =>
-    (['healthy', 'off'] as const).map((health) => sceneWith(workers, health, ...parts)),
-  );
-  const flawsOf = (scene: Scene): string[] =>
-    Object.entries(SIZES).flatMap(([name, size]) =>
-      [[], ['Website/big'], ['StatefulSet/db', 'PersistentVolumeClaim/data-db-8']].flatMap(
-        (focus) =>
-          geometryFlaws(drawView('workloads', scene, size, focus)).map(
-            (flaw) => `${name}: ${flaw}`,
-          ),
-      ),
+test.each(Object.entries(APPLICATIONS))(
+  'nothing overlaps or is clipped in the scenario "%s"',
+  (_, parts) => {
+    const scenes = [2, 3, 5].flatMap((workers) =>
+      (['healthy', 'off'] as const).map((health) => sceneWith(workers, health, ...parts)),
     );
-  expect([...new Set(scenes.flatMap(flawsOf))]).toEqual([]);
-});
+    const flawsOf = (scene: Scene): string[] =>
+      Object.entries(SIZES).flatMap(([name, size]) =>
+        [[], ['Website/big'], ['StatefulSet/db', 'PersistentVolumeClaim/data-db-8']].flatMap(
+          (focus) =>
+            geometryFlaws(drawView('workloads', scene, size, focus)).map(
+              (flaw) => `${name}: ${flaw}`,
+            ),
+        ),
+      );
+    expect([...new Set(scenes.flatMap(flawsOf))]).toEqual([]);
+  },
+);
 
 test.each(LAPTOP_AND_PHONE)(
-  'a claim is under its pod, on the node with its data, at %s',
+  'a claim is drawn under its pod, on the node with its data, at the size %s',
   (size) => {
     const drawing = drawView('workloads', sceneWith(2, 'healthy', db), SIZES[size]);
     expect(drawing.height).toBeLessThanOrEqual(SIZES[size].height);
@@ -83,7 +86,7 @@ test.each([3, 4])('%i workers and a control-plane node fit a laptop, with volume
   expect(geometryFlaws(drawing)).toEqual([]);
 });
 
-test('a highlighted claim is drawn even if its node has too many', () => {
+test('a highlighted claim is drawn even if its node has too many claims to show', () => {
   const highlight = ['PersistentVolumeClaim/data-db-8'];
   const scene = sceneWith(2, 'healthy', ...APPLICATIONS['many volumes']);
   const { boxes } = drawView('workloads', scene, SIZES['390×844'], highlight);
@@ -92,7 +95,7 @@ test('a highlighted claim is drawn even if its node has too many', () => {
   ]);
 });
 
-test.each(LAPTOP_AND_PHONE)('ownership leads from a custom resource to its pods at %s', (size) => {
+test.each(LAPTOP_AND_PHONE)('owner lines lead from a custom resource to its pods at %s', (size) => {
   const others = [
     website('a', deployment('a', 'worker-2')),
     website('b', deployment('b', 'worker-2')),
@@ -117,7 +120,7 @@ test.each(LAPTOP_AND_PHONE)('twelve Deployments all show their ready replicas at
 });
 
 test.each(LAPTOP_AND_PHONE)(
-  'the controller manager never points at a custom resource at %s',
+  'no line joins the controller manager to a custom resource at the size %s',
   (size) => {
     const pointedAt = (scene: Scene): string[] => {
       const { boxes, lines } = drawView('workloads', scene, SIZES[size]);

@@ -59,7 +59,7 @@ it('takes a saved file along when the lab moves to another runtime', async () =>
   expect(to.all('file')[0]?.result).toEqual({ kind: 'file', text: 'moved' });
 });
 
-it('reads without changing the lab', async () => {
+it('reading files doesn’t change the lab', async () => {
   run(session, 'cd /srv; seq 40000 > big; fallocate -l 100 zeros');
   const before = session.recording(0);
   const kinds = {
@@ -121,15 +121,18 @@ it('keeps what is typed during a save, until it is discarded', async () => {
 it.each([
   ['power-off', 'is powered off'],
   ['fill-disk', 'No space left'],
-] as const)('keeps the edit and records nothing after %s', async (kind, message) => {
-  await edit('a', 'mine');
-  session.input({ type: 'fault', fault: { kind, machine } });
-  await browser.save();
-  await browser.refresh();
-  expect(notice()).toContain(message);
-  expect(browser.text).toBe('mine');
-  expect(session.record).toHaveLength(1);
-});
+] as const)(
+  'keeps the edit and records nothing if a save fails after %s',
+  async (kind, message) => {
+    await edit('a', 'mine');
+    session.input({ type: 'fault', fault: { kind, machine } });
+    await browser.save();
+    await browser.refresh();
+    expect(notice()).toContain(message);
+    expect(browser.text).toBe('mine');
+    expect(session.record).toHaveLength(1);
+  },
+);
 
 it('keeps a saved file through a power cut', async () => {
   await edit('a', 'safe\n');
@@ -139,7 +142,7 @@ it('keeps a saved file through a power cut', async () => {
   expect(run(session, 'cat /srv/a')).toBe('safe');
 });
 
-it('uploads what it can, explains the rest, and asks before overwriting', async () => {
+it('uploads the valid files, explains the rest, and asks before overwriting', async () => {
   run(session, 'cd /srv; echo old > a; mkdir d');
   const files = { a: 'new\n', b: 'b\r\n', c: '\0', d: '', e: 'e'.repeat(EDIT_SIZE_MAX + 1) };
   await browser.upload(Object.entries(files).map(([name, text]) => new File([text], name)));
@@ -149,7 +152,7 @@ it('uploads what it can, explains the rest, and asks before overwriting', async 
   expect(run(session, 'cat a')).toBe('new');
 });
 
-it('refuses a save that the record has no room for', async () => {
+it('refuses a save that would exceed the record’s size limit', async () => {
   const count = SAVED_SIZE_MAX / EDIT_SIZE_MAX;
   for (let index = 0; index <= count; index++) {
     await edit('/srv/a', String(index).padEnd(EDIT_SIZE_MAX));

@@ -48,7 +48,7 @@ it('applies a folder, its namespace first, and says what it skipped', async () =
   });
 });
 
-it('treats file names as text', async () => {
+it('never interprets shell characters in file names', async () => {
   const names = ["it's $(touch x) `touch x`; !!", '-n', 'a,b', 'a_b', 'tab\t\r\u0003', '日本 *'];
   const other = await drop({ 'other.yaml': configMap('other') });
   expect(other.command).toBe('kubectl apply -f ~/manifests/other.yaml');
@@ -125,6 +125,6 @@ it.each([
   ['a:\n  b:\u00a01', /Line 2 .* non-breaking space/],
   ['- image: “nginx”', /Line 1 .* smart quotes/],
   ['a: it’s “fine”\u00a0here\nb: |\n  \tmake all\n  ```', /^$/],
-])('names the cause in %j', (text, said) => {
+])('looks for paste mistakes in %j', (text, said) => {
   expect(findTypos('a.yaml', text).join()).toMatch(said);
 });

@@ -44,13 +44,13 @@ function report(play: IncidentPlay, status: Partial<IncidentStatus> = {}): void 
 }
 
 describe('stored formats', () => {
-  test('incident-attempts 1 still opens', () => {
+  test('format 1 of incident-attempts can still be read', () => {
     loadSample('incident-attempts-1.json');
     expect(findOpenAttempt(ID, 1)).toBe('1bbbbb');
     expect(readHelp(ID, '1bbbbb')).toEqual({ ...NO_HELP, hints: 2, isDiagramLive: true });
   });
 
-  test('incidents 1 still opens', () => {
+  test('format 1 of incidents can still be read', () => {
     loadSample('incidents-1.json');
     expect(readResults(ID)).toMatchObject([{ attempt: '1aaaaa', hints: 2, seconds: 282 }]);
   });
@@ -66,7 +66,7 @@ describe('stored formats', () => {
 });
 
 describe('an attempt', () => {
-  test('keeps the help from the page and the terminal across a rewind and a reload', () => {
+  test('remembers help used in the page or terminal across a rewind and a reload', () => {
     const play = openAttempt('3aaaaa');
     play.recordHelp({ hints: 1, isDiagramLive: true });
     report(play, { hintsShown: 2 });
@@ -84,7 +84,7 @@ describe('an attempt', () => {
     expect(play.help.value).toMatchObject({ hints: 1, isDiagramLive: true });
   });
 
-  test('stores its first result, with the live diagram as a hint', () => {
+  test('stores its first result, counting the live diagram as a hint', () => {
     const play = openAttempt('3aaaaa');
     play.recordHelp({ hints: 1, isDiagramLive: true });
     report(play, { resolvedUs: 190e6 });
@@ -100,7 +100,7 @@ describe('an attempt', () => {
     expect(readResults(ID)).toEqual([]);
   });
 
-  test('is resumed until it’s resolved, and the next has another cause', () => {
+  test('is resumed until resolved, and the next attempt has another cause', () => {
     setCurrentAttempt(ID, '2aaaaa');
     expect(findOpenAttempt(ID, 2)).toBe('2aaaaa');
     report(openAttempt('2aaaaa'), { resolvedUs: 190e6 });
@@ -110,7 +110,7 @@ describe('an attempt', () => {
   });
 });
 
-test('the monitor is OK only without failures, and names the latest error', () => {
+test('the monitor shows OK only if no request failed, else the latest error', () => {
   const health = (marks: string): string => {
     const errors: Record<string, object> = { x: { error: 'HTTP 502' }, t: { error: 'timed out' } };
     const samples = marks.split('').map((mark, atUs) => ({ atUs, ...errors[mark] }));

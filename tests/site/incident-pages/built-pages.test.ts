@@ -24,7 +24,7 @@ test('every incident has a page that the list links to, and neither names a caus
   }
 });
 
-test('the incident that Essentials ends with lists the commands that it takes', () => {
+test('the last incident of Essentials lists the commands needed to solve it', () => {
   const { html } = pages.get('/incidents/node-not-ready/')!;
   const needed = ['get nodes', 'describe node', 'ssh ', 'systemctl start', 'systemctl enable'];
   expect(needed.filter((command) => !html.includes(command))).toEqual([]);

@@ -20,10 +20,13 @@ function commandsOf(name: string): Record<string, string> {
   return Object.fromEntries(actions.map(({ label, command }) => [label, command]));
 }
 
-test.each([...staticPodNames])('the command that stops %s matches its fault', (pod) => {
-  const folder = disabledManifestPath(pod).replace(/[^/]+$/, '');
-  expect(commandsOf(pod)[`Stop ${pod}`]).toBe(`ssh cp-1 mv ${manifestPath(pod)} ${folder}`);
-});
+test.each([...staticPodNames])(
+  'the command shown for stopping %s does the same as its fault',
+  (pod) => {
+    const folder = disabledManifestPath(pod).replace(/[^/]+$/, '');
+    expect(commandsOf(pod)[`Stop ${pod}`]).toBe(`ssh cp-1 mv ${manifestPath(pod)} ${folder}`);
+  },
+);
 
 test('signals use systemd for a service and the truncated process name for a static pod', () => {
   expect(commandsOf('kubelet')['Freeze kubelet']).toBe(

@@ -3,7 +3,7 @@ import { CrashLoops } from '../../../src/lab/narration/crash-loops.ts';
 import { narrate } from '../../../src/lab/narration/narrate.ts';
 import { sceneAfter } from '../../../src/figures/scenes.ts';
 
-test('pods are called evicted even if no scene showed the countdown', async () => {
+test('an eviction is narrated even if fast-forward skipped its countdown', async () => {
   const before = await sceneAfter('storage', 'statefulset');
   const after = await sceneAfter('storage', 'unreachable');
   const lines = narrate(before, after, new CrashLoops()).map(({ text }) => text);

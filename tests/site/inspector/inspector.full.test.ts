@@ -52,7 +52,7 @@ function factsOf(target: Target): Record<string, string> {
   );
 }
 
-test('every link leads somewhere and every command succeeds', () => {
+test('every link in the inspector resolves, and every command in it succeeds', () => {
   const found = crawl(lab, [
     { type: 'service', ...shop },
     { type: 'pods' },
@@ -79,14 +79,17 @@ test.each([
   ['containerd', 'Stop containerd', 'Start containerd', 'containerd on worker-1 stopped.'],
   ['kube-proxy', 'Freeze kube-proxy', 'Unfreeze kube-proxy', 'kube-proxy on worker-1 is frozen'],
   ['kubelet', 'Block port 10250', 'Unblock port 10250', 'now blocks port 10250'],
-] as const)('%s: "%s" is narrated and undone by "%s"', (name, fault, repair, line) => {
-  const target: Target = { type: 'component', host: 'worker-1', name };
-  lab.perform(target, fault);
-  expect(lab.wait(2)[0]).toContain(line);
-  lab.perform(target, repair);
-  lab.wait(5);
-  expect(detailsOf(lab.scene(), target)!.actions.map(({ label }) => label)).toContain(fault);
-});
+] as const)(
+  'on %s, the action "%s" is narrated, and "%s" undoes it',
+  (name, fault, repair, line) => {
+    const target: Target = { type: 'component', host: 'worker-1', name };
+    lab.perform(target, fault);
+    expect(lab.wait(2)[0]).toContain(line);
+    lab.perform(target, repair);
+    lab.wait(5);
+    expect(detailsOf(lab.scene(), target)!.actions.map(({ label }) => label)).toContain(fault);
+  },
+);
 
 test('stopping etcd is narrated before the load balancer reacts', () => {
   const etcd: Target = { type: 'component', host: 'cp-3', name: 'etcd' };
@@ -121,7 +124,7 @@ test.each<[string, Target, string]>([
   ['Scale shop to 0', { type: 'service', ...shop }, 'no ready endpoints'],
   ['Delete Service', { type: 'service', ...shop }, 'Service shop is gone'],
   ['Delete Deployment', deployment, 'Deployment shop is gone'],
-])('"%s" takes effect', (label, target, line) => {
+])('the inspector’s action "%s" takes effect', (label, target, line) => {
   lab.perform(target, label);
   expect(lab.wait(10).join('\n')).toContain(line);
 });

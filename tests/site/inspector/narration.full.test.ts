@@ -35,7 +35,7 @@ test('a failure that the kubelet keeps retrying is narrated once', () => {
   after('kubectl delete pods --all');
 });
 
-test('a crash loop ends once the pod stays ready', () => {
+test('a crash loop is narrated as over once the pod stays ready', () => {
   const spec = {
     volumes: [{ name: 'runs', emptyDir: {} }],
     containers: [
@@ -61,7 +61,7 @@ test('a crash loop ends once the pod stays ready', () => {
   ]);
 });
 
-test('a Job completes or fails', () => {
+test('a Job’s completion or failure is narrated', () => {
   expect(after('kubectl create job good --image=busybox -- true')).toContain(
     'Job good completed: 1 pod succeeded.',
   );
@@ -71,7 +71,7 @@ test('a Job completes or fails', () => {
   );
 });
 
-test('objects outside the default namespace are named with it', () => {
+test('objects outside the default namespace are narrated with their namespace', () => {
   lab.run('kubectl create namespace team');
   lab.run('kubectl -n team create deployment web --image=nginx');
   const text = after('kubectl -n team expose deployment web --port=80').join('\n');
@@ -84,7 +84,7 @@ test('objects outside the default namespace are named with it', () => {
   );
 });
 
-test('rules drift only while kube-proxy can’t update them', () => {
+test('stale proxy rules are narrated only while kube-proxy can’t update them', () => {
   lab.run('kubectl create deployment shop --image=nginx');
   expect(after('kubectl expose deployment shop --port=80').join()).not.toContain('rules');
   lab.run('ssh worker-1 pkill -STOP kube-proxy');
@@ -99,21 +99,21 @@ test('rules drift only while kube-proxy can’t update them', () => {
   );
 });
 
-test('a rollout exceeds its deadline', () => {
+test('a rollout that exceeds its deadline is narrated', () => {
   lab.run(`kubectl patch deployment shop -p '{"spec":{"progressDeadlineSeconds":20}}'`);
   expect(after('kubectl set image deployment/shop nginx=ngnix', 40)).toContain(
     'Deployment shop has a stuck rollout: ProgressDeadlineExceeded.',
   );
 });
 
-test('a node is deleted and registers again', () => {
+test('a node’s deletion and re-registration are narrated', () => {
   expect(after('kubectl delete node worker-1')[0]).toBe('Node worker-1 was deleted from the API.');
   expect(after('ssh worker-1 systemctl restart kubelet')).toContain(
     'Node worker-1 registered with the API server.',
   );
 });
 
-test('a component says why it can’t start', () => {
+test('the narration says why a component can’t start', () => {
   const manifest = '/etc/kubernetes/manifests/kube-scheduler.yaml';
   const lines = after(`ssh cp-1 sed -i s/kube-scheduler:v/typo:v/ ${manifest}`, 90);
   expect(lines.filter((line) => line.includes('can’t start'))).toEqual([
@@ -121,7 +121,7 @@ test('a component says why it can’t start', () => {
   ]);
 });
 
-test('two load balancers can hold the virtual IP at once', async () => {
+test('the narration reports when two load balancers hold the virtual IP', async () => {
   lab = await openObservedLab('playground/stacked-3-2-vip');
   const both = 'lb-1 and lb-2 both hold the virtual IP.';
   const vip = (lines: string[]) => lines.filter((line) => line.includes('virtual IP'));

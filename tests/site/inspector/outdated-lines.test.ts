@@ -39,16 +39,19 @@ function shown(...scenes: readonly Scene[]): string[] {
   return texts;
 }
 
-test('ready counts are shown while they are true', () => {
+test('ready counts are narrated only while they are current', () => {
   expect(shown(scene(false, 0), scene(true, 0))).toEqual([
     'Deployment shop has 1 of 1 pod ready.',
     'Service shop has 1 ready endpoint.',
   ]);
 });
 
-test.each([1, 2])('nothing is called ready after its container’s exit number %i', (exits) => {
-  const runs = Array.from({ length: exits }, (_, at) => [scene(true, at), scene(false, at + 1)]);
-  const text = shown(scene(false, 0), ...runs.flat()).join('\n');
-  expect(text).not.toMatch(/1 of 1 pod ready|1 ready endpoint/);
-  expect(text).toMatch(exits === 1 ? /OOMKilled/ : /crash loop/);
-});
+test.each([1, 2])(
+  'a pod isn’t narrated as ready after its container has exited %i times',
+  (exits) => {
+    const runs = Array.from({ length: exits }, (_, at) => [scene(true, at), scene(false, at + 1)]);
+    const text = shown(scene(false, 0), ...runs.flat()).join('\n');
+    expect(text).not.toMatch(/1 of 1 pod ready|1 ready endpoint/);
+    expect(text).toMatch(exits === 1 ? /OOMKilled/ : /crash loop/);
+  },
+);

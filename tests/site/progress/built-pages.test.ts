@@ -25,7 +25,7 @@ test('the progress page has the quiz of every chapter', () => {
   }
 });
 
-test('the progress page has both labs of a chapter, with Your turn apart', () => {
+test('the progress page lists both labs of a chapter, and Your turn separately', () => {
   expect(chapters.find(({ page }) => page === '/balancer/')!.labs).toEqual(
     [balancer, pair].map(({ id, steps }) => ({
       id,
@@ -36,7 +36,7 @@ test('the progress page has both labs of a chapter, with Your turn apart', () =>
   );
 });
 
-test('the sidebar’s tick doesn’t wait for Your turn', () => {
+test('the sidebar ticks off a chapter without its Your turn step', () => {
   const guided = kubelet.steps.filter((step) => !step.isUnguided).map((step) => step.id);
   expect(html).toContain(`data-chapter-lab="kubelet" data-steps="${guided.join(' ')}"`);
 });

@@ -50,14 +50,14 @@ test('a lab finished in any release is still finished', () => {
   }
 });
 
-test('it stays finished while the reader does the new steps in any order', () => {
+test('a finished lab stays finished while its new steps are done in any order', () => {
   useStorage({ 'quorate:progress:1:etcd': firstSix });
   expect(countSteps([outlineLab(etcd)], 'guided')).toEqual({ done: 6, total: 6, added: 1 });
   saveSteps(etcd, ['your-turn']);
   expect([isFinished(etcd), newSteps(etcd)]).toEqual([true, ['encrypt']]);
 });
 
-test.each([0, 5])('a reader who had passed %i steps has to do the added ones too', (count) => {
+test.each([0, 5])('a reader who had passed only %i steps must also do the added ones', (count) => {
   useStorage({ 'quorate:progress:1:etcd': firstSix.slice(0, count) });
   saveSteps(etcd, firstSix);
   expect([isFinished(etcd), newSteps(etcd)]).toEqual([false, []]);
@@ -67,7 +67,7 @@ test.each([0, 5])('a reader who had passed %i steps has to do the added ones too
   expect([isFinished(later), newSteps(later)]).toEqual([true, ['next']]);
 });
 
-test('a stored edition is read', () => {
+test('a stored edition decides which steps the reader has to finish', () => {
   const storage = useStorage();
   const sample = readFileSync('tests/host/stored/lab-edition-1.json', 'utf8');
   for (const [key, text] of Object.entries<string>(JSON.parse(sample))) storage.setItem(key, text);

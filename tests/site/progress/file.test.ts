@@ -43,7 +43,7 @@ test.each([
     changed({ labs: Object.fromEntries(Object.entries(progress.labs).toReversed()) }),
   ],
   ['unknown fields', changed({ incidents: { 'node-not-ready': [{ ...result, extra: 1 }] }, a: 1 })],
-])('%s makes no difference', async (_, content) => {
+])('a progress file with %s is read like any other', async (_, content) => {
   expect(await read(content)).toEqual(progress);
 });
 
@@ -72,7 +72,7 @@ test.each([
   await expect(read(content)).rejects.toThrow(cause);
 });
 
-test('a file that ends anywhere before its last brace is called truncated', async () => {
+test('a file cut off anywhere before its last brace is reported as truncated', async () => {
   const lengths = Array.from({ length: sample.lastIndexOf('}') }, (_, at) => at + 1);
   await Promise.all(
     lengths.map((length) => expect(read(sample.slice(0, length))).rejects.toThrow('truncated')),

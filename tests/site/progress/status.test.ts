@@ -24,7 +24,7 @@ test('a chapter counts each lab, Your turn and both quiz scores separately', () 
   });
 });
 
-test('a chapter’s joined labs count as one, which is unfinished until all are done', () => {
+test('a chapter’s joined labs count as one, finished only when all of them are', () => {
   useStorage({ 'quorate:progress:1:quorum': ['leader', 'write'] });
   const labs = [...quorum.labs, { id: 'second', guided: ['a'], unguided: [], joinsFirst: true }];
   const status = readChapterStatus({ ...quorum, labs }, '');

@@ -57,7 +57,7 @@ function record(lines: readonly string[]): LabRecord {
 }
 
 test.each(['full', 'blocked'])(
-  'progress is reported and exported if storage is %s',
+  'if storage is %s, the reader is warned and can export their progress',
   async (how) => {
     const before = new Map(storage.texts);
     storage.room = 0;
@@ -115,7 +115,7 @@ test('a lab, its previous runs and unsaved edits are offered as files', async ()
   expect([file!.name, await file!.text()]).toEqual(['a.yaml', 'a: 1']);
 });
 
-test('a record that only partly fits leaves the stored one whole', () => {
+test('a record that doesn’t fit in storage leaves the stored record intact', () => {
   const keeper = new RecordStore('quorum', 'b');
   keeper.exchange(record(Array(200).fill('old')));
   const before = new Map(storage.texts);
@@ -133,7 +133,7 @@ test('a previous run that doesn’t fit leaves the stored ones alone', () => {
   expect(storage.texts).toEqual(before);
 });
 
-test('leaving would lose refused progress until it’s exported or stored', () => {
+test('leaving the page warns about unstored progress until it’s exported or stored', () => {
   const guard = new LeaveGuard();
   storage.room = 0;
   saveAnswer('first', 'One');
@@ -148,7 +148,7 @@ test('leaving would lose refused progress until it’s exported or stored', () =
   expect(guard.wouldLoseWork).toBe(false);
 });
 
-test('leaving would lose an unsaved lab that changed since its download', async () => {
+test('leaving the page warns about an unsaved lab changed since its download', async () => {
   const session = new LabSession(words, { host: vi.fn() });
   const keeper = session.recordStore!;
   reportUnsavedLab(session);
@@ -171,7 +171,7 @@ function linkedLab(lines: readonly string[]): RecordStore {
   return keeper;
 }
 
-test('a linked lab becomes the reader’s own, and the replaced one a previous run', () => {
+test('adopting a linked lab keeps the reader’s old lab as a previous run', () => {
   expect(saveAsOwnLab(linkedLab(['first'])).text).toBe('This is now your lab.');
   const linked = linkedLab(['second']);
   expect(saveAsOwnLab(linked).text).toContain('“Previous runs”');
@@ -213,7 +213,7 @@ test('persistent storage is requested after a passed step, once per visit', () =
   expect(persist).toHaveBeenCalledOnce();
 });
 
-test('a linked lab with unsaved edits isn’t adopted, which would leave them behind', () => {
+test('a linked lab with unsaved edits can’t be adopted, as they would be lost', () => {
   vi.stubGlobal('sessionStorage', new Storage());
   const linked = linkedLab(['first']);
   const drafts = new Drafts(linked.name);

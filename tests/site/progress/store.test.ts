@@ -46,18 +46,21 @@ test('an export has this site’s progress, without its base path or saved labs'
   expect(exportProgress('/k8s')).toEqual({ progress: file, skipped: [] });
 });
 
-test.each(['', '/learn/k8s'])('an import under “%s” writes only progress keys, once', (base) => {
-  const expected = useStorage(storedUnder(base)).texts;
-  const { texts } = useStorage();
-  expect(describeImport(importProgress(file, base, [quorum]))).toBe(
-    'Added 3 lab steps, 3 answers and 1 incident result.',
-  );
-  expect(texts).toEqual(expected);
-  expect(describeImport(importProgress(file, base, [quorum]))).toMatch(/^Nothing new was added/);
-  expect(texts).toEqual(expected);
-});
+test.each(['', '/learn/k8s'])(
+  'an import with base path “%s” writes only progress keys, and is idempotent',
+  (base) => {
+    const expected = useStorage(storedUnder(base)).texts;
+    const { texts } = useStorage();
+    expect(describeImport(importProgress(file, base, [quorum]))).toBe(
+      'Added 3 lab steps, 3 answers and 1 incident result.',
+    );
+    expect(texts).toEqual(expected);
+    expect(describeImport(importProgress(file, base, [quorum]))).toMatch(/^Nothing new was added/);
+    expect(texts).toEqual(expected);
+  },
+);
 
-test('an import keeps what the browser has', () => {
+test('an import keeps the progress already in the browser', () => {
   const other = { ...result, attempt: '3aaaaa' };
   useStorage({
     'quorate:progress:1:quorum': ['task', 'write'],

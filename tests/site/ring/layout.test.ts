@@ -25,7 +25,7 @@ function membersOf(count: number): string[] {
   return Array.from({ length: count }, (_, at) => `etcd-${at + 1}`);
 }
 
-describe.each(STAGES)('a stage of $width×$height', (stage) => {
+describe.each(STAGES)('the etcd ring in a box of $width×$height', (stage) => {
   test.each(COUNTS)('fits %i members', (count) => {
     const layout = layOutRing(membersOf(count), stage);
     expect(layout).toMatchObject(stage);
@@ -89,7 +89,7 @@ test.each(STAGES)(
   },
 );
 
-test('a stage that is too small scrolls instead of shrinking the text', () => {
+test('a ring that is too large for its box scrolls instead of shrinking the text', () => {
   const { width, cards } = layOutRing(membersOf(9), { width: 480, height: 200 });
   expect(width).toBeGreaterThan(480);
   expect(cards.get('etcd-9')!.height).toBeGreaterThan(2 * LINE_PX);
@@ -104,7 +104,7 @@ test.each(COUNTS)('a figure fits %i members', (count) => {
   }
 });
 
-test.each(COUNTS)('%i members get a layout on the smallest stages', (count) => {
+test.each(COUNTS)('a ring of %i members can be laid out in the smallest boxes', (count) => {
   for (const stage of [
     { width: 100, height: 400 },
     { width: 296, height: 400 },

@@ -32,7 +32,7 @@ it.each([
   '  Warning  FailedScheduling  5s    default-scheduler  0/3 nodes are available',
   '  Ready   False   Mon, 02 Nov 2026 09:00:00 +0000   KubeletNotReady   network not ready',
   'x'.repeat(700),
-])('wraps %#, and keeps it one line for copying', async (line) => {
+])('wraps long line number %# on screen, but copies it as one line', async (line) => {
   const terminal = await draw('\x1b[3', `1m${line}\x1b[m\r\n`);
   const rows = rowsOf(terminal);
   expect(rows.filter((row) => row.length > WIDTH)).toEqual([]);

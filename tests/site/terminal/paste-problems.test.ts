@@ -9,10 +9,13 @@ it.each([
   ['kubectl get pods –A', 'an en dash (`–`, U+2013)'],
   ['kubectl exec web — date', 'an em dash'],
   ['kubectl get\u00a0pods', 'a non-breaking space (U+00A0) after `get`'],
-])('explains %j', (command, hint) => {
+])('explains the paste problem in %j', (command, hint) => {
   expect(findPasteProblems(command)).toEqual([expect.stringContaining(hint)]);
 });
 
-it.each(['$EDITOR a', 'echo "it’s 1–2" $ ', 'ls # don’t'])('accepts %j', (command) => {
-  expect(findPasteProblems(command)).toEqual([]);
-});
+it.each(['$EDITOR a', 'echo "it’s 1–2" $ ', 'ls # don’t'])(
+  'finds no paste problem in %j',
+  (command) => {
+    expect(findPasteProblems(command)).toEqual([]);
+  },
+);

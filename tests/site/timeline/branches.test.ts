@@ -33,7 +33,7 @@ function stored(): string[] {
 describe('previous runs', () => {
   const samples = readdirSync('tests/host/stored').filter((file) => file.startsWith('ways'));
 
-  it.each(samples)('%s still opens', (file) => {
+  it.each(samples)('stored in the sample %s can still be read', (file) => {
     const texts = JSON.parse(readFileSync(`tests/host/stored/${file}`, 'utf8')) as object;
     for (const [key, text] of Object.entries(texts)) storage.setItem(key, text as string);
     const [left] = new Branches('quorum').all.value;

@@ -75,7 +75,7 @@ it('rewinds to before a fault, branches, and returns to the previous run', async
   later.session.close();
 });
 
-it('runs what is typed, clicked and saved during a rewind on the restored lab', async () => {
+it('applies input from during a rewind to the restored lab', async () => {
   const reader = new Reader();
   const { session, traveller: rewinder } = reader;
   await reader.run('echo first');

@@ -11,16 +11,19 @@ test.each([
   [{ QUORATE_BASE: '/k8s;x/' }, '{}', 'Invalid QUORATE_BASE'],
   [{ QUORATE_REPOSITORY: 'us/course' }, '{}', 'invalid QUORATE_REPOSITORY'],
   [{}, '\uFEFF{\r\n  "name": “x”\r\n}', 'invalid JSON on line 2'],
-])('a build with %j and the settings %j fails with one line', (variables, settings, message) => {
-  const team = mkdtempSync(join(tmpdir(), 'quorate-build-'));
-  onTestFinished(() => rmSync(team, { recursive: true }));
-  writeFileSync(join(team, 'settings.json'), settings);
-  const env = { ...process.env, ...variables, QUORATE_TEAM: team };
-  const args = ['scripts/astro.mjs', 'build', '--outDir', join(team, 'dist')];
-  const { status, stderr } = spawnSync(process.execPath, args, { env, encoding: 'utf8' });
-  expect(stderr.trim().split('\n')).toEqual([expect.stringContaining(message)]);
-  expect(status).toBe(1);
-});
+])(
+  'a build with the environment %j and the settings %j fails with a one-line error',
+  (variables, settings, message) => {
+    const team = mkdtempSync(join(tmpdir(), 'quorate-build-'));
+    onTestFinished(() => rmSync(team, { recursive: true }));
+    writeFileSync(join(team, 'settings.json'), settings);
+    const env = { ...process.env, ...variables, QUORATE_TEAM: team };
+    const args = ['scripts/astro.mjs', 'build', '--outDir', join(team, 'dist')];
+    const { status, stderr } = spawnSync(process.execPath, args, { env, encoding: 'utf8' });
+    expect(stderr.trim().split('\n')).toEqual([expect.stringContaining(message)]);
+    expect(status).toBe(1);
+  },
+);
 
 test('the build has .nojekyll', () => {
   expect(existsSync(`${dist}.nojekyll`)).toBe(true);

@@ -92,7 +92,7 @@ test('the packaged heading stays if --settings has none', () => {
 test.each([
   ['{ "chapters": "Ops" }', /^ours\.json: chapters .* has none\. Remove .*`npm pack` there\.\n$/],
   ['{ "name": "x", }', /^ours\.json: invalid JSON on line 1: remove the trailing comma\.\n$/],
-])('the settings %s are rejected in one line', (text, message) => {
+])('the settings %s are rejected with a one-line error', (text, message) => {
   const result = quorate(makePackage({ 'ours.json': text }), 'export', 'o', '--settings=ours.json');
   expect(result).toEqual({ status: 1, stderr: expect.stringMatching(message) });
 });

@@ -74,7 +74,7 @@ test('a team’s name, logo, and report and edit links appear in the site', () =
   expect(files.get('favicon.svg')?.().toString()).toBe(settings.mark);
 });
 
-test("a mark in currentColor has the text's colour in both themes", () => {
+test('a logo that uses currentColor gets the text colour in both themes', () => {
   const mark =
     '<?xml version="1.0"?><svg id="a>b"\n fill="currentColor"><path d="M0 0h9v9"/></svg>';
   const files = open({ mark }, { base: '/k8s/' });

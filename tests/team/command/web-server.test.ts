@@ -50,7 +50,7 @@ test('nginx sends the headers only under the base path', () => {
   expect(within).toContain('add_header Content-Security-Policy');
 });
 
-test('headers are quoted for nginx, or rejected if they cannot be', () => {
+test('header values are quoted for nginx, or rejected if they can’t be quoted', () => {
   const configFor = (line: string): string =>
     describeToNginx(site({ _headers: `/*\r\n# Ours\r\n  ${line}\r\n` }), { base: '/' });
   expect(configFor('Reporting-Endpoints: a="/b"')).toContain(
