@@ -77,8 +77,6 @@ test('a server that is dead at the start is down after one check', () => {
   expect(viewOf(lab).servers.map(({ isUp }) => isUp)).toEqual([true, false, true]);
 });
 
-// For the fastinter test below, measured with HAProxy 2.6.12: checks returned 500 at 3.6, 4.7, 5.7
-// (marked down), 9.7 and 13.7 s. Once they passed again, the server was up in 1 s.
 test('the port option sets the port for health checks', () => {
   const text = configuration
     .replace('10.0.0.21:6443', '10.0.0.21:6443 port 8443')
@@ -88,6 +86,8 @@ test('the port option sets the port for health checks', () => {
   expect(viewOf(lab).servers.map(({ isUp }) => isUp)).toEqual([false, true, true]);
 });
 
+// Measured with HAProxy 2.6.12: checks returned 500 at 3.6, 4.7, 5.7 (marked down), 9.7 and 13.7 s.
+// Once they passed again, the server was up in 1 s.
 test('fastinter applies during a transition, and downinter while a server is down', () => {
   const times = 'inter 3s fastinter 1s downinter 4s';
   const lab = makeBalancerLab(configuration.replace('inter 2s', times));
