@@ -9,8 +9,8 @@ export const HELD_MAX_MIB = 16;
 const takenMib = new WeakMap<Process, number>();
 
 /**
- * Counts buffered input against the process's memory, and never returns if that kills the process.
- * Input over `HELD_MAX_MIB` is treated as infinite, so it exceeds any memory limit.
+ * Counts buffered input against the process's memory. If the process is OOM-killed as a result,
+ * this never returns. Input over `HELD_MAX_MIB` counts as infinite, so it exceeds any memory limit.
  * @param length The total number of characters currently buffered.
  */
 export function* chargeBufferedInput(process: Process, length: number): Task<void> {

@@ -8,7 +8,6 @@
  */
 import type { Flag, FlagType } from '../cluster/flags/index.ts';
 
-/** The contents of a command's usage text. */
 export interface Usage {
   /** The full command path, such as `etcdutl snapshot`. */
   readonly path: string;
@@ -70,8 +69,11 @@ function formatFlags(flags: readonly Flag[]): string {
 }
 
 /**
- * Whether the search for a subcommand skips the word after this one. `flags` are those of the
- * command found so far: any other flag is assumed to have a value, even a subcommand's boolean.
+ * True if `word` is a flag that takes the next word as its value, so that word can't be a
+ * subcommand.
+ *
+ * `flags` only covers the command found so far. As in cobra, an unknown flag is assumed to take a
+ * value, even if it turns out to be a subcommand's boolean flag.
  *
  * Source: cobra's `stripFlags`
  */

@@ -2,8 +2,8 @@ import type { Task } from '../cluster/kernel/index.ts';
 import type { Machine } from '../cluster/machine/machine.ts';
 
 /**
- * Completions that come from running a command: the command line, and a parser for its output. Its
- * stderr is discarded.
+ * Gets completions by running a command. The shell runs `line`, discards its stderr, and passes its
+ * stdout to `read`.
  */
 export interface CompletionQuery {
   readonly line: string;
@@ -19,5 +19,5 @@ export type Completion = (
   machine: Machine,
 ) => readonly string[] | CompletionQuery;
 
-/** A completion, or a way to load it on the first Tab. */
+/** A completion function, or a loader that fetches one when Tab is first pressed. */
 export type CompletionSource = Completion | { load(): Task<Completion> };

@@ -80,7 +80,7 @@ function* findHosts(process: Process, key: string | undefined): Task<Host[]> {
     .filter(({ address, names }) => key === undefined || key === address || names.includes(key));
   const config = readResolverConfig(process);
   if (key === undefined || listed.length > 0 || !config || /^[\d.]+$/.test(key)) return listed;
-  // The search list is walked here because the output names the candidate that answered.
+  // Try the search domains one by one, because the output must show which full name resolved.
   for (const candidate of candidatesFor(key, config)) {
     const found = yield* lookUpHost(process, candidate, config);
     if (found === 'EAI_AGAIN') break;

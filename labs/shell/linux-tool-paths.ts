@@ -12,7 +12,10 @@ const USR_BIN = `
 const USR_SBIN = `
   chroot halt ip iptables iptables-save poweroff reboot service shutdown tc`;
 
-/** The paths of the programs in linux-tools.ts, so hosts can install them before it's loaded. */
+/**
+ * The paths of the programs in linux-tools.ts. Listing them here lets a host install the programs
+ * before that module has loaded.
+ */
 export const linuxToolPaths: readonly string[] = [
   ...pathsIn('/usr/bin', BIN + USR_BIN),
   ...pathsIn('/bin', BIN),

@@ -8,8 +8,8 @@ export const LAB_MEMORY_MAX = 256 * MIB;
 export const ENTRY_BYTES = 96;
 
 /**
- * Base amount of work between measurements. Measuring visits every variable, so the interval grows
- * with memory use.
+ * The minimum CPU work between two memory measurements. A measurement visits every variable, so
+ * `AUDIT_WORK_PER_BYTE` lengthens the interval as memory use grows.
  */
 const AUDIT_WORK = 20_000;
 const AUDIT_WORK_PER_BYTE = 1 / 400;
@@ -42,8 +42,9 @@ export function recordMemory(process: Process, kind: keyof Usage, bytes: number)
 }
 
 /**
- * Returns a cheap memory check for an interpreter's main loop. Allocation costs work, so measuring
- * at intervals of work bounds memory without tracking each assignment.
+ * Returns a cheap memory check for an interpreter's main loop. It only measures memory after a
+ * certain amount of CPU work. That is enough to bound memory use, because every allocation also
+ * costs work.
  */
 export function watchMemory(process: Process, measure: () => number): () => void {
   const { cpu } = process.kernel;

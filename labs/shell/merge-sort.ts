@@ -1,6 +1,7 @@
 /**
- * A stable merge sort. Array.sort can't be interrupted, and makes different comparisons in
- * different browsers, which would change the work that a replay counts.
+ * A stable merge sort, used instead of `Array.sort` for two reasons. The built-in sort can't be
+ * interrupted. It also makes different comparisons in different browsers, so a replayed session
+ * would count a different amount of CPU work.
  */
 import { pace, type Task } from '../cluster/kernel/index.ts';
 

@@ -72,7 +72,7 @@ function general(magnitude: number, digits: number, keepsZeros: boolean): string
   return keepsZeros || !text.includes('.') ? text : text.replace(/\.?0+$/, '');
 }
 
-/** The most decimal places that JavaScript can format. */
+/** The maximum number of decimal places that JavaScript can format. */
 export const PRECISION_MAX = 100;
 
 export function limitPrecision(digits: number): number {

@@ -66,7 +66,7 @@ class FileWriter extends Stream {
   }
 }
 
-/** A stream over a fixed string, such as a here-document. */
+/** A stream that reads from a fixed string, such as a here-document. */
 export class TextReader extends Stream {
   #rest: string;
 
@@ -188,7 +188,7 @@ class RandomStream extends Stream {
   }
 }
 
-/** The size of one read of `/dev/urandom`, and how long it takes. */
+/** One read of `/dev/urandom` returns `RANDOM_BYTES` and takes `RANDOM_US`. */
 const RANDOM_BYTES = 4_096;
 const RANDOM_US = 2_000;
 

@@ -5,8 +5,9 @@
  * plus any Tab completions beyond file names. Programs run one another by looking up a path on the
  * host, never by importing it. `bash/` runs command lines and `editor/` is the line editor.
  *
- * This file assembles the toolbox that every host gets, which is everything except the daemons and
- * the shell's startup and prompt. Only bash is in the first download; the programs load on demand.
+ * This file assembles the toolbox: the programs that every host gets. It excludes the daemons, and
+ * the code for the shell's startup and prompt. The browser downloads only bash up front, and loads
+ * the other programs on demand.
  *
  * `--help` and `man` pages are short, and options that a cluster administrator wouldn't need are
  * omitted. An unknown option produces the real program's error.
@@ -18,7 +19,6 @@ import type { CompletionSource } from './completion.ts';
 import { linuxToolPaths } from './linux-tool-paths.ts';
 import { lazyCompletions, lazyPrograms } from './on-demand.ts';
 
-/** The shell interpreter, the programs by path, and Tab completions by command name. */
 export interface Toolbox {
   readonly language: Language;
   readonly programs: ProgramTable;

@@ -1,10 +1,11 @@
 import { charge } from '../cluster/kernel/index.ts';
 
-/** Column sizing options. */
 export interface TabStyle {
   readonly minWidth: number;
   readonly padding: number;
-  /** The widest each column has been. Reuse the array across calls so that columns never shrink. */
+  /**
+   * The largest width so far of each column. Reuse the array across calls so columns never shrink.
+   */
   readonly remembered?: number[];
 }
 
@@ -28,7 +29,7 @@ export function alignTabs(text: string, style: TabStyle): string {
   return out.join('\n') + (isClosed ? '\n' : '');
 }
 
-/** Lays out lines `from` to `to`, given the `widths` of the leading columns that they share. */
+/** Formats the lines from `from` to `to`. `widths` holds the leading columns already sized. */
 function format(
   lines: readonly (readonly string[])[],
   from: number,

@@ -18,9 +18,7 @@ interface Contents {
   /** In bytes, roughly the size of the real package. */
   readonly downloadSize: number;
   readonly installedSize: number;
-  /**
-   * Files other than the binary. Those in /etc are configuration, which an upgrade leaves alone.
-   */
+  /** The package's files, apart from the binary. An upgrade doesn't overwrite those in /etc. */
   readonly files: Readonly<Record<string, string>>;
 }
 

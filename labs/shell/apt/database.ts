@@ -13,12 +13,12 @@ export const STATUS_PATH = '/var/lib/dpkg/status';
 export const LISTS = '/var/lib/apt/lists';
 const SOURCES = '/etc/apt/sources.list';
 
-/** A line of a sources file. */
+/** One repository entry in sources.list or sources.list.d. */
 export interface Source {
   readonly url: string;
   readonly suite: string;
   readonly keyring: string | undefined;
-  /** The Kubernetes release that it offers. Undefined if the lab has no such repository. */
+  /** The Kubernetes release in this repository. Undefined if the lab has no such repository. */
   readonly release: string | undefined;
 }
 
@@ -45,7 +45,7 @@ export function repositoryOf(version: string): string {
   return `https://pkgs.k8s.io/core:/stable:/v1.${minorOf(version)}/deb`;
 }
 
-/** Where pkgs.k8s.io redirects downloads. */
+/** The CDN URL that pkgs.k8s.io redirects downloads to. */
 export function mirrorOf(version: string): string {
   const project = `isv:/kubernetes:/core:/stable:/v1.${minorOf(version)}`;
   return `https://prod-cdn.packages.k8s.io/repositories/${project}/deb`;
@@ -55,7 +55,7 @@ export function indexPath(release: string): string {
   return `${LISTS}/pkgs.k8s.io_core:_stable:_v1.${minorOf(release)}_deb_Packages`;
 }
 
-/** Returns apt's error message for the first line that it can't parse, if any. */
+/** Parses the sources files. Returns apt's error message if a line is invalid. */
 export function readSources({ files }: Machine): Source[] | string {
   const parts = (files.list(`${SOURCES}.d`) ?? []).filter((name) => name.endsWith('.list'));
   const sources: Source[] = [];
@@ -80,7 +80,10 @@ export function readSources({ files }: Machine): Source[] | string {
   return sources;
 }
 
-/** A repository counts once it's both in the sources and downloaded by `apt-get update`. */
+/**
+ * Reads the state of each package. A version is only available if its repository is in the sources
+ * and `apt-get update` has downloaded the repository's index.
+ */
 export function readPackages({ files }: Machine, sources: readonly Source[]): Package[] {
   const available = KUBERNETES_VERSIONS.filter(
     (release) => sources.some((one) => one.release === release) && files.isFile(indexPath(release)),
@@ -108,7 +111,10 @@ export function* writeStatus(
   return yield* writeDurably(machine, STATUS_PATH, stanzas.join(''));
 }
 
-/** dpkg renames a complete, synced file into place, so a full disk leaves the old one intact. */
+/**
+ * Writes and syncs a temporary file, then renames it into place as dpkg does. If the disk is full,
+ * the old file stays intact.
+ */
 export function* writeDurably(
   { files }: Machine,
   path: string,

@@ -84,7 +84,7 @@ export function makeFrontEnd(
   };
 }
 
-/** Prints errors, and returns apt's exit code for them. */
+/** Prints each error with apt's `E:` prefix, and returns apt's exit code for failure. */
 export function* fail(process: Process, ...errors: readonly string[]): Task<number> {
   yield* process.warn(errors.map((error) => `E: ${error}\n`).join(''));
   return 100;
@@ -102,7 +102,7 @@ export function* readState(invocation: Invocation): Task<void> {
 
 /** Matches a package name or version against a pattern with `*` and `?`. */
 export function matches(pattern: string, text: string): boolean {
-  // The lengths of the prefixes of `text` that the pattern so far can match.
+  // Each offset in `text` where a match of the pattern read so far could end.
   let ends = [0];
   for (const char of pattern) {
     const [first] = ends;
@@ -117,7 +117,7 @@ export function matches(pattern: string, text: string): boolean {
   return ends.includes(text.length);
 }
 
-/** The known packages that match a name or pattern. */
+/** Finds the installed or available packages that match a name or pattern. */
 export function select(packages: readonly Package[], pattern: string): Package[] {
   return packages.filter(
     ({ name, installed, available }) =>

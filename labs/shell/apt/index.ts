@@ -31,7 +31,7 @@ const changes: Readonly<Record<string, Verb>> = {
 
 const CHANGES_LEFT_OUT = 'autoclean autopurge autoremove build-dep changelog clean download source';
 
-/** The installation guide pipes the repository's key into gpg. */
+/** A stub, because the installation guide has users pipe the repository's key into gpg. */
 const gpg: Program = function* (process) {
   yield* process.warn(
     'gpg: this lab has no internet access and no OpenPGP. On a node, the key of the Kubernetes ' +

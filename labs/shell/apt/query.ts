@@ -9,7 +9,7 @@ import {
 } from './database.ts';
 import { ONLY_KUBERNETES, progress, select, type Invocation } from './front-end.ts';
 
-/** Prints each package that the operands name. An unknown name is only a notice. */
+/** Prints each package named on the command line. An unknown name gives a notice, not an error. */
 function* describeEach(
   { operands, packages, process }: Invocation,
   format: (one: Package) => string,

@@ -17,7 +17,8 @@ interface Change {
 const STEP_US = 300 * MILLISECOND;
 
 /**
- * Shows what will change, asks if apt would, and changes it. An undefined version is a removal.
+ * Prints the planned changes, asks for confirmation if real apt would, and applies them. In
+ * `wanted`, an undefined version means that the package is removed.
  *
  * Source: apt-private/private-install.cc `InstallPackages`
  */
@@ -155,7 +156,7 @@ function* download({ print }: Invocation, changes: readonly Change[]): Task<void
   if (fetched.length > 0) yield* print(`Fetched ${total} in 1s (${total}/s)\n`);
 }
 
-/** dpkg's part. Installing over a held package releases the hold. */
+/** Installs and removes the packages, as dpkg would. Installing a held package clears its hold. */
 function* apply(invocation: Invocation, changes: readonly Change[]): Task<FileError | undefined> {
   const { machine, packages, process } = invocation;
   for (const [at, { of, from, to }] of changes.entries()) {

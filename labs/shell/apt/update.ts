@@ -21,7 +21,7 @@ const NO_KEY =
   "The following signatures couldn't be verified because the public key is not available: " +
   'NO_PUBKEY 234654DA9A296436';
 
-/** Downloads the index of each repository, and deletes those that are no longer listed. */
+/** Downloads each repository's index, and deletes the indexes of repositories no longer listed. */
 export function* update(invocation: Invocation): Task<number> {
   const { machine, operands, process, print, sources } = invocation;
   if (operands.length > 0) return yield* fail(process, 'The update command takes no arguments');

@@ -63,7 +63,8 @@ export function* callFunction(
   if (Object.hasOwn(special, name)) return yield* special[name]!(run, given, name);
   const values: Value[] = [];
   for (const one of given) values.push(yield* evaluate(run, one));
-  // Programs walk over long strings with substr, which doesn't read all of its argument.
+  // Don't charge for `substr` by argument length. It only reads part of the string, and programs
+  // call it in loops over long ones.
   if (name !== 'substr') charge(1 + run.variables.asText(values[0]).length * COST.scan);
   return simpleFunctions[name]!(values, callerOf(run));
 }

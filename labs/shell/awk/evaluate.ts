@@ -17,7 +17,6 @@ import type { AwkProgram, Expression, LValue } from './tree.ts';
 import { compare, parseInputValue, isTrue, toNumber, type Value } from './value.ts';
 import type { AwkVariables } from './variables.ts';
 
-/** The interpreter state of a running awk program. */
 export interface AwkRun {
   readonly process: Process;
   readonly program: AwkProgram;

@@ -5,7 +5,8 @@ import type { Expression, Rule, Statement } from './tree.ts';
 import { isTrue, toNumber, type Value } from './value.ts';
 
 /**
- * Thrown by `next`, `nextfile` and `exit`. Not an Error, because a stack trace per record is slow.
+ * Thrown by `next`, `nextfile` and `exit`. It doesn't extend Error, because capturing a stack trace
+ * for every record would be slow.
  */
 export class AwkJump {
   readonly kind: 'next' | 'nextfile' | 'exit';

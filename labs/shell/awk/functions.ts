@@ -41,7 +41,10 @@ export const simpleFunctions: Readonly<Record<string, AwkBuiltin>> = {
   fflush: () => 0,
 };
 
-/** Unsupported because their results vary between platforms, which would break replay. */
+/**
+ * awk functions that the lab omits. Their results vary between platforms, so replaying a saved
+ * session could give different output.
+ */
 export const missingFunctions = new Set([
   'atan2',
   'cos',

@@ -40,7 +40,10 @@ export function splitFields(text: string, separator: string): string[] {
   return [...fields, text.slice(from)];
 }
 
-/** The current record. `$0` and the fields are each recomputed lazily when the other changes. */
+/**
+ * The current record. Changing `$0` invalidates the fields and vice versa. The stale side is
+ * recomputed when it's next read.
+ */
 export class AwkRecord {
   #text = '';
   #fields: Value[] | undefined = [];

@@ -33,7 +33,7 @@ export type Expression =
       readonly to?: LValue;
     };
 
-/** An lvalue: the target of an assignment. */
+/** The target of an assignment. */
 export type LValue =
   | { readonly kind: 'variable'; readonly name: string }
   | { readonly kind: 'field'; readonly index: Expression }

@@ -6,7 +6,7 @@ export interface NumericString {
   readonly number: number;
 }
 
-/** Undefined is an uninitialized value, which acts as both '' and 0. */
+/** An awk value. `undefined` means uninitialized, and acts as both '' and 0. */
 export type Value = number | string | NumericString | undefined;
 
 const NUMBER = /^\s*([-+]?(?:\d+\.?\d*(?:[eE][-+]?\d+)?|\.\d+(?:[eE][-+]?\d+)?))/;

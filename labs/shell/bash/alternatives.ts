@@ -33,7 +33,10 @@ const instead: ReadonlyMap<string, string> = new Map([
   ['ufw', FIREWALL],
 ]);
 
-/** Programs that a real node has. A plain "command not found" would look like a fault. */
+/**
+ * Programs that a real node has but the lab lacks. They get an explanation, because a plain
+ * "command not found" would suggest that the node is broken.
+ */
 const absent = `cmp comm conntrack crontab dd dmesg gunzip gzip ionice iptables-restore
   last ln lsblk lscpu lsmod mktemp modprobe mount nohup nproc nsenter od paste runc su
   sync sysctl systemd-analyze umount vmstat`.split(/\s+/);

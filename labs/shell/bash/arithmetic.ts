@@ -6,7 +6,7 @@ import type { Shell } from './shell.ts';
 import { readParameter } from './special.ts';
 import { unwind } from './unwind.ts';
 
-/** Maximum depth of variables that refer to other variables in an arithmetic expression. */
+/** Limits recursion when a variable in an arithmetic expression refers to another variable. */
 const RECURSION_MAX = 32;
 
 /**

@@ -3,8 +3,8 @@ import { parseWord } from './syntax.ts';
 import type { Word } from 'unbash';
 
 /**
- * Expands `{a,b}` and `{1..3}`, which precedes all other expansions. Results yielded as plain
- * strings need no further expansion.
+ * Expands `{a,b}` and `{1..3}`, the first step of word expansion. Yields a plain string for a
+ * result that needs no further expansion, and a `Word` otherwise.
  */
 export function* expandBraces(word: Word, depth = 0): Generator<Word | string> {
   const braces = (word.parts ?? [])
@@ -37,7 +37,10 @@ export function* expandBraces(word: Word, depth = 0): Generator<Word | string> {
   }
 }
 
-/** Empty for braces that hold neither a sequence nor a list, such as `{.items..name}`. */
+/**
+ * Lists what a pair of braces expands to. Returns an empty array if the braces contain neither a
+ * sequence nor a comma-separated list, as in `{.items..name}`.
+ */
 function braceChoices(text: string): string[] {
   const body = text.slice(1, -1);
   const range = rangeChoices(body);

@@ -100,7 +100,7 @@ function* wordValue(shell: Shell, { value }: Assignment): Task<string> {
   return value.type === 'Word' ? yield* expandAssigned(shell, value) : '';
 }
 
-/** Finishes a command that has no name. Its redirections still create files. */
+/** Runs a command that has only assignments or redirections. `> file` still creates the file. */
 function* assignAll(shell: Shell, { node }: Prepared): Task<number> {
   const status = shell.substitutionStatus;
   return yield* withRedirects(shell, node.redirects, 1, function* () {

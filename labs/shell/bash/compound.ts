@@ -73,7 +73,10 @@ export function* runLoop(shell: Shell, node: While): Task<number> {
   }
 }
 
-/** Tells the pacer that a shell's sleeps set the rhythm of a loop and shouldn't be skipped. */
+/**
+ * Marks a shell that is running a `while` loop typed by the learner. Its sleeps set the pace of the
+ * loop, so the lab must not skip them. See labs/host/waits.
+ */
 export interface LoopView {
   readonly kind: 'while-loop';
 }
@@ -90,7 +93,6 @@ function* loopCondition(shell: Shell, clause: CompoundList): Task<boolean | 'ove
   }
 }
 
-/** Runs one iteration of a loop. */
 function* runBody(
   shell: Shell,
   body: CompoundList,

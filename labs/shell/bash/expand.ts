@@ -147,7 +147,8 @@ export function* addPart(
 }
 
 function* addDoubleQuoted(shell: Shell, fields: Fields, parts: readonly WordPart[]): Task<void> {
-  // `"$@"` without arguments gives no field at all; any other quotes give at least an empty one.
+  // With no arguments, `"$@"` expands to no fields. Any other quoted string expands to at least one
+  // field, even if it's empty.
   const isAllArguments =
     parts.length === 1 && /^\$(@|\{@(?!:?[-+=?])[^}]*\}|\{!?\w+\[@\][^}]*\})$/.test(parts[0]!.text);
   if (!isAllArguments) fields.addQuoted('');
@@ -216,7 +217,8 @@ export function* substitute(shell: Shell, script: Script | undefined): Task<stri
       const chunk = yield* reader.read();
       if (chunk === '') break;
       text += chunk;
-      // Running out of memory would kill the reader's login shell.
+      // In an interactive shell, limit the length first. Running out of memory would kill the
+      // learner's login shell.
       if (shell.terminal) limitLength(text.length);
       yield* chargeBufferedInput(shell.process, text.length);
     }

@@ -37,7 +37,8 @@ export function* runInteractive(shell: Shell, terminal: Terminal): Task<number> 
     complete: (before) => shell.language.completeLine(shell, before),
   });
   for (;;) {
-    // Don't meter line editing: a replay enters the line at once and must count the same work.
+    // Don't count CPU work during line editing. A replay enters the whole line at once, and must
+    // count the same work as the original session.
     process.account = undefined;
     yield* notifyJobs(shell);
     const command = yield* readCommand(shell, editor);

@@ -51,7 +51,8 @@ export class Jobs {
 
   add(processes: readonly Process[], text: string): Job {
     charge(this.#jobs.size * COST.scan);
-    // A loop that starts jobs never reaches the prompt, where finished ones are dropped.
+    // Finished jobs are normally removed at the next prompt. A loop that keeps starting jobs never
+    // gets there, so remove one here.
     if (this.#jobs.size >= 2 * PROCESSES_MAX) {
       const done = this.all().find((job) => job.processes.every(({ exit }) => exit));
       if (done) this.remove(done);

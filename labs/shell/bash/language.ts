@@ -11,8 +11,8 @@ import type { Shell } from './shell.ts';
 import { parseScript, type Parsed } from './syntax.ts';
 
 /**
- * The parser and interpreter: all of bash except startup and prompting. It's injected because a
- * page loads it separately from the engine and can show a prompt without it.
+ * The parser and interpreter: all of bash except startup and prompting. It's injected so that the
+ * page can show a prompt before this code has downloaded.
  */
 export interface Language {
   readonly builtins: ReadonlyMap<string, Builtin>;

@@ -46,7 +46,7 @@ export function* addParameter(
     return yield* addDefault(shell, fields, { name, value, operation, isQuoted });
   }
   if (name === '@' || name === '*') {
-    // Offsets count from $0, which isn't part of the list otherwise.
+    // In `${@:n}`, offset 0 is $0. Other operations on `$@` don't include $0.
     const values =
       operation.type === 'Slice' ? [shell.name, ...shell.positional] : shell.positional;
     return addAll(shell, fields, yield* transformAll(shell, values, operation), name, isQuoted);

@@ -5,7 +5,10 @@ import { ClosedStream } from './redirect.ts';
 import type { Shell } from './shell.ts';
 import { spawnSubshell } from './spawn.ts';
 
-/** Starts `<(…)` and returns the path of its output. Like bash, counts down from descriptor 63. */
+/**
+ * Starts the command in `<(…)` and returns the path from which its output can be read. As in bash,
+ * file descriptors are allocated from 63 downwards.
+ */
 export function* openSubstitution(shell: Shell, script: Script | undefined): Task<string> {
   const { group, streams } = shell.process;
   const { reader, writer } = makePipe();

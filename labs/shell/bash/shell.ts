@@ -35,9 +35,12 @@ export interface ShellFunction {
 /** The supported `set -o` options. */
 export type ShellOption = 'errexit' | 'nounset' | 'xtrace' | 'noglob' | 'pipefail';
 
-/** How many commands run at one instant of virtual time before the shell sleeps. */
+/** The shell sleeps after this many commands, so that the simulated clock can advance. */
 export const COMMANDS_PER_INSTANT = 1_000;
-/** Limits a loop to 100,000 commands per virtual second, a tenth of what a real CPU could run. */
+/**
+ * How long the shell sleeps every `COMMANDS_PER_INSTANT` commands. This limits a loop to 100,000
+ * commands per simulated second, a tenth of what a real CPU could run.
+ */
 const PAUSE_US = 10 * MILLISECOND;
 
 /** How deep functions, subshells and `eval` may nest. */
@@ -210,7 +213,9 @@ export class Shell {
     return status?.kind === 'file' && (status.mode & 0o111) !== 0;
   }
 
-  /** Returns the program installed at `path`. Scripts have none: the shell interprets them. */
+  /**
+   * Returns the program installed at `path`, or undefined for a script, which the shell interprets.
+   */
   programAt(path: string): Program | undefined {
     return this.#environment.findProgram(path, '/')?.program;
   }

@@ -49,7 +49,7 @@ export function* spawnSubshell(
 ): Task<Process | undefined> {
   let inner: Shell | undefined;
   const program: Program = function* () {
-    // Copying the shell can hit a limit, which the parent reports.
+    // `inner` is unset if copying the shell's state hit a limit. The parent reports that error.
     return inner === undefined ? 1 : yield* runToEnd(inner, body);
   };
   const child = yield* spawnProcess(shell, program, shell.process.argv, streams, group);

@@ -21,7 +21,6 @@ export class Variables {
   readonly #shadowed: Map<string, Variable | undefined>[] = [];
   readonly #argumentBytes: number[] = [];
 
-  /** Makes an independent copy for a subshell. */
   copy(): Variables {
     const copy = new Variables();
     for (const [name, variable] of this.#variables) {
@@ -83,7 +82,9 @@ export class Variables {
     return keys.sort((a, b) => bucketOf(a) - bucketOf(b));
   }
 
-  /** Converts a variable to an array and returns its elements, or undefined if it's read-only. */
+  /**
+   * Converts a variable to an array and returns its elements. Returns undefined if it's read-only.
+   */
   makeArray(name: string, isAssociative = false): Map<string, string> | undefined {
     const fresh: Variable = { value: undefined, isExported: false, isReadonly: false };
     const variable = this.#variables.get(name) ?? fresh;
@@ -131,7 +132,6 @@ export class Variables {
     for (const [name, variable] of this.#shadowed.pop() ?? []) this.restore(name, variable);
   }
 
-  /** Makes a variable local to the current function call. */
   makeLocal(name: string): void {
     const scope = this.#shadowed.at(-1);
     if (scope === undefined || scope.has(name)) return;
@@ -165,7 +165,6 @@ function bucketOf(key: string): number {
   return hash & 1_023;
 }
 
-/** Whether the text is a valid variable name. */
 export function isName(text: string): boolean {
   return /^[A-Za-z_]\w*$/.test(text);
 }

@@ -2,7 +2,7 @@ import { makeTool, quoteName } from './tool.ts';
 
 const ROOT = /^(root|0)?$/;
 
-/** The lab's hosts have no user but root, so there is never an owner to change. */
+/** Never changes anything, because root is the only user on the lab's hosts. */
 export const chown = makeTool(
   { usage: '[OPTION]... [OWNER][:[GROUP]] FILE...', options: { recursive: 'R' } },
   function* (tool) {

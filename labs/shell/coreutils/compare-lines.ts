@@ -8,7 +8,10 @@ export interface Change {
   readonly newEnd: number;
 }
 
-/** Beyond this many edits, everything from the first difference to the last is one change. */
+/**
+ * If a diff needs more edits than this, the search gives up and reports everything from the first
+ * difference to the last as a single change.
+ */
 export const EDITS_MAX = 2_000;
 
 /**

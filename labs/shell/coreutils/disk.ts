@@ -21,7 +21,7 @@ export const du = makeTool(
       'human-readable': 'h',
       summarize: 's',
       'max-depth': 'd:',
-      // A host has a single filesystem, so this changes nothing.
+      // Accepted but ignored, because each host has only one filesystem.
       'one-file-system': 'x',
     },
   },

@@ -26,7 +26,7 @@ export const mkdir = makeTool(
   },
 );
 
-/** Finds the path component that is a file, which `mkdir -p` names in its error. */
+/** Finds the path component that is a file instead of a directory, for `mkdir -p`'s error. */
 function obstacle(tool: Tool, name: string): string {
   const parts = name.split('/');
   for (let length = 1; length <= parts.length; length++) {

@@ -78,7 +78,7 @@ export class Scan {
     }
   }
 
-  /** Keeps a line as context for -B. */
+  /** Keeps a line in case a later match needs it as `-B` context. */
   #remember(text: string): void {
     if (this.#options.before === 0) return;
     const dropped = this.#number - Math.floor(this.#options.before);

@@ -48,7 +48,7 @@ export const grep = makeTool(spec, function* (tool) {
     return yield* runGrep(tool);
   } catch (error) {
     if (!(error instanceof LimitError)) throw error;
-    // The usual status for a limit is 1, which a script would read as "no match".
+    // Exceeding a lab limit normally exits with 1, but for grep that means "no match". Use 2.
     yield* tool.printError(error.message);
     return 2;
   }

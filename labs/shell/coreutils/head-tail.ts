@@ -183,7 +183,7 @@ function startOfLastLines(text: string, count: number): number {
   return start;
 }
 
-/** A followed file. It has no stream while `-F` waits for it to appear. */
+/** A file that `tail` is following. `stream` is undefined while `-F` waits for it to appear. */
 interface Followed {
   stream: Stream | undefined;
 }
@@ -204,7 +204,7 @@ function* follow(tool: Tool, followed: ReadonlyMap<string, Followed>): Task<void
   }
 }
 
-/** Notices that a file has appeared, disappeared or been truncated. */
+/** Handles a followed file that has appeared, disappeared or been truncated. */
 function* reopen(tool: Tool, name: string, file: Followed): Task<void> {
   const path = tool.resolve(name);
   const text = tool.files.read(path);

@@ -8,7 +8,7 @@ export function layOutColumns(names: readonly string[], columns: number): string
   if (names.length === 0) return '';
   const widths = names.map(textWidth);
   let rows = names.length;
-  // Every column takes at least the gap, so fewer rows than this cannot fit.
+  // Each column is at least `GAP` wide, which gives a lower bound on the number of rows.
   const fewest = Math.ceil((names.length * GAP) / (columns + GAP));
   for (let tried = fewest; tried < names.length; tried++) {
     charge(names.length * COST.copy);

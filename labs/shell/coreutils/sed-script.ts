@@ -5,7 +5,7 @@ export type Address =
   | { readonly kind: 'last' }
   | { readonly kind: 'step'; readonly first: number; readonly step: number }
   | { readonly kind: 'count'; readonly count: number }
-  /** Undefined is the empty regex `//`, which reuses the most recent one. */
+  /** `expression` is undefined for the empty regex `//`, which reuses the most recent regex. */
   | { readonly kind: 'match'; readonly expression: Regex | undefined };
 
 export interface SedCommand {

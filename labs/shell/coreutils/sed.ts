@@ -109,7 +109,6 @@ function* editFiles(
   return status;
 }
 
-/** The state of a running sed script. */
 class SedRun {
   exitCode: number | undefined;
   readonly #commands: readonly SedCommand[];
@@ -117,7 +116,10 @@ class SedRun {
   readonly #isQuiet: boolean;
   /** Unprocessed lines. The newest is held back until we know whether it's the last. */
   readonly #waiting: { readonly line: string; readonly end: '\n' | '' }[] = [];
-  /** The active ranges, with the line number on which each ends (huge if not yet known). */
+  /**
+   * Maps each command with an active address range to the line number where the range ends. The
+   * number is very large if the end isn't known yet.
+   */
   readonly #ranges = new Map<SedCommand, number>();
   #patternSpace = '';
   #hold = '';
@@ -126,7 +128,7 @@ class SedRun {
   #isEnding = false;
   #appended = '';
   #lastExpression: Regex | undefined;
-  /** The command index to resume at once `n` or `N` has its next line. */
+  /** The index of the command to continue from after `n` or `N` receives its next line. */
   #resumeAt: number | undefined;
   #hasSubstituted = false;
 

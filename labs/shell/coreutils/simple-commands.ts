@@ -115,7 +115,10 @@ export const tee = makeTool(
   },
 );
 
-/** `seq` writes this many numbers one at a time before it buffers. Saved labs depend on that. */
+/**
+ * `seq` writes this many numbers one at a time, and buffers the rest. Saved sessions depend on this
+ * value to replay correctly.
+ */
 const SEQ_UNBUFFERED = 10_000;
 /** The output buffer size, in characters. */
 const SEQ_BUFFER = 4_096;

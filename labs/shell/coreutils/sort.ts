@@ -72,7 +72,10 @@ export const sort = makeTool(
   },
 );
 
-/** Estimates the work units per comparison, which re-extracts keys and versions from both lines. */
+/**
+ * Estimates the CPU cost of one comparison in work units. Sort keys and version numbers add to it,
+ * because they are extracted from both lines every time.
+ */
 function comparisonCost(tool: Tool, lines: readonly string[], keys: number): number {
   const meanLength = lines.reduce((sum, line) => sum + line.length, 0) / (lines.length || 1);
   const splits = keys + (tool.has('version-sort') ? 1 : 0);

@@ -57,7 +57,6 @@ export class Tool {
     return lastOption(this.parsed, name);
   }
 
-  /** Every value of an option, in order. */
   values(name: string): readonly string[] {
     return this.parsed.options.filter(([other]) => other === name).map(([, value]) => value);
   }
@@ -115,7 +114,9 @@ export function makeTool(spec: ToolSpec, run: (tool: Tool) => Task<number>): Pro
 }
 
 /**
- * Reports write errors, such as a full disk, on exit. Source: `close_stdout` in gnulib's closeout.c
+ * Reports any earlier write error, such as a full disk, when the tool exits.
+ *
+ * Source: `close_stdout` in gnulib's closeout.c
  */
 function* closeOutput({ process, name }: Tool): Task<boolean> {
   const { writeError } = process;

@@ -61,7 +61,10 @@ function* count(counts: Counts, read: () => Task<string>): Task<void> {
   }
 }
 
-/** Like GNU wc, sizes the columns to fit the total file size, or uses 7 if that's unknown. */
+/**
+ * Chooses the column width as GNU wc does: enough digits for the total size of the files, or 7 if
+ * the size is unknown.
+ */
 function widthFor(tool: Tool, shown: number): number {
   const { operands } = tool;
   if (shown === 1 && operands.length <= 1) return 1;

@@ -56,7 +56,7 @@ function batchLimitOf(tool: Tool): { readonly size: number; readonly isLines: bo
   return { size: Number(value || '1'), isLines: name !== 'max-args' };
 }
 
-/** The arguments that each run of the command gets. */
+/** Splits the input into one list of arguments for each run of the command. */
 function batchesOf(tool: Tool, text: string): string[][] {
   const groups = splitInput(tool, text);
   limitCount(groups.length, 'words');
@@ -67,7 +67,7 @@ function batchesOf(tool: Tool, text: string): string[][] {
   return batches.length > 0 || tool.has('no-run-if-empty') ? batches : [[]];
 }
 
-/** The units that `-n` and `-L` count: single items, or the items of a line. */
+/** Splits the input into groups: one per item for `-n`, or one per line for `-L`. */
 function splitInput(tool: Tool, text: string): string[][] {
   const escapes: Record<string, string> = { '\\n': '\n', '\\t': '\t', '\\0': '\0' };
   const given = tool.has('null') ? '\0' : tool.value('delimiter');

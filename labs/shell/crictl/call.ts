@@ -6,7 +6,7 @@ import type { ParsedFlags } from '../../cluster/flags/index.ts';
 const SOCKET = '/run/containerd/containerd.sock';
 const DEADLINE_US = 2 * SECOND;
 
-/** The context that every crictl subcommand runs with. */
+/** The context passed to every crictl subcommand. */
 export interface Call {
   readonly process: Process;
   readonly runtime: ContainerRuntime;

@@ -174,7 +174,7 @@ function* withContainer(
   return container ? yield* run(call, container) : yield* fail(call.process, notFound(id));
 }
 
-/** Accepts an ID prefix. */
+/** `id` may be just a prefix of the container's ID. */
 function findContainer({ store }: ContainerRuntime, id: string): Container | undefined {
   return [...store.containers.values()].find((one) => one.id.startsWith(id));
 }

@@ -56,7 +56,9 @@ export function* listPods(call: Call): Task<number> {
   return yield* print(call, wanted, formatPods(wanted, process.kernel));
 }
 
-/** The argument is a repository, with or without its registry and tag. */
+/**
+ * `crictl images`. An optional argument filters by repository, with or without registry and tag.
+ */
 export function* listImages(call: Call): Task<number> {
   const [wanted] = call.flags.args;
   const images = call.runtime.images.names.filter(

@@ -6,7 +6,6 @@ import { resolvePath, processEnvironmentOf } from '../../cluster/machine/index.t
 import { connectFailure, tlsFailure, type CurlFailure } from './failure.ts';
 import type { CurlOptions } from './options.ts';
 
-/** A parsed URL. */
 export interface ParsedUrl {
   readonly isTls: boolean;
   readonly host: string;
@@ -17,7 +16,8 @@ export interface ParsedUrl {
 
 /** Parses `https://host:port/path?query`. The scheme defaults to http. */
 export function readUrl(url: string): ParsedUrl | CurlFailure {
-  // Like curl, accept one to three slashes. An empty `$ip` leaves `http:///`, which has no host.
+  // Like curl, accept one to three slashes after the scheme. `http:///` has no host, and typically
+  // comes from an empty variable in `http://$ip/`.
   const [, scheme = 'http', rest = ''] = /^(?:(\w+):\/{1,3})?(.*)$/s.exec(url)!;
   const match = /^(\[[\da-fA-F:.]+\]|[^/:?#[]+)(?::(\d+))?([/?][^#]*)?/.exec(rest);
   if (!match) return { code: 3, text: 'URL using bad/illegal format or missing URL' };
@@ -82,7 +82,7 @@ interface Identity {
   readonly certificate: Certificate | undefined;
 }
 
-/** The files named by `--cacert`, `--cert` and `--key`. */
+/** Loads the files named by `--cacert`, `--cert` and `--key`. */
 function readIdentity(process: Process, options: CurlOptions): Identity | CurlFailure {
   const read = (path: string | undefined): string | undefined =>
     processEnvironmentOf(process).files.read(resolvePath(process.cwd, path ?? ''));

@@ -29,7 +29,7 @@ export function connectFailure(
   return { code: error === 'ETIMEDOUT' ? 28 : 7, text };
 }
 
-/** The TLS handshake failed. Source: curl 7.88 lib/vtls/openssl.c */
+/** Converts a TLS handshake error to curl's error. Source: curl 7.88 lib/vtls/openssl.c */
 export function tlsFailure({ cause, error }: TlsError, host: string, port: number): CurlFailure {
   switch (cause) {
     case 'handshake timeout':

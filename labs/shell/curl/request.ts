@@ -72,7 +72,10 @@ function* readNamed(process: Process, name: string): Task<string> {
   return '';
 }
 
-/** Formats a start line and headers. TLS implies HTTP/2 here, whose header names are lowercase. */
+/**
+ * Formats a request or status line and its headers. The lab shows TLS connections as HTTP/2, so
+ * their header names are lowercase.
+ */
 export function formatHead(first: string, headers: Headers, isTls: boolean): string {
   const lines = Object.entries(headers).map(([name, value]) => {
     const shown = isTls ? name : name.replace(/(^|-)[a-z]/g, (letters) => letters.toUpperCase());

@@ -20,7 +20,6 @@ export class EditBuffer {
     return this.#cursor;
   }
 
-  /** The text before the cursor. */
   get before(): string {
     return this.#chars.slice(0, this.#cursor).join('');
   }

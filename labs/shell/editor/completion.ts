@@ -1,9 +1,8 @@
 import type { Task } from '../../cluster/kernel/index.ts';
 import { textWidth } from './width.ts';
 
-/** One possible Tab completion. */
 export interface Candidate {
-  /** Replaces the unfinished word. */
+  /** The text that replaces the unfinished word. */
   readonly text: string;
   /** Shown in the list of completions. */
   readonly label: string;
@@ -13,7 +12,7 @@ export interface Candidate {
 
 /** All completions for the word before the cursor. */
 export interface CompletionResult {
-  /** The length of the text they replace, in UTF-16 code units. */
+  /** The length of the unfinished word that a candidate replaces, in UTF-16 code units. */
   readonly length: number;
   readonly candidates: readonly Candidate[];
 }

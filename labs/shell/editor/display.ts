@@ -11,7 +11,8 @@ export class Display {
   #cells: readonly Cell[] = [];
   #at: ScreenPosition = ORIGIN;
   /**
-   * The lowest row used so far. Moving below it takes a newline, in case the screen must scroll.
+   * The lowest row drawn so far. To go further down we must print a newline, because a cursor
+   * movement wouldn't scroll the screen.
    */
   #lastRow = 0;
 
@@ -42,7 +43,6 @@ export class Display {
     return output + this.#moveTo(places[cursor] ?? ORIGIN);
   }
 
-  /** Moves the cursor to the end of the drawn text. */
   moveToEnd(): string {
     return this.#moveTo(layOut(this.#cells, this.columns).at(-1)!);
   }

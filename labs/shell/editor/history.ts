@@ -4,7 +4,7 @@ export const HISTORY_CAPACITY = 1_000;
 /** The lines that were typed at a shell, oldest first. */
 export class History {
   readonly #lines: string[] = [];
-  /** The number of the oldest line that is kept, as `history` prints it. */
+  /** The number that `history` prints for the oldest remaining line. */
   #first = 1;
 
   get lines(): readonly string[] {

@@ -7,7 +7,10 @@ export interface SearchStep {
   /** The offset of the match in `text`. */
   readonly cursor?: number;
   readonly isOver: boolean;
-  /** False if the key ended the search and the editor should still handle it. */
+  /**
+   * True if the search consumed the key. If false, the search has ended and the editor must handle
+   * the key itself.
+   */
   readonly isTaken: boolean;
 }
 

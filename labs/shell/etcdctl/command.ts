@@ -20,7 +20,10 @@ export interface Command {
   readonly run?: (context: Context) => Task<number | Failure>;
 }
 
-/** Writes a printer's output. Fails if `printed` is undefined, meaning an unsupported format. */
+/**
+ * Prints a formatted response. If `printed` is undefined, fails with an error saying that the
+ * output format isn't supported.
+ */
 export function* show(
   context: Context,
   printer: Printer,

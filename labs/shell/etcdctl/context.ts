@@ -10,7 +10,7 @@ import { readTls } from './tls-files.ts';
 
 export { EXIT, Failure };
 
-/** Only the innermost frames of the real stack trace, since the rest vary by command. */
+/** The innermost frames of real etcdctl's stack trace. The others vary by command. */
 const STACK =
   'go.etcd.io/etcd/pkg/flags.verifyEnv\n\tgo.etcd.io/etcd/pkg/flags/flag.go:85\n' +
   'go.etcd.io/etcd/pkg/flags.SetPflagsFromEnv\n\tgo.etcd.io/etcd/pkg/flags/flag.go:63';
@@ -107,7 +107,7 @@ export class Context {
     });
   }
 
-  /** Prompts for a password if `--user` has none. Runs before the command does. */
+  /** Prompts for a password before the command runs, if a user was given without one. */
   *askPassword(): Task<void> {
     const user = this.text('user') || (this.env['ETCDCTL_USER'] ?? '');
     const isKnown = this.text('password') || this.env['ETCDCTL_PASSWORD'] || user.includes(':');

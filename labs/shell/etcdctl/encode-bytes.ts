@@ -1,4 +1,4 @@
-/** Encodes keys and values for output. Responses can be huge, so the work is metered. */
+/** Encodes keys and values for output. Responses can be huge, so this counts as CPU work. */
 import { encodeBase64 } from '../../cluster/api/index.ts';
 import { utf8 } from '../../cluster/encoding/utf8.ts';
 import { charge, COST } from '../../cluster/kernel/index.ts';

@@ -15,7 +15,7 @@ export const hashFlags: readonly Flag[] = [
   flag('rev', 'int64', '0', 'maximum revision to hash (default: all revisions)'),
 ];
 
-/** The maximum timer jitter. It keeps the duration of a timeout from being a round number. */
+/** The maximum jitter added to a timeout, so that the reported duration isn't a round number. */
 const TIMER_LATE_US = 900;
 
 /** Checks all endpoints in parallel, each with its own client. See ep_command.go. */

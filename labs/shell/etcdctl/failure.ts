@@ -8,7 +8,6 @@ export const EXIT = {
   badArgs: 128,
 } as const;
 
-/** An error message and exit code that end a command. */
 export class Failure {
   readonly message: string;
   readonly code: number;

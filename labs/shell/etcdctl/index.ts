@@ -67,7 +67,7 @@ function* runCommand(process: Process, command: Command, context: Context): Task
   return result.code;
 }
 
-/** Only the outermost frame of the real panic trace, since the others contain random addresses. */
+/** The outermost frame of real etcdctl's panic trace. The others contain random addresses. */
 const STACK = `
 goroutine 1 [running]:
 main.main()

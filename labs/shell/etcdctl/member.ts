@@ -115,7 +115,10 @@ function formatChange(id: string, what: string, { header }: MemberListResponse):
   return `Member ${id.padStart(16)} ${what} cluster ${header.cluster_id.padStart(16)}\n`;
 }
 
-/** The new member's environment. The cluster doesn't know its name yet, so it is passed in. */
+/**
+ * Formats the environment variables for starting a new member. `name` is needed because the cluster
+ * doesn't learn a member's name until it starts.
+ */
 function settings(
   name: string,
   peerURLs: readonly string[],
@@ -152,7 +155,11 @@ function takePeerUrls(context: Context): readonly string[] | Failure {
   return text === '' ? new Failure('member peer urls not provided', EXIT.badArgs) : text.split(',');
 }
 
-/** Finds the leader among the endpoints and requests a transfer. See move_leader_command.go. */
+/**
+ * Finds the leader among the endpoints and asks it to transfer leadership.
+ *
+ * @see etcdctl/ctlv3/command/move_leader_command.go
+ */
 export function* moveLeader(context: Context): Task<number | Failure> {
   const [target, ...rest] = context.args;
   if (target === undefined || rest.length > 0) {

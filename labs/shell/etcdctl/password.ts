@@ -3,11 +3,14 @@ import { readHidden } from '../hidden-line.ts';
 import { EXIT, Failure } from './failure.ts';
 import { LineReader } from '../line-reader.ts';
 
-/** Real etcdctl runs `stty` to turn off echo, which prints this if stdin isn't a terminal. */
+/**
+ * The error that `stty` prints if stdin isn't a terminal. Real etcdctl runs it to turn off echo.
+ */
 const NO_TERMINAL = "stty: 'standard input': Inappropriate ioctl for device\n";
 
 /**
- * Prompts for passwords without echoing them. If stdin isn't a terminal, reads one line for each.
+ * Prompts for passwords without echoing them. If stdin isn't a terminal, each prompt reads one line
+ * from it.
  *
  * @see github.com/bgentry/speakeasy `Ask`
  */

@@ -123,7 +123,6 @@ export class JsonPrinter implements Printer {
 
 type Json = Readonly<Record<string, unknown>>;
 
-/** Converts a response header to its JSON form. */
 export function jsonHeader(header: pb.ResponseHeader): Json {
   const id = (text: string): unknown => (text === '0' ? 0 : new RawJson(decimal(text)));
   return omitEmpty({

@@ -21,7 +21,6 @@ export interface EndpointHash {
   readonly hash: pb.HashKVResponse;
 }
 
-/** Text for stdout and, optionally, stderr. */
 export interface PrinterOutput {
   readonly out: string;
   readonly err?: string;
@@ -32,7 +31,7 @@ export interface FormattedResponse {
   readonly simple: string;
   /** Undefined if the `fields` format doesn't support this response. */
   readonly fields?: Fields;
-  /** Keyed by Go's field names. Use `headOf` for the response header. */
+  /** Keyed by Go's field names. Use `jsonHeader` for the response header. */
   readonly json: Readonly<Record<string, unknown>>;
 }
 

@@ -8,7 +8,7 @@ import { restoreFlags } from '../etcdutl/flags.ts';
 import type { Command } from './command.ts';
 import { EXIT, Failure, type Context } from './context.ts';
 
-/** A snapshot with a checksum is 32 bytes longer than a multiple of this. See `hasChecksum`. */
+/** A snapshot has a checksum if `size % SECTOR === CHECKSUM`. Source: etcd's `hasChecksum` */
 const SECTOR = 512;
 const CHECKSUM = 32;
 

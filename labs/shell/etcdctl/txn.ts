@@ -85,7 +85,7 @@ function parseCompare(line: string): Compare | Failure {
   const result = results[sign];
   // Real etcdctl panics here. See clientv3/compare.go `Compare`.
   if (!result) return new Panic('Unknown result op');
-  // It also panics on lease comparisons, because it passes a string where a number is needed.
+  // Real etcdctl also panics on a lease comparison, because it passes the ID as a string.
   if (target === 'LEASE') return new Panic('bad value');
   const isNumber = target !== 'VALUE';
   if (isNumber && !/^[+-]?\d+$/.test(value)) return fail(`invalid txn compare request: ${line}`);

@@ -11,7 +11,7 @@ export interface Command {
   readonly use?: string;
   readonly short: string;
   readonly flags: readonly Flag[];
-  /** The names of the mandatory flags. */
+  /** The names of the flags that must be given. */
   readonly required?: readonly string[];
   /** Undefined if the command isn't modelled. Returns the exit code. */
   readonly run?: (process: Process, flags: ParsedFlags) => Task<number>;

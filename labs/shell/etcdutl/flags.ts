@@ -1,7 +1,8 @@
 import { flag, type Flag } from '../../cluster/flags/index.ts';
 
 /**
- * The flags of `snapshot restore`, shared with etcdctl. The parameters are the two differences.
+ * The flags of `snapshot restore`, shared by etcdutl and etcdctl. The two programs differ only in
+ * the values passed as parameters here.
  *
  * @see etcdutl/etcdutl/snapshot_command.go
  */

@@ -11,7 +11,7 @@ export interface InterfaceAddress {
   readonly prefixLength: number;
   readonly broadcast: string | undefined;
   readonly scope: 'host' | 'global';
-  /** The interface already has another address in the same subnet. */
+  /** True if the interface already has another address in the same subnet. */
   readonly isSecondary: boolean;
 }
 
@@ -79,7 +79,7 @@ function hardwareOf(address: string): string {
   return ['02', '00', ...parts.map((part) => part.padStart(2, '0'))].join(':');
 }
 
-/** `10.0.0.100`, 24 → `10.0.0` */
+/** Returns the network part of an address. For example, `10.0.0.100` with /24 gives `10.0.0`. */
 function networkOf(address: string, prefixLength: number): string {
   return address
     .split('.')

@@ -5,7 +5,7 @@ export interface Neighbour {
   readonly address: string;
   readonly hardware: string;
   readonly device: string;
-  /** True if there is an open connection to it. */
+  /** True if there is an open connection to this neighbour. */
   readonly isReachable: boolean;
 }
 
@@ -26,7 +26,9 @@ export function neighboursOf(netns: NetworkNamespace): Neighbour[] {
   });
 }
 
-/** The next hop. A pod on another node is reached through that node. */
+/**
+ * A pod on another node is reached through that node. Anything on this host is reached directly.
+ */
 function nextHop({ host }: NetworkNamespace, to: NetworkNamespace): NetworkNamespace {
   return to.host === host ? to : to.host.netns;
 }

@@ -9,8 +9,8 @@ export interface Route {
 }
 
 /**
- * The routes that describe how the lab delivers packets: each node forwards to its own pods. The
- * host network has no router, so the default route names no gateway.
+ * Builds a routing table that matches how the lab delivers packets, with each node forwarding to
+ * its own pods. The host network has no router, so the default route has no gateway.
  */
 export function routesOf(netns: NetworkNamespace): Route[] {
   const { host } = netns;
@@ -37,7 +37,10 @@ function sortKey({ to }: Route): string {
   return to.replace(/\d+/g, (part) => part.padStart(3, '0'));
 }
 
-/** Like `ip`, ends the line with a space, and omits the device if it was the filter. */
+/**
+ * Formats a route with a trailing space, as `ip` does. `hasDevice` is false when the user filtered
+ * by device, in which case the device isn't printed.
+ */
 export function formatRoute({ details, device, to, via }: Route, hasDevice: boolean): string {
   const words = [to, via && `via ${via}`, hasDevice && `dev ${device}`, details];
   return `${words.filter(Boolean).join(' ')} \n`;

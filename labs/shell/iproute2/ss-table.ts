@@ -42,7 +42,10 @@ export function formatSockets(
   return lines.map((line) => `${formatLine(line, shown, widths, screen === undefined)}\n`).join('');
 }
 
-/** Distributes spare width among the columns, separately for each screen line if rows wrap. */
+/**
+ * Distributes the spare screen width among the columns. If a row wraps, each of its screen lines is
+ * handled separately.
+ */
 function spread(widths: number[], screen: number): void {
   let start = 0;
   while (start < widths.length) {

@@ -107,7 +107,7 @@ function formatOwner(process: Process): string {
   return `("${name}",pid=${process.pid},fd=3)`;
 }
 
-/** Parses a port filter. Returns the filter's text if it isn't supported. */
+/** Parses a port filter into a predicate. An unsupported filter is returned as text. */
 function readFilter(words: readonly string[]): ((socket: Socket) => boolean) | string {
   const text = words.join(' ').replace(/[()]/g, '').trim();
   if (text === '') return () => true;

@@ -6,7 +6,7 @@ import type {
   Ports,
 } from '../../cluster/kernel/index.ts';
 
-/** In listing order. FORWARD isn't modelled, so it's always empty. */
+/** The built-in chains, in the order they're listed. FORWARD isn't modelled and is always empty. */
 export const chains = ['INPUT', 'FORWARD', 'OUTPUT'] as const;
 
 /** `iptables -S`. */

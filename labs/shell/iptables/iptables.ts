@@ -247,7 +247,7 @@ function readRule(process: Process, parsed: ParsedOptions): FilterRule | Refusal
 
 /** The option that each `-m` module adds. */
 const moduleOptions = { conntrack: 'ctstate', state: 'state', comment: 'comment' } as const;
-/** In the order in which iptables prints them. */
+/** Connection states, in the order that iptables prints them. */
 const STATES = ['INVALID', 'NEW', 'RELATED', 'ESTABLISHED', 'UNTRACKED'];
 
 function readMatches(parsed: ParsedOptions): Pick<FilterRule, 'connection' | 'comment'> | Refusal {

@@ -1,10 +1,10 @@
-// The `nat` table. Programs such as kube-proxy write it, and the reader can only list it.
+// The `nat` table. Programs such as kube-proxy write to it, but the learner can only list it.
 import { parseRange, type PacketFilter } from '../../cluster/kernel/index.ts';
 import { formatHead, formatRow, type ListStyle, type Row } from './format.ts';
 
 const builtIn = ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING'];
 
-/** Replacements that turn an `iptables-save` line into `-L` wording, applied in order. */
+/** Replacements, applied in order, that convert an `iptables-save` rule to the `-L` format. */
 const wordings: readonly (readonly [RegExp, string])[] = [
   [/^-A \S+| -[sdpj] \S+/g, ''],
   [/-m comment --comment "(.*)"/, '/* $1 */'],

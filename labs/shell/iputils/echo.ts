@@ -36,7 +36,7 @@ export function sendEcho(
   network.noteSent(netns, target, 'icmp/echo request', there);
 }
 
-/** A node is one routing hop for its pods' traffic to other hosts. */
+/** Counts the routing hops. Between hosts, each end that is a pod adds one hop for its node. */
 function countRouters(from: NetworkNamespace, to: NetworkNamespace): number {
   if (from.host === to.host) return 0;
   return [from, to].filter((end) => end !== end.host.netns).length;

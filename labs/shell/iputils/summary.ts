@@ -1,11 +1,10 @@
-/** Packet counts and round-trip times. */
 export interface PingStats {
   sent: number;
   errors: number;
   readonly timesUs: number[];
 }
 
-/** Formats milliseconds to three digits, with at most three decimals: `0.412`, `12.3`, `120`. */
+/** Formats a duration in milliseconds, with fewer decimals as it grows: `0.412`, `12.3`, `120`. */
 export function formatTime(us: number): string {
   const places = us >= 100_000 ? 0 : us >= 10_000 ? 1 : us >= 1_000 ? 2 : 3;
   return (Math.floor(us) / 1_000).toFixed(places);

@@ -6,8 +6,8 @@ const names = ['emerg', 'alert', 'crit', 'err', 'warning', 'notice', 'info', 'de
 type Rule = readonly [priority: string, message: RegExp];
 
 /**
- * The priorities of systemd's own messages; the first match wins. They are looked up here so that
- * the table only loads with journalctl.
+ * Assigns priorities to systemd's own messages. The first matching rule wins. The rules live here
+ * rather than in systemd so that they're only downloaded with journalctl.
  *
  * Source: systemd 252, src/core/job.c, service.c and unit.c
  */
@@ -15,7 +15,7 @@ const systemdRules: readonly Rule[] = [
   ['err', /^Failed to start |^Reload failed for |: Failed to load environment files| Refusing\.$/],
   ['notice', /process exited, code=exited|: Killing process |^System is |^Shutting down/],
   ['warning', /process exited, |: Failed (with result|to run) | timed out\. |repeated too quickly/],
-  // A problem with a line of a unit file.
+  // Matches `/path:line: …`, which reports a problem in a unit file.
   ['warning', /^\/\S+:\d+: /],
 ];
 

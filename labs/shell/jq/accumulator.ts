@@ -4,7 +4,10 @@ import { add } from './operators.ts';
 import type { Outcome } from './outcome.ts';
 import { isObject, type Json } from './value.ts';
 
-/** A running sum. An array or object is copied once and then grows in place, in linear time. */
+/**
+ * A running sum. An array or object is copied only on the first addition and then modified in
+ * place, so adding many items takes linear time.
+ */
 export class Accumulator {
   value: Json = null;
   #isOwned = false;
@@ -16,7 +19,10 @@ export class Accumulator {
     return error;
   }
 
-  /** The item must not contain the sum itself. Returns the error, if any. */
+  /**
+   * Adds an item to the sum and returns any error. The item must not refer to the sum, which may be
+   * modified in place.
+   */
   add(item: Json): Json | undefined {
     const sum = this.value;
     charge(0.25);

@@ -10,7 +10,7 @@ export const assignments: ReadonlySet<string> = new Set([
 ]);
 
 export type Run = (filter: Filter, value: Json) => Outcome;
-/** Computes a value's replacement. Producing no output deletes the value. */
+/** Computes the replacement for a value. If it produces no output, the value is deleted. */
 type Change = (value: Json) => Outcome;
 
 /** Evaluates `.a = 1`, `.a |= length`, `.a += 1` and so on. Source: jq manual, Assignment */

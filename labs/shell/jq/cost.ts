@@ -1,7 +1,10 @@
 import { charge, COST, limitCount, limitLength } from '../../cluster/kernel/index.ts';
 import type { Json } from './value.ts';
 
-/** Counts the work of building or scanning the top level of a value, and checks its size. */
+/**
+ * Charges the CPU cost of building or scanning a value, and enforces the size limit. Nested values
+ * aren't counted.
+ */
 export function chargeValue(value: Json): void {
   if (typeof value === 'string') {
     limitLength(value.length);

@@ -109,7 +109,10 @@ function runOther(
   }
 }
 
-/** Lookups are often called in a loop on one large value, and must stay cheap. */
+/**
+ * True if a function's CPU cost should grow with the size of its input. Simple lookups are exempt,
+ * because loops often call them repeatedly on one large value.
+ */
 function scansInput(name: string, input: Json): boolean {
   if (name === 'length') return !Array.isArray(input);
   return name !== 'has' && name !== 'select' && name !== 'type';

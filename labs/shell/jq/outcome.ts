@@ -17,7 +17,7 @@ export function one(value: Json): Outcome {
   return { values: [value] };
 }
 
-/** Like `one`, but also charges for allocating the value. */
+/** Like `one`, but also charges the CPU cost of allocating the value. */
 export function allocated(value: Json): Outcome {
   chargeValue(value);
   return one(value);

@@ -1,7 +1,6 @@
 import { charge, COST, limitDepth } from '../../cluster/kernel/index.ts';
 import type { Json } from './value.ts';
 
-/** A parsed value or a parse error. */
 export type Read = { readonly value: Json } | { readonly error: string };
 
 /**
@@ -91,7 +90,10 @@ interface Scan {
   isEscaped: boolean;
 }
 
-/** Continues scanning a string, array or object. Returns its end, if that is in this text. */
+/**
+ * Continues scanning a string, array or object. Returns its end offset, or undefined if it doesn't
+ * end within `text`.
+ */
 function findEnd(text: string, scan: Scan): number | undefined {
   for (let at = 0; at < text.length; at++) {
     const char = text[at]!;

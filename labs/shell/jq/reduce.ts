@@ -11,7 +11,10 @@ export function reduceStep(step: Filter, state: Accumulator, run: Run): Json | u
   return addend === undefined ? state.replace(run(step, state.value)) : state.add(addend);
 }
 
-/** What a step like `. + x` or `.[key] = x` adds to the state. Such steps need not copy it. */
+/**
+ * If a step only adds to the state, like `. + x` or `.[key] = x`, returns the value to add. This
+ * lets `reduce` update its state in place instead of copying it.
+ */
 function addendOf(step: Filter, state: Json, run: Run): Json | undefined {
   if (step.kind !== 'binary') return undefined;
   const { left, right, sign } = step;
@@ -32,7 +35,7 @@ function onlyValue({ error, values }: Outcome): Json | undefined {
   return error === undefined && values.length === 1 ? values[0] : undefined;
 }
 
-/** False only if no output of the filter can be, or refer to, its whole input. */
+/** True if the filter's output might include its whole input. Returns true when unsure. */
 function mayContainInput(filter: Filter): boolean {
   charge(COST.scan);
   switch (filter.kind) {

@@ -3,12 +3,12 @@ import { evaluate, type Scope } from './evaluate.ts';
 import type { Filter } from './syntax.ts';
 import type { Json } from './value.ts';
 
-/** Takes one output of a filter. Returns the error that stops the filter, if any. */
+/** Receives one output of a filter. It can stop the filter by returning an error. */
 type Emit = (value: Json) => Task<Json | undefined>;
 
 /**
  * Runs a filter's outermost pipeline one value at a time, so it can be interrupted between values.
- * Each stage is still evaluated in one operation. Returns the filter's error, if any.
+ * A single stage can't be interrupted. Returns the filter's error, if any.
  */
 export function* streamFilter(
   filter: Filter,

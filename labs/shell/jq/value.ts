@@ -60,7 +60,6 @@ export function sortedKeys(object: JsonObject): string[] {
   return keys.sort();
 }
 
-/** Output formatting options. */
 export interface Style {
   /** One level of indentation, or '' for compact output. */
   readonly indent: string;

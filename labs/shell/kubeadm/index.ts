@@ -1,10 +1,12 @@
 /*
  * kubeadm: an ordinary program that writes files, runs systemctl and calls the API.
  *
- * A command line is parsed (cli/) into a configuration (config/), checked (preflight/) and carried
- * out by a command (commands/) as a list of phases (phases/), which reach the API server and etcd
- * through cluster/. generate/ turns a configuration into certificates, kubeconfigs, manifests and
- * API objects. It has no side effects, so prebuilt clusters get their files from it too.
+ * cli/ parses the command line, config/ builds the configuration, and preflight/ checks the host.
+ * Each command in commands/ then runs a list of phases from phases/, which reach the API server and
+ * etcd through cluster/.
+ *
+ * generate/ turns a configuration into certificates, kubeconfigs, manifests and API objects. It has
+ * no side effects, so prebuilt clusters also use it to create their files.
  *
  * Source: k8s.io/kubernetes cmd/kubeadm/app; recordings of kubeadm 1.34.3
  */

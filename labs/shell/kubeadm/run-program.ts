@@ -9,7 +9,7 @@ export interface ProgramResult {
   readonly error?: string;
 }
 
-/** Runs another program of the host to completion, as Go's `exec.Command` does. */
+/** Runs a program on the same host and waits for it to exit, like Go's `exec.Command`. */
 export function* runProgram(process: Process, ...argv: string[]): Task<ProgramResult> {
   const { cwd, env, group } = process;
   const program = processEnvironmentOf(process).findProgram(argv[0]!, cwd, env['PATH'])?.program;

@@ -32,7 +32,10 @@ import { formatHelp, formatOptions } from './cli/help.ts';
 import { RECORD_WARNING } from './objects/record.ts';
 import { Session } from './client/session.ts';
 
-/** A flat charge for the API server's work on a typical command, since that work isn't metered. */
+/**
+ * The simulated CPU cost of every command, in work units. It stands in for the API server's share
+ * of the work, which isn't measured.
+ */
 const START_WORK = 500;
 
 export const kubectl: Program = function* (process, argv, env) {
@@ -79,7 +82,7 @@ function* printFailure(process: Process, session: Session, failed: Failure): Tas
   if (failed.message !== '') yield* process.warn(`${failed.message}\n`);
 }
 
-/** Finds the command that the leading arguments name. Flags may appear between them. */
+/** Finds the subcommand named by the first arguments, skipping any flags between them. */
 function findCommand(
   commands: readonly Command[],
   argv: readonly string[],
@@ -128,7 +131,8 @@ function* explain(
     return 0;
   }
   if (!isKnown(name)) {
-    // kubectl looks for a plugin of that name first. Source: pkg/cmd `HandlePluginCommand`
+    // Real kubectl treats an unknown command as a plugin name.
+    // Source: pkg/cmd `HandlePluginCommand`
     yield* process.warn(
       line[0]!.startsWith('-')
         ? `Error: flags cannot be placed before plugin name: ${line[0]}\n`

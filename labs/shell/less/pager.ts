@@ -16,7 +16,10 @@ export class Pager {
   readonly #size: () => WindowSize;
   readonly #options: PagerOptions;
   readonly #lines: string[] = [];
-  /** Screen rows, each with the index of its line. Lines wrap at the width they arrived with. */
+  /**
+   * The screen rows, each with the index of its source line. Lines are wrapped once, as they are
+   * read, and aren't rewrapped after a resize.
+   */
   readonly #rows: { readonly line: number; readonly text: string }[] = [];
   #partial = '';
   #isComplete = false;

@@ -78,7 +78,7 @@ function search(process: Process, word: string): string | undefined {
   return lines.length === 0 ? undefined : lines.join('');
 }
 
-/** A page exists only if its program is installed: an etcd-only host has none for `kubectl`. */
+/** Only installed programs have man pages. For example, an etcd-only host has no `man kubectl`. */
 function isInstalled(process: Process, name: string): boolean {
   return processEnvironmentOf(process).findProgram(name, '/') !== undefined;
 }

@@ -3,7 +3,7 @@ import { reversed } from '../full-screen.ts';
 /** A shortcut and its label, as shown in the two help lines at the bottom. */
 export type Hint = readonly [key: string, what: string];
 
-/** Each consecutive pair forms one column. */
+/** The shortcuts shown while editing. Every two consecutive entries form one column. */
 export const editHints: readonly Hint[] = [
   ['^G', 'Help'],
   ['^X', 'Exit'],

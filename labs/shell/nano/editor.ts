@@ -43,7 +43,7 @@ export class NanoEditor {
     this.#name = name;
   }
 
-  /** Runs until the user exits. */
+  /** Runs the editor until the user exits. The cursor starts on `line`, counting from 1. */
   *run(line: number): Task<void> {
     this.#load();
     this.#buffer.moveTo(line - 1, 0);

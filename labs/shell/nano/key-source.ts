@@ -13,7 +13,7 @@ export class KeySource {
     this.#terminal = terminal;
   }
 
-  /** Removes and returns unread input, which belongs to the shell. */
+  /** Removes and returns any unread input, so that it can be handed back to the shell. */
   get rest(): string {
     return this.#reader.takeRest();
   }

@@ -7,7 +7,6 @@ const TAB = 8;
 /** The parts of a buffer needed to render it. */
 export type ViewSource = Pick<TextBuffer, 'column' | 'current' | 'line' | 'lines'>;
 
-/** The visible lines and the cursor's screen position. */
 export interface View {
   readonly lines: readonly string[];
   readonly row: number;
@@ -41,7 +40,10 @@ function startOf(cursor: number, columns: number): number {
   return Math.floor((cursor - TAB) / step) * step;
 }
 
-/** Only lines with more characters than this cost work to draw, so ordinary editing is free. */
+/**
+ * Drawing a line only counts as CPU work if it has more characters than this, so ordinary editing
+ * takes no simulated time.
+ */
 const LONG_LINE = 65_536;
 
 /** Expands tabs to spaces and shows control characters as `^X`. */

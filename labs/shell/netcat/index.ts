@@ -145,7 +145,7 @@ function* talk(process: Process, connection: Connection, closesAtEnd: boolean): 
   sending.cancel();
 }
 
-/** The most unread messages. It stands in for TCP flow control when the receiver stops reading. */
+/** The sender pauses while more than this many messages are unread, imitating TCP flow control. */
 const BACKLOG_MAX = 256;
 
 function* send(process: Process, connection: Connection, closesAtEnd: boolean): Task<void> {

@@ -1,4 +1,4 @@
-/* Runs one program: hands it events one at a time, and carries out its requests. */
+/* Runs one sandboxed program: delivers events to it one at a time, and handles its requests. */
 import {
   Channel,
   COST,
@@ -20,7 +20,10 @@ import type { Modules } from './modules.ts';
 import { formatLastCalls, formatUncaught } from './report.ts';
 import { LimitReached, type MakeSandbox, type Sandbox } from './sandbox.ts';
 
-/** Only the prelude sends these, but they're untrusted, since the program can tamper with it. */
+/**
+ * A request from the prelude (guest/index.ts) inside the sandbox. Treat it as untrusted, because
+ * the learner's program can tamper with the prelude.
+ */
 type Request =
   | { op: 'write'; descriptor: number; text: string }
   | { op: 'timer'; id: number; delayMs: number }
@@ -39,9 +42,9 @@ class Exit extends Error {
 }
 
 const INBOX_CAPACITY = 64;
-/** A wait shorter than this doesn't count as a pause. */
+/** A timer shorter than this doesn't count as a pause, so it counts towards `SPINS_MAX`. */
 const PAUSE_US = 5 * MILLISECOND;
-/** What the simulator spends on answering a request, so that a flood of them is slowed down. */
+/** The CPU cost of one `fetch` in work units. It slows down a program that floods the network. */
 const REQUEST_WORK = 1_000;
 const START_WORK = 5_000;
 const SIGNALS: readonly Signal[] = ['SIGINT', 'SIGTERM', 'SIGHUP'];
@@ -65,7 +68,10 @@ export class EventLoop {
     this.#fetcher = new Fetcher(process, env);
   }
 
-  /** Returns the exit status. Once this ends or is cancelled, nothing refers to the sandbox. */
+  /**
+   * Runs the program and returns its exit status. No reference to the sandbox is kept after this
+   * task finishes or is cancelled.
+   */
   *run(makeSandbox: MakeSandbox, argv: readonly string[]): Task<number> {
     const { cwd, host, kernel, pid, random } = this.#process;
     const isSeed = (saved: string): boolean => /^\d{1,10}$/.test(saved);
@@ -107,7 +113,10 @@ export class EventLoop {
     });
   }
 
-  /** Ends only by an exception: the prelude asks to exit when it has nothing left to wait for. */
+  /**
+   * The main loop, which only ends by throwing. That includes a normal exit, which the prelude
+   * requests once the program has nothing left to wait for.
+   */
   *#serve(sandbox: Sandbox): Task<never> {
     for (let spins = 0; ;) {
       const idleSinceUs = this.#process.nowUs;
@@ -198,7 +207,10 @@ export class EventLoop {
   }
 }
 
-/** A trace then credits the program's work to the event that woke it, not to `node` being typed. */
+/**
+ * Starts a thread with no `cause`. Traces then attribute the program's actions to the event that
+ * woke it, rather than to the `node` command that started it.
+ */
 export function startThread(process: Process, task: Task<unknown>): Thread {
   const thread = process.go(task);
   thread.cause = undefined;

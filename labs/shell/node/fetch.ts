@@ -14,7 +14,7 @@ export interface FetchRequest {
   readonly body?: string;
 }
 
-/** One piece of a response, or why there will be no more. */
+/** One chunk of a response, or the error that ended it. */
 export type Progress =
   | { readonly status?: number; readonly headers?: Headers; data?: string; isEnd: boolean }
   | { readonly error: string };
@@ -60,7 +60,10 @@ export class Fetcher {
     this.#api?.close();
   }
 
-  /** Acts as `kubectl proxy` would, which answers with a 500 if it can't reach the API server. */
+  /**
+   * Sends a request to the API server on behalf of the program, as `kubectl proxy` would. Like the
+   * proxy, it responds with a 500 if the API server is unreachable.
+   */
   *#openApi(
     { body, headers, method }: FetchRequest,
     { path }: ParsedUrl,

@@ -1,9 +1,10 @@
 /*
- * `node`: runs the reader's TypeScript or JavaScript as a process of the lab.
+ * `node`: runs the learner's TypeScript or JavaScript as a simulated process.
  *
- * It isn't Node.js. Sucrase strips the types (`modules.ts`) and a sandboxed engine, which the host
- * hands in, runs the result. `guest/` defines the globals inside the sandbox. They can only make
- * requests to `event-loop.ts`, which answers with virtual time and the simulated network.
+ * It isn't real Node.js. Sucrase strips the types (`modules.ts`), and the result runs in a
+ * sandboxed JavaScript engine supplied by labs/host. `guest/` defines the globals inside the
+ * sandbox. Their only access to the outside is through requests to `event-loop.ts`, which uses the
+ * simulated clock and network.
  *
  * Left out: Node's built-in modules, packages, CommonJS, standard input and the REPL.
  *
@@ -31,11 +32,11 @@ Options:
   -h, --help         show this text
 `;
 
-/** Older versions of Node.js need these to run TypeScript. */
+/** Flags that are accepted but ignored, such as those that older Node.js needs for TypeScript. */
 const IGNORED = /^--(experimental-(strip|transform)-types|no-warnings|watch-preserve-output)$/;
 
 interface Invocation {
-  /** The file as it was typed. */
+  /** The file name as the user typed it. */
   readonly file: string;
   readonly code?: string;
   readonly args: readonly string[];

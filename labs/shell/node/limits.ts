@@ -2,10 +2,13 @@
 import { LimitError, MIB } from '../../cluster/kernel/index.ts';
 import { MEMORY_MAX, type Limit } from './sandbox.ts';
 
-/** The engine burns about this much fuel in a microsecond. */
+/** Fuel is the sandbox's measure of execution. The engine uses about this much per microsecond. */
 export const FUEL_PER_WORK = 100;
 
-/** A turn is one callback with all its promise jobs. It can't be paused, so it has to be short. */
+/**
+ * The CPU limit for one turn of the event loop: a callback and all its promise jobs. A turn can't
+ * be paused, so it must be short.
+ */
 export const TURN_WORK_MAX = 500_000;
 export const TURN_WRITES_MAX = 10_000;
 export const TURN_OUTPUT_MAX = 4 * MIB;
@@ -13,7 +16,7 @@ export const TURN_OUTPUT_MAX = 4 * MIB;
 export const TIMERS_MAX = 10_000;
 export const REQUESTS_MAX = 500;
 
-/** Turns in a row without a real pause between them. */
+/** The maximum number of consecutive event loop turns without a pause between them. */
 export const SPINS_MAX = 5_000;
 
 export function describeLimit(limit: Limit): string {

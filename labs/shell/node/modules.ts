@@ -18,10 +18,13 @@ import {
 } from '../../cluster/machine/index.ts';
 import type { ImportFailure } from './sandbox.ts';
 
-/** In characters, across all of a program's files. Stripping types can't be paused or metered. */
+/**
+ * The size limit for all of a program's files together, in characters. It's needed because type
+ * stripping can't be paused, and its CPU cost isn't counted.
+ */
 const SOURCE_MAX = MIB;
 
-/** An editor empties a file before it writes it. */
+/** How long to wait after a file changes, because an editor truncates a file before writing it. */
 const SETTLE_US = 200 * MILLISECOND;
 
 const AVAILABLE =
@@ -32,13 +35,13 @@ export class Modules {
   readonly entry: string;
   readonly #files: FileSystem;
   readonly #code: string | undefined;
-  /** Each file that was asked for, as it was then. */
+  /** The contents of each file when the program loaded it, or undefined if it didn't exist. */
   readonly #read = new Map<string, string | undefined>();
   readonly #hasRead = new Condition();
   readonly #importers = new Map<string, { parent: string; specifier: string }>();
   #size = 0;
 
-  /** `code` stands in for the entry file's contents. */
+  /** @param code - if given, runs instead of the entry file's contents */
   constructor(process: Process, entry: string, code?: string) {
     this.#files = machineOf(process).files;
     this.entry = entry;
@@ -73,7 +76,7 @@ export class Modules {
     return /\.m?js$/.test(path) ? source : stripTypes(source, path);
   }
 
-  /** A line of a file as the program loaded it, counting from 1. */
+  /** Returns one line of a file, as it was when the program loaded it. Lines start at 1. */
   lineOf(path: string, line: number): string | undefined {
     return this.#linesOf(path)?.[line - 1];
   }
@@ -87,7 +90,7 @@ export class Modules {
     return index === -1 ? '' : `    at ${parent}:${index + 1}\n`;
   }
 
-  /** Returns once a file that the program has loaded has different contents. */
+  /** Waits until any file that the program has loaded is modified. */
   *changed(): Task<void> {
     const files = this.#files;
     while ([...this.#read].every(([path, text]) => files.read(path) === text)) {
@@ -108,7 +111,7 @@ function clean(text: string): string {
   return text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
 }
 
-/** Keeps every line where it was. Unused imports stay, as they do in Node.js. */
+/** Removes TypeScript syntax, preserving line numbers. Unused imports are kept, as in Node.js. */
 function stripTypes(source: string, path: string): string | ImportFailure {
   try {
     return transform(source, {

@@ -1,4 +1,4 @@
-/* Turns an uncaught error into the text that the reader sees. */
+/* Formats an uncaught error for display to the learner. */
 import type { Modules } from './modules.ts';
 
 const FRAME = /^ +at (?:.* \()?(\/.*?):(\d+)(?::\d+)?\)?$/;
@@ -22,7 +22,10 @@ export function formatUncaught(text: string, modules: Modules): string {
   return `${formatPlace(place)}${error.trimEnd()}\n${advice ? `\n${advice}\n` : ''}`;
 }
 
-/** The engine only notes a position at each call, so this is near the loop, not always in it. */
+/**
+ * Formats the stack of a program that was stopped by a limit. The engine only records a position at
+ * function calls, so for an infinite loop the position may be just before the loop.
+ */
 export function formatLastCalls(frames: string): string {
   const lines = frames.replace(/<anonymous> \((.*)\)/g, '$1').split('\n');
   const own = lines.filter((line) => FRAME.test(line));
@@ -35,7 +38,10 @@ interface Place {
   readonly source: string;
 }
 
-/** Prefers the reader's own file, since a mistake there often surfaces inside an import. */
+/**
+ * Picks the stack frame whose source line to show. Prefers the learner's own file, because a
+ * mistake there often causes an error inside an imported module.
+ */
 function findPlace(error: string, modules: Modules): Place | undefined {
   const places = error.split('\n').flatMap((frame) => {
     const [, path = '', line = ''] = FRAME.exec(frame) ?? [];

@@ -1,13 +1,13 @@
-/* What `node` needs from a JavaScript engine. The host supplies one: see labs/host/quickjs/. */
+/* The interface between `node` and a JavaScript engine. labs/host/quickjs/ implements it. */
 import { MIB } from '../../cluster/kernel/index.ts';
 
 /** In bytes, for one program including the engine itself. */
 export const MEMORY_MAX = 64 * MIB;
 
-/** An engine that holds one program. Only JSON text passes in and out. */
+/** A JavaScript engine instance that runs one program. Only JSON text passes in and out. */
 export interface Sandbox {
   readonly memoryBytes: number;
-  /** The fuel used by the last `run`, even if it threw. */
+  /** How much fuel (the engine's measure of execution) the last `run` used, even if it threw. */
   readonly fuelUsed: number;
   /**
    * Passes an event to the prelude, then runs promise jobs until none are left.
@@ -18,16 +18,19 @@ export interface Sandbox {
 }
 
 export interface SandboxHost {
-  /** A function expression. It's called with `call`, and returns the function that takes events. */
+  /**
+   * The source of a function that sets up the sandbox. The engine passes it `call`, and it returns
+   * the handler for events.
+   */
   readonly prelude: string;
   nowMs(): number;
   call(request: string): string;
-  /** The name under which an import is loaded and cached. */
+  /** Resolves an import specifier to the name used to load and cache the module. */
   resolve(specifier: string, parent: string): string;
   load(name: string): string | ImportFailure;
 }
 
-/** Thrown inside the program, by the `import` that failed. */
+/** An error for a failed `import` to throw inside the program. */
 export interface ImportFailure {
   readonly name: 'Error' | 'SyntaxError';
   readonly message: string;
@@ -38,7 +41,7 @@ export type MakeSandbox = (host: SandboxHost) => Sandbox;
 
 export type Limit = 'fuel' | 'memory' | 'stack' | 'output' | 'timers' | 'requests' | 'spinning';
 
-/** Ends the program. It can't catch this. */
+/** Thrown when a program exceeds a limit. The program itself can't catch it, so it always exits. */
 export class LimitReached extends Error {
   readonly limit: Limit;
   /** The program's own stack trace, if it's known. */

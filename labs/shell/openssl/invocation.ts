@@ -5,13 +5,13 @@ import { resolvePath, processEnvironmentOf } from '../../cluster/machine/index.t
 import { readAll } from '../coreutils/input.ts';
 import { errorText, openFile } from '../open.ts';
 
-/** An exit status, or a message for stderr, which means status 1. */
+/** Either an exit status, or an error message to print before exiting with status 1. */
 export type Outcome = number | string;
 
 export interface Subcommand {
   /** Space-separated names of the options without a value. */
   readonly switches: string;
-  /** Likewise for options that take a value. */
+  /** Space-separated names of the options that take a value. */
   readonly values: string;
   /** Options whose value must be an integer. */
   readonly numbers?: string;
@@ -23,7 +23,7 @@ export interface Subcommand {
 export class Invocation {
   readonly process: Process;
   readonly name: string;
-  /** In the order given, which is the order in which `x509` prints. */
+  /** Kept in command-line order, because `x509` prints its fields in that order. */
   readonly options: [name: string, value: string][] = [];
   readonly operands: string[] = [];
 
@@ -32,7 +32,7 @@ export class Invocation {
     this.name = name;
   }
 
-  /** Returns the usage error, if there is one. */
+  /** Parses the command line into this object. Returns an error message if it's invalid. */
   parse(words: readonly string[], command: Subcommand): string | undefined {
     const usage = (why: string): string =>
       `${this.name}: ${why}\n${this.name}: Use -help for summary.`;
@@ -78,7 +78,7 @@ export class Invocation {
     return { text: yield* readAll(stream, process) };
   }
 
-  /** `what` names the object in error messages, such as `CA private key`. */
+  /** Reads and decodes a PEM file. `what` names it in error messages, such as `CA private key`. */
   *load<T extends object>(
     name: string | undefined,
     what: string,
@@ -102,7 +102,9 @@ export class Invocation {
     return this.load(name, what, decode);
   }
 
-  /** Writes to the file that an option names, or to stdout. A new secret file gets mode 0600. */
+  /**
+   * Writes to the file named by `option`, or to stdout. With `isSecret`, a new file gets mode 0600.
+   */
   *write(text: string, { option = 'out', isSecret = false } = {}): Task<Outcome> {
     const { process } = this;
     const name = this.value(option) ?? '-';

@@ -56,7 +56,7 @@ function* newKey(call: Invocation): Task<PrivateKey | string> {
   return key;
 }
 
-/** Reads `-subj /CN=kim/O=dev`. Kubernetes uses only these two attributes. */
+/** Parses `-subj /CN=kim/O=dev`. Only CN and O are supported, since Kubernetes uses no others. */
 function* parseSubject(call: Invocation): Task<Subject | string> {
   const text = call.value('subj');
   if (text === undefined) return 'req: prompts are not part of this lab; add -subj /CN=NAME';

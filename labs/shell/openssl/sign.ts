@@ -11,7 +11,7 @@ export const NO_EXTENSIONS: Extensions = { sans: [], usages: [], isAuthority: fa
 
 const usageNames = { serverAuth: 'server auth', clientAuth: 'client auth' } as const;
 
-/** Reads `name = value` lines, as `-addext` and a simple `-extfile` have them. */
+/** Parses the `name = value` lines from `-addext` or a simple `-extfile`. */
 export function parseExtensions(lines: readonly string[]): Partial<Extensions> | string {
   let found: Partial<Extensions> = {};
   for (const line of lines) {
@@ -32,7 +32,7 @@ export function parseExtensions(lines: readonly string[]): Partial<Extensions> |
   return found;
 }
 
-/** Issues a certificate that is valid from now for `-days`. */
+/** Issues a certificate that is valid from now, for the number of days given by `-days`. */
 export function sign(
   call: Invocation,
   { subject, keyId }: CertificateRequest,

@@ -62,7 +62,7 @@ function* signRequest(call: Invocation): Task<Certificate | string> {
   if ('error' in read) return `Can't open "${name}" for reading, ${read.error}`;
   const extensions = parseExtensions(read.text.split('\n'));
   if (typeof extensions === 'string') return extensions;
-  // Like the real program, it drops the requested SANs unless told to copy them.
+  // Like real openssl, drop the requested SANs unless `-copy_extensions` asks to keep them.
   const sans = call.value('copy_extensions')?.startsWith('copy') ? request.sans : [];
   return sign(call, request, issuer, { ...NO_EXTENSIONS, sans, ...extensions });
 }

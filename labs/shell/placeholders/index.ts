@@ -1,7 +1,9 @@
 /**
- * `placeholders`: the lab's own command for running unknown images as placeholders. The page's
- * offer and the `--placeholders` flag both type it, so it's recorded like any other command.
- * It only flips a switch: the kubelet does the rest, in cluster/kubelet/placeholder.
+ * `placeholders`: a lab-only command that lets unknown images run as placeholder containers.
+ *
+ * The web page and the `--placeholders` flag both enable the feature by typing this command, so
+ * it's saved with the session like any other. The command only changes a setting. The kubelet
+ * implements the feature, in cluster/kubelet/placeholder.
  */
 import type { Program } from '../../cluster/kernel/index.ts';
 import { placeholdersOf } from '../../cluster/machine/index.ts';

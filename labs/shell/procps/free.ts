@@ -5,8 +5,8 @@ const shifts: Readonly<Record<string, number>> = { bytes: 0, kibi: 10, mebi: 20,
 const COLUMNS = ['total', 'used', 'free', 'shared', 'buff/cache', 'available'];
 
 /**
- * Shows the host's memory even in a container, because the real one reads /proc/meminfo, which
- * ignores limits. There is no page cache, so all available memory is free.
+ * Reports the host's memory even inside a container, because real `free` reads /proc/meminfo, which
+ * ignores container limits. The page cache isn't modelled, so available memory equals free memory.
  */
 export const free = makeTool(
   {
@@ -36,7 +36,7 @@ function formatRow(label: string, cells: readonly string[]): string {
   return `${label.padEnd(8)}${cells.map((cell) => cell.padStart(12)).join('')}\n`;
 }
 
-/** The most precise form that fits in five columns: `0B`, `412Mi`, `3.8Gi`. */
+/** Formats a size as precisely as possible in five characters: `0B`, `412Mi`, `3.8Gi`. */
 function formatHuman(bytes: number): string {
   if (bytes < 1_000) return `${bytes}B`;
   const forms = ['Ki', 'Mi', 'Gi'].flatMap((unit, index) => {

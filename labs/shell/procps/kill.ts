@@ -78,8 +78,8 @@ function takeSignal(words: string[]): string {
 }
 
 /**
- * The processes that a PID selects, as in kill(2). A negative one is a process group, 0 is the
- * caller's group, and -1 is every process except PID 1 and the caller.
+ * Resolves a PID to processes as kill(2) does. 0 means the caller's process group, and -1 means
+ * every process except PID 1 and the caller. Any other negative number is a process group ID.
  */
 export function targetsOf(process: Process, pid: number): Process[] {
   const { processes } = processEnvironmentOf(process);

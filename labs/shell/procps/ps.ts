@@ -28,7 +28,6 @@ Usage:
 For more details see ps(1).
 `;
 
-/** The parsed command line. */
 interface Request {
   names: readonly string[];
   /** Custom headers from `-o`, as in `pid=NUMBER`. */

@@ -120,7 +120,7 @@ function* end(process: Process, child: Process, signal: Signal, limits: Limits):
     member.signal(signal);
     member.signal('SIGCONT');
   }
-  // The real `timeout` is in the process group that it signals, so SIGKILL kills it too.
+  // Real `timeout` belongs to the process group that it signals, so its own SIGKILL kills it too.
   if (signal === 'SIGKILL') process.signal(signal);
 }
 

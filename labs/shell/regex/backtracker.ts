@@ -1,10 +1,12 @@
 import { limitSavedStates, type StepBudget } from './limits.ts';
 import type { Lookaround, Reference, RegexProgram } from './program.ts';
 
-/** A failed match, or a slot that has no position. */
+/** Marks a failed match, or a capture slot that hasn't been set. */
 const NONE = -1;
 
-/** Most searches end sooner than this, and never allocate the table of visited states. */
+/**
+ * The table of visited states is only allocated after this many steps. Most searches end sooner.
+ */
 const MEMOIZE_AFTER_STEPS = 1_000;
 const VISITED_BYTES_MAX = 16 * 1024 * 1024;
 
@@ -20,7 +22,10 @@ export class Backtracker {
   readonly #isUnicode: boolean;
   readonly #budget: StepBudget;
   readonly #slots: number[];
-  /** Pairs: an instruction and position to retry, or `~slot` and the value to restore. */
+  /**
+   * The backtracking stack, as a flat list of pairs. A pair is either an instruction and the
+   * position to retry it at, or `~slot` and the value to restore to that slot.
+   */
   readonly #stack: number[] = [];
   readonly #visitedBytes: number;
   readonly #memoizeAt: number;
@@ -71,7 +76,8 @@ export class Backtracker {
           break;
         case 'split':
           limitSavedStates(stack.length / 2);
-          // Inside a look-around, an earlier visit may have succeeded.
+          // Don't skip revisited states inside a look-around, where the earlier visit may have
+          // matched.
           if (!look && this.#revisits(step.id, at)) at = NONE;
           else stack.push(step.second, at);
           break;

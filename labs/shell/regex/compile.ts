@@ -14,8 +14,10 @@ const CACHED_MAX = 64;
 const CACHED_SIZE_MAX = 2_000;
 
 /**
- * awk, jq and shell loops compile the same pattern for every input. Each command line has its own
- * cache: a miss costs work, so a shared cache would make one lab's timing depend on another's.
+ * Caches compiled patterns, because awk, jq and shell loops compile the same one for every input.
+ *
+ * Each command line gets its own cache. A cache miss costs simulated CPU time, so with a shared
+ * cache one lab's timing would depend on what another lab had run.
  */
 const caches = new WeakMap<object, Map<string, Regex>>();
 

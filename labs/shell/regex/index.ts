@@ -1,10 +1,11 @@
 /**
- * Regular expressions for patterns that a reader supplies. JavaScript's own engine can take
- * exponential time and can't be interrupted, so no program runs a reader's pattern on it.
+ * Regular expressions for patterns that the learner supplies. These never run on JavaScript's own
+ * engine, which can take exponential time and can't be interrupted.
  *
- * Patterns have JavaScript's syntax and semantics; posix.ts translates the POSIX dialects. They
- * run on RE2 (re2.ts), which takes linear time. What RE2 can't express, such as back-references
- * and look-arounds, runs on a backtracker that counts its steps and stops at a fixed limit.
+ * Patterns have JavaScript's syntax and semantics; posix.ts translates the POSIX dialects. Most run
+ * on RE2 (re2.ts), which takes linear time. Patterns that RE2 doesn't support, such as
+ * back-references and look-arounds, run on a backtracking engine that stops after a fixed number of
+ * steps.
  *
  * Everything but this file is loaded on demand: a program calls `loadRegexEngine` before it
  * compiles its first pattern.

@@ -8,7 +8,7 @@ const STEPS_MAX = 10_000_000;
 /** Extra steps allowed per character, so that a simple pattern can scan a very long line. */
 const STEPS_PER_CHARACTER = 32;
 
-/** Bounds the backtracker's memory, which a long line's step budget does not. */
+/** Limits the backtracker's memory. On a long line, the step budget alone would allow too much. */
 const SAVED_STATES_MAX = 10_000_000;
 
 const TOO_COMPLEX = 'regular expression too complex';

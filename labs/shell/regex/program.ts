@@ -31,7 +31,7 @@ export type Instruction =
   | Reference
   | Lookaround
   | { readonly op: 'character' | 'anchor'; readonly test: RegExp; readonly next: number }
-  /** `advanced` fails if the position is still the one saved in the slot. */
+  /** `advanced` fails unless the match has moved on from the position saved in `slot`. */
   | { readonly op: 'save' | 'clear' | 'advanced'; readonly slot: number; readonly next: number }
   | { readonly op: 'match' };
 
@@ -42,7 +42,7 @@ export class RegexProgram {
   readonly instructions: Instruction[] = [{ op: 'match' }];
   readonly start: number;
   readonly names: Syntax['names'];
-  /** The number of syntax nodes, with counted repeats written out. */
+  /** The number of syntax nodes after expanding counted repeats such as `a{3}`. */
   size = 0;
   slotCount: number;
   splitCount = 0;

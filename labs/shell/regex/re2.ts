@@ -15,7 +15,7 @@ const SPACES =
 /** The cost of compiling a pattern, in work units. */
 const COMPILE_WORK = 100;
 
-/** Escapes that mean the same in both dialects. */
+/** Escapes that mean the same in RE2 and JavaScript. */
 const SHARED_ESCAPE = /^\\(?:[dDwWfnrtv!-/:-@[-`{-~]|x..)$/;
 
 /** Compiles a pattern with RE2. Returns undefined if it needs the backtracker. */
@@ -23,7 +23,7 @@ export function compileLinear({ names, root }: Syntax): LinearSearch | undefined
   let compiled: RE2JS;
   try {
     const source = format(root);
-    // A Unicode property expands to hundreds of ranges.
+    // Each Unicode property costs extra to compile, because it expands to hundreds of ranges.
     charge(source.length + source.split('\\p').length * COMPILE_WORK);
     compiled = RE2JS.compile(source);
   } catch (error) {
@@ -44,7 +44,7 @@ function format(node: RegexNode): string {
     case 'character':
       return node.flags.includes('i') ? `(?i:${formatCharacter(node)})` : formatCharacter(node);
     case 'anchor':
-      // The dialects disagree on which characters end a line.
+      // In multiline mode, RE2 and JavaScript disagree on which characters end a line.
       if (node.flags.includes('m')) throw new Unsupported();
       return node.source;
     case 'sequence':

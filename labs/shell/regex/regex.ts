@@ -19,7 +19,7 @@ const LINEAR_SIZE_MAX = 1_000;
  * RE2 can't be stopped midway, and each search may read to the end of the text. So very long texts
  * and long series of matches go to the backtracker, whose steps are counted.
  */
-/** Measured in syntax nodes times characters. */
+/** The largest search that RE2 may run, measured as syntax nodes times characters of text. */
 const LINEAR_STEPS_MAX = 10_000_000;
 const LINEAR_SEARCHES_MAX = 4;
 
@@ -68,7 +68,10 @@ export class Regex {
     return { index: spans[0]!, text: groups[0]!, groups };
   }
 
-  /** The searches share a budget: each is linear, but together they can be quadratic. */
+  /**
+   * Yields every match. All the searches share one step budget, because together they can take
+   * quadratic time even though each is linear.
+   */
   *findAll(text: string): Generator<Match, void> {
     const budget = new StepBudget(text.length);
     for (let from = 0; from <= text.length;) {
@@ -115,7 +118,7 @@ export class Regex {
       size * length <= LINEAR_STEPS_MAX &&
       budget.searches++ < LINEAR_SEARCHES_MAX
     ) {
-      // An estimate of the states that are active at each character.
+      // Estimate RE2's cost from the number of states that are active at each character.
       charge(length * (1 + splitCount + size / 8) * STEP_WORK);
       return this.#linear(text, from);
     }

@@ -3,8 +3,8 @@
  *
  *     echo "show stat" | socat stdio /run/haproxy/admin.sock
  *
- * It sends one line from stdin and prints the response. That is enough, because the lab's programs
- * close such a connection after one response.
+ * It sends only one line from stdin and prints the response, because the lab's servers close a Unix
+ * socket connection after one response anyway.
  *
  * Not modelled: options, and addresses other than `stdio` and a socket path.
  *

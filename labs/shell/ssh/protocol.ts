@@ -11,8 +11,9 @@ export const SSH_PORT = 22;
 export const SSH_VERSION = 'SSH-2.0-OpenSSH_9.2p1 Debian-2+deb12u3';
 
 /**
- * The flow control window: the most unacknowledged characters in one direction. It's OpenSSH's
- * `CHAN_SES_WINDOW_DEFAULT`.
+ * The flow control window: how many unacknowledged characters may be in flight in each direction.
+ *
+ * Source: OpenSSH's `CHAN_SES_WINDOW_DEFAULT`
  */
 const WINDOW = 2_097_152;
 
@@ -114,7 +115,7 @@ export class ReceiveBuffer {
     this.#texts.close();
   }
 
-  /** Writes buffered text until the outlet is closed. Run it in its own thread. */
+  /** Passes buffered text to `write` until `close` is called. Run this in its own thread. */
   *run(write: (text: string) => Task<unknown>): Task<void> {
     for (;;) {
       const text = yield* this.#texts.take();

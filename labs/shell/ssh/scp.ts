@@ -53,7 +53,7 @@ function parseLocation(word: string): Location {
   return host === undefined ? { host, path: word } : { host, path: path || '.' };
 }
 
-/** A remote source may be a pattern, which its host expands. */
+/** Copies every file that matches `from`. In a remote path, the remote host expands `*` and `?`. */
 function* copyMatches(tool: Tool, from: Location, to: Location, isFolder: boolean): Task<number> {
   const pattern = from.host ? shellPath(from).replace(/[*?]/g, "'$&'") : shellPath(from);
   const listing = yield* run(tool, from, `ls -d -- ${pattern}`);

@@ -67,9 +67,13 @@ function fork(process: Process, connection: Connection, account: CpuAccount): vo
     parent: process,
   });
   connection.handTo(child);
-  // Sessions share an account, or a loop around ssh would get a new allowance every time.
+  // All sessions share one CPU account. Otherwise a loop that runs ssh would get a fresh CPU
+  // allowance on every iteration.
   child.account = account;
 }
 
-/** Separate from the client, because hosts need sshd at boot, before other programs load. */
+/**
+ * Exported separately from the ssh client, because hosts start sshd at boot, before the other
+ * programs have loaded.
+ */
 export const sshdPrograms: ReadonlyMap<string, Program> = new Map([['/usr/sbin/sshd', sshd]]);

@@ -1,7 +1,7 @@
 /**
- * `systemctl edit`: opens a unit's override.conf, or with `--full` a copy of the whole unit file,
- * in an editor, and then reloads systemd. Unlike the real one, it edits multiple units one at a
- * time.
+ * `systemctl edit`: opens a unit's override.conf in an editor, and then reloads systemd. With
+ * `--full`, it opens a copy of the whole unit file instead. Unlike real systemctl, it opens
+ * multiple units one at a time.
  *
  * Source: systemd 252, src/systemctl/systemctl-edit.c
  */
@@ -63,7 +63,10 @@ function* editUnit(request: Request, unit: string): Task<string | undefined> {
   }
 }
 
-/** The drop-in between two markers, followed by the unit's other files as comments. */
+/**
+ * Builds the text to edit: the drop-in between two marker lines, followed by the unit's other files
+ * as comments.
+ */
 function formatDropIn(path: string, sources: readonly { path: string; text: string }[]): string {
   const own = sources.find((source) => source.path === path)?.text ?? '';
   const others = sources

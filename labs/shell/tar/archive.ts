@@ -7,7 +7,10 @@ const BLOCK = 512;
 /** GNU tar pads an archive to a multiple of this record size. */
 const RECORD = 20 * BLOCK;
 
-/** In bytes. A longer name is stored in a separate entry before the file's own. */
+/**
+ * The maximum name length in a header, in bytes. A longer name goes in an extra entry that precedes
+ * the file.
+ */
 const NAME_MAX = 100;
 
 /** A file or directory in an archive. */

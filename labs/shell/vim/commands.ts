@@ -17,7 +17,6 @@ export interface EditorContext {
   repeat(): void;
 }
 
-/** The most recent search. */
 export interface LastSearch {
   pattern: string;
   isBack: boolean;

@@ -112,7 +112,10 @@ export class VimEditor {
     text.moveTo(text.line, text.column - 1);
   }
 
-  /** In normal mode Vim puts pasted text after the cursor, or before it in the first column. */
+  /**
+   * Handles a terminal paste in normal mode. Like Vim, it inserts the text after the cursor, or
+   * before the cursor if that is in the first column.
+   */
   *#paste(): Task<void> {
     const text = this.#text;
     let pasted = '';

@@ -3,7 +3,10 @@ import { indentOf, type Position, type VimText } from './text.ts';
 
 /** The destination of a cursor motion. */
 export interface Motion extends Position {
-  /** Whether an operator covers whole lines or includes the last character. Exclusive if unset. */
+  /**
+   * How much text an operator covers: whole lines, or up to and including the destination
+   * character. If unset, it stops just before that character.
+   */
   readonly kind?: 'lines' | 'inclusive';
 }
 

@@ -63,7 +63,7 @@ export class VimText {
   beginChange(): void {
     this.#undoStack.push(this.#snapshot());
     charge(this.lines.length * COST.copy);
-    // Each undo step copies the buffer, so a huge one gets fewer steps.
+    // Each snapshot copies the whole buffer, so keep fewer snapshots of a large file.
     const fitting = Math.ceil((2 * STRING_MAX) / (lengthOf(this.lines) + 8 * this.lines.length));
     while (this.#undoStack.length > Math.min(UNDO_MAX, fitting)) this.#undoStack.shift();
     this.#redoStack = [];

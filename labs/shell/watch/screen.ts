@@ -9,7 +9,7 @@ export interface WatchStyle {
   readonly hasMarks: boolean;
 }
 
-/** The lines that one run shows: the title, and as much of the output as fits. */
+/** Lays out one screen: the title, followed by as much of the command's output as fits. */
 export function drawRun(
   process: Process,
   style: WatchStyle,

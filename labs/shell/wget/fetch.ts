@@ -9,7 +9,7 @@ import type { ParsedUrl } from '../curl/connect.ts';
 
 export interface FetchFailure {
   readonly exitCode: number;
-  /** Whether wget tries again. */
+  /** True if wget should retry the request. */
   readonly isTransient?: boolean;
 }
 
@@ -26,7 +26,7 @@ export function* log(tool: Tool, text: string): Task<void> {
   if (!tool.has('quiet')) yield* tool.process.warn(text);
 }
 
-/** Sends one request. A failure has been logged when it is returned. */
+/** Sends one request. Failures are logged here, so the caller doesn't need to print them. */
 export function* fetch(tool: Tool, place: ParsedUrl): Task<HttpResponse | FetchFailure> {
   const { host, port } = place;
   const isAddress = /^[\d.]+$/.test(host);

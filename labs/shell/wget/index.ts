@@ -82,7 +82,7 @@ function* download(tool: Tool, given: string): Task<number> {
   return SERVER_ERROR;
 }
 
-/** Waits a second longer after each try, up to ten. */
+/** The delay between attempts grows by one second each time, up to ten seconds. */
 function* fetchWithRetries(
   tool: Tool,
   url: string,
@@ -123,7 +123,7 @@ function* save(tool: Tool, { path }: ParsedUrl, { body, headers }: HttpResponse)
   return 0;
 }
 
-/** An existing file is kept, and the download gets a number: `index.html.1`. */
+/** Picks a name for the download. If it's taken, appends a number, as in `index.html.1`. */
 function unusedName(tool: Tool, path: string): string {
   const base = path.split('/').at(-1) || 'index.html';
   let name = base;

@@ -92,7 +92,7 @@ export const source: Builtin = function* (shell, argv) {
   return yield* sourceFile(shell, path, words);
 };
 
-/** Runs a file's commands in this shell. */
+/** Runs a file's commands in the current shell rather than in a subshell. */
 export function* sourceFile(
   shell: Shell,
   path: string,

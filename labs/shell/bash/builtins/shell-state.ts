@@ -61,7 +61,7 @@ export const history: Builtin = function* (shell, argv) {
   return 0;
 };
 
-/** Unlike bash's `help`, only lists the builtins' names and has no help text. */
+/** Only lists the names of the builtins. Real bash also has a help text for each. */
 export const help: Builtin = function* (shell, argv) {
   const [, name] = argv;
   if (name !== undefined && !shell.builtins.has(name)) {

@@ -6,7 +6,7 @@ import type { Builtin } from './builtin.ts';
 const binaryOperators = /^(=|==|!=|<|>|-eq|-ne|-lt|-le|-gt|-ge|-nt|-ot|-ef)$/;
 
 /**
- * Evaluates the arguments of `[ … ]`. As POSIX specifies, their count decides how they're parsed.
+ * Evaluates the arguments of `[ … ]`. As POSIX specifies, parsing depends on how many there are.
  */
 class Expression {
   readonly #shell: Shell;

@@ -7,7 +7,7 @@ import type { AuthorityName } from '../generate/certificates.ts';
 import { isExternallyManaged } from './external-ca.ts';
 import { managedCertificates, pathOf, readCertificate } from './managed.ts';
 
-/** One row, with the fields of `-o json`. */
+/** One row of `kubeadm certs check-expiration`. The field names match its `-o json` output. */
 interface Expiration {
   readonly name: string;
   readonly expirationDate: string | null;

@@ -5,8 +5,8 @@ import { baseNameOf, type AuthorityName } from '../generate/certificates.ts';
 import { pathOf, readCertificate } from './managed.ts';
 
 /**
- * For each CA: its display name, and the certificates it must have signed, with their display
- * names.
+ * Maps each CA to its name in error messages and to the certificates that it must have signed. Each
+ * certificate is also mapped to its name in error messages.
  */
 const expected: Readonly<Record<AuthorityName, [string, Readonly<Record<string, string>>]>> = {
   ca: ['CA', { apiserver: 'API server', 'apiserver-kubelet-client': 'API server kubelet client' }],
@@ -23,8 +23,10 @@ const expected: Readonly<Record<AuthorityName, [string, Readonly<Record<string, 
 };
 
 /**
- * True if the node has a CA's certificate but not its key. Returns an error if such an external CA
- * should have signed a certificate that is missing or invalid.
+ * True if a CA is external, meaning that the node has its certificate but not its key.
+ *
+ * Returns an error if the CA's certificate can't be loaded, or if the CA is external and one of the
+ * certificates it should have signed is missing or invalid.
  *
  * Source: cmd/kubeadm/app/phases/certs/certs.go `UsingExternalCA`
  */

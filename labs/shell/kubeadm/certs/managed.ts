@@ -15,7 +15,7 @@ import { loadCertificate } from '../phases/certs.ts';
 
 /** A certificate that kubeadm renews. The kubelet rotates its own, and CAs are never renewed. */
 export interface ManagedCertificate {
-  /** `etcd-server`, or the name of the kubeconfig that embeds it: `admin.conf`. */
+  /** A certificate name such as `etcd-server`, or a kubeconfig name such as `admin.conf`. */
   readonly name: string;
   readonly longName: string;
   readonly authority: AuthorityName;

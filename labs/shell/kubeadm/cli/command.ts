@@ -12,13 +12,12 @@ export class KubeadmError {
     this.code = code;
   }
 
-  /** Adds context in front, as Go's `errors.Wrap` does. */
+  /** Returns a new error with `context` as a prefix, like Go's `errors.Wrap`. */
   wrap(context: string): KubeadmError {
     return new KubeadmError(`${context}: ${this.message}`, this.code);
   }
 }
 
-/** The state of one kubeadm invocation. */
 export interface Context {
   readonly process: Process;
   readonly machine: Machine;

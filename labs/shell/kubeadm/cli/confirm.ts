@@ -2,7 +2,11 @@ import type { Task } from '../../../cluster/kernel/index.ts';
 import { LineReader } from '../../line-reader.ts';
 import { KubeadmError, type Context } from './command.ts';
 
-/** Asks before an action such as `reset`. Source: cmd/util `InteractivelyConfirmAction` */
+/**
+ * Asks the user to confirm an action such as `reset`, and returns an error unless they agree.
+ *
+ * Source: cmd/util `InteractivelyConfirmAction`
+ */
 export function* confirm({ process }: Context, action: string): Task<KubeadmError | undefined> {
   yield* process.print(`[${action}] Are you sure you want to proceed? [y/N]: `);
   const answer = yield* new LineReader(process).next();

@@ -10,7 +10,7 @@ const ALLOWED_WITH_CONFIG = [
 
 const UNSIMULATED = ['dry-run', 'feature-gates', 'kubeconfig-dir', 'patches', 'rootfs'];
 
-/** A flag's value if it was given and isn't empty. */
+/** The flag's last value, or undefined if the flag is missing or empty. */
 export function givenFlag({ flags }: Context, name: string): string | undefined {
   return flags.all.get(name)?.at(-1) || undefined;
 }
@@ -19,7 +19,10 @@ export function isFlagSet({ flags }: Context, name: string): boolean {
   return parseBool(flags.values.get(name) ?? '') === true;
 }
 
-/** The comma-separated values of every occurrence, or undefined if the flag wasn't given. */
+/**
+ * Collects the values of a flag that can be repeated or comma-separated. Returns undefined if the
+ * flag wasn't given.
+ */
 export function listFlag({ flags }: Context, name: string): string[] | undefined {
   return flags.all.get(name)?.flatMap((value) => value.split(',').filter(Boolean));
 }
@@ -33,7 +36,10 @@ export function checkMixedFlags(context: Context): KubeadmError | undefined {
   return new KubeadmError(`can not mix '--config' with arguments [${mixed.join(' ')}]`);
 }
 
-/** Refuses flags that would change what the command does, rather than ignoring them. */
+/**
+ * Rejects flags that the lab doesn't simulate. Ignoring them would make the command do something
+ * other than what the user asked for.
+ */
 export function checkSimulatedFlags(context: Context): KubeadmError | undefined {
   const name = UNSIMULATED.find((one) => (givenFlag(context, one) ?? 'false') !== 'false');
   return name === undefined ? undefined : notSimulated(`--${name}`);

@@ -2,7 +2,6 @@ import type { Flag } from '../../../cluster/flags/index.ts';
 import { formatUsage, helpFlag } from '../../cobra.ts';
 import type { Command } from './command.ts';
 
-/** A command and its position in the command tree. */
 export interface CommandWithPath {
   readonly command: Command;
   /** For example, `kubeadm config print`. */

@@ -16,9 +16,9 @@ export interface Phase<Data> {
   /** The workflow flags that `phase NAME` accepts. Defaults to the parent phase's. */
   readonly flags?: readonly string[];
   readonly phases?: readonly Phase<Data>[];
-  /** The description of a subcommand `all`, which runs every one of `phases`. */
+  /** If set, adds an `all` subcommand that runs every nested phase. The value is its help text. */
   readonly all?: string;
-  /** Runs with the workflow, but isn't listed and has no subcommand. */
+  /** A hidden phase runs as part of the workflow, but has no help entry and no subcommand. */
   readonly isHidden?: true;
   readonly run?: (data: Data) => Task<KubeadmError | undefined>;
 }
@@ -29,7 +29,7 @@ export interface Workflow<Data> extends Omit<Command, 'commands' | 'run'> {
   readonly phases: readonly Phase<Data>[];
   /** Builds the data that the phases share. `isWhole` is false when running `phase NAME`. */
   readonly prepare: (context: Context, isWhole: boolean) => Task<Data | KubeadmError>;
-  /** The configuration file's `skipPhases`, which `--skip-phases` overrides. */
+  /** Returns `skipPhases` from the configuration file. `--skip-phases` takes precedence. */
   readonly skipped?: (data: Data) => readonly string[] | undefined;
   /** Runs after the whole workflow has succeeded. */
   readonly finish?: (data: Data) => Task<void>;
@@ -40,7 +40,7 @@ type Entry<Data> = readonly [path: string, phase: Phase<Data>];
 
 const skipFlag = flag('skip-phases', 'strings', '', 'List of phases to be skipped');
 
-/** The command for a workflow, with `--skip-phases` and the `phase` subcommands. */
+/** Builds the command that runs a workflow, adding `--skip-phases` and the `phase` subcommands. */
 export function workflowCommand<Data>(workflow: Workflow<Data>): Command {
   const { name, short, long = short, usage = name, flags = [], phaseFlags = [] } = workflow;
   const commands = phaseCommands(workflow, workflow.phases, '', [...flags, ...phaseFlags]);

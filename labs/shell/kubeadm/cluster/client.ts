@@ -55,7 +55,7 @@ export function toError(failed: Status | RestError): KubeadmError {
   return new KubeadmError(failureText(failed));
 }
 
-/** Repeats a call until it succeeds or the time is up, and then returns its last error. */
+/** Retries a call until it succeeds. On timeout, returns the last attempt's error. */
 export function* withRetry<T>(
   client: RestClient,
   call: () => Task<Result<T>>,
@@ -87,7 +87,7 @@ export function* createOrUpdate<T extends KubeObject>(
   return result instanceof KubeadmError ? result.wrap(`unable to create ${object.kind}`) : result;
 }
 
-/** Creates or updates each object of a manifest from ../generate/. */
+/** Creates or updates every object in a multi-document YAML manifest. */
 export function* applyManifest(client: RestClient, text: string): Task<KubeadmError | undefined> {
   for (const object of parseManifest(text)) {
     const result = yield* createOrUpdate(client, object);

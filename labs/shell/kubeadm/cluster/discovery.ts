@@ -1,6 +1,6 @@
 /*
- * How a joining node comes to trust the API server: the token's signature on the public
- * cluster-info ConfigMap, and the hash of the CA's public key.
+ * Token-based discovery. Before a joining node trusts the API server, it checks the token's
+ * signature on the public cluster-info ConfigMap and the hash of the CA's public key.
  *
  * Source: cmd/kubeadm/app/discovery/token/token.go, util/pubkeypin
  */
@@ -55,8 +55,8 @@ export function* discover(
         `none of the public keys "${hashes.join(':')}" are pinned`,
     );
   }
-  // Anyone can serve a copy of cluster-info, so also verify the server's certificate against this
-  // CA.
+  // Anyone can serve a copy of cluster-info. So fetch it again, this time verifying the server's
+  // certificate against the CA from the first response.
   const secure = new RestClient(process, { ...config, authorities, isInsecure: false });
   const verified = yield* fetchClusterInfo(secure, discovery);
   if (verified instanceof KubeadmError) return verified;
@@ -82,7 +82,10 @@ function checkPin(pin: string): string | undefined {
   return isHex ? undefined : `invalid hash "${pin}", could not decode SHA-256 from hex`;
 }
 
-/** Waits for the signature too, since the bootstrap signer adds it after the token is created. */
+/**
+ * Fetches the cluster-info ConfigMap, retrying until it has a signature for this token. The
+ * bootstrap signer only adds the signature some time after the token is created.
+ */
 function* fetchClusterInfo(
   client: RestClient,
   { token, timeoutUs }: TokenDiscovery,

@@ -22,7 +22,10 @@ const RETRY_INTERVAL_US = 500 * MILLISECOND;
 const RETRY_TIMEOUT_US = 2 * MINUTE;
 const CLIENT_URLS = 'kubeadm.kubernetes.io/etcd.advertise-client-urls';
 
-/** Finds a stacked etcd cluster through its mirror pods, and then asks it for its members. */
+/**
+ * Connects to a stacked etcd cluster. The initial endpoints come from etcd's mirror pods, and are
+ * then replaced with those in etcd's own member list.
+ */
 export function* connectToEtcd(
   { process, machine }: Context,
   client: RestClient,
@@ -48,7 +51,7 @@ export function* connectToEtcd(
   return (yield* cluster.sync())?.wrap('error syncing endpoints with etcd') ?? cluster;
 }
 
-/** Every call is retried until the timeout, and changes are safe to repeat. */
+/** kubeadm's etcd client. It retries every call until the timeout, so changes are idempotent. */
 export class EtcdCluster {
   readonly #process: Process;
   readonly #tls: Credentials;
@@ -62,7 +65,7 @@ export class EtcdCluster {
     this.#tls = tls;
   }
 
-  /** Switches to the client URLs of the voting members. */
+  /** Replaces this client's endpoints with the client URLs of the voting members. */
   *sync(): Task<KubeadmError | undefined> {
     const members = yield* this.listMembers();
     if (members instanceof KubeadmError) return members;
@@ -75,7 +78,10 @@ export class EtcdCluster {
     return reply instanceof KubeadmError ? reply : reply.members;
   }
 
-  /** Passes if most members are healthy, but first waits for each one that doesn't answer. */
+  /**
+   * Succeeds if a majority of members are healthy. An unreachable member is retried until the
+   * timeout, even if the others already form a majority.
+   */
   *checkHealth(): Task<KubeadmError | undefined> {
     const problems: string[] = [];
     for (const endpoint of this.#endpoints) {
@@ -90,7 +96,7 @@ export class EtcdCluster {
     return hasQuorum ? undefined : new KubeadmError(aggregate(problems)!);
   }
 
-  /** Returns all members. A member that already has this peer URL is taken to be the new one. */
+  /** Adds an etcd learner, unless a member already has this peer URL. Returns all members. */
   *addLearner(peerUrl: string): Task<readonly Member[] | KubeadmError> {
     const reply = yield* this.#retry(function* (client, options) {
       const list = yield* client.memberList(options);

@@ -21,7 +21,11 @@ const ENDPOINT_ANNOTATION = 'kubeadm.kubernetes.io/kube-apiserver.advertise-addr
 const NODE_USER_PREFIX = 'system:node:';
 const POLL_US = 500 * MILLISECOND;
 
-/** Fetches the ClusterConfiguration. With a `prefix`, first prints where it is being read from. */
+/**
+ * Fetches the ClusterConfiguration.
+ *
+ * @param prefix - starts the progress messages; if undefined, nothing is printed
+ */
 export function* fetchClusterConfiguration(
   context: Context,
   client: RestClient,
@@ -44,7 +48,7 @@ export function* fetchClusterConfiguration(
   return completeCluster(document, installedVersion(context.machine, 'kubeadm'));
 }
 
-/** The cluster's configuration with this node's name, taints and API endpoint. */
+/** Fetches the cluster's configuration, and adds this node's name, taints and API endpoint. */
 export function* fetchNodeConfiguration(
   context: Context,
   client: RestClient,
@@ -65,7 +69,7 @@ export function* fetchNodeConfiguration(
   return { cluster, localAPIEndpoint, nodeRegistration };
 }
 
-/** One value of a ConfigMap in `kube-system`, such as `kubelet` in `kubelet-config`. */
+/** Fetches one key of a ConfigMap in `kube-system`, such as `kubelet` in `kubelet-config`. */
 export function* fetchConfigMapKey(
   client: RestClient,
   name: string,
@@ -82,14 +86,17 @@ export function isControlPlaneNode({ machine }: Context): boolean {
   return machine.files.isFile(`${MANIFESTS_DIR}/kube-apiserver.yaml`);
 }
 
-/** The name in the kubelet's certificate, or else the hostname. */
+/** Reads the node name from the kubelet's client certificate, falling back to the hostname. */
 function nodeNameOf({ machine }: Context): string {
   const config = restConfigOf(machine, `${KUBERNETES_DIR}/kubelet.conf`, USER_AGENT);
   const user = typeof config === 'string' ? '' : (config.certificate?.subject.commonName ?? '');
   return user.startsWith(NODE_USER_PREFIX) ? user.slice(NODE_USER_PREFIX.length) : machine.name;
 }
 
-/** The mirror pod is briefly missing while the API server is replaced, so this waits for it. */
+/**
+ * Reads this node's API endpoint from the API server's mirror pod. Retries for up to a minute,
+ * because the mirror pod is briefly missing while the API server is being replaced.
+ */
 function* fetchApiEndpoint(client: RestClient, node: string): Task<ApiEndpoint | KubeadmError> {
   const deadlineUs = client.process.nowUs + MINUTE;
   const query = {

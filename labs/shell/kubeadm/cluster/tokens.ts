@@ -11,7 +11,7 @@ import { KubeadmError } from '../cli/command.ts';
 import { NODE_TOKEN_GROUP } from '../config/defaults.ts';
 
 export interface BootstrapToken {
-  /** `id.secret` */
+  /** In the form `id.secret`. */
   readonly token: string;
   readonly description?: string | undefined;
   /** 0 for a token that never expires. */

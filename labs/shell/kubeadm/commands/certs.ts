@@ -90,7 +90,7 @@ function* checkExpiration(context: Context): Task<KubeadmError | undefined> {
   return undefined;
 }
 
-/** Renews the certificate `only`, or all managed certificates if it's omitted. */
+/** Renews every managed certificate, or just one if `only` is given. */
 function* renew(context: Context, only?: ManagedCertificate): Task<KubeadmError | undefined> {
   const { process } = context;
   const cluster = yield* findConfiguration(context, 'renew');
@@ -114,8 +114,10 @@ function* renew(context: Context, only?: ManagedCertificate): Task<KubeadmError 
 }
 
 /**
- * Loads the configuration from `--config`, the cluster or the defaults, in that order, so that
- * renewal works while the API server is down. Prints nothing without a `prefix`.
+ * Loads the configuration from `--config`, or else from the cluster. Falls back to the defaults, so
+ * that renewal still works while the API server is down.
+ *
+ * @param prefix - starts the progress messages; if undefined, nothing is printed
  */
 function* findConfiguration(
   context: Context,

@@ -1,4 +1,4 @@
-/* `kubeadm config print`: each kind of configuration with its defaults, and some placeholders. */
+/* `kubeadm config print`: prints default configurations, with placeholders for some fields. */
 import { flag } from '../../../cluster/flags/index.ts';
 import { installedVersion, minorOf } from '../../../cluster/machine/index.ts';
 import { formatYaml } from '../../kubectl/printers/yaml.ts';

@@ -92,7 +92,7 @@ function* preflight({ context }: ResetData): Result {
   return undefined;
 }
 
-/** The data is deleted even if the member couldn't be removed from the etcd cluster. */
+/** Removes this node's etcd member. Its data is deleted even if the removal fails. */
 function* removeEtcdMember({ context, member }: ResetData): Result {
   const { machine, process } = context;
   let dataDir = member?.config.cluster.etcd.local?.dataDir;

@@ -45,7 +45,7 @@ export function* listTokens(
     } else if (format === 'yaml') {
       yield* process.print((at > 0 ? '---\n' : '') + formatYaml({ ...head, ...token }));
     } else {
-      // kubeadm aligns each row separately, so a short one doesn't line up with the others.
+      // Real kubeadm aligns each row separately, so the columns don't always line up.
       const row = formatRow(token, tokenExpiresAt(secret) - nowSeconds);
       yield* process.print(alignTabs((at > 0 ? '' : HEADER) + row, { minWidth: 10, padding: 3 }));
     }

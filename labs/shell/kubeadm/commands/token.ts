@@ -120,7 +120,10 @@ function withClient(
   };
 }
 
-/** The first that exists of $KUBECONFIG, ~/.kube/config and admin.conf. */
+/**
+ * Uses `--kubeconfig` if given. Otherwise tries $KUBECONFIG (by default ~/.kube/config), and falls
+ * back to admin.conf if that file doesn't exist.
+ */
 function findKubeconfig({ process: { cwd, env }, machine, flags }: Context): string {
   if (flags.changed.has('kubeconfig')) return resolvePath(cwd, flags.values.get('kubeconfig')!);
   const own = resolvePath(cwd, env['KUBECONFIG'] || `${env['HOME']}/.kube/config`);

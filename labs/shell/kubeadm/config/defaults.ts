@@ -57,7 +57,10 @@ export function controlPlaneEndpoint(config: NodeConfiguration): string {
   return `https://${endpoint}${port}`;
 }
 
-/** The `kubernetes` Service has the first address of the (validated) subnet, and DNS the tenth. */
+/**
+ * Returns an IP address from the Service subnet, which must already be validated. Offset 1 is the
+ * `kubernetes` Service, and offset 10 is the cluster DNS.
+ */
 export function serviceAddress({ networking }: ClusterConfiguration, offset: 1 | 10): string {
   return addressAt(parseRange(networking.serviceSubnet)!, offset);
 }

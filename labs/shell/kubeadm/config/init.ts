@@ -1,4 +1,6 @@
-/* The configuration of `kubeadm init`: a file or flags, with defaults filled in, and validated. */
+/*
+ * Builds the configuration for `kubeadm init` from a file or flags, then defaults and validates it.
+ */
 import { applyMergePatch, type Json } from '../../../cluster/api/index.ts';
 import { parseOneYaml } from '../../../cluster/encoding/yaml/yaml.ts';
 import type { Task } from '../../../cluster/kernel/index.ts';
@@ -104,7 +106,7 @@ export function completeCluster(
   };
 }
 
-/** Real kubeadm looks up labels such as `stable-1` at dl.k8s.io. */
+/** Resolves a label such as `stable-1` to a version locally. Real kubeadm asks dl.k8s.io. */
 function resolveVersion(label: string, own: string): string | KubeadmError {
   if (/^(stable|latest)(-1)?$/.test(label)) return own;
   const minor = /^(?:stable|latest)-(1\.\d+)$/.exec(label)?.[1];
@@ -150,6 +152,6 @@ function documentsFromFlags(context: Context): Documents {
       },
     },
   };
-  // The round trip drops the flags that weren't given, so that they don't hide the defaults.
+  // The JSON round trip drops undefined fields, which would otherwise overwrite the defaults.
   return JSON.parse(JSON.stringify(documents)) as Documents;
 }

@@ -76,7 +76,7 @@ export interface ClusterDocument extends Partial<
   readonly networking?: Partial<ClusterConfiguration['networking']>;
 }
 
-/** A file's documents as they were written, without defaults. */
+/** The documents in a `--config` file by kind, before defaults are applied. */
 export interface Documents {
   readonly InitConfiguration?: InitDocument;
   readonly ClusterConfiguration?: ClusterDocument;
@@ -87,7 +87,7 @@ export interface Documents {
 const KUBELET_API_VERSION = 'kubelet.config.k8s.io/v1beta1';
 const UNSIMULATED_KINDS = ['KubeProxyConfiguration', 'ResetConfiguration', 'UpgradeConfiguration'];
 
-/** Unknown fields are a warning, unless `isStrict`. */
+/** Reads a `--config` file. Unknown fields are errors if `isStrict`, and otherwise warnings. */
 export function* loadDocuments(
   context: Context,
   path: string,

@@ -126,7 +126,7 @@ const schemas: Readonly<Record<string, Readonly<Record<string, Shape>>>> = {
 };
 
 export interface Decoded {
-  /** The document's known fields, without nulls, `apiVersion` and `kind`. */
+  /** The document's known fields, except `apiVersion`, `kind` and any that are null. */
   readonly fields: JsonFields;
   readonly unknown: readonly string[];
   readonly unsimulated: readonly string[];

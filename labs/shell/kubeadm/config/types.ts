@@ -48,7 +48,7 @@ export interface ClusterConfiguration {
   readonly controllerManager: ControlPlaneComponent;
   readonly dns: { readonly disabled?: boolean };
   readonly encryptionAlgorithm: string;
-  /** Exactly one of the two is set. */
+  /** Exactly one of `local` and `external` is set. */
   readonly etcd: { readonly local?: LocalEtcd; readonly external?: ExternalEtcd };
   readonly imageRepository: string;
   readonly kind: 'ClusterConfiguration';

@@ -85,7 +85,10 @@ function checkSubnet(field: string, subnet: string): string[] {
   return unless(range.prefixLength <= 28, field, subnet, 'subnet is too small');
 }
 
-/** The lab's API server has a fixed Service range, so it would reject CoreDNS's address. */
+/**
+ * Only allows the default subnet. The lab's API server has a fixed Service range, and would reject
+ * a CoreDNS address from any other.
+ */
 function checkServiceSubnet(subnet: string): string[] {
   const field = 'networking.serviceSubnet';
   const errors = checkSubnet(field, subnet);

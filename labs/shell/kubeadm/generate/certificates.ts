@@ -11,10 +11,10 @@ import { SECOND } from '../../../cluster/kernel/index.ts';
 import { ADMINS_GROUP, serviceAddress } from '../config/defaults.ts';
 import type { ClusterConfiguration, NodeConfiguration } from '../config/types.ts';
 
-/** The inputs to signing that callers supply, so that this module has no side effects. */
+/** The clock and the source of random IDs. Callers pass them in to keep this module pure. */
 export interface SigningInputs {
   readonly nowSeconds: number;
-  /** Returns 16 hex digits for a new key or serial number. `label` says what they are for. */
+  /** Returns 16 hex digits for a new key or serial number. `label` identifies which one. */
   readonly newId: (label: string) => string;
 }
 
@@ -29,9 +29,9 @@ export type AuthorityName = 'ca' | 'front-proxy-ca' | 'etcd-ca';
 export type CertificateContent = Pick<Certificate, 'subject' | 'sans' | 'usages'>;
 
 export interface CertificateSpec extends CertificateContent {
-  /** As in `kubeadm init phase certs etcd-server`. */
+  /** The name of the certificate's `kubeadm init phase certs` subcommand, such as `etcd-server`. */
   readonly name: string;
-  /** The path below the certificates folder, without `.crt`: `etcd/server`. */
+  /** The path relative to the certificates directory, without `.crt`, such as `etcd/server`. */
   readonly baseName: string;
   /** The signing CA. Omitted if this certificate is itself a CA. */
   readonly authority?: AuthorityName;
@@ -50,7 +50,10 @@ export function baseNameOf(name: string): string {
   return name.replace(/^etcd-/, 'etcd/');
 }
 
-/** A control-plane node's certificates in kubeadm's order, each after its CA. */
+/**
+ * Lists a control-plane node's certificates in kubeadm's order, in which each CA precedes the
+ * certificates it signs.
+ */
 export function certificateSpecs(config: NodeConfiguration): CertificateSpec[] {
   const { local } = config.cluster.etcd;
   const node = subjectOf(config.nodeRegistration.name);
@@ -118,7 +121,12 @@ export function isAddress(name: string): boolean {
   return /^[\d.]+$|:/.test(name);
 }
 
-/** DNS names in order, then addresses as given. Source: `RemoveDuplicateAltNames` */
+/**
+ * Removes duplicate SANs. DNS names come first, sorted, followed by IP addresses in their original
+ * order.
+ *
+ * Source: `RemoveDuplicateAltNames`
+ */
 function sortNames(names: readonly string[]): string[] {
   const unique = [...new Set(names)];
   return [...unique.filter((name) => !isAddress(name)).sort(), ...unique.filter(isAddress)];

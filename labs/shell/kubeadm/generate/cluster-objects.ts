@@ -13,7 +13,7 @@ function configMap(name: string, namespace: string, data: Record<string, string>
   return formatYaml({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace }, data });
 }
 
-/** Gives the user of admin.conf its permissions. */
+/** Binds the `cluster-admin` role to the group that admin.conf's user belongs to. */
 export function adminBindingManifest(): string {
   return clusterRoleBinding(ADMINS_GROUP, 'cluster-admin', group(ADMINS_GROUP));
 }
@@ -26,7 +26,7 @@ export function kubeadmConfigManifest(cluster: ClusterConfiguration): string {
   );
 }
 
-/** `kubelet` is a KubeletConfiguration as text. */
+/** @param kubelet - a KubeletConfiguration as YAML */
 export function kubeletConfigManifest(kubelet: string): string {
   const object = 'configmaps/kubelet-config';
   return joinDocuments(
@@ -58,7 +58,10 @@ export function bootstrapRules(): Record<'getNodes' | 'postCsrs' | 'approve' | '
   };
 }
 
-/** The endpoint and the CA (as PEM), which a joining node reads before it has credentials. */
+/**
+ * The public cluster-info ConfigMap, which a joining node reads before it has credentials. It holds
+ * the server URL and the CA certificate (`authority`, as PEM).
+ */
 export function clusterInfoManifest(server: string, authority: string): string {
   const kubeconfig = formatYaml({
     apiVersion: 'v1',

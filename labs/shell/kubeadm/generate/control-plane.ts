@@ -171,7 +171,7 @@ function certificateMounts({ certificatesDir }: ClusterConfiguration): HostPathM
   return [hostMount('ca-certs', '/etc/ssl/certs'), hostMount('k8s-certs', certificatesDir)];
 }
 
-/** The folders of external etcd's certificates that no other mount covers. */
+/** Mounts the directories that hold external etcd's certificates, unless already mounted. */
 function externalEtcdMounts({ etcd, certificatesDir }: ClusterConfiguration): HostPathMount[] {
   const { caFile, certFile, keyFile } = etcd.external ?? {};
   const folders = [caFile, certFile, keyFile].flatMap((path) => (path ? [parentPath(path)] : []));

@@ -27,8 +27,10 @@ export function etcdTlsFlags(certificatesDir: string): Record<string, string> {
 }
 
 /**
- * The manifest of a local etcd member. It starts a new cluster alone, or joins `existing`, which
- * includes itself. The configuration must have `etcd.local`.
+ * Generates the static pod manifest for a local etcd member. Requires `etcd.local` to be set.
+ *
+ * @param existing - all members of the cluster to join, including this one. If omitted, the member
+ * starts a new cluster.
  */
 export function etcdManifest(config: NodeConfiguration, existing?: readonly EtcdMember[]): string {
   const { cluster, localAPIEndpoint, nodeRegistration } = config;

@@ -14,7 +14,10 @@ metadata:
   namespace: kube-system
 `;
 
-/** kube-proxy on every node. It uses the control plane endpoint, since Services depend on it. */
+/**
+ * The kube-proxy add-on. It connects to the control plane endpoint directly, because the
+ * `kubernetes` Service doesn't work until kube-proxy is running.
+ */
 export function kubeProxyManifest(config: NodeConfiguration): string {
   const account = { kind: 'ServiceAccount', name: 'kube-proxy', namespace: 'kube-system' } as const;
   return joinDocuments(

@@ -11,7 +11,10 @@ export interface KubeconfigSpec extends CertificateContent {
   readonly server: string;
 }
 
-/** A control-plane node's kubeconfigs in kubeadm's order. Components use the local API server. */
+/**
+ * Lists a control-plane node's kubeconfigs in kubeadm's order. Those for the node's components
+ * point at its own API server rather than at the control plane endpoint.
+ */
 export function kubeconfigSpecs(config: NodeConfiguration): KubeconfigSpec[] {
   const [shared, local] = [controlPlaneEndpoint(config), localEndpoint(config)];
   const node = `system:node:${config.nodeRegistration.name}`;

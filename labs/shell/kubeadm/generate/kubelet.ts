@@ -11,7 +11,7 @@ export const KUBELET_CERTIFICATE_PATH = '/var/lib/kubelet/pki/kubelet-client-cur
 export const KUBELET_UNIT_PATH = '/usr/lib/systemd/system/kubelet.service';
 export const KUBELET_DROP_IN_PATH = `${KUBELET_UNIT_PATH}.d/10-kubeadm.conf`;
 
-/** From the kubelet package. */
+/** The systemd unit that the kubelet package installs. */
 export const kubeletUnit = `[Unit]
 Description=kubelet: The Kubernetes Node Agent
 Documentation=https://kubernetes.io/docs/
@@ -28,7 +28,7 @@ RestartSec=10
 WantedBy=multi-user.target
 `;
 
-/** From the kubeadm package. */
+/** The systemd drop-in that the kubeadm package installs. */
 export const kubeletDropIn = `[Service]
 Environment="KUBELET_KUBECONFIG_ARGS=--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf \
 --kubeconfig=/etc/kubernetes/kubelet.conf"
@@ -42,7 +42,10 @@ ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELE
 $KUBELET_EXTRA_ARGS
 `;
 
-/** For a node's config.yaml, or without `criSocket` for the `kubelet-config` ConfigMap. */
+/**
+ * Generates a KubeletConfiguration. Pass `criSocket` for a node's config.yaml, and omit it for the
+ * cluster-wide `kubelet-config` ConfigMap.
+ */
 export function kubeletConfiguration(cluster: ClusterConfiguration, criSocket = ''): string {
   return kubeadmKubeletConfiguration({
     clientCaFile: `${cluster.certificatesDir}/ca.crt`,

@@ -12,7 +12,6 @@ export function group(name: string): RoleSubject {
   return { kind: 'Group', name };
 }
 
-/** Joins YAML documents into one manifest. */
 export function joinDocuments(...documents: readonly string[]): string {
   return documents.join('---\n');
 }

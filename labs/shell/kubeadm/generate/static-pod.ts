@@ -24,7 +24,7 @@ interface Probes {
 
 export type Flags = readonly Argument[];
 
-/** Default flags, without the undefined ones, replaced or extended by `extraArgs`. */
+/** Merges `extraArgs` over a component's default flags. Skips defaults that are undefined. */
 export function withExtraArgs(
   defaults: Readonly<Record<string, string | undefined>>,
   extra: Flags = [],

@@ -9,7 +9,7 @@ import type { NodeConfiguration } from '../config/types.ts';
 import { corednsManifest } from '../generate/coredns.ts';
 import { kubeProxyManifest } from '../generate/kube-proxy.ts';
 
-/** A CoreDNS that is already installed keeps its Corefile and its number of replicas. */
+/** Installs CoreDNS. If it's already installed, keeps its Corefile and replica count. */
 export function* applyCoredns(
   client: RestClient,
   { cluster }: NodeConfiguration,
@@ -28,7 +28,7 @@ export function* applyCoredns(
   return undefined;
 }
 
-/** An upgrade keeps the configuration that is in the cluster. */
+/** Installs kube-proxy. During an upgrade, keeps its existing configuration. */
 export function* applyKubeProxy(
   client: RestClient,
   config: NodeConfiguration,

@@ -17,8 +17,9 @@ import {
 } from '../generate/certificates.ts';
 
 /**
- * Labels of signing keys. Their IDs are saved for replay, because users paste CA hashes and signed
- * tokens into later commands.
+ * Matches the labels of the CA keys and the service account key. Their random IDs are saved with
+ * the session, because users paste CA hashes and signed tokens into later commands, and those must
+ * still be valid when the session is replayed.
  */
 const SIGNING_KEY = /^(?:kubernetes\/|front-proxy-ca\/|etcd-ca\/|service accounts$)/;
 
@@ -33,7 +34,7 @@ export function signingInputsOf({ process }: Context): SigningInputs {
   return { nowSeconds: wallSeconds(process), newId };
 }
 
-/** `base` is the path without `.crt`. */
+/** @param base - the certificate's path without `.crt` */
 export function loadCertificate({ machine }: Context, base: string): Certificate | KubeadmError {
   const path = `${base}.crt`;
   const missing = machine.files.check(path, 'file');
@@ -44,7 +45,7 @@ export function loadCertificate({ machine }: Context, base: string): Certificate
   return certificate ?? new KubeadmError(`couldn't load the certificate file ${path}: ${why}`);
 }
 
-/** Loads a CA for signing, so its private key must exist too. */
+/** Loads a CA in order to sign with it. Fails if its private key is missing. */
 export function loadAuthority(context: Context, base: string): Certificate | KubeadmError {
   const certificate = loadCertificate(context, base);
   if (certificate instanceof KubeadmError) return certificate.wrap('failed to load certificate');

@@ -16,7 +16,7 @@ export function* writeControlPlaneManifest(
   return writeManifest(context, name, controlPlaneManifest(name, config));
 }
 
-/** Creates the data directory too. `existing` is as for `etcdManifest`. */
+/** Writes etcd's manifest and creates its data directory. See `etcdManifest` for `existing`. */
 export function writeEtcdManifest(
   context: Context,
   config: NodeConfiguration,

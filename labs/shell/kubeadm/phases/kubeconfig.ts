@@ -11,7 +11,7 @@ import { issueCertificate } from '../generate/certificates.ts';
 import { formatKubeconfig, kubeconfigSpecs, type KubeconfigSpec } from '../generate/kubeconfigs.ts';
 import { signingInputsOf, loadAuthority, loadCertificate } from './certs.ts';
 
-/** Writes a kubeconfig such as `admin.conf`, or keeps one that trusts the same CA. */
+/** Creates a kubeconfig such as `admin.conf`. An existing file is kept if it has the same CA. */
 export function* ensureKubeconfig(
   context: Context,
   config: NodeConfiguration,

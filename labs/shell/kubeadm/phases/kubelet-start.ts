@@ -44,7 +44,7 @@ export function writeInstanceConfig(context: Context, node: NodeRegistration): R
   return write(context, 'configuration', KUBELET_INSTANCE_CONFIG_PATH, text);
 }
 
-/** `shared` is the cluster's KubeletConfiguration, to which this adds the node's CRI socket. */
+/** Writes config.yaml: the cluster's KubeletConfiguration (`shared`) plus the node's CRI socket. */
 export function* writeKubeletConfig(context: Context, shared: string, criSocket: string): Result {
   const patch = 'patch of type "application/strategic-merge-patch+json"';
   yield* context.process.print(`[patches] Applied ${patch} to target "kubeletconfiguration"\n`);

@@ -11,7 +11,7 @@ const ROLE = 'node-role.kubernetes.io/control-plane';
 const LABELS = [ROLE, 'node.kubernetes.io/exclude-from-external-load-balancers'];
 const DEFAULT_TAINTS: readonly Taint[] = [{ key: ROLE, effect: 'NoSchedule' }];
 
-/** Labels and taints the node, as soon as its kubelet has registered it. */
+/** Waits for the kubelet to register the node, then labels and taints it. */
 export function* markControlPlane(
   client: RestClient,
   { name, taints = DEFAULT_TAINTS }: NodeRegistration,

@@ -49,7 +49,8 @@ export function* uploadCerts(
   key: string,
 ): Task<KubeadmError | undefined> {
   yield* process.print(`[upload-certs] Storing the certificates in ${WHERE}\n`);
-  // The Secret belongs to a short-lived token, so it is garbage collected when that expires.
+  // Make a short-lived token the Secret's owner, so the Secret is garbage collected when the token
+  // expires.
   const description = 'Proxy for managing TTL for the kubeadm-certs secret';
   const token = generateToken(process);
   const proxy = { token, description, ttlUs: 2 * HOUR, usages: [], groups: [] };

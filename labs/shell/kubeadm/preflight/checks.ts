@@ -16,7 +16,7 @@ export interface Finding {
 
 const KUBELET_PORT = 10_250;
 
-/** Prints warnings and errors. Returns an error if one remains after the ignored checks. */
+/** Prints the findings, and fails if any is an error. Ignored checks only print a warning. */
 export function* reportFindings(
   context: Context,
   findings: readonly Finding[],

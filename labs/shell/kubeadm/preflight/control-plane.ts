@@ -16,7 +16,10 @@ export interface JoinPreflightOptions {
   readonly downloadsCerts: boolean;
 }
 
-/** The checks for a new control-plane node. A joining one has been through `checkNode` already. */
+/**
+ * Runs the preflight checks for a new control-plane node. Skips `checkNode` when joining, because
+ * `kubeadm join` has already run it.
+ */
 export function* checkControlPlane(
   context: Context,
   { cluster, localAPIEndpoint, nodeRegistration }: NodeConfiguration,

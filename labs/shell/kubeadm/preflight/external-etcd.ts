@@ -19,7 +19,10 @@ export function checkEtcdFiles({ machine }: Context, etcd: ExternalEtcd): Findin
     .map((path) => ({ check: 'ExternalEtcdClientCertificates', text: `${path} doesn't exist` }));
 }
 
-/** Every endpoint has to answer. The lab's only etcd version is one that kubeadm accepts. */
+/**
+ * Checks that every endpoint responds. The version needs no check, because the lab has only one
+ * etcd version and kubeadm supports it.
+ */
 export function* checkEtcdVersion(context: Context, etcd: ExternalEtcd): Task<Finding[]> {
   const credentials = loadCredentials(context, etcd);
   const error =

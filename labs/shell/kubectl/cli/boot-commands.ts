@@ -6,8 +6,9 @@ import { label, labelFlags } from '../commands/label.ts';
 import { viewLastApplied, viewLastAppliedFlags } from '../commands/apply/view-last-applied.ts';
 
 /**
- * The commands in the first download: those that set up every cluster, and `get`. A command's
- * subcommands must be listed with it, or their names would be read as its arguments.
+ * The commands that the browser downloads up front: `get`, and those needed to set up every
+ * cluster. When adding a command, add its subcommands too, or their names will be parsed as its
+ * arguments.
  */
 export const bootCommands: readonly Command[] = [
   { name: 'apply', flags: applyFlags, run: apply },

@@ -7,8 +7,8 @@ export function isUnsupported(name: string): boolean {
 }
 
 /**
- * Resolves the name or alias of a parent command to its full name: `create svc` gives `create
- * service`.
+ * Resolves a parent command's name or alias to its full name. For example, `create svc` becomes
+ * `create service`.
  */
 export function findParent(commands: readonly Command[], words: string): string | undefined {
   const child = commands.find(({ aliases = [], name }) =>

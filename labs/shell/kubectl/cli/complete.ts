@@ -42,11 +42,7 @@ function kindNamed(name: string): string | undefined {
   )?.kind;
 }
 
-/**
- * Tab completion for kubectl.
- *
- * Source: kubectl pkg/util/completion
- */
+/** Source: kubectl pkg/util/completion */
 export const completeKubectl: Completion = (words) => {
   const last = words.at(-1) ?? '';
   const { args, flags, open } = splitWords(words.slice(1, -1));

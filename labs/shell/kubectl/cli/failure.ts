@@ -32,8 +32,8 @@ export class Failure {
   }
 
   /**
-   * The text printed when this is one of several errors. Invalid objects get no per-field breakdown
-   * here.
+   * The text to print when this error is one of several. Unlike `message`, it doesn't list the
+   * fields of an invalid object on separate lines.
    */
   get listed(): string {
     if (this.status?.reason === 'Invalid') return `Error from server (Invalid): ${this.text}`;
@@ -41,7 +41,7 @@ export class Failure {
   }
 }
 
-/** Combines errors into one, a line each, without the `error:` prefix. */
+/** Combines errors into a single failure with one line per error and no `error:` prefix. */
 export function severalFailures(failures: readonly Failure[]): Failure | undefined {
   if (failures.length === 0) return undefined;
   const lines = failures.map(({ listed }) => listed).join('\n');
@@ -54,8 +54,8 @@ export function joinFailures(failures: readonly Failure[]): Failure | undefined 
 }
 
 /**
- * Combines errors from reading files with errors about the objects in them. If there are both,
- * multiple file errors collapse into one bracketed list.
+ * Combines errors from reading files with errors about the objects in those files. When both kinds
+ * are present, several file errors are shown on one line as `[a, b]`.
  */
 export function joinWithFiles(
   ofFiles: readonly Failure[],

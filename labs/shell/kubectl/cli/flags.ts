@@ -61,6 +61,5 @@ export const selectorFlags: readonly Flag[] = [
  */
 export const dryRunFlag: Flag = { ...text('dry-run', 'none'), implied: 'unchanged' };
 
-/** `--field-manager`, with `name` as its default. */
 export const managerFlag = (name: string): Flag => text('field-manager', name);
 export const validateFlag: Flag = { ...text('validate', 'strict'), implied: 'strict' };

@@ -1,7 +1,7 @@
 import type { Process } from '../../../cluster/kernel/index.ts';
 import { buildOf, machineOf, minorOf, packagedVersion } from '../../../cluster/machine/index.ts';
 
-/** The workstation's kubectl version: the release that the recordings were made with. */
+/** The kubectl version on the workstation. It's the release whose real output we recorded. */
 const downloaded = {
   buildDate: '2026-09-29T20:03:31Z',
   compiler: 'gc',

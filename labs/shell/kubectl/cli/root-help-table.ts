@@ -1,6 +1,7 @@
 /**
- * kubectl's top-level commands, with upstream's grouping and descriptions. Source: kubectl
- * pkg/cmd/cmd.go
+ * kubectl's top-level commands, with upstream's grouping and descriptions.
+ *
+ * Source: kubectl pkg/cmd/cmd.go
  */
 export const commandGroups: readonly (readonly [
   title: string,

@@ -242,8 +242,9 @@ const genericReasons: Readonly<Record<number, readonly [string, string]>> = {
 };
 
 /**
- * Builds a Status for an error response that has none. Source: api/errors
- * `NewGenericServerResponse`
+ * Builds a Status for an error response whose body isn't one.
+ *
+ * Source: api/errors `NewGenericServerResponse`
  */
 function genericStatus({ body, status }: HttpResponse): Status {
   const known = genericReasons[status];

@@ -7,7 +7,6 @@ import { machineOf, parentPath } from '../../../cluster/machine/index.ts';
 import type { Client } from './client.ts';
 import { Failure } from '../cli/failure.ts';
 
-/** An API resource, as reported by discovery. */
 export interface Resource {
   readonly group: string;
   readonly version: string;
@@ -49,8 +48,8 @@ const ACCEPT =
 const CACHE_TTL_US = 6 * HOUR;
 
 /**
- * Real kubectl's category expander, shortcut expander and REST mappers each attempt discovery in
- * turn.
+ * How many times discovery is tried. In real kubectl, the category expander, the shortcut expander
+ * and the REST mappers each try it in turn.
  */
 const ATTEMPTS = 4;
 

@@ -19,8 +19,8 @@ type Line = readonly [source: string, text: string];
 const BODY_MAX = 1_024;
 
 /**
- * The klog lines for one request: its URL at `-v=6`, request headers at 7, and bodies and response
- * headers at 8. In the lab, higher levels only turn off body truncation.
+ * Formats the klog lines for one request. `-v=6` logs the URL, `-v=7` adds request headers, and
+ * `-v=8` adds bodies and response headers. In the lab, higher levels only turn off body truncation.
  *
  * Source: client-go transport/round_trippers.go, rest/request.go `logBody`
  */

@@ -51,12 +51,12 @@ export class Session {
     this.called = called;
   }
 
-  /** True if the command line has a `--` separator. */
+  /** True if the command line contains the `--` separator. */
   get hasDashes(): boolean {
     return this.#flags.hasDashes;
   }
 
-  /** The arguments before `--`. Those after it are `command`, the command to run in a container. */
+  /** The arguments before `--`. The `command` getter returns those after it. */
   get operands(): readonly string[] {
     return this.args.slice(0, this.#flags.operandCount);
   }

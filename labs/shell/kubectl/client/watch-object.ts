@@ -65,8 +65,8 @@ function* follow(
 }
 
 /**
- * Watches for changes to an object that was already read. After an ERROR event, such as for an
- * expired resource version, it lists again and reports what it missed.
+ * Watches an object for changes since it was read. After an ERROR event, such as an expired
+ * resource version, lists the object again and reports any change that the watch missed.
  *
  * Source: client-go tools/watch/until.go `UntilWithSync`
  */
@@ -96,7 +96,7 @@ export function* watchWithRelist(
       if (current === undefined) return { type: 'DELETED', object: known };
       next = yield* watchFrom(list.metadata);
       if (current.metadata.resourceVersion === known.metadata.resourceVersion) continue;
-      // List items have no kind of their own.
+      // The API server omits `apiVersion` and `kind` from list items, so restore them.
       known = { ...current, apiVersion: object.apiVersion, kind: object.kind };
       return { type: 'MODIFIED', object: known };
     }

@@ -29,8 +29,9 @@ export const diffFlags: readonly Flag[] = [
 ];
 
 /**
- * The exit code for errors, since 1 means that differences were found. Source: kubectl
- * pkg/cmd/util/helpers.go `CheckDiffErr`
+ * Errors exit with 2, because 1 means that differences were found.
+ *
+ * Source: kubectl pkg/cmd/util/helpers.go `CheckDiffErr`
  */
 const ERROR_EXIT_CODE = 2;
 
@@ -102,7 +103,6 @@ function nameOf({ name, namespace, resource }: Target): string {
   return [...(group === '' ? [] : [group]), version, kind, namespace, name].join('.');
 }
 
-/** Applies the object as a server-side dry run and returns the result. */
 function* dryRunApply(
   session: Session,
   client: Client,

@@ -34,8 +34,9 @@ const NO_PORT =
   "See 'kubectl expose -h' for help and examples";
 
 /**
- * `kubectl expose`: creates a Service for an existing object. Source: kubectl
- * pkg/cmd/expose/expose.go
+ * `kubectl expose`: creates a Service for an existing object.
+ *
+ * Source: kubectl pkg/cmd/expose/expose.go
  */
 export function* expose(session: Session): Task<number | Failure> {
   if (session.args.length + session.list('filename').length === 0) {

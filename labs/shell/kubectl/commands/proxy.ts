@@ -69,8 +69,8 @@ function* answer(
     respondText(stream, 404, '404 page not found');
     return;
   }
-  // A prefix that starts with /api is part of the API path, so it isn't stripped. Source:
-  // `stripLeaveSlash`
+  // A prefix that starts with /api is part of the API path, so it isn't stripped.
+  // Source: `stripLeaveSlash`
   const inside = prefix.startsWith('/api') ? path : `/${path.slice(prefix.length)}`;
   const host = (headers['host'] ?? '').replace(/:\d+$/, '');
   if (isFiltering && (!acceptedHosts.test(host) || rejectedPaths.test(inside))) {

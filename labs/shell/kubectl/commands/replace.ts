@@ -97,7 +97,8 @@ function* replaceRaw(session: Session, client: Client): Task<number | Failure> {
 }
 
 /**
- * If the manifest has no `resourceVersion`, uses the current one, which overwrites the live object.
+ * Replaces an object. If the manifest has no `resourceVersion`, sends the live object's version, so
+ * the update is unconditional.
  */
 function* putObject(
   session: Session,

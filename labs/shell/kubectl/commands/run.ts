@@ -36,8 +36,10 @@ export const runFlags: readonly Flag[] = [
 const policies = ['Always', 'OnFailure', 'Never'];
 
 /**
- * `kubectl run`: creates a single pod. With `--expose`, the lab creates the Service before the pod;
- * real kubectl only prints it first.
+ * `kubectl run`: creates a single pod.
+ *
+ * With `--expose`, the lab creates the Service before the pod. Real kubectl prints the Service
+ * first, but creates the pod first.
  *
  * Source: kubectl pkg/cmd/run/run.go
  */
@@ -91,8 +93,9 @@ export function* run(session: Session): Task<number | Failure> {
 }
 
 /**
- * The Service that `--expose` creates for the pod. Source: kubectl
- * pkg/generate/versioned/service.go
+ * Builds the Service that `--expose` creates for the pod.
+ *
+ * Source: kubectl pkg/generate/versioned/service.go
  */
 function serviceOf(session: Session, { metadata, spec }: Pod): Service {
   const port = spec.containers[0]?.ports?.[0]?.containerPort ?? 0;

@@ -9,8 +9,8 @@ interface Groups {
 }
 
 /**
- * `kubectl top` needs metrics-server. Like a fresh cluster, the lab doesn't have it, so this always
- * fails.
+ * `kubectl top` always fails, because it needs metrics-server. Like a freshly installed cluster,
+ * the lab doesn't have one.
  *
  * Source: kubectl pkg/cmd/top/top_node.go, top_pod.go
  */

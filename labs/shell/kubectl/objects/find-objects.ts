@@ -7,7 +7,6 @@ import { readEachManifest } from './manifest.ts';
 import type { Session } from '../client/session.ts';
 import { readTargets, type Target } from './target.ts';
 
-/** A live object and the target that identifies it. */
 export interface FoundObject {
   readonly target: Target & { readonly name: string };
   readonly object: KubeObject;

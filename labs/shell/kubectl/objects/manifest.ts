@@ -21,7 +21,7 @@ type Purpose = 'get' | 'create' | 'apply' | 'delete';
 /** The objects read from the `-f` files. */
 export interface Manifests {
   readonly targets: readonly Target[];
-  /** One for each invalid object, and for each file that couldn't be fully parsed. */
+  /** One failure for each invalid object, and one for each file that couldn't be fully parsed. */
   readonly failures: readonly Failure[];
 }
 
@@ -108,8 +108,8 @@ function withNamespace(object: KubeObject, namespace: string): KubeObject {
 }
 
 /**
- * kubectl downloads the OpenAPI schema before it sends an object. The lab's API servers have none
- * to serve, so any response counts as success.
+ * Imitates the OpenAPI download that kubectl does before it sends an object. The lab's API servers
+ * don't serve that schema, so this only fails if there is no response at all.
  */
 function* checkReachable(
   session: Session,

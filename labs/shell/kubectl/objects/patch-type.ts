@@ -2,8 +2,8 @@ import { typeNameOf, UNSTRUCTURED } from '../../../cluster/api/index.ts';
 import { groupVersion, type Resource } from '../client/discovery.ts';
 
 /**
- * How to compute and send a patch. Kinds without a Go type use a JSON merge patch instead of a
- * strategic one.
+ * Chooses the patch format for a resource. Built-in kinds use a strategic merge patch. Kinds
+ * without a Go type, such as custom resources, use a JSON merge patch.
  */
 export function patchTypeOf(resource: Resource): { type: string; contentType: string } {
   const type = typeNameOf({ apiVersion: groupVersion(resource), kind: resource.kind });

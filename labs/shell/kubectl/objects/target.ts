@@ -12,7 +12,7 @@ export interface Target {
   readonly namespace: string;
   /** What to read instead of the object itself, such as `scale`. */
   readonly subresource?: string;
-  /** For `-f` targets: the object from the manifest, and (`source`) the file name. */
+  /** The object from the manifest, for `-f` targets only. `source` is the manifest's file name. */
   readonly object?: KubeObject;
   readonly source?: string;
 }

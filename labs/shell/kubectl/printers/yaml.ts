@@ -7,7 +7,7 @@
  */
 import { resolveScalar } from '../../../cluster/encoding/yaml/scalar.ts';
 
-/** go-yaml writes a longer key in the explicit form, `? key`. */
+/** Keys longer than this are written in YAML's explicit form, `? key`, as go-yaml does. */
 const SIMPLE_KEY_MAX = 128;
 
 /** Characters that YAML forbids, or would take for a line break or a byte order mark. */
@@ -32,7 +32,7 @@ function entry(key: string, value: unknown, indent: string): string {
   return `${indent}? ${name}\n${indent}: ${inline(value, indent)}`;
 }
 
-/** A value that starts on the same line as the `-` or `:` at `indent`. */
+/** Formats a value that starts on the same line as its `-` or `:` marker, which is at `indent`. */
 function inline(value: unknown, indent: string): string {
   if (typeof value === 'string') return scalar(value, indent);
   return block(value, `${indent}  `).slice(indent.length + 2);

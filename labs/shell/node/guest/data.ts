@@ -1,4 +1,4 @@
-/** Text encoding, query strings and `structuredClone`. */
+/** Sandbox code that defines text encoding, query strings and `structuredClone`. */
 export const dataSource = String.raw`
 class TextEncoder {
   encode(text = '') {

@@ -1,4 +1,4 @@
-/** `fetch`, with text bodies and `for await` over a response. */
+/** Sandbox code that defines `fetch`. Bodies are text, and `for await` streams a response. */
 export const fetchSource = String.raw`
 const exchanges = new Map();
 

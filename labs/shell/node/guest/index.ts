@@ -1,9 +1,10 @@
 /*
- * The prelude: JavaScript that runs inside the sandbox before the reader's program, and defines the
- * globals that Node.js has. It's text because it must reach the sandbox untouched by any bundler.
+ * The prelude: JavaScript that runs inside the sandbox before the learner's program, and defines
+ * Node.js's globals. It's stored as a string so that the bundler doesn't transform it.
  *
- * The parts share one scope. They call `ask` to make a request of ../event-loop.ts, add to `on` to
- * receive its events, and list in `pending` whatever keeps the program alive.
+ * The files in this folder are concatenated and share one scope. They call `ask` to send a request
+ * to ../event-loop.ts, and register handlers in `on` to receive its events. Anything that should
+ * keep the program alive goes in `pending`.
  */
 import { consoleSource } from './console.ts';
 import { dataSource } from './data.ts';

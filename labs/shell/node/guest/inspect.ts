@@ -1,4 +1,4 @@
-/** `inspect(value)`: prints a value much as Node's `util.inspect` does. */
+/** Sandbox code that defines `inspect`, an approximation of Node's `util.inspect`. */
 export const inspectSource = String.raw`
 const quote = (text) => {
   const escaped = stringify(text).slice(1, -1).replaceAll('\\"', '"');

@@ -1,4 +1,4 @@
-/** `process`, and how a program starts, fails and ends. */
+/** Sandbox code that defines `process`, and handles startup, uncaught errors and exit. */
 export const processSource = String.raw`
 const listeners = new Map();
 const rejections = new Map();

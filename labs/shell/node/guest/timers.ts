@@ -1,4 +1,4 @@
-/** Timers, on the lab's virtual clock. */
+/** Sandbox code that defines the timer functions, which run on the simulated clock. */
 export const timersSource = String.raw`
 const timers = new Map();
 

@@ -1,4 +1,4 @@
-/* The phases of `kubeadm init` that follow once the API server is running. */
+/* The phases of `kubeadm init` that need a running API server. */
 import { loadKubeconfig } from '../../../../cluster/client/rest/kubeconfig.ts';
 import type { RestClient } from '../../../../cluster/client/rest/rest.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
@@ -123,7 +123,10 @@ function* maybeUploadCerts(data: InitData): Result {
   return undefined;
 }
 
-/** Replaces the certificate embedded in kubelet.conf with the file that the kubelet rotates. */
+/**
+ * Points kubelet.conf at the certificate file that the kubelet rotates, in place of the embedded
+ * certificate.
+ */
 function* enableRotation({ context }: InitData): Result {
   const { machine, process } = context;
   if (!machine.files.isFile(KUBELET_CERTIFICATE_PATH)) return undefined;

@@ -13,7 +13,7 @@ import type { Timeouts } from '../../config/load.ts';
 import { adminBindingManifest } from '../../generate/cluster-objects.ts';
 import { generateCertificateKey } from '../../phases/upload-certs.ts';
 
-/** What the phases of one `kubeadm init` share. */
+/** The state shared by the phases of one `kubeadm init` run. */
 export class InitData {
   readonly context: Context;
   readonly config: InitConfiguration;
@@ -41,8 +41,8 @@ export class InitData {
   }
 
   /**
-   * A client for `--kubeconfig`, or else for admin.conf. In the latter case it also creates the
-   * admin user's ClusterRoleBinding.
+   * Returns an API client that uses `--kubeconfig` if given. Otherwise it uses admin.conf, and
+   * first creates the ClusterRoleBinding that gives the admin user its permissions.
    */
   *client(): Task<RestClient | KubeadmError> {
     if (this.#client) return this.#client;

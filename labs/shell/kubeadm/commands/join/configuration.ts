@@ -20,7 +20,9 @@ export interface JoinConfiguration {
   readonly certificateKey: string | undefined;
   readonly localAPIEndpoint: ApiEndpoint;
   readonly nodeRegistration: NodeRegistration;
-  /** Undefined on a control-plane node that already has admin.conf, which is used instead. */
+  /**
+   * Undefined if a control-plane node already has admin.conf, which makes discovery unnecessary.
+   */
   readonly discovery: TokenDiscovery | undefined;
   readonly tlsBootstrapToken: string;
   readonly skipPhases: readonly string[] | undefined;

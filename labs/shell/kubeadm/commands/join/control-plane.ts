@@ -78,7 +78,10 @@ export function* joinEtcd(joining: JoinState): Result {
   return undefined;
 }
 
-/** A learner doesn't count towards quorum, so a node that fails here can't stop the cluster. */
+/**
+ * Adds this node to etcd, first as a learner. A learner doesn't count towards quorum, so the
+ * cluster stays available even if the new member fails to start.
+ */
 function* addMember(joining: JoinState): Result {
   const { context, config } = joining;
   const report = (text: string): Task<void> => context.process.print(`[etcd] ${text}\n`);

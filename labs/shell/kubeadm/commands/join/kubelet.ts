@@ -78,7 +78,10 @@ function withTaintsFlag(node: NodeRegistration): NodeRegistration {
   return { ...node, kubeletExtraArgs: [taints, ...(node.kubeletExtraArgs ?? [])] };
 }
 
-/** Removes the bootstrap token from disk whether or not the TLS bootstrap succeeds. */
+/**
+ * Waits for the kubelet's TLS bootstrap, then removes the bootstrap token from disk, even if the
+ * bootstrap failed.
+ */
 export function* waitForBootstrap(joining: JoinState): Result {
   const { context, join } = joining;
   const error =

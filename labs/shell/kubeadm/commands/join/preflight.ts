@@ -46,7 +46,10 @@ Please ensure that:
   return error ?? (yield* pullImages(context, joining.config));
 }
 
-/** Without a certificate key, the shared CAs and keys must have been copied to the node. */
+/**
+ * Returns the reason why this node can't join the control plane, if there is one. Without a
+ * certificate key, the user must already have copied the shared CAs and keys to the node.
+ */
 function findObstacle({ context, join, config: { cluster } }: JoinState): string | undefined {
   if (!cluster.controlPlaneEndpoint) {
     return (

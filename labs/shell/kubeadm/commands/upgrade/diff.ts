@@ -19,7 +19,7 @@ export const diffCommand: Command = {
     if (client instanceof KubeadmError) return client;
     const upgrade = yield* openUpgrade(context, client, 'upgrade/diff', version);
     if (upgrade instanceof KubeadmError) return upgrade;
-    // The help promises three lines of context, but the real command prints none unless asked.
+    // The help says that the default is three lines of context, but real kubeadm prints none.
     const lines = Math.max(0, Number(givenFlag(context, 'context-lines') ?? 0));
     return yield* printDiff(context, upgrade.config, lines);
   },

@@ -1,4 +1,4 @@
-/* Whether a cluster is fit to be upgraded. Source: cmd/kubeadm/app/phases/upgrade/health.go */
+/* Health checks that run before an upgrade. Source: cmd/kubeadm/app/phases/upgrade/health.go */
 import { jobKind, nodeKind, type Job, type Node } from '../../../../cluster/api/index.ts';
 import { failureText, isFailure } from '../../../../cluster/client/rest/resource.ts';
 import type { RestClient } from '../../../../cluster/client/rest/rest.ts';
@@ -41,7 +41,7 @@ export function* checkClusterHealth(
   return yield* reportFindings(context, findings);
 }
 
-/** A Job only completes if the controllers, the scheduler and a kubelet all work. */
+/** Runs a test Job, which only completes if the controllers, scheduler and a kubelet all work. */
 function* runJob(client: RestClient, cluster: ClusterConfiguration): Task<string | undefined> {
   const jobs = resource(client, jobKind, 'kube-system');
   const job = {

@@ -1,12 +1,15 @@
 /*
  * kubeadm upgrade: moves one node at a time to a new version.
  *
- * `apply` runs on the first control-plane node and stores the new version in the `kubeadm-config`
- * ConfigMap, where `node` finds it on all the others. Both regenerate the static pod manifests,
- * renew their certificates and rewrite the kubelet's configuration. Neither touches the kubelet's
- * binary. A manifest that is already up to date is skipped, so an interrupted run can be repeated.
+ * `upgrade apply` runs on the first control-plane node and stores the new version in the
+ * `kubeadm-config` ConfigMap. `upgrade node` then runs on every other node and reads the version
+ * from there.
  *
- * Left out: UpgradeConfiguration files, patches, dry runs, and the migration of a Corefile.
+ * Both commands regenerate the static pod manifests, renew the certificates and rewrite the
+ * kubelet's configuration. Neither touches the kubelet's binary. They skip manifests that are
+ * already up to date, so an interrupted run can be repeated.
+ *
+ * Left out: UpgradeConfiguration files, patches, dry runs, and Corefile migration.
  *
  * Source: cmd/kubeadm/app/cmd/upgrade, app/cmd/phases/upgrade
  */

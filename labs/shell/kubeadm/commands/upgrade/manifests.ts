@@ -21,12 +21,15 @@ export function manifestPath(component: Component, folder = MANIFESTS_DIR): stri
   return `${folder}/${component}.yaml`;
 }
 
-/** Generated from the configuration alone, so manual edits to the node's manifest are lost. */
+/** Generates a manifest from the configuration alone, so an upgrade discards any manual edits. */
 export function newManifest(component: Component, config: NodeConfiguration): string {
   return component === 'etcd' ? etcdManifest(config) : controlPlaneManifest(component, config);
 }
 
-/** Comments and formatting don't count: the kubelet wouldn't restart a pod for them. */
+/**
+ * True if the node's manifest matches the new one. Ignores differences in comments and formatting,
+ * since they wouldn't make the kubelet restart the pod.
+ */
 export function isUpToDate(
   { machine }: Context,
   component: Component,
@@ -38,7 +41,7 @@ export function isUpToDate(
   );
 }
 
-/** `kubeadm upgrade diff`. As upstream, it leaves out etcd. */
+/** Prints the output of `kubeadm upgrade diff`. Like real kubeadm, it skips etcd's manifest. */
 export function* printDiff(
   { process, machine }: Context,
   config: NodeConfiguration,

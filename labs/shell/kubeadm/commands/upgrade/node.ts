@@ -39,7 +39,10 @@ export const nodeCommand: Command = workflowCommand<Upgrade>({
   ],
 });
 
-/** A worker uses its kubelet's credentials, which can read only the ConfigMaps of its own pods. */
+/**
+ * Loads the configuration for `upgrade node`. A worker connects with its kubelet's credentials,
+ * which may not be allowed to read the kube-proxy ConfigMap, so that failure is only a warning.
+ */
 function* prepare(context: Context): Task<Upgrade | KubeadmError> {
   const { process } = context;
   const client = connect(context, isControlPlaneNode(context) ? 'admin.conf' : 'kubelet.conf');

@@ -59,7 +59,10 @@ export function connect(context: Context, usualFile = 'admin.conf'): RestClient 
   return client.wrap(`couldn't create a Kubernetes client from file "${path}"`);
 }
 
-/** Without a version, the target is the one that `upgrade apply` stored in the cluster. */
+/**
+ * Loads the configuration for an upgrade. If `version` is omitted, the target is the version that
+ * `upgrade apply` stored in the cluster.
+ */
 export function* openUpgrade(
   context: Context,
   client: RestClient,

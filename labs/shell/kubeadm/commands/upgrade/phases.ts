@@ -85,7 +85,10 @@ export const addonPhase: Phase<Upgrade> = {
   ],
 };
 
-/** An add-on can reach any API server, so it waits until all of them have the new version. */
+/**
+ * Builds the phase that upgrades one add-on. The add-on may connect to any API server, so it's only
+ * upgraded once every API server runs the new version.
+ */
 function addon(name: string, title: string, apply: (upgrade: Upgrade) => Result): Phase<Upgrade> {
   function* run(upgrade: Upgrade): Result {
     if (!isControlPlaneNode(upgrade.context)) {

@@ -2,7 +2,7 @@
 import { alignTabs } from '../../../tab-writer.ts';
 import type { NodeVersion } from './versions.ts';
 
-/** What the cluster runs now, by component. Add-ons have one entry, without a node. */
+/** The running versions of each component, per node. An add-on has one entry with no node name. */
 export type Inventory = ReadonlyMap<string, readonly NodeVersion[]>;
 
 export interface AvailableUpgrade {

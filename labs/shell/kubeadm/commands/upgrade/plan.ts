@@ -108,7 +108,7 @@ function* takeInventory(client: RestClient): Task<Inventory | KubeadmError> {
     if (versions instanceof KubeadmError) return versions;
     inventory.set(name, versions);
   }
-  // kubeadm assumes kube-proxy's version rather than looking it up.
+  // Real kubeadm doesn't look up kube-proxy's version. It assumes the newest API server's.
   const proxy = newestOf(inventory.get('kube-apiserver')!).slice(1);
   inventory.set('kube-proxy', [{ node: '', version: proxy }]);
   const dns = yield* resource(client, deploymentKind, 'kube-system').get('coredns');

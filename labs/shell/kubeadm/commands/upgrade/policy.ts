@@ -13,7 +13,7 @@ export interface Versions {
 
 export interface SkewErrors {
   readonly fatal: readonly string[];
-  /** `--force` overrides these. */
+  /** Errors that `--force` overrides. */
   readonly skippable: readonly string[];
 }
 

@@ -126,7 +126,8 @@ export class StaticPodUpgrade {
     const context = this.#context;
     yield* this.#report(`Preparing for "${component}" upgrade`);
     const isSame = isUpToDate(context, component, this.#config);
-    // etcd's certificates are renewed along with the API server's, even if its manifest stays.
+    // Don't skip etcd while the API server still needs upgrading. Even if etcd's manifest is
+    // unchanged, its certificates are renewed along with the API server's.
     if (isSame && (component !== 'etcd' || isUpToDate(context, 'kube-apiserver', this.#config))) {
       yield* this.#report(`Current and new manifests of ${component} are equal, skipping upgrade`);
       return undefined;
@@ -179,7 +180,7 @@ export class StaticPodUpgrade {
     return `failed to obtain static Pod hash for component ${component} on Node ${name}`;
   }
 
-  /** Until the mirror pod has a new hash, a running pod may still be the old one. */
+  /** Waits for the mirror pod's hash to change. Until then, the old pod may still be running. */
   #waitForNewHash(component: Component, oldHash: string): Task<string | undefined> {
     const fetchHash = (): Task<string | Failure> => this.#fetchHash(component);
     const unreadable = this.#describeHashFailure(component);

@@ -11,12 +11,12 @@ export interface NodeVersion {
   readonly version: string;
 }
 
-/** Adds the `v` that kubeadm lets you leave out. Undefined if it isn't a version. */
+/** Adds the leading `v` if it's missing. Returns undefined if the text isn't a valid version. */
 export function normalizeVersion(text: string): string | undefined {
   return /^v?\d+\.\d+\.\d+(-[\w.-]+)?$/.test(text) ? text.replace(/^v?/, 'v') : undefined;
 }
 
-/** Compares major, minor and patch numbers. */
+/** Ignores any pre-release suffix, such as `-rc.1`. */
 export function isOlder(version: string, other: string): boolean {
   const [own, others] = [version, other].map((text) => text.match(/\d+/g)?.slice(0, 3) ?? []);
   const differences = own!.map((part, at) => Number(part) - Number(others![at]));
@@ -27,7 +27,7 @@ export function imageTagOf({ containers }: PodSpec): string {
   return containers[0]?.image?.split(':').at(-1) ?? '';
 }
 
-/** The version of whichever API server answers. */
+/** With several API servers, returns the version of whichever one handles the request. */
 export function* fetchServerVersion(client: RestClient): Task<string | KubeadmError> {
   const response = yield* client.request('GET', '/version', { timeoutUs: 10 * SECOND });
   const info =
@@ -45,7 +45,7 @@ export function* fetchKubeletVersions(client: RestClient): Task<NodeVersion[] | 
   }));
 }
 
-/** The image tags of a control plane component's mirror pods. */
+/** Reads a control plane component's version on each node from its mirror pod's image tag. */
 export function* fetchComponentVersions(
   client: RestClient,
   component: string,

@@ -42,8 +42,8 @@ export function* migrateManagers(
 }
 
 /**
- * True for a client-side apply entry that owns the last-applied annotation. Other writes under the
- * same manager name don't count.
+ * True if a managedFields entry was written by client-side apply. The manager name isn't enough to
+ * tell, so the entry must also own the last-applied annotation.
  */
 function isClientSideApply({
   fieldsV1,

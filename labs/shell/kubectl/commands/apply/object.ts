@@ -92,7 +92,10 @@ function* change(
   }
 }
 
-/** The three-way merge patch from the last applied configuration, `wanted` and `current`. */
+/**
+ * Computes the three-way patch that updates the live object (`current`) to the manifest (`wanted`),
+ * using the last-applied annotation as the base.
+ */
 export function patchFor(kind: string, wanted: KubeObject, current: KubeObject): JsonFields {
   const original = JSON.parse(lastApplied(current) ?? '{}') as JsonFields;
   const [after, before] = [wanted, current] as unknown[] as JsonFields[];

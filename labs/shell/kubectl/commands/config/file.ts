@@ -15,7 +15,9 @@ export function loadConfig(session: Session): Kubeconfig | Failure {
   return isMissing && !isExplicit ? {} : new Failure(config.replaceAll(path, shown));
 }
 
-/** The `set-` commands also create the file that `--kubeconfig` names. */
+/**
+ * Like `loadConfig`, but any missing file counts as empty, since the `set-*` commands create it.
+ */
 export function loadOrCreateConfig(session: Session): Kubeconfig | Failure {
   const exists = machineOf(session.process).files.isFile(session.configSource.path);
   return exists ? loadConfig(session) : {};
@@ -39,8 +41,9 @@ export function saveConfig(session: Session, config: Kubeconfig): void {
 }
 
 /**
- * For a wrong number of arguments: prints the help, then returns the error. Source: config.go
- * `helpErrorf`
+ * Prints the command's help and returns an error. Used when the argument count is wrong.
+ *
+ * Source: config.go `helpErrorf`
  */
 export function* helpFailure(session: Session, why: string): Task<Failure> {
   yield* session.process.print(formatHelp(session.called.name, [session.called]));

@@ -89,8 +89,10 @@ export function* unset(session: Session): Task<number | Failure> {
 }
 
 /**
- * Each entry's known fields, used to find where a name containing dots ends. Source: clientcmd
- * api/types.go
+ * The known fields of each kind of entry. Entry names may contain dots, so a known field marks
+ * where the name ends in a path such as `users.kim.example.token`.
+ *
+ * Source: clientcmd api/types.go
  */
 const fields: Readonly<Record<Kind, readonly string[]>> = {
   context: ['cluster', 'user', 'namespace', 'extensions'],
@@ -106,8 +108,9 @@ const fields: Readonly<Record<Kind, readonly string[]>> = {
 };
 
 /**
- * Returns an error message if the property path is invalid. Source: navigation_step_parser.go,
- * set.go
+ * Removes the property at `path`, or returns an error message if the path is invalid.
+ *
+ * Source: navigation_step_parser.go, set.go
  */
 function unsetPath(config: Kubeconfig, path: string): Kubeconfig | string {
   const [first = '', ...rest] = path.split('.');

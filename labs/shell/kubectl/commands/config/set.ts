@@ -39,7 +39,7 @@ export function* setContext(session: Session): Task<number | Failure> {
   return 0;
 }
 
-/** Fields whose flags weren't given keep their values. */
+/** Adds or updates a context. Only the fields that were given as flags are changed. */
 function withContext(session: Session, config: Kubeconfig, name: string): Kubeconfig {
   const { contexts = [] } = config;
   const before = contexts.find((one) => one.name === name)?.context ?? { cluster: '', user: '' };
@@ -109,7 +109,10 @@ export function* setCluster(session: Session): Task<number | Failure> {
   return 0;
 }
 
-/** Stores each given file flag in `entry` as a path, or as content with `--embed-certs`. */
+/**
+ * Copies flags such as `--client-key` into `entry`. Stores the file's path, or its content if
+ * `--embed-certs` is set.
+ */
 function setFiles(
   session: Session,
   entry: ClusterInfo & AuthInfo,

@@ -111,7 +111,6 @@ export function annotateApplied(object: KubeObject): KubeObject {
   return noted;
 }
 
-/** A copy of the object without the last-applied-configuration annotation. */
 export function withoutLastApplied(object: KubeObject): KubeObject {
   const plain = copyOf(object);
   plain.metadata.annotations = { ...plain.metadata.annotations };

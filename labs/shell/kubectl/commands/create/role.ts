@@ -26,7 +26,7 @@ const verbsOfResources = [
 ];
 const verbsOfPaths = ['*', 'get', 'post', 'put', 'delete', 'patch', 'head', 'options'];
 
-/** Verbs that are only valid on these resources, some of which don't appear in discovery. */
+/** Maps each special verb to the only resources it's valid on. Discovery omits some of those. */
 const specialVerbs: Readonly<Record<string, readonly string[]>> = {
   use: ['podsecuritypolicies.policy', 'podsecuritypolicies.extensions'],
   bind: [`roles.${RBAC_GROUP}`, `clusterroles.${RBAC_GROUP}`],

@@ -74,10 +74,9 @@ export function* debug(session: Session): Task<number | Failure> {
   return 0;
 }
 
-/** A debug container and its pod. */
 export interface Debugger {
   readonly pod: Pod;
-  /** Empty if a pod copy only changes images and has no debug container. */
+  /** The debug container's name. Empty if `--copy-to` only changes images and adds no container. */
   readonly container: string;
 }
 

@@ -17,7 +17,7 @@ export interface Options {
 
 const policies = ['Always', 'IfNotPresent', 'Never', ''];
 
-/** Parses and validates the flags. Source: debug.go `Complete`, `Validate` */
+/** Source: debug.go `Complete`, `Validate` */
 export function readOptions(session: Session): Options | Failure {
   const env = readPairs(session, 'env');
   if (env instanceof Failure) return env;

@@ -7,7 +7,7 @@ import type { Container } from '../../../../cluster/api/index.ts';
  * Source: kubectl pkg/cmd/debug/profiles.go
  */
 export interface Profile {
-  /** The security contexts for debugging a pod and for debugging a node. */
+  /** The debug container's security context when the target is a pod. `onNode` is for a node. */
   readonly inPod?: ProfileSecurityContext;
   readonly onNode?: ProfileSecurityContext;
   /** Discards the container's existing security context. */
@@ -19,7 +19,6 @@ export interface Profile {
   readonly warning?: string;
 }
 
-/** A container's security context. */
 interface ProfileSecurityContext {
   readonly capabilities?: { readonly add?: readonly string[]; readonly drop?: readonly string[] };
   readonly [field: string]: unknown;

@@ -15,8 +15,9 @@ import type { DescribeContext } from './view.ts';
 const TOKEN_TYPE = 'kubernetes.io/service-account-token';
 
 /**
- * Shows only each value's size, except for service account tokens. Source: describe.go
- * `describeSecret`
+ * Prints the size of each value instead of its content, except for service account tokens.
+ *
+ * Source: describe.go `describeSecret`
  */
 export function describeSecret({ data = {}, metadata, type }: Secret, wallUs: number): string {
   const page = new Page(wallUs);

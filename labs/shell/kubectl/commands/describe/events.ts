@@ -13,7 +13,8 @@ export interface Subject {
 }
 
 /**
- * Returns undefined if events are turned off or can't be fetched, which omits the Events section.
+ * Returns undefined if events are turned off or can't be fetched. `describeEvents` then omits the
+ * Events section.
  */
 export function* fetchEvents(view: DescribeContext, subject: Subject): Task<Event[] | undefined> {
   if (!view.hasEvents) return undefined;

@@ -106,7 +106,9 @@ export function* describe(session: Session): Task<number | Failure> {
 }
 
 /**
- * If no object has the exact name, treats it as a name prefix. Source: `DescribeMatchingResources`
+ * Describes every object whose name starts with the given name. Used when none matches exactly.
+ *
+ * Source: `DescribeMatchingResources`
  */
 function* describeByPrefix(
   session: Session,

@@ -103,7 +103,7 @@ function describeFields(page: Page, level: number, fields: object, path: string)
   }
 }
 
-/** `holderIdentity` becomes `Holder Identity`, and `uid` becomes `UID`. */
+/** Turns a field name into a heading: `holderIdentity` → `Holder Identity`, `uid` → `UID`. */
 function labelOf(field: string): string {
   if (!/^[A-Za-z-]+$/.test(field)) return field;
   const parts = field.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+|-/g) ?? [field];

@@ -26,7 +26,7 @@ export function describeQuota(quota: ResourceQuota, wallUs: number): string {
   return page.finish();
 }
 
-/** The part of `describe namespace` about quotas. */
+/** The quota section of `kubectl describe namespace`. */
 export function describeQuotas(page: Page, quotas: readonly ResourceQuota[]): void {
   page.line(0, quotas.length > 0 ? '\nResource Quotas' : '\nNo resource quota.');
   for (const quota of quotas) {
@@ -58,7 +58,7 @@ export function describeLimitRange(range: LimitRange, wallUs: number): string {
   return page.finish();
 }
 
-/** The part of `describe namespace` about limit ranges. */
+/** The LimitRange section of `kubectl describe namespace`. */
 export function describeLimitRanges(page: Page, ranges: readonly LimitRange[]): void {
   page.line(0, ranges.length > 0 ? '\nResource Limits' : '\nNo LimitRange resource.');
   if (ranges.length > 0) describeLimits(page, ranges, ' ');

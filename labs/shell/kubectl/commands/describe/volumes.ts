@@ -21,7 +21,7 @@ interface FieldFile {
 }
 
 /**
- * Volume types that the lab can't mount, other than CSI, are shown as unknown.
+ * Describes CSI volumes and the types that the lab can mount. Other types are shown as unknown.
  *
  * Source: kubectl pkg/describe/describe.go `describeVolumes`
  */
@@ -38,7 +38,7 @@ export function describeVolumes(page: Page, volumes: readonly Volume[], isTempla
   }
 }
 
-/** Describes the sources that a PersistentVolume can have. Returns false for any other. */
+/** Describes a CSI, hostPath, local or NFS volume source. Returns false for any other source. */
 export function describeStorage(
   page: Page,
   { csi, hostPath, local, nfs }: PersistentVolume['spec'],

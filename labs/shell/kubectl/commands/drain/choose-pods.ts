@@ -14,7 +14,7 @@ interface Verdict {
   readonly error?: string;
 }
 
-/** The pods to remove, and errors for those that block the drain unless a flag overrides them. */
+/** The pods to remove from a node, and an error for each reason that the drain can't go ahead. */
 export interface PodSelection {
   readonly pods: readonly Pod[];
   readonly warnings: readonly string[];
@@ -79,7 +79,7 @@ function* filterPod(session: Session, client: Client, pod: Pod): Task<Verdict> {
     : { goes: false, error: 'Pods that declare no controller (use --force to override)' };
 }
 
-/** DaemonSets ignore cordons, so their pods would be recreated immediately. */
+/** Skips DaemonSet pods. They tolerate a cordon, so they would be recreated at once. */
 function* filterDaemonSetPod(session: Session, client: Client, pod: Pod): Task<Verdict> {
   const owner = controllerOf(pod);
   const isDaemon = owner?.kind === 'DaemonSet' && owner.apiVersion === 'apps/v1';

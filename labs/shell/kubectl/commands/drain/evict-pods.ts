@@ -12,12 +12,11 @@ import { isPastDeleteTimeout } from './choose-pods.ts';
 const RETRY_US = 5 * SECOND;
 const POLL_INTERVAL_US = SECOND;
 
-/** The context for evicting or deleting a node's pods. */
 interface EvictionContext {
   readonly session: Session;
   readonly client: Client;
   readonly dryRun: DryRun;
-  /** The deadline in simulated time. `limitUs` is the `--timeout` duration it was computed from. */
+  /** The deadline on the simulated clock. It's computed from `limitUs`, the `--timeout` value. */
   readonly endUs: number;
   readonly limitUs: number;
 }
@@ -139,8 +138,10 @@ function isNamespaceTerminating(status: Status | undefined): boolean {
 }
 
 /**
- * Deletes pods directly, bypassing PodDisruptionBudgets. kubectl 1.36 waits for the pods even in a
- * server-side dry run; like 1.37, we don't.
+ * Deletes pods directly, bypassing PodDisruptionBudgets.
+ *
+ * In a server-side dry run, this doesn't wait for the pods to disappear. That matches kubectl 1.37,
+ * whereas 1.36 does wait.
  */
 function* deletePods(ending: EvictionContext, pods: readonly Pod[]): Task<Failure | undefined> {
   const { client, dryRun, limitUs, session } = ending;

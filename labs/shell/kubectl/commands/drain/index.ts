@@ -32,7 +32,7 @@ export const drainFlags: readonly Flag[] = [
   make.text('pod-selector'),
 ];
 
-/** Why a drain failed: a single error, or an aggregate (which may have just one element). */
+/** Why draining a node failed: a plain error, or a list of errors like Go's `Aggregate`. */
 type DrainError = Failure | readonly Failure[];
 
 export function* drain(session: Session): Task<number | Failure> {
@@ -106,8 +106,9 @@ function textOf(trouble: DrainError): string {
 }
 
 /**
- * Combines the nodes' errors into the command's final error. Source: kubectl
- * pkg/cmd/util/helpers.go `checkErr`
+ * Combines the errors from all nodes into the command's final error.
+ *
+ * Source: kubectl pkg/cmd/util/helpers.go `checkErr`
  */
 function combineErrors(troubles: readonly DrainError[]): Failure {
   const [first] = troubles;

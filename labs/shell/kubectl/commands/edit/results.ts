@@ -33,7 +33,7 @@ export function stripComments(text: string): string {
   return text.replace(/^\s*#.*\n?/gm, '');
 }
 
-/** True if two texts are equal apart from comments and surrounding whitespace. */
+/** Also ignores leading and trailing whitespace. */
 export function isSameIgnoringComments(one: string, other: string): boolean {
   return stripComments(one).trim() === stripComments(other).trim();
 }

@@ -43,7 +43,6 @@ export function isRequiredField(type: string, field: string): boolean {
   return notesOf(type)?.needed.has(field) ?? false;
 }
 
-/** The type's enum values, if any. */
 export function enumValuesOf(type: string): readonly string[] {
   notes ??= readTable();
   return enumValues.get(type) ?? [];

@@ -6,7 +6,7 @@ export { typesOfSchema } from './schema-types.ts';
 
 /** The output width in columns. Source: kubectl pkg/explain/v2/templates/plaintext.tmpl */
 const WIDTH = 78;
-/** The most enum values shown per field in a field list. */
+/** The maximum number of enum values to show for each field in a list. */
 const ENUM_VALUES_MAX = 4;
 
 /** The OpenAPI type name that is printed between angle brackets, such as `[]Container`. */
@@ -14,7 +14,7 @@ function nameOfType(type: string): string {
   const shape = shapeOf(type);
   if (shape.is === 'list') return `[]${nameOfType(shape.of)}`;
   if (shape.is === 'map') return `map[string]${nameOfType(shape.of)}`;
-  // The tables add a suffix to a name that two API groups use.
+  // If two API groups use the same type name, the type table adds a `_` suffix. Hide it.
   if (shape.is === 'struct') return type.replace(/_.*/, '');
   if (shape.is === 'bool') return 'boolean';
   if (shape.is === 'int32' || shape.is === 'int64') return 'integer';
@@ -53,7 +53,6 @@ function indent(text: string, by: number): string {
   return text.replace(/^/gm, ' '.repeat(by));
 }
 
-/** Formats a field with its description. */
 function formatField(types: Types, struct: string, name: string, type: string): string {
   const descriptionText = types.descriptionOf(struct, name) ?? '<no description>';
   const heading = formatLine(types, struct, name, type, 1);

@@ -3,7 +3,10 @@ import type { Types } from './format.ts';
 
 const META = 'ObjectMeta';
 
-/** A custom resource's schema as named types. The root is `root`, and `metadata` is built in. */
+/**
+ * Exposes a custom resource's schema through the same lookups as the built-in types. `root` names
+ * the top-level type, and `metadata` is looked up in `builtIn`.
+ */
 export function typesOfSchema(root: string, rootSchema: Schema, builtIn: Types): Types {
   const schemas = new Map([[root, rootSchema]]);
   const named = (name: string, schema: Schema): string => {

@@ -47,7 +47,8 @@ export function* getWatched(
 }
 
 /**
- * A watch on a single object starts with an ADDED event for its current state, which is skipped.
+ * Prints each watch event. `skips` drops the first one, because a watch on a single object starts
+ * with an ADDED event for its current state.
  */
 function* follow(screen: WatchPrinter, next: NextEvent, skips: boolean): Task<number | Failure> {
   let isSkipping = skips;

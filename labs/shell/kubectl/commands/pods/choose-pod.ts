@@ -56,7 +56,7 @@ function selectorOf(object: KubeObject, what: string): string | Failure {
   return new Failure(`cannot ${what} ${type}: ${why}`);
 }
 
-/** How long to wait for a matching pod to exist, in microseconds. */
+/** How long to wait for a matching pod to exist. */
 function podTimeoutUs(session: Session): number {
   return parseDuration(session.text('pod-running-timeout')) ?? 0;
 }

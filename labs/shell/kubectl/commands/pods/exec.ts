@@ -60,8 +60,10 @@ export function* exec(session: Session): Task<number | Failure> {
 }
 
 /**
- * The named pod, or one of the pods that the named object selects. Source:
- * `AttachablePodForObjectFn`
+ * Resolves a `POD` or `TYPE/NAME` argument to a pod. For an object such as a Deployment, picks one
+ * of its pods.
+ *
+ * Source: `AttachablePodForObjectFn`
  */
 export function* findPod(session: Session, word: string, what: string): Task<Pod | Failure> {
   const client = yield* session.client();

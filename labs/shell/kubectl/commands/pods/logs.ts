@@ -30,7 +30,6 @@ const USAGE =
   "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\n" +
   'POD or TYPE/NAME is a required argument for the logs command';
 
-/** One container log to fetch. */
 interface Source {
   readonly pod: string;
   readonly container: string;

@@ -19,7 +19,6 @@ export const portForwardFlags: readonly Flag[] = [
   make.span('pod-running-timeout', '1m0s'),
 ];
 
-/** A local port and the pod port that it forwards to. */
 interface PortPair {
   readonly local: number;
   readonly remote: number;

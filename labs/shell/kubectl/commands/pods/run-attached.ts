@@ -5,13 +5,14 @@ import { Failure } from '../../cli/failure.ts';
 import type { Session } from '../../client/session.ts';
 import { attachTo } from './attach.ts';
 
-/** The interval and the timeout for polling the pod. */
 const POLL_INTERVAL_US = SECOND / 5;
 const TIMEOUT_US = MINUTE;
 
 /**
- * Attaches to a newly created pod, waits for it to finish unless its restart policy is Always, and
- * deletes it if `--rm` is set. Polls five times a second, whereas real kubectl watches.
+ * Attaches to a newly created pod. Unless the restart policy is Always, it then waits for the pod
+ * to finish. With `--rm`, it finally deletes the pod.
+ *
+ * Ours polls the pod five times a second, whereas real kubectl watches it.
  *
  * Source: kubectl pkg/cmd/run/run.go `Run`, `handleAttachPod`
  */

@@ -85,7 +85,9 @@ function patchTo(rollout: Rollout, version: Version): { body: object; contentTyp
 }
 
 /**
- * Restores the old revision's annotations, except those in `kept`, which keep their current values.
+ * Computes the annotations after a rollback. Keys in `kept` retain their current values, and all
+ * others come from the old revision.
+ *
  * Source: `annotationsToSkip`
  */
 function annotationsOf(

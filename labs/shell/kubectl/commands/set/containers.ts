@@ -77,7 +77,10 @@ export function objectFailure({ target }: FoundObject, why: string): Failure {
   return new Failure(`error: ${target.resource.name}/${target.name} ${why}`);
 }
 
-/** Patches each object whose copy has changed, or all of them, and prints `done` for each. */
+/**
+ * Patches the objects that changed, or all objects if `sendsUnchanged` is set. `done` is the text
+ * to print after each object's name.
+ */
 export function* sendDrafts(
   session: Session,
   drafts: readonly Draft[],

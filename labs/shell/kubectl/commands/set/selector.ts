@@ -20,7 +20,7 @@ export function* setSelector(session: Session): Task<number | Failure> {
   if (chosen.found.some(({ object }) => object.kind !== 'Service')) {
     return new Failure('setting a selector is only supported for Services');
   }
-  // Upstream prints the Go value of the expression here.
+  // Real kubectl prints the parsed Go struct in this error, whereas we print the original text.
   if (requirements.some(({ operator }) => operator !== '=')) {
     return new Failure(`match expression ${text} not supported on this object`);
   }

@@ -5,7 +5,6 @@ import { Failure, joinFailures } from '../../cli/failure.ts';
 import { findObjects } from '../../objects/find-objects.ts';
 import type { Session } from '../../client/session.ts';
 
-/** The environment variables to set and remove, by name. */
 export interface Variables {
   readonly set: ReadonlyMap<string, EnvVar>;
   readonly removed: ReadonlySet<string>;

@@ -10,7 +10,7 @@ export type Term =
   | { readonly kind: 'inner'; readonly pipeline: Pipeline; readonly fields: readonly string[] };
 
 export interface Pipeline {
-  /** The variables assigned by `$x := …`. In a `range` with two, the first is the index. */
+  /** The variables assigned by `$x := …`. In `range $i, $x := …`, the first one is the index. */
   readonly names: readonly string[];
   readonly calls: readonly Call[];
 }
