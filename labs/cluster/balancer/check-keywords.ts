@@ -79,7 +79,7 @@ function takeSend(check: HealthCheck, words: readonly string[]): string | undefi
   return undefined;
 }
 
-/** Only `expect status` is modelled. Other match types are accepted and ignored. */
+/** Parses `http-check expect`. Only `status` is checked; other match types are ignored. */
 function takeExpect(check: HealthCheck, words: readonly string[]): string | undefined {
   const isNegated = words[0] === '!';
   const [kind, pattern] = isNegated ? words.slice(1) : words;

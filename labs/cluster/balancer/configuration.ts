@@ -18,7 +18,10 @@ export interface ServerSettings {
   weight: number;
   isBackup: boolean;
   isDisabled: boolean;
-  /** Set by `on-marked-down shutdown-sessions`. */
+  /**
+   * Whether open connections are closed when the server goes down (`on-marked-down
+   * shutdown-sessions`).
+   */
   endsSessions: boolean;
 }
 
@@ -36,7 +39,7 @@ export interface HealthCheck {
   headers: Record<string, string>;
   isTls: boolean;
   port: number | undefined;
-  /** Inclusive ranges of HTTP status codes. The default is 200 to 399. */
+  /** The HTTP status codes that pass the check, as inclusive ranges. The default is 200 to 399. */
   expected:
     { readonly isNegated: boolean; readonly ranges: readonly [number, number][] } | undefined;
 }

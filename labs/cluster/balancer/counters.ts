@@ -1,6 +1,5 @@
 import { SECOND } from '../kernel/index.ts';
 
-/** The connection counters of a frontend, backend or server. */
 export class ConnectionCounters {
   current = 0;
   max = 0;

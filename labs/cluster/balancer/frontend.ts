@@ -1,11 +1,10 @@
 import type { Proxy } from './configuration.ts';
 import { Rate, ConnectionCounters } from './counters.ts';
 
-/** The connection and request counters of a frontend. */
 export class Frontend {
   readonly proxy: Proxy;
   readonly tally = new ConnectionCounters();
-  /** Counts only the requests that HAProxy answers itself, as does `statuses`. */
+  /** `requests` and `statuses` count only the requests that HAProxy answers itself. */
   readonly requests = new Rate();
   readonly statuses = new Map<number, number>();
 

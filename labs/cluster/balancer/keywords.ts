@@ -1,4 +1,7 @@
-/** Splits a keyword list. A listed keyword that has no handler is accepted and ignored. */
+/**
+ * Splits one of the keyword lists below. The parser accepts every listed keyword, and ignores those
+ * that have no handler.
+ */
 const words = (text: string): readonly string[] => text.split(' ');
 
 export const sectionNames = words('global defaults frontend backend listen');
@@ -15,7 +18,9 @@ export const globalKeywords = words(
     'mworker-max-reloads zero-warning global frontend backend listen defaults',
 );
 
-/** The order breaks ties between "did you mean" suggestions. */
+/**
+ * The order matters: it breaks ties between "did you mean" suggestions for a misspelled keyword.
+ */
 export const proxyKeywords = words(
   'clitcpka-cnt clitcpka-idle clitcpka-intvl compression errorfile errorfiles errorloc ' +
     'errorloc302 errorloc303 external-check filter http-check http-error max-keep-alive-queue ' +

@@ -46,7 +46,10 @@ export class Loader {
     yield* this.#process.warn(lines);
   }
 
-  /** The real master re-executes itself on reload, so it prints its version again. */
+  /**
+   * Makes the version banner print again. Real HAProxy prints it after every reload, because the
+   * master process re-executes itself.
+   */
   resetBanner(): void {
     this.#hasPrintedBanner = false;
   }

@@ -8,7 +8,10 @@ import { didYouMean } from './word-match.ts';
 /** HAProxy's error message for an invalid `server` line. */
 export interface ServerLineError {
   readonly fault: string;
-  /** When it's reported: at once, after an otherwise clean parse, or during name resolution. */
+  /**
+   * When HAProxy reports the error: immediately ('now'), after parsing if there were no other
+   * errors ('end'), or while it resolves server addresses ('address').
+   */
   readonly reportedAt: 'now' | 'end' | 'address';
 }
 
@@ -63,7 +66,10 @@ const setters: Readonly<Record<string, Setter>> = {
   },
 };
 
-/** The error names `agent-inter` whatever the keyword was, just as HAProxy 2.6's does. */
+/**
+ * Sets a duration such as `inter`. The error message always mentions `agent-inter`, whichever
+ * keyword was invalid, because HAProxy 2.6's message does.
+ */
 function setTime(
   value: string,
   name: string,

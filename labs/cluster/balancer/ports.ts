@@ -4,8 +4,9 @@ import type { Configuration } from './configuration.ts';
 /**
  * Checks that a configuration's ports can be bound.
  *
- * @param isOurs whether a process will hand its ports over
- * @param isMaster a master has its own socket, so it accepts a configuration with no ports
+ * @param isOurs whether the process that holds a port is an old worker that will hand it over
+ * @param isMaster true in master-worker mode, where a configuration with no ports is allowed
+ * because the master has its own socket
  * @returns HAProxy's error messages, or an empty list if all ports are free
  */
 export function findBindErrors(

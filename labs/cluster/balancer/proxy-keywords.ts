@@ -79,7 +79,9 @@ const BALANCE_WORDS =
   "balance only supports 'roundrobin', 'static-rr', 'leastconn', 'source', 'uri', 'url_param', " +
   "'hdr(name)' and 'rdp-cookie(name)' options.";
 
-/** Warns and returns true if the section lacks the capability that a keyword needs. */
+/**
+ * Warns and returns true if a keyword is in the wrong kind of section, such as `bind` in a backend.
+ */
 function isIgnored(
   { proxy, diagnostics, where }: ProxyLine,
   what: string,

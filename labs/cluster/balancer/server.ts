@@ -3,14 +3,14 @@ import { formatResult, type CheckResult } from './health-check.ts';
 import { ConnectionCounters } from './counters.ts';
 import { Uptime } from './uptime.ts';
 
-/** Set by `set server … state`. */
+/** The state that an operator sets with the runtime command `set server … state`. */
 export type AdminState = 'ready' | 'drain' | 'maint';
 
 /**
  * A backend server and its health.
  *
- * A server starts up, but goes down on its first failed check. Once it has passed a check, it takes
- * `fall` consecutive failures to go down and `rise` successes to come back.
+ * A new server counts as up, but a single failed check takes it down. Once it has passed a check,
+ * it takes `fall` consecutive failures to go down and `rise` successes to come back.
  *
  * @see HAProxy 2.6 src/check.c `check_notify_failure`, `check_notify_success`
  */
@@ -23,9 +23,9 @@ export class Server {
   lastResult: CheckResult | undefined;
   /** Counts only the checks that failed while the server was up. */
   failedChecks = 0;
-  /** How many times it was selected (`lbtot` in the statistics). */
+  /** How many times this server was selected (`lbtot` in the statistics). */
   turns = 0;
-  /** Its current weight in the smooth round-robin of `Backend.choose`. */
+  /** The server's running score in the smooth weighted round-robin of `Backend.choose`. */
   setUp = 0;
   #health: number;
   #admin: AdminState;
@@ -52,7 +52,7 @@ export class Server {
     return this.#admin !== 'maint' && (!this.config.isChecked || this.#health >= this.config.rise);
   }
 
-  /** Whether it accepts new connections. */
+  /** Whether the server may be given new connections. */
   get isUsable(): boolean {
     return this.#admin === 'ready' && this.isUp && this.config.weight > 0;
   }
@@ -67,7 +67,8 @@ export class Server {
   }
 
   /**
-   * The number of consecutive failures (if up) or successes (if down) that would flip its state.
+   * How many more checks must fail in a row to take the server down or, if it's already down, must
+   * pass to bring it back up.
    */
   get checksLeft(): number {
     const { rise } = this.config;

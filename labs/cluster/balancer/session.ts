@@ -19,9 +19,9 @@ const TURN_AROUND_US = SECOND;
  * One client connection, from accept to close.
  *
  * A failed connection attempt is retried on the same server: after a second if it was refused, at
- * once if it timed out. `option redispatch` switches to another server, immediately with
- * round-robin and otherwise for the last retry. If all attempts fail or no server is up, the client
- * is disconnected.
+ * once if it timed out. With `option redispatch`, a retry goes to another server instead. That
+ * applies to every retry under round-robin, and only to the last retry under other algorithms. If
+ * all attempts fail or no server is up, the client is disconnected.
  *
  * @see HAProxy 2.6 src/backend.c `back_handle_st_cer`
  */

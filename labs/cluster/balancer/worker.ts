@@ -24,7 +24,7 @@ export interface ServerView {
   readonly name: string;
   readonly address: string;
   readonly isUp: boolean;
-  /** Whether it accepts new connections. */
+  /** Whether the server may be given new connections. */
   readonly isUsable: boolean;
   /** The number of consecutive check results needed to flip `isUp`. */
   readonly checksLeft: number;

@@ -27,7 +27,10 @@ const table =
 
 export const columns: readonly string[] = table.split(' ').map((word) => word.split(':')[0]!);
 
-/** A row of zeros. `kind` holds the table's letters for that row, such as `fF`. */
+/**
+ * Returns a row with 0 in every column that this kind of row has. `kind` uses the letters of the
+ * table above: for example, `fF` is a frontend in HTTP mode.
+ */
 export function emptyRow(kind: string): Record<string, number> {
   const isOf = (rows = ''): boolean => [...rows].some((letter) => kind.includes(letter));
   return Object.fromEntries(

@@ -71,7 +71,10 @@ export class Commands {
     return `# name\n${names.join('')}`;
   }
 
-  /** The optional filters are a proxy name or ID, a bitmask of row types and a server ID. */
+  /**
+   * Runs `show stat`. Its optional filters are a proxy name or ID, a bitmask of row types and a
+   * server ID.
+   */
   #showStat([proxy = '', kinds = '-1', server = '-1', ...rest]: readonly string[]): string {
     const rows = rowsOf(this.#overview);
     if (proxy === '') return formatCsv(rows);

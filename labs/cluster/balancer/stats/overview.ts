@@ -3,7 +3,7 @@ import type { Backend } from '../backend.ts';
 import type { Proxy } from '../configuration.ts';
 import type { Frontend } from '../frontend.ts';
 
-/** The worker state that statistics read and runtime commands change. */
+/** The parts of an HAProxy worker that the statistics report on and the runtime commands modify. */
 export interface Overview {
   readonly process: Process;
   /** In configuration order. */

@@ -146,7 +146,9 @@ function backendRow(overview: Overview, backend: Backend): Row {
 }
 
 /**
- * The default `fullconn`: 10% of the total `maxconn` of its frontends. See HAProxy's cfgparse.c.
+ * A backend's default `fullconn`: 10% of the total `maxconn` of the frontends that use it.
+ *
+ * @see HAProxy 2.6 src/cfgparse.c
  */
 function fullConnections({ maxConnections, proxies }: Overview, proxy: Proxy): number {
   const before = proxies.filter(({ defaultBackend, kind, name }) => {
