@@ -9,7 +9,7 @@ const ROUNDS = 100;
  * Fast-forwards the election timer at startup, so a new member doesn't wait out a full election
  * timeout when there is no leader.
  *
- * @param members - The cluster size known at startup; 0 if it has yet to be read from the log.
+ * @param members - The number of members, or 0 if that isn't known until the log is replayed.
  * @see etcd server/etcdserver/server.go `adjustTicks`
  */
 export function* adjustTicks(server: EtcdServer, members: number): Task<void> {

@@ -15,22 +15,22 @@ export interface EtcdConfig {
   readonly dataDir: string;
   readonly listenPeerUrls: readonly string[];
   readonly listenClientUrls: readonly string[];
-  /** Serves only /metrics and the health checks, without TLS. */
+  /** These URLs serve only /metrics and the health checks, without TLS. */
   readonly listenMetricsUrls: readonly string[];
   /** `--metrics=extensive`: also record gRPC latency histograms. */
   readonly isExtensive: boolean;
   readonly advertiseClientUrls: readonly string[];
   readonly initialAdvertisePeerUrls: readonly string[];
-  /** From `name=url,name=url`, in the original order. */
+  /** The entries of `--initial-cluster` (`name=url,name=url`), in the order given. */
   readonly initialCluster: readonly { readonly name: string; readonly url: string }[];
   readonly initialClusterToken: string;
   readonly initialClusterState: string;
-  /** `--force-new-cluster`. */
+  /** Set by `--force-new-cluster`, which restarts this member as a cluster of one. */
   readonly isForcedNew: boolean;
   readonly heartbeatUs: number;
   readonly electionTicks: number;
   readonly snapshotCount: number;
-  /** How many log entries to keep before a snapshot, so slow followers can catch up. */
+  /** How many log entries are kept after taking a snapshot, so slow followers can catch up. */
   readonly snapshotCatchUpEntries: number;
   readonly quotaBytes: number;
   readonly maxRequestBytes: number;
@@ -43,7 +43,10 @@ export interface EtcdConfig {
   readonly warning: string | undefined;
 }
 
-/** The output and exit code when flag parsing ends the program: an error, help or the version. */
+/**
+ * What etcd prints, and its exit code, when it exits instead of starting: for an invalid flag,
+ * `--help` or `--version`.
+ */
 export interface FlagError {
   readonly stdout?: string;
   readonly stderr?: string;
@@ -84,7 +87,10 @@ const defaults: Readonly<Record<string, string>> = {
   'peer-client-cert-auth': 'false',
 };
 
-/** Values of unmodelled flags that need no warning: etcd's defaults and the values kubeadm sets. */
+/**
+ * The lab warns about flags that it doesn't model, unless they have one of these values, which are
+ * either etcd's defaults or what kubeadm sets.
+ */
 const harmlessValues: Readonly<Record<string, string>> = {
   'auto-compaction-mode': 'periodic',
   'auto-compaction-retention': '0',
@@ -201,7 +207,11 @@ function tlsFlags(text: (name: string) => string, prefix: 'peer-' | ''): TlsFlag
   };
 }
 
-/** @see etcd server/embed/config.go `Validate`; `maxElectionMs` is 50 s. */
+/**
+ * Validates the heartbeat interval and the election timeout, which may be at most 50 s.
+ *
+ * @see etcd server/embed/config.go `Validate`, `maxElectionMs`
+ */
 function checkTimes(heartbeatMs: number, electionMs: number): string | undefined {
   if (!(heartbeatMs > 0)) {
     return `--heartbeat-interval must be >0 (set to ${heartbeatMs}ms)`;

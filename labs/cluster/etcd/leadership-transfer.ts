@@ -71,7 +71,10 @@ export function* transferLeadership(server: EtcdServer): Task<void> {
   });
 }
 
-/** Picks the longest-connected voter, or on replay the one recorded in the saved lab. */
+/**
+ * Picks the next leader: the voter that has been connected the longest. When a saved lab is
+ * replayed, it picks the member that was chosen in the original run.
+ */
 function chooseSuccessor({
   membership: { voters },
   transport,

@@ -23,7 +23,10 @@ function formatStack(frames: readonly string[]): string {
   return frames.map((frame) => frame.split(' ').map(full).join('\n\t')).join('\n');
 }
 
-/** Logs a hex ID as an unquoted decimal, since it is too large for a JavaScript number. */
+/**
+ * Formats a hex ID for the log as an unquoted decimal number. It's passed as raw text because 64
+ * bits don't fit in a JavaScript number.
+ */
 export function rawId(id: string): ZapValue {
   return { raw: String(BigInt(`0x${id}`)) };
 }
@@ -36,7 +39,10 @@ export class EtcdLog {
   readonly #process: Process;
   readonly #lines = new Channel<string>(PENDING_LINES_MAX);
 
-  /** Suppresses logging while replaying entries after a restart, which real etcd would skip. */
+  /**
+   * Set while log entries are reapplied after a restart. Real etcd skips those entries, so we log
+   * nothing for them.
+   */
   isQuiet = false;
 
   constructor(process: Process) {

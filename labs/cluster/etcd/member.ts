@@ -79,8 +79,8 @@ export interface EtcdView {
 }
 
 /**
- * How long opening the files takes before ticks start. The range spans one heartbeat, so members
- * that start together don't tick in lockstep.
+ * The range of the random startup delay, which stands for opening the data files. It is one
+ * heartbeat wide, so that members that start together don't tick in lockstep.
  */
 const START_MIN_US = 20_000;
 const START_MAX_US = 120_000;
@@ -138,10 +138,12 @@ function warnSinglePort(log: EtcdLog): void {
 }
 
 /**
- * Reads the WAL back and syncs it. Entries written but not synced before a kill reappear in the
- * log, and the member's next acknowledgement covers them, so they must be durable.
+ * Reads the WAL and syncs it to disk.
  *
- * etcd v3.5 leaves this sync to the next write, so a power loss can drop acknowledged entries.
+ * If the previous process was killed, the WAL may contain entries that were written but never
+ * synced. The member is about to acknowledge them to the leader, so they must be made durable
+ * first. etcd v3.5 syncs only on its next write, so a power loss there can drop acknowledged
+ * entries.
  */
 function* recover(
   storage: Storage,

@@ -32,10 +32,10 @@ export interface RaftNodeHooks {
  * Drives the Raft core: sends its messages, writes its entries to disk and applies them to the
  * store, in the order that `Ready` requires.
  *
- * A Ready that needs no sync is handled inline. In an idle cluster that is all of them, ten a
- * second on each member. A Ready that needs a sync waits for the disk task. Meanwhile incoming
- * messages are still processed, but only one tick is buffered, as with Go's ticker, so a slow disk
- * delays the leader's heartbeats.
+ * A Ready that needs no disk sync is handled inline. In an idle cluster, none of them needs one,
+ * and each member handles ten a second. A Ready that does need a sync waits for `writeToDisk`.
+ * Meanwhile incoming messages are still processed, but only one tick is buffered, as with Go's
+ * ticker, so a slow disk delays the leader's heartbeats.
  *
  * @see etcd server/etcdserver/raft.go `raftNode.start`
  */
@@ -82,7 +82,7 @@ export class RaftNode {
     this.pump();
   }
 
-  /** Handles pending Readys until none is left or one has to wait for the disk. */
+  /** Handles each pending `Ready` in turn, stopping early if one has to wait for a disk sync. */
   pump(): void {
     if (this.#isPumping) return;
     this.#isPumping = true;

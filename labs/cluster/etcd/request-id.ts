@@ -1,6 +1,6 @@
 import { EPOCH_SECONDS } from '../kernel/index.ts';
 
-/** A 40-bit millisecond timestamp wraps after 35 years. The counter is the byte below it. */
+/** An ID's timestamp has 40 bits of milliseconds, so it wraps after 35 years. Its counter has 8. */
 const TIMESTAMP_RANGE = 2 ** 40;
 const COUNTER_RANGE = 2 ** 8;
 

@@ -40,9 +40,17 @@ import type { Recovered, Storage } from './storage/storage.ts';
 import { maybeSetVersion, monitorVersions } from './membership/version-monitor.ts';
 import { timeoutError } from './timeout-error.ts';
 
-/** Queueing time, added to two election timeouts. See server/config/config.go `ReqTimeout`. */
+/**
+ * A request times out after this long plus two election timeouts.
+ *
+ * @see server/config/config.go `ReqTimeout`
+ */
 const REQUEST_TIMEOUT_US = 5_000_000;
-/** Added to one election timeout. See server/config `PeerDialTimeout`. */
+/**
+ * Dialling a peer times out after this long plus one election timeout.
+ *
+ * @see server/config `PeerDialTimeout`
+ */
 const PEER_DIAL_TIMEOUT_US = 1_000_000;
 /** @see etcdserver/server.go `maxGapBetweenApplyAndCommitIndex` */
 const APPLY_GAP_MAX = 5_000;

@@ -13,7 +13,9 @@ const CLEANUP_US = 10_000;
 export interface Stop {
   /** Registers the client servers, which are drained first on shutdown. */
   serveClients(servers: readonly HttpServer[]): void;
-  /** Returns once the member fails. A signal ends the process instead, so this never returns. */
+  /**
+   * Blocks until the member has a fatal error. On a signal, the process exits without returning.
+   */
   wait(): Task<void>;
 }
 

@@ -21,8 +21,8 @@ export interface AppliedState {
 /**
  * Applies one committed request, after checking permissions and the NOSPACE alarm.
  *
- * A request that exceeds the local quota returns an error but is still applied, because other
- * members may have had room for it.
+ * A request that exceeds this member's quota returns an error but is still applied. Other members
+ * may have had room for it, and all members must end up with the same data.
  *
  * @see etcd server/etcdserver/apply.go `applierV3backend.Apply`, `applierV3Capped`,
  * `quotaApplierV3`; apply_auth.go
@@ -87,7 +87,10 @@ function applyLeaseGrant(store: Store, { ID, TTL }: LeaseGrantRequest): Body | R
   return typeof lease === 'string' ? etcdError(lease) : { ID, TTL: lease.ttlSeconds };
 }
 
-/** Registers the token on every member. The password was verified before the proposal. */
+/**
+ * Stores the token of a login. Every member applies this entry, so the token works on all of them.
+ * The password was already verified by the member that proposed the entry.
+ */
 function authenticate(
   auth: AuthStore,
   { name, simpleToken }: Authenticate,

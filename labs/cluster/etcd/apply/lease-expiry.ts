@@ -7,7 +7,11 @@ import type { EtcdServer } from '../server.ts';
 const INTERVAL_US = 500_000;
 /** Leases revoked per half-second interval: half of etcd's `defaultLeaseRevokeRate`. */
 const REVOKES_MAX = 500;
-/** @see etcdserver/server.go `isActive` */
+/**
+ * A member that has missed more Raft ticks than this is assumed to have been frozen.
+ *
+ * @see etcdserver/server.go `isActive`
+ */
 const SILENT_TICKS_MAX = 3;
 
 /**
@@ -47,7 +51,7 @@ function* revokeAll(server: EtcdServer, expired: readonly Lease[]): Task<void> {
     log.warn('etcdserver/server.go:1179', message, { 'local-member-id': membership.localId });
     return;
   }
-  // If this member was re-elected while confirming leadership, the leases have been extended.
+  // Check expiry again: if this member was re-elected in the meantime, that extended all leases.
   const { leases } = server.store;
   for (const lease of expired) {
     if (leases.remainingUs(lease) <= 0) process.go(revoke(server, lease));
@@ -67,10 +71,11 @@ function* revoke(server: EtcdServer, { id }: Lease): Task<void> {
 }
 
 /**
- * Records a Raft tick as evidence that this member hasn't been paused.
+ * Records the time of a Raft tick. A recent tick shows that this member hasn't been frozen.
  *
- * After a long pause, ticks are ignored until leadership is confirmed. In real etcd the next tick
- * is enough, so a leader that was frozen can revoke a lease that its successor has renewed.
+ * After a long freeze, ticks aren't recorded until `ensureLeadership` has confirmed that this
+ * member is still the leader. Real etcd trusts the very next tick, so a leader that was frozen can
+ * revoke a lease that the new leader has renewed.
  */
 export function recordTick(server: EtcdServer): void {
   if (isTicking(server)) server.lastTickAtUs = server.process.nowUs;
@@ -80,7 +85,10 @@ function isTicking({ process, config, lastTickAtUs }: EtcdServer): boolean {
   return process.nowUs - lastTickAtUs <= SILENT_TICKS_MAX * config.heartbeatUs;
 }
 
-/** Returns false if this member can't confirm that it is still the leader after a pause. */
+/**
+ * Returns whether this member can still act as the leader. If it has just been frozen, it first
+ * confirms its leadership with the other members.
+ */
 export function* ensureLeadership(server: EtcdServer): Task<boolean> {
   const { process, log } = server;
   if (isTicking(server)) return true;

@@ -6,7 +6,9 @@ import { SimpleTokens } from './tokens.ts';
 
 export type AuthError = EtcdErrorName;
 
-/** The caller's identity and the auth revision at which it was established. */
+/**
+ * An authenticated caller. `revision` is the auth store's revision when the caller was identified.
+ */
 export interface AuthInfo {
   readonly username: string;
   readonly revision: number;

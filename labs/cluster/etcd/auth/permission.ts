@@ -39,7 +39,7 @@ export function isCovered(
   return false;
 }
 
-/** A single key becomes the interval that ends at the next possible key. */
+/** Converts a key range to a half-open interval. A single key `k` becomes [`k`, `k\0`). */
 function intervalOf({ key, range_end: end }: Omit<Permission, 'permType'>): Interval {
   if (end === '') return { begin: key, end: `${key}\0` };
   return { begin: key, end: end === '\0' ? OPEN : end };

@@ -36,8 +36,8 @@ export function bootstrap(
  * Starts a new cluster. The log begins with one committed add-member entry per member, so all
  * members start out identical.
  *
- * If a running cluster already knows this member, it has lost its data. Bootstrapping is refused,
- * because the member would forget its votes and acknowledgements.
+ * Fails if a running cluster already knows this member. That means the member has lost its data,
+ * and starting afresh would make it forget its votes and acknowledgements.
  *
  * @see etcd raft/bootstrap.go; etcdserver/cluster_util.go `isMemberBootstrapped`
  */

@@ -24,7 +24,7 @@ export type ConfChange =
 /** @see api/membership/cluster.go `maxLearners` */
 const LEARNERS_MAX = 1;
 
-/** For each reason to reject a change: the log message and the error returned to the client. */
+/** Maps each reason for rejecting a membership change to its log message and client error. */
 const refusals = {
   idRemoved: ['membership: ID removed', 'memberNotFound'],
   idExists: ['membership: ID exists', 'memberExist'],

@@ -57,8 +57,8 @@ function idsIn({ snapshot }: Recovered, entries: readonly Entry[]): readonly str
 }
 
 /**
- * Removes all other members. If this one isn't a member, it is added first so that there is always
- * a voter. See etcd's `createConfigChangeEnts`.
+ * Returns the changes that remove every member except `self`. If `self` isn't in `ids`, it is added
+ * first, so that the cluster always has a voter. See etcd's `createConfigChangeEnts`.
  */
 function standaloneChanges(self: string, ids: readonly string[]): ConfChange[] {
   const changes: ConfChange[] = [];

@@ -40,9 +40,9 @@ export class Membership {
   readonly clusterId: string;
   readonly localId: string;
   readonly #members = new Map<string, Member>();
-  /** A removed ID can never be reused. */
+  /** The IDs of removed members, which can never be reused. */
   readonly #removed = new Set<string>();
-  /** `3.5` once the leader has set it. */
+  /** The cluster version: undefined until the leader sets it to `3.5`. */
   version: string | undefined;
 
   constructor(clusterId: string, localId: string) {
@@ -95,7 +95,7 @@ export class Membership {
     this.#members.set(id, { ...this.#members.get(id)!, peerURLs });
   }
 
-  /** Replaces the member list with a snapshot's. */
+  /** Replaces the member list with the one from a snapshot. */
   restore({ members, removed, clusterVersion }: RestoredMembers): void {
     this.#members.clear();
     for (const member of members) this.#members.set(member.ID, member);

@@ -12,7 +12,10 @@ import type { EtcdServer } from '../server.ts';
 const PREFIX = '/members/promote/';
 /** The delay before retrying when the leader doesn't respond. */
 const RETRY_US = 50_000;
-/** The leader's errors that a follower treats as final, with their HTTP status codes. */
+/**
+ * Errors from the leader that a follower passes on to the client instead of retrying, each with its
+ * HTTP status code.
+ */
 const finalErrors: readonly (readonly [EtcdErrorName, number])[] = [
   ['memberNotFound', 404],
   ['memberNotLearner', 412],
@@ -68,7 +71,10 @@ function* promoteAsLeader(server: EtcdServer, id: string): Task<Body | RpcError>
   return error ?? (yield* server.configure({ type: 'ConfChangeAddNode', promote: id }));
 }
 
-/** Returns undefined if the leader is unreachable or its error isn't final. */
+/**
+ * Forwards the promotion to the leader. Returns undefined if the caller should retry, because the
+ * leader is unreachable or returned an error that isn't in `finalErrors`.
+ */
 function* askLeader(
   server: EtcdServer,
   id: string,

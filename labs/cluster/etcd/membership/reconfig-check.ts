@@ -8,7 +8,9 @@ import type { EtcdServer } from '../server.ts';
 /** @see etcdserver/server.go `HealthInterval` */
 const HEALTH_INTERVAL_US = 5 * SECOND;
 /**
- * The fraction of the leader's log that a learner needs. See etcdserver/server.go `readyPercent`.
+ * A learner can be promoted once it has this fraction of the leader's log.
+ *
+ * @see etcdserver/server.go `readyPercent`
  */
 const READY_SHARE = 0.9;
 

@@ -41,7 +41,7 @@ export class BackendCommits {
     return this.#disk.syncUs > HEALTHY_SYNC_US ? Math.max(0, this.#safeAtUs - nowUs) : 0;
   }
 
-  /** Records the pending commit if its start time has passed. */
+  /** Once the scheduled commit is due, records how long it takes and when it finishes. */
   settle(nowUs: number): void {
     if (this.#dueUs === undefined || this.#dueUs > nowUs) return;
     this.#safeAtUs = this.#dueUs + this.#willTakeUs;

@@ -159,7 +159,10 @@ function formatRange({ key, limit, range_end, revision, serializable }: RangeReq
   return fields.join('');
 }
 
-/** At this point etcd has filled in only the header's revision, so only that counts in the size. */
+/**
+ * Summarizes a range response for the slow-request warning. The size counts only the header's
+ * revision, because etcd hasn't filled in the other header fields when it logs the warning.
+ */
 function formatResponse(response: RangeResponse): string {
   const size = encodedSize(response, response.header.revision);
   return `range_response_count:${response.kvs.length} size:${size}`;

@@ -143,7 +143,10 @@ export function encodedSize(result: object, revision: number): number {
   return size;
 }
 
-/** Every tag here takes one byte, so the field number makes no difference. */
+/**
+ * The encoded size of a protobuf field with `length` bytes of content. All the fields we measure
+ * have one-byte tags, so field number 1 can stand in for any of them.
+ */
 function fieldSize(length: number): number {
   return lengthPrefix(1, length).length + length;
 }

@@ -16,7 +16,8 @@ export function hashStore(store: Store, revision: number): number {
   for (const key of store.index.allKeys()) {
     const visibleVersions = store.index.versions(key).filter(({ main }) => main <= revision);
     for (const version of visibleVersions) {
-      // Skip versions that compaction drops, since another member may still be compacting.
+      // Skip versions that compaction removes. The hash must be the same on a member that hasn't
+      // finished compacting.
       const isOld = version.main <= store.compactRevision;
       const isKept = version === visibleVersions.at(-1) && version.kv !== undefined;
       if (!isOld || isKept) versions.push({ key, version });

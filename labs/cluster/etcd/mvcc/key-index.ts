@@ -84,8 +84,8 @@ export class KeyIndex {
   }
 
   /**
-   * Drops the versions that only revisions before `revision` can see, calling `dropped` for each. A
-   * tombstone at exactly `revision` is kept.
+   * Drops every version that was already overwritten or deleted at `revision`, and calls `dropped`
+   * for each. A tombstone created at exactly `revision` is kept.
    */
   compact(revision: number, dropped: (version: Version) => void): void {
     const kept: string[] = [];
@@ -93,7 +93,7 @@ export class KeyIndex {
       const versions = this.#versions.get(key)!;
       const later = versions.findIndex((version) => version.main > revision);
       const count = later < 0 ? versions.length : later;
-      // Keep the version that is current at `revision`, unless it is an older tombstone.
+      // Keep the version that is current at `revision`, unless it's a tombstone from before then.
       const last = versions[count - 1];
       const isKept = last && (last.kv !== undefined || last.main === revision);
       const keep = isKept ? count - 1 : count;

@@ -13,7 +13,7 @@ interface LeaseState extends Lease {
   readonly keys: Set<string>;
   /** Undefined on followers, because only the leader tracks expiry. */
   expiresAtUs: number | undefined;
-  /** When the leader last proposed revoking it. The proposal is retried after `RETRY_US`. */
+  /** When the leader last proposed revoking this lease. It proposes again after `RETRY_US`. */
   revokeAskedAtUs: number | undefined;
 }
 
@@ -69,7 +69,7 @@ export class Lessor {
     return this.#isPrimary;
   }
 
-  /** A lower bound on the next expiry time, or Infinity if no lease is due to expire. */
+  /** No lease expires before this time. Infinity if none is due to expire. */
   get nextEndUs(): number {
     return this.#nextEndUs;
   }

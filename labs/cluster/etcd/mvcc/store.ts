@@ -14,8 +14,9 @@ import { isInRange, selectEvent, Watchers, type Watcher, type WatcherRequest } f
 export type StoreError = 'compacted' | 'futureRev' | 'keyNotFound' | 'leaseNotFound';
 
 /**
- * bbolt keeps at least two keys per leaf and copies a modified leaf before freeing the old one, so
- * this many large values can be on disk twice.
+ * The size estimate counts large values twice if they're among this many most recent versions.
+ * bbolt keeps at least two keys per leaf page, and copies a modified leaf before freeing the old
+ * one, so those values can be on disk twice.
  */
 const LEAF_VERSIONS = 3;
 /** bbolt's overhead per key-value: the revision, protobuf framing and page entry. */
@@ -29,7 +30,7 @@ export class Store {
   readonly index = new KeyIndex();
   readonly leases: Lessor;
   readonly #watchers = new Watchers();
-  /** Every event since the compacted revision, in order. As in etcd, only compaction bounds it. */
+  /** Every event since the last compaction, oldest first. As in etcd, there is no size limit. */
   #history: WatchEvent[] = [];
   #revision = 1;
   #compacted = -1;
@@ -249,7 +250,10 @@ export class Store {
   }
 }
 
-/** Strips `prev_kv` from events at the compacted revision, since that version no longer exists. */
+/**
+ * Returns a function that removes `prev_kv` from events at the compacted revision, because
+ * compaction has dropped their previous values.
+ */
 function stripPrevKvAt(revision: number): (event: WatchEvent) => WatchEvent {
   return (event) => (event.kv.mod_revision > revision ? event : { type: event.type, kv: event.kv });
 }

@@ -77,7 +77,10 @@ export function isInRange(key: string, range: { key: string; range_end?: string 
   return key >= range.key && (end === '\0' || key < end);
 }
 
-/** Applies a watcher's options: strips an unwanted `prev_kv`, or returns undefined if filtered. */
+/**
+ * Returns the event as this watcher should see it: without `prev_kv` unless the watcher asked for
+ * it, or undefined if one of the watcher's filters excludes it.
+ */
 export function selectEvent(
   event: WatchEvent,
   { prev_kv: wantsPrevious, filters }: WatcherRequest,

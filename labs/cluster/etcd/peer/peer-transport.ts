@@ -56,7 +56,10 @@ export class PeerTransport {
     this.#log(286, 'added new remote peer', { 'remote-peer-id': id, 'remote-peer-urls': urls });
   }
 
-  /** Drops all peers except `ids`. Needed after a snapshot, which skips the removal entries. */
+  /**
+   * Drops every peer that isn't in `ids`. A member that installs a snapshot needs this, because it
+   * never applies the log entries that removed those peers.
+   */
   keepOnly(ids: readonly Id[]): void {
     for (const id of [...this.#peers.keys()]) if (!ids.includes(id)) this.remove(id);
   }
@@ -83,7 +86,7 @@ export class PeerTransport {
     }
   }
 
-  /** Snapshots go only to known members, never to remotes. */
+  /** Sends a snapshot, or reports a failure to Raft if the recipient isn't in the member list. */
   #sendSnapshot(message: MessageOf<'MsgSnap'>, peer: Peer | undefined): void {
     const { mergeSnapshot, reportSnapshot } = this.#context;
     if (peer) this.#snapshots.send(mergeSnapshot(message), peer.url);
@@ -94,7 +97,6 @@ export class PeerTransport {
     for (const peer of this.#peers.values()) peer.check(nowUs);
   }
 
-  /** The number of reachable peers. */
   get activeCount(): number {
     let count = 0;
     for (const id of this.#peers.keys()) if (this.isActive(id)) count++;

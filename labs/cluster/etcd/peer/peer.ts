@@ -38,7 +38,7 @@ const LINK_HEARTBEAT_US = Math.floor(READ_TIMEOUT_US / 3);
 /** The minimum time between dials. See rafthttp/stream.go `streamReader.run`. */
 const REDIAL_US = 100_000;
 
-/** Real etcd keeps two streams in each direction. We use one, but log as if there were both. */
+/** Real etcd keeps these two streams in each direction. We use only one, but log lines for both. */
 const STREAM_TYPES = ['stream MsgApp v2', 'stream Message'] as const;
 
 const traceNames = new Map<string, string>();
@@ -67,7 +67,7 @@ export class Peer {
   readonly prober: Prober;
   #link: HttpLink | undefined;
   #writer: HttpStream | undefined;
-  /** Which of its two writer streams real etcd would consider open. */
+  /** Real etcd has two writer streams per peer. This tracks which of them would be open. */
   readonly #open = new Set<string>();
   #readerSinceUs: number | undefined;
   #lastReceivedUs = 0;

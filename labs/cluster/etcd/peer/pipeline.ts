@@ -4,7 +4,11 @@ import type { PeerStatus } from './peer-status.ts';
 import type { PeerContext } from './peer.ts';
 import type { Id, Message } from '../raft/index.ts';
 
-/** Messages over this limit are dropped, not queued. See rafthttp/pipeline.go `connPerPipeline`. */
+/**
+ * The most requests in flight to one peer. Further messages are dropped, not queued.
+ *
+ * @see rafthttp/pipeline.go `connPerPipeline`
+ */
 const POSTS_MAX = 4;
 
 /**
@@ -47,8 +51,8 @@ export class Pipeline {
     const error = yield* postToPeer(this.#context, this.url, '/raft', message);
     if (error === undefined) this.#status.activate();
     else {
-      // A dial from before the peer came back can time out after its streams have reopened.
-      // Nothing would mark the peer active again, and every `member add` would be refused.
+      // Ignore a failure if the peer has reconnected since this request started. Otherwise it would
+      // stay marked inactive despite its open streams, and every `member add` would be refused.
       const isStale = (this.#status.activeSinceUs ?? 0) > startedUs;
       if (!isStale) this.#status.deactivate(`failed to write ${this.#id} on pipeline (${error})`);
       this.#context.reportUnreachable(this.#id);

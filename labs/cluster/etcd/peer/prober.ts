@@ -16,8 +16,8 @@ const ROUND_TRIPPERS = ['ROUND_TRIPPER_SNAPSHOT', 'ROUND_TRIPPER_RAFT_MESSAGE'];
 /**
  * Periodically checks that a peer is reachable and measures the round-trip time.
  *
- * This probes only when a report is due, not every 4 s like etcd, so the times aren't smoothed.
- * Clock drift isn't checked.
+ * Real etcd probes every 4 s and reports a smoothed average. We probe only when a report is due,
+ * and report that single measurement. Clock drift isn't checked.
  *
  * @see etcd server/etcdserver/api/rafthttp/probing_status.go; xiang90/probing
  */

@@ -12,7 +12,7 @@ import { appendEntries } from './replicate.ts';
  * These functions only update state and log the same line as etcd. Callers send any messages.
  */
 
-/** `lead` may be NONE. The vote is kept if the term doesn't change. */
+/** Pass NONE as `lead` if the leader is unknown. The vote is kept if the term doesn't change. */
 export function becomeFollower(core: Core, term: number, lead: Id): void {
   core.reset(term);
   core.role = 'follower';
@@ -37,9 +37,9 @@ export function becomeCandidate(core: Core): void {
 }
 
 /**
- * Becomes the leader and appends an empty entry. A leader can only directly commit entries from its
- * own term, so without this one, earlier entries would stay uncommitted until the next write
- * (paper, §5.4.2, §8).
+ * Becomes the leader and appends an empty entry. Entries from earlier terms can only be committed
+ * along with an entry from the leader's own term. Without the empty entry, they would stay
+ * uncommitted until the next client write (paper, §5.4.2, §8).
  */
 export function becomeLeader(core: Core): void {
   core.reset(core.term);
@@ -50,7 +50,8 @@ export function becomeLeader(core: Core): void {
     own.becomeReplicate();
     own.recentActive = true;
   }
-  // Assume that the log holds a pending configuration change from an earlier leader.
+  // An earlier leader may have left an unapplied configuration change anywhere in the log, so
+  // accept no new one until the whole log has been applied.
   core.pendingConfIndex = core.raftLog.lastIndex;
   appendEntries(core, [{ kind: 'EntryNormal', data: '' }]);
   core.logger?.('info', `${core.id} became leader at term ${core.term}`);

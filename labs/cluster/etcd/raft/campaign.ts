@@ -52,7 +52,10 @@ export function campaign(core: Core, type: CampaignType): void {
   }
 }
 
-/** After winning a majority, a pre-candidate becomes a candidate and a candidate the leader. */
+/**
+ * Handles winning a majority: a pre-candidate starts the real election, and a candidate becomes the
+ * leader.
+ */
 export function winVote(core: Core): void {
   if (core.role === 'pre-candidate') {
     if (core.election?.mayStand() !== false) campaign(core, 'campaignElection');
@@ -90,7 +93,7 @@ function requestVote(core: Core, to: Id, campaignType: CampaignType): void {
     type,
     from,
     to,
-    // A pre-vote names the next term without starting it.
+    // A pre-vote asks about the next term, but doesn't increment this member's term.
     term: isPreVote ? term + 1 : term,
     index,
     logTerm,
@@ -98,7 +101,10 @@ function requestVote(core: Core, to: Id, campaignType: CampaignType): void {
   });
 }
 
-/** A committed but unapplied configuration change may alter the set of voters. */
+/**
+ * Counts the configuration changes that are committed but not yet applied. While there are any,
+ * this member's list of voters may be out of date.
+ */
 function countUnappliedConfChanges(core: Core): number {
   const { applied, committed } = core.raftLog;
   if (applied === committed) return 0;

@@ -53,7 +53,7 @@ function handleVoteResponse(
     `${core.id} has received ${granted} ${type} votes and ${rejected} vote rejections`,
   );
   if (result === 'VoteWon') winVote(core);
-  // Use our own term, because a pre-vote response may carry a term that hasn't started.
+  // Keep our own term. A pre-vote response may carry the next term, which hasn't started yet.
   if (result === 'VoteLost') becomeFollower(core, core.term, NONE);
 }
 

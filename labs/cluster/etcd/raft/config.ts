@@ -4,7 +4,6 @@ import type { Entry } from './entry.ts';
 import type { Id } from './id.ts';
 import type { HardState } from './ready.ts';
 
-/** The source of randomness for election timeouts. */
 export interface RaftRandom {
   int(lo: number, hiExclusive: number): number;
 }
@@ -52,7 +51,7 @@ export interface RaftConfig {
   readonly bugs?: ReadonlySet<Bug>;
 }
 
-/** etcd's defaults of 1000 ms and 100 ms, in ticks of 100 ms. */
+/** etcd's default election timeout (1000 ms) and heartbeat interval (100 ms), in 100 ms ticks. */
 export const ELECTION_TICKS = 10;
 export const HEARTBEAT_TICKS = 1;
 

@@ -129,7 +129,11 @@ export class Core {
     for (const id of this.peers) this.progress.set(id, this.newProgress(id));
   }
 
-  /** Our own `match` is known from disk. Other members start at 0, probed from our last entry. */
+  /**
+   * Creates the leader's record of how much of the log a member has. For the leader itself, that is
+   * what's on its disk. Other members start at 0, and probing starts at the end of the leader's
+   * log.
+   */
   newProgress(id: Id): Progress {
     const match = id === this.id ? this.raftLog.stable : 0;
     const isLearner = this.configuration.learners.includes(id);

@@ -43,7 +43,7 @@ export function stepFollower(core: Core, message: Message): void {
       core.readStates.push({ index: message.index, context: message.context });
       break;
     default:
-    // Late responses from when this member was a leader or candidate.
+    // Ignore other messages: they are late responses from when this member was leader or candidate.
   }
 }
 
@@ -137,8 +137,9 @@ function acceptAppend(core: Core, message: Message, index: number): void {
 }
 
 /**
- * The hint skips our entries whose term is higher than the leader's at that index, since they can't
- * be in its log. The leader applies the same optimization (leader.ts).
+ * Rejects a MsgApp, with a hint at the last index where the two logs may match. The hint skips our
+ * entries whose term is higher than the message's `logTerm`, because the leader can't have them.
+ * The leader skips entries in the same way (leader.ts).
  */
 function rejectAppend(core: Core, message: MessageOf<'MsgApp'>): void {
   const { id: from, term, raftLog } = core;

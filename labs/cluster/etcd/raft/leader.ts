@@ -66,7 +66,7 @@ function handleFollowerResponse(core: Core, message: Message, progress: Progress
       );
       break;
     default:
-    // Late vote responses, or messages that only followers handle.
+    // Ignore other messages: they are late vote responses, or are meant for followers.
   }
 }
 
@@ -82,10 +82,10 @@ function checkQuorum(core: Core): void {
 }
 
 /**
- * Backs up to where the logs may match and resends.
+ * Handles a rejected MsgApp by resending from an earlier index, where the two logs may match.
  *
- * The follower's entry at `rejectHint` has term `logTerm`. Our entries with a higher term can't be
- * in its log, so whole terms are skipped at once.
+ * The follower's entry at `rejectHint` has term `logTerm`, so its earlier entries can't have a
+ * higher term. That lets the leader skip back over whole terms instead of one entry at a time.
  */
 function handleRejection(core: Core, message: MessageOf<'MsgAppResp'>, progress: Progress): void {
   const { from, index, rejectHint, logTerm } = message;

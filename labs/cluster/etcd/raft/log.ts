@@ -2,7 +2,9 @@ import { entrySizeBytes } from './entry.ts';
 import type { Entry } from './entry.ts';
 import type { Configuration } from './configuration.ts';
 
-/** Replaces all log entries up to and including `index`. */
+/**
+ * A snapshot of the state machine. It stands in for all log entries up to and including `index`.
+ */
 export interface Snapshot {
   readonly index: number;
   readonly term: number;
@@ -79,8 +81,9 @@ export class Log {
   }
 
   /**
-   * Whether a log ending at this term and index is at least as up to date as ours. This check
-   * protects committed entries: a majority has them and won't vote for a candidate that doesn't.
+   * Whether a candidate's log, which ends at this term and index, is at least as up to date as
+   * ours. This check protects committed entries: a majority of members have them, and won't vote
+   * for a candidate that lacks them.
    *
    * @see paper §5.4.1
    */
@@ -115,8 +118,8 @@ export class Log {
   }
 
   /**
-   * Returns the highest index up to `index` whose term is at most `term`. This is the best guess at
-   * the last entry shared with a log that has `term` at `index`.
+   * Given that another member's log has `term` at `index`, guesses the last index at which the two
+   * logs agree: our highest index up to `index` whose term is at most `term`.
    *
    * @see etcd raft/log.go `findConflictByTerm`
    */

@@ -22,7 +22,7 @@ export class Progress {
   pendingSnapshot = 0;
   /** Whether the member has responded since the last quorum check. */
   recentActive = false;
-  /** A probe is in flight. Cleared by its response or by a heartbeat response. */
+  /** True while a probe is in flight. Cleared by its response or by a heartbeat response. */
   probeSent = false;
   /** The last index of each unacknowledged MsgApp, oldest first; at most `#inflightsMax`. */
   #inflights: number[] = [];

@@ -5,8 +5,9 @@ import { NONE } from './id.ts';
 import { appendEntries, bcastAppend } from './replicate.ts';
 
 /**
- * The immediate outcome of a proposal. None of these means committed; for that, wait for it in
- * `committedEntries`. `dropped` is upstream's ErrProposalDropped, and `reason` is its log message.
+ * What happened to a proposal right away. No outcome guarantees a commit: an entry is committed
+ * only when it appears in a Ready's `committedEntries`. `dropped` is upstream's ErrProposalDropped,
+ * and `reason` is its log message.
  */
 export type Proposal =
   | { readonly outcome: 'appended' | 'forwarded' }

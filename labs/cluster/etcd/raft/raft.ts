@@ -60,7 +60,9 @@ import { switchToConfiguration } from './reconfigure.ts';
 import { checkTerm } from './term.ts';
 import { handleVote } from './vote.ts';
 
-/** A member's current Raft state. Don't hold on to it, because `progress` is a live reference. */
+/**
+ * A member's current Raft state. Use it right away: `progress` isn't a copy, and keeps changing.
+ */
 export interface Status {
   readonly id: Id;
   readonly role: Role;
@@ -86,7 +88,7 @@ export class Raft {
   readonly #hup: Message;
   readonly #beat: Message;
   readonly #checkQuorum: Message;
-  /** The leader as of the last `raft.node` line. */
+  /** The leader that was last logged, so that only changes are logged. */
   #lead: Id = NONE;
 
   constructor(config: RaftConfig) {
@@ -157,7 +159,6 @@ export class Raft {
     this.step({ type: 'MsgUnreachable', from, to: this.#core.id, term: 0 });
   }
 
-  /** Reports whether a MsgSnap was delivered. */
   reportSnapshot(from: Id, isDelivered: boolean): void {
     const to = this.#core.id;
     this.step({ type: 'MsgSnapStatus', from, to, term: 0, reject: !isDelivered });

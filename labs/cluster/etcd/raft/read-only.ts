@@ -4,7 +4,7 @@ import type { MessageOf } from './message.ts';
 /** A read that is waiting for a majority to confirm the leader. */
 export interface PendingRead {
   readonly request: MessageOf<'MsgReadIndex'>;
-  /** The commit index when the read arrived. It can be served from this state or any later one. */
+  /** The commit index when the read arrived. The read can be served once this index is applied. */
   readonly index: number;
   readonly acks: Map<Id, boolean>;
 }
@@ -23,7 +23,7 @@ export class ReadOnly {
     return this.#pending.size;
   }
 
-  /** The context for periodic heartbeats. Confirming the newest read confirms them all. */
+  /** The newest read's context, which periodic heartbeats carry to confirm all pending reads. */
   get lastContext(): string {
     let last = '';
     if (this.#pending.size > 0) for (const context of this.#pending.keys()) last = context;

@@ -32,7 +32,9 @@ export function switchToConfiguration(core: Core, configuration: Configuration):
     replicateAfterConfChange(core);
 }
 
-/** A new member starts out as active, or the next quorum check would count it as down. */
+/**
+ * Marks a new member as recently active, so that the next quorum check doesn't count it as down.
+ */
 function newcomer(core: Core, id: Id): Progress {
   const progress = core.newProgress(id);
   progress.recentActive = true;

@@ -20,7 +20,7 @@ export function checkTerm(core: Core, message: Message): boolean {
 function handleHigherTerm(core: Core, message: Message): boolean {
   const { type, from, term } = message;
   if ((type === 'MsgVote' || type === 'MsgPreVote') && isLeaseHeld(core, message)) return false;
-  // A pre-vote request or grant carries a term that hasn't started, so don't adopt it.
+  // Keep our term. A pre-vote request or grant carries the next term, which hasn't started yet.
   if (type === 'MsgPreVote' || (type === 'MsgPreVoteResp' && !message.reject)) return true;
   core.logger?.(
     'info',
@@ -33,9 +33,11 @@ function handleHigherTerm(core: Core, message: Message): boolean {
 }
 
 /**
- * Replies to a stale leader or pre-candidate with our newer term. The leader might not learn it any
- * other way, because members ignore elections while its lease holds. Other stale messages are
- * dropped.
+ * Handles a message from an older term. A leader or pre-candidate gets a reply that tells it our
+ * term, and any other message is dropped.
+ *
+ * The reply matters for an old leader. Its followers ignore vote requests while they hear from it,
+ * so it might never learn of the newer term otherwise.
  */
 function handleLowerTerm(core: Core, message: Message): void {
   const { id: from, term } = core;

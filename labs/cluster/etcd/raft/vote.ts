@@ -37,7 +37,8 @@ export function handleVote(core: Core, request: VoteRequest): void {
     return;
   }
   core.logger?.('info', formatVerdict(core, 'cast', request));
-  // Echo the request's term. A pre-candidate would discard our own lower term as stale.
+  // Reply with the request's term, not ours. In a pre-vote ours is lower, and the sender would
+  // discard the reply as stale.
   core.send({ type, from, to, term: request.term, reject: false });
   if (request.type === 'MsgVote') {
     core.electionElapsed = 0;

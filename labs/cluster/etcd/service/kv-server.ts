@@ -104,7 +104,7 @@ function answer(server: EtcdServer, result: Body | RpcError | string): unknown {
   return withHeader(result, server.header());
 }
 
-/** A revision already set in the body takes precedence over the one in `common`. */
+/** Adds the `common` header to a response. If the response already has a revision, that is kept. */
 function withHeader(body: Body, common: ResponseHeader): unknown {
   const { header: own, responses, ...rest } = body;
   const header = { ...common, ...(own as Partial<ResponseHeader> | undefined) };

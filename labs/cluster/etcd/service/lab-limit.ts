@@ -3,15 +3,18 @@ import { costOf } from '../apply/quota.ts';
 import type { InternalRequest } from '../apply/requests.ts';
 import type { EtcdServer } from '../server.ts';
 
-/** Every member has its own copy of the data, and all of them share one browser tab. */
+/** Limits on etcd's data, because every member keeps its own copy in the same browser tab. */
 const CLUSTER_MIB_MAX = 200;
 const MEMBER_MIB_MAX = 100;
 
-/** Smaller writes get more room, so that a full cluster can recover by itself. */
+/**
+ * The factor by which a write of `cost` bytes may exceed the limit. Small writes get extra room, so
+ * that a full cluster can still compact its history and recover.
+ */
 function headroomFor(cost: number): number {
-  // The marker that the API server writes before it compacts is smaller than any object.
+  // Before each compaction, the API server writes a marker key that is smaller than any object.
   if (cost <= 300) return 1.3;
-  // Enough for a lease renewal.
+  // 2 KiB is enough for renewing a Lease.
   return cost <= 2_048 ? 1.25 : 1;
 }
 

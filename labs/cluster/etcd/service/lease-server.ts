@@ -135,7 +135,10 @@ export function* serveLeaseRequest(server: EtcdServer, stream: HttpStream): Task
   else respond(stream, answer.message === GONE ? 404 : 400, {}, answer.message);
 }
 
-/** Handles the request locally on the leader, and otherwise forwards it until it times out. */
+/**
+ * Gets the leader's answer to a lease request. The leader answers locally, and any other member
+ * forwards the request, retrying until it times out.
+ */
 function* askLeader(server: EtcdServer, question: LeaseQuery): Task<LeaseInfo | RpcError> {
   const { process } = server;
   if (server.isLeader) {
@@ -204,7 +207,7 @@ function* answerAsLeader(server: EtcdServer, question: LeaseQuery): Task<LeaseIn
   }
 }
 
-/** Clears the top bit, because a lease ID must be a positive int64. */
+/** Generates a lease ID. The top bit is cleared, because the ID must be a positive int64. */
 function chooseId(server: EtcdServer): string {
   const id = server.newId();
   return ((parseInt(id[0]!, 16) & 7).toString() + id.slice(1)).replace(/^0+/, '');

@@ -81,7 +81,10 @@ function warnUnusedTls(
   }
 }
 
-/** etcd loads the peer certificate before it listens, but the client certificate much later. */
+/**
+ * Returns an error message if the peer TLS files can't be loaded. Only these are checked here,
+ * because etcd loads the client-facing certificate much later in its startup.
+ */
 function checkPeerTls(process: Process, config: EtcdConfig): string | undefined {
   const url = config.listenPeerUrls.find(isSecure);
   if (url === undefined) return undefined;
@@ -93,8 +96,8 @@ function checkPeerTls(process: Process, config: EtcdConfig): string | undefined 
 }
 
 /**
- * Opens one listener per port, on all the addresses that the URLs give for it. So unlike in etcd, a
- * port's first URL decides whether all its addresses use TLS.
+ * Opens one listener per port, covering every address that the URLs list for that port. Unlike in
+ * etcd, a port can't mix HTTP and HTTPS: its first URL decides for all its addresses.
  */
 function openAll(
   process: Process,

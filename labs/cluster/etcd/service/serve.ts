@@ -108,7 +108,7 @@ export function servePeers(server: EtcdServer, ports: Ports, log: EtcdLog): Http
   return servers;
 }
 
-/** Serves the client port. Called once this member has published itself through Raft. */
+/** Serves the client port. Called once this member's name and client URLs are committed to Raft. */
 export function serveClients(server: EtcdServer, ports: Ports, log: EtcdLog): HttpServer[] {
   const service = makeService(server);
   log.info('embed/serve.go:125', 'ready to serve client requests');

@@ -1,7 +1,10 @@
 import type { Database } from './database.ts';
 import { sha256 } from '../../encoding/sha256.ts';
 
-/** A snapshot ends in a checksum if its length is 32 more than a multiple of the sector size. */
+/**
+ * A database file's length is a multiple of `SECTOR`. So if a snapshot is `CHECKSUM` characters
+ * longer than such a multiple, it ends in a checksum.
+ */
 const SECTOR = 512;
 const CHECKSUM = 32;
 const PAGE = 4_096;

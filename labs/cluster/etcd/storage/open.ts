@@ -39,7 +39,10 @@ export function openMember(server: EtcdServer, recovered: Recovered): void {
   }
 }
 
-/** Commands read files block by block, so the text is cached until the database changes. */
+/**
+ * Makes the database readable as the file `snap/db`. Its text is cached until the database changes,
+ * because shell commands read a file in many small blocks.
+ */
 function exposeDatabase(server: EtcdServer): void {
   let [version, text] = ['', ''];
   server.storage.exposeDatabase(() => {

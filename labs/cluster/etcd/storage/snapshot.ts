@@ -17,7 +17,10 @@ import type { EtcdServer } from '../server.ts';
  * snapshot_merge.go
  */
 
-/** etcd only counts entries, but a log of large values wouldn't fit in a browser tab. */
+/**
+ * A snapshot is also taken when the log reaches this size. Real etcd counts only entries, but a log
+ * of large values wouldn't fit in a browser tab.
+ */
 const LOG_BYTES_MAX = 48 * 1_048_576;
 const LARGE_LOG_CATCH_UP_ENTRIES = 16;
 
@@ -124,7 +127,10 @@ export function applySnapshot(server: EtcdServer, snapshot: Snapshot): void {
   server.applied.notify();
 }
 
-/** Each restored component, with the server.go lines that log "restoring" and "restored". */
+/**
+ * The stores that a snapshot restores. The two numbers are the lines in etcd's server.go that log
+ * "restoring" and "restored" for that store.
+ */
 const parts: readonly (readonly [string, number, number])[] = [
   ['v2 store', 1353, 1362],
   ['lease store', 1380, 1384],

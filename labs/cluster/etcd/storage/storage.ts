@@ -31,7 +31,7 @@ type WalRecord =
 /** The state that a member starts from, either read from disk or newly bootstrapped. */
 export interface Recovered extends Metadata {
   readonly hardState: HardState;
-  /** Covers everything before `entries`. */
+  /** The latest snapshot, which covers all log entries before `entries`. */
   readonly snapshot?: Snapshot;
   readonly entries: readonly Entry[];
   /** The last index applied before the restart, or 0 for a new member. */
@@ -105,7 +105,10 @@ export class Storage {
     return this.#files.write(this.walPath, encode({ metadata: this.#metadata }), 0o600);
   }
 
-  /** Provides the content of `snap/db`. Our etcd never reads it, but operators restore from it. */
+  /**
+   * Provides the content of `snap/db`. The simulated etcd never reads that file, but an operator
+   * can restore a cluster from it.
+   */
   exposeDatabase(content: () => string): void {
     this.#disk.generate(`${this.#snapFolder}/db`, content);
   }
@@ -196,7 +199,6 @@ export class Storage {
     return undefined;
   }
 
-  /** The current WAL file. */
   get walPath(): string {
     return `${this.#walFolder}/${this.#walName}`;
   }
