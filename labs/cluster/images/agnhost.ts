@@ -112,7 +112,7 @@ function* serveHostname(process: Process, { values }: ParsedFlags): Task<number>
   return 0;
 }
 
-/** `/healthz` starts failing after ten seconds, to demonstrate liveness probes. */
+/** Serves a `/healthz` that starts failing after ten seconds, to demonstrate liveness probes. */
 function* serveLiveness(process: Process): Task<number> {
   const listener = yield* listen(process, 8080);
   if (listener === undefined) return 1;

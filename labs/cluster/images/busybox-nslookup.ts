@@ -18,7 +18,7 @@ Query DNS about HOST
 QUERY_TYPE: soa,ns,a,aaaa,cname,mx,txt,ptr,srv,any
 `;
 
-/** In seconds, shared by all the tries on one server. */
+/** The total time allowed for all attempts on one server, in seconds. */
 const TIMEOUT = 5;
 const TRIES = 2;
 

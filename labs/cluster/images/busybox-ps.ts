@@ -2,8 +2,8 @@ import type { Program } from '../kernel/index.ts';
 import { processName, processEnvironmentOf } from '../machine/index.ts';
 
 /**
- * BusyBox's `ps`, which lists every visible process regardless of flags. In a pod, that shows whose
- * PID namespace a container shares. `-o` is delegated to the host's `ps`.
+ * BusyBox's `ps`, which lists every visible process regardless of flags. In a pod, the list reveals
+ * whether the container shares a PID namespace. With `-o`, the host's `ps` runs instead.
  *
  * @see busybox 1.37 procps/ps.c, built with `DESKTOP`
  */

@@ -26,7 +26,7 @@ const ubuntuReleases: Readonly<Record<string, Release>> = {
   resolute: { full: '26.04.1', title: 'Resolute Raccoon', size: 42_140_312 },
 };
 
-/** Like the real image, it has `ps` but no `curl`, `ping` or `ip`. */
+/** The Ubuntu image. Like the real one, it has `ps` but no `curl`, `ping` or `ip`. */
 export function makeUbuntu(code: string): Image {
   const { full, size, title } = ubuntuReleases[code]!;
   const number = full.slice(0, 5);
@@ -59,7 +59,7 @@ const debianCodes: Readonly<Record<string, string>> = {
   13: 'trixie',
 };
 
-/** Like the real image, it doesn't even have `ps`. */
+/** The Debian image. Like the real one, it has no `ps`, `curl`, `ping` or `ip`. */
 export function makeDebian(number: string): Image {
   const code = debianCodes[number]!;
   return describe(
@@ -81,7 +81,7 @@ export function makeDebian(number: string): Image {
   );
 }
 
-/** BusyBox plus `apk`. There is no bash. */
+/** The Alpine image: BusyBox plus `apk`, without bash. */
 export function makeAlpine(version: string): Image {
   const busybox = makeBusybox('1.37.0');
   return {

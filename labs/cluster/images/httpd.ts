@@ -20,7 +20,7 @@ const CONFIGURATION = '/usr/local/apache2/conf';
 const WELCOME = '<html><body><h1>It works!</h1></body></html>\n';
 const weekdays = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 
-/** Lets an observer recognize the process as a running httpd. */
+/** What an httpd process returns from `Process.view`, so that the lab can recognize it. */
 export interface HttpdView {
   readonly kind: 'httpd';
 }

@@ -70,7 +70,7 @@ export const baseImages: ReadonlyMap<string, Image> = new Map([
   [PROVISIONER_IMAGE, provisionerImage],
 ]);
 
-/** Preloaded on every node, because the lab's sample web servers use it. */
+/** The images that every node starts with: nginx, because the lab's sample web servers use it. */
 export const preloadedImages: ReadonlyMap<string, Image> = new Map(
   [...baseImages].filter(([name]) => name === 'docker.io/library/nginx:latest'),
 );

@@ -36,6 +36,6 @@ export const commonProgramNames = [
   ...['realpath', 'rm', 'rmdir', 'sed', 'seq', 'sleep', 'sort', 'stat', 'tac', 'tail', 'tar'],
   ...['tee', 'test', 'timeout', 'touch', 'tr', 'true', 'tty', 'uname', 'uniq', 'wc', 'which'],
   ...['printenv', 'readlink', 'sha256sum', 'whoami', 'xargs', 'yes'],
-  // Hosts don't implement these, so they print "not part of this lab".
+  // The lab doesn't implement the following programs. Running one prints "not part of this lab".
   ...['chown', 'dd', 'gunzip', 'gzip', 'ln', 'md5sum', 'mktemp', 'nohup', 'nproc', 'od'],
 ] as const;

@@ -2,7 +2,10 @@ import type { Environment, Process, Program, Task } from '../kernel/index.ts';
 import { baseName } from '../machine/index.ts';
 import { logIn, PORT, SOCKET, type LoginError } from './mysql-login.ts';
 
-/** Options whose value may be the next argument. A password must be attached to its option. */
+/**
+ * Options whose value may be the next argument. `-p` isn't one of them, because a password must be
+ * attached to its option, as in `-psecret`.
+ */
 const withValue = [
   ...['u', 'h', 'P', 'S', 'e', 'D', 'user', 'host', 'port', 'socket', 'protocol', 'execute'],
   ...['database', 'connect-timeout', 'connect_timeout'],

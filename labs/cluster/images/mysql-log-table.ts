@@ -1,7 +1,10 @@
 /** A log message and its delay after the previous one. */
 export type LogLine = readonly [pauseMs: number, words: string];
 
-/** The entrypoint script's first lines. It re-executes itself as the `mysql` user. */
+/**
+ * The entrypoint script's first log lines. One repeats, because the script re-executes itself as
+ * the `mysql` user.
+ */
 export const entrypointLines: readonly LogLine[] = [
   [100, 'Entrypoint script for MySQL Server VERSION-1.el9 started.'],
   [150, "Switching to dedicated user 'mysql'"],

@@ -5,7 +5,7 @@ import { processEnvironmentOf } from '../machine/index.ts';
 export const PORT = 3306;
 export const SOCKET = '/var/run/mysqld/mysqld.sock';
 
-/** Exists once the database is initialized. Here it holds the accounts as JSON. */
+/** This file exists once the database is initialized. In the lab it holds the accounts as JSON. */
 export const TABLES = '/var/lib/mysql/mysql.ibd';
 
 /** Passwords by user name. */
@@ -16,7 +16,9 @@ export interface Login {
   readonly password: string;
 }
 
-/** Where a client connects. For `localhost`, it uses the Unix socket unless told to use TCP. */
+/**
+ * The server that a client connects to. `localhost` means the Unix socket, unless TCP is requested.
+ */
 export interface ServerLocation {
   readonly host: string;
   readonly port: number;

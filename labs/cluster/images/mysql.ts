@@ -104,7 +104,10 @@ function* serve(process: Process, version: string, given: Environment): Task<num
 
 type LogLines = (lines: readonly LogLine[]) => Task<void>;
 
-/** Runs the temporary, socket-only server, which probes often mistake for the real one. */
+/**
+ * Initializes the database with a temporary server that listens only on the Unix socket. An exec
+ * probe can mistake this server for the real one.
+ */
 function* prepare(process: Process, env: Environment, logLines: LogLines): Task<void> {
   const { files } = processEnvironmentOf(process);
   const write = (accounts: Accounts): unknown => files.write(TABLES, JSON.stringify(accounts));

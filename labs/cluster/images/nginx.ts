@@ -42,7 +42,7 @@ const entrypointOutput = `
 /docker-entrypoint.sh: Configuration complete; ready for start up
 `.trimStart();
 
-/** Lets an observer recognize the process as a running nginx. */
+/** What an nginx process returns from `Process.view`, so that the lab can recognize it. */
 export interface NginxView {
   readonly kind: 'nginx';
 }
@@ -107,7 +107,10 @@ function* testConfiguration(process: Process, unread: string, isQuiet: boolean):
   return 0;
 }
 
-/** Finds the server by its process. Writing a PID file would instantiate all the image's files. */
+/**
+ * Implements `nginx -s`. It finds the server in the process table rather than through a PID file,
+ * because writing that file would force every nginx container to unpack its image.
+ */
 function* signalServer(process: Process, signal: Signal): Task<number> {
   const { processes } = processEnvironmentOf(process);
   yield* note(process, 'notice', 'signal process started');

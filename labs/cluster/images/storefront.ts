@@ -35,8 +35,9 @@ const storefront: Program = function* (process, _argv, env) {
 const base = makeBusybox('1.37.0');
 
 /**
- * The front end of the shop in incidents; there's no such real image. It calls `BACKEND_URL` for
- * each request and logs failures. It's built on busybox so that readers can debug from inside it.
+ * The front end of the example shop that the incident scenarios use. There's no such real image. It
+ * calls `BACKEND_URL` for each request and logs failures. It's built on busybox so that readers can
+ * debug from inside the container.
  */
 export const storefrontImage: Image = {
   ...base,

@@ -1,4 +1,4 @@
-/** nginx's default page, html/index.html. */
+/** nginx's default "Welcome to nginx!" page, html/index.html. */
 export const WELCOME = `<!DOCTYPE html>
 <html>
 <head>

@@ -11,7 +11,8 @@ const PORT = 8080;
  * The web server of the Kubernetes Basics tutorial. Like the real one, it doesn't handle SIGTERM,
  * so its pods take the whole grace period to terminate.
  *
- * `server.js` only describes the server, and `node` can't run any other script.
+ * The image's `node` isn't a JavaScript interpreter. It runs a built-in server when given
+ * `server.js`, and rejects any other script.
  */
 export function makeBootcamp(version: number): Image {
   const node: Program = function* (process, [, script], { HOSTNAME: host = '' }) {

@@ -48,7 +48,7 @@ const httpEcho: Program = function* (process, argv, env) {
   return yield* wait(never);
 };
 
-/** Like the real image, it has no shell. */
+/** Like the real http-echo image, this one has no shell. */
 export const httpEchoImage: Image = {
   programs: new Map([['/http-echo', httpEcho]]),
   files: {},

@@ -1,7 +1,9 @@
 /**
- * The images that most labs start without. A node loads this module when it's asked for an image
- * that the base catalogue doesn't have. Tags that aren't here or in `releases.ts` fail to pull.
- * Its own folder holds http-echo and the Kubernetes Basics tutorial's image.
+ * The less common container images, which are loaded on demand. A node loads this module when it
+ * pulls an image that the base catalogue doesn't have. A tag that is listed neither here nor in
+ * `releases.ts` fails to pull.
+ *
+ * This folder also implements http-echo and the Kubernetes Basics tutorial's image.
  */
 import type { Image } from '../../machine/index.ts';
 import { makeBusybox } from '../busybox.ts';
@@ -63,7 +65,7 @@ const redisTags = Object.fromEntries(
   }),
 );
 
-/** The StatefulSet tutorial's web server. The real tags contain older nginx releases. */
+/** Tags of the StatefulSet tutorial's web server. The real images contain older nginx releases. */
 const slimTags = ['0.7', '0.8', '0.21', '0.24'];
 
 const echoTags = ['0.2.1', '0.2.3', '1.0', '1.0.0', 'latest'];

@@ -15,7 +15,10 @@ import { fileErrorTexts, processEnvironmentOf } from '../../machine/index.ts';
 const CONFIGURATION = '/etc/cni/net.d/10-lab-cni.conflist';
 const RETRY_US = 2 * SECOND;
 
-/** The controller manager assigns a range shortly after a node registers. */
+/**
+ * The node's pod CIDR may take a few tries to appear, because the controller manager assigns it
+ * shortly after the node registers.
+ */
 const RANGE_ATTEMPTS = 5;
 
 /** The program `/lab-cni`. Returns its exit code. */

@@ -12,20 +12,22 @@ import type { RestClient } from '../../client/rest/rest.ts';
 import type { Process, Task } from '../../kernel/index.ts';
 import { baseName, fileErrorTexts, parentPath, processEnvironmentOf } from '../../machine/index.ts';
 
-/** One kind of storage. A string result is an error. */
+/**
+ * Creates and deletes volumes on one kind of storage. Methods return a string to report an error.
+ */
 interface Backend {
-  /** Returns the fields of the volume that say where its data is. */
+  /** Returns the PersistentVolume fields that locate the new volume's data, such as `hostPath`. */
   create(
     process: Process,
     claim: PersistentVolumeClaim,
     directory: string,
   ): PersistentVolume['spec'] | string;
-  /** Deletes the data. Returns false while that's in progress. */
+  /** Deletes the volume's data. Returns false if the deletion hasn't finished yet. */
   remove(process: Process, client: RestClient, volume: PersistentVolume): Task<boolean | string>;
 }
 
 const LOCAL_ROOT = '/var/lib/lab-storage';
-/** Where the provisioner's own pod mounts the export. */
+/** Where the provisioner's own pod mounts the NFS export. */
 const NFS_MOUNT = '/export';
 
 const local: Backend = {
@@ -44,7 +46,10 @@ const local: Backend = {
     };
   },
 
-  /** The provisioner can't reach another node's disk, so it runs a pod there. */
+  /**
+   * The provisioner can't reach another node's disk, so it runs a pod on that node to delete the
+   * data.
+   */
   *remove({ env }, client, { metadata, spec }) {
     const [term] = spec.nodeAffinity?.required?.nodeSelectorTerms ?? [];
     const nodeName = term?.matchExpressions?.[0]?.values?.[0];

@@ -1,10 +1,14 @@
 /*
  * lab-provisioner, the external provisioner of labs that have storage. There is no such real image.
  *
- * It creates a PersistentVolume for each claim that the binder has annotated with one of its two
- * names, and deletes that volume and its data once it's Released. Like local-path-provisioner,
- * `lab.example.com/local` gives a claim a directory on the node that the scheduler selected. Like
- * nfs-subdir-external-provisioner, `lab.example.com/nfs` gives it a directory of an NFS export.
+ * It creates a PersistentVolume for each claim that is annotated with one of the provisioner names
+ * below, and deletes the volume and its data once the volume is Released.
+ *
+ * - `lab.example.com/local` allocates a directory on the node that the scheduler selected, like
+ *   local-path-provisioner.
+ * - `lab.example.com/nfs` allocates a directory in an NFS export, like
+ *   nfs-subdir-external-provisioner.
+ *
  * Neither enforces a volume's size.
  */
 import { loadModule, type Program } from '../../kernel/index.ts';

@@ -58,7 +58,9 @@ export function* runProvisioner(process: Process): Task<number> {
   return yield* wait(never);
 }
 
-/** `sync` returns false to be called again later. */
+/**
+ * Calls `sync` for the objects of one kind. If `sync` returns false, that object is retried later.
+ */
 function* work<T extends KubeObject>(
   provisioner: Provisioner,
   kind: Kind<T>,

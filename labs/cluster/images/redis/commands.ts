@@ -80,7 +80,10 @@ function listKeys({ keys }: Database, [pattern = '']: readonly string[]): Reply 
   return { list: [...keys.keys()].filter((key) => matches(pattern, key)) };
 }
 
-/** Backtracks only to the latest `*`, so no pattern takes exponential time. */
+/**
+ * Matches a key against a glob pattern. It backtracks only to the most recent `*`, so no pattern
+ * takes exponential time.
+ */
 function matches(pattern: string, key: string): boolean {
   let [at, keyAt, star, starKeyAt] = [0, 0, -1, 0];
   while (keyAt < key.length) {

@@ -17,7 +17,10 @@ import { makeServer } from './server.ts';
 
 const BIN = '/usr/local/bin';
 
-/** Options and configuration files go to the server. Any other first word is a program. */
+/**
+ * The image's entrypoint. It runs redis-server if the first argument is missing, an option or a
+ * `.conf` file. Otherwise it runs the first argument as a program.
+ */
 const entrypoint: Program = function* (process, [, ...args], env) {
   const words = /^-|\.conf$|^$/.test(args[0] ?? '') ? ['redis-server', ...args] : args;
   const found = processEnvironmentOf(process).findProgram(words[0]!, process.cwd, env['PATH']);

@@ -57,7 +57,7 @@ function pathOf({ process, settings }: Server, name: string): string {
   return resolvePath(process.cwd, `${settings.directory}/${name}`);
 }
 
-/** Returns false if the file is damaged. */
+/** Loads the saved keys at startup. Returns false if their file is damaged. */
 function* load(server: Server): Task<boolean> {
   const { keys, process, settings } = server;
   const { files } = processEnvironmentOf(process);
