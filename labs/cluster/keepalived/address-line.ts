@@ -14,7 +14,10 @@ export function isAddress(text: string): boolean {
   return parts.length === 4 && parts.every((part) => /^\d{1,3}$/.test(part) && Number(part) < 256);
 }
 
-/** Returns false for an unknown interface, and flags the draft so that validation fails later. */
+/**
+ * Returns whether the network interface exists. If it doesn't, this also sets
+ * `draft.namesMissingInterface`, which makes validation fail later.
+ */
 export function checkInterface(draft: Draft, name: string): boolean {
   if (interfaces.has(name)) return true;
   draft.namesMissingInterface = true;

@@ -63,7 +63,10 @@ export function completeInstance(
 
 type Report = (text: string) => void;
 
-/** Called twice, because real keepalived reports a missing VIP twice. */
+/**
+ * Checks that the instance has a VIP. It's called twice on purpose, because real keepalived reports
+ * a missing VIP twice.
+ */
 function checkAddresses(
   { addresses }: InstanceSettings,
   isRequired: boolean,
@@ -91,7 +94,7 @@ function stateOf(
   return fitting;
 }
 
-/** Resolves how a master responds to adverts with a lower or higher priority. */
+/** Works out the settings for how a master reacts to an advert with a lower or higher priority. */
 function answersOf(settings: InstanceSettings, globals: GlobalSettings, isStrict: boolean) {
   const { garpDelayUs, garpRepeat } = globals;
   const lowerDelayUs = isStrict ? 0 : (globals.garpLowerDelayUs ?? garpDelayUs);
@@ -171,7 +174,10 @@ function fitAdvert(instance: Instance, report: Report): void {
   }
 }
 
-/** The address owner's priority is always 255, so weighted scripts are dropped. */
+/**
+ * Removes weighted scripts from an instance with priority 255 (VRRP's "address owner"), because
+ * that priority can't be adjusted.
+ */
 function dropWeights({ scripts }: Instance, report: Report): void {
   const unweighted = scripts.filter(({ weight, script }) => {
     if (weight === 0) return true;

@@ -29,7 +29,7 @@ export interface Script {
   readonly name: string;
   words: readonly string[];
   intervalUs: number;
-  /** 0 means the same as the interval. */
+  /** If this is 0, the script times out after `intervalUs`. */
   timeoutUs: number;
   weight: number;
   isReverse: boolean;
@@ -61,7 +61,7 @@ export interface InstanceSettings {
   interface: string | undefined;
   /** The `virtual_router_id`, or 0 if unset. */
   id: number;
-  /** 0 if unset. */
+  /** The configured `priority`, or 0 if unset. */
   priority: number;
   version: 2 | 3 | undefined;
   advertUs: number;

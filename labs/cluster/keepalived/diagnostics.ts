@@ -1,4 +1,4 @@
-/** keepalived can't run with a 'fatal' problem, but corrects or ignores an 'error'. */
+/** A 'fatal' problem stops keepalived from running. An 'error' is corrected or ignored. */
 export type Severity = 'fatal' | 'error' | 'security';
 
 const ranks: readonly Severity[] = ['fatal', 'error', 'security'];

@@ -23,7 +23,6 @@ const ignoredKeywords = [
   ...['enable_snmp_rfc', 'enable_dbus', 'umask', 'min_auto_priority_delay'],
 ];
 
-/** The keywords of `global_defs`. */
 export function globalKeywords(globals: GlobalSettings, diagnostics: Diagnostics): Keywords {
   const numbers = new Numbers(diagnostics);
   const count = (name: string, text: string, max: number): number | undefined => {

@@ -10,7 +10,7 @@ const DEFAULT_FILE = '/etc/keepalived/keepalived.conf';
 /** The exit codes of `--config-test`, from `chk_exit_code` in lib/scheduler.h. */
 const testCodes = { fatal: 4, error: 5, security: 6 } as const;
 
-/** The exit code for a missing parameter, whichever process finds it. */
+/** The exit code when a keyword in the configuration lacks a required parameter. */
 const BROKEN = 2;
 
 /**

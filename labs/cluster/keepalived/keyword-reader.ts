@@ -6,9 +6,9 @@ export interface Keyword {
   readonly take?: (words: readonly string[], reader: KeywordReader) => void;
   /** Called for every occurrence of the keyword, even if its block is skipped. */
   readonly meet?: () => void;
-  /** The keywords allowed inside its block. */
+  /** The keywords allowed inside this keyword's `{ … }` block. */
   readonly block?: Keywords;
-  /** Called at the end of its block. */
+  /** Called at the end of this keyword's block. */
   readonly end?: () => void;
   /** The keyword belongs to another keepalived process, so it's skipped along with its block. */
   readonly isForeign?: boolean;
@@ -60,7 +60,10 @@ export class KeywordReader {
     }
   }
 
-  /** Reads one block. Returns true if its end was skipped, in which case `end` isn't called. */
+  /**
+   * Reads one block. Returns true if the closing brace was consumed while skipping a nested block,
+   * in which case the keyword's `end` handler isn't called.
+   */
   #stream(keywords: Keywords, needsBrace: boolean): boolean {
     let isBraceDue = needsBrace;
     for (let words = this.#lines.next(); words !== undefined; words = this.#lines.next()) {
@@ -90,7 +93,10 @@ export class KeywordReader {
     return false;
   }
 
-  /** Skips one token. Returns true if that closes both the skipped block and the one being read. */
+  /**
+   * Skips one word of an ignored block, counting braces. Returns true if the word closes that
+   * block. As in keepalived, this also ends the enclosing block, if there is one.
+   */
   #pass(word: string): boolean {
     if (word === '{') this.#skipped++;
     return word === '}' && --this.#skipped === 0 && this.#level > 0;

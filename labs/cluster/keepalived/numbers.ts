@@ -4,8 +4,8 @@ import type { Diagnostics } from './diagnostics.ts';
 const UNSIGNED_MAX = 4_294_967_295;
 
 /**
- * Parses numbers as keepalived does. A malformed number is reported, and its leading digits are
- * then used, except under `--config-test` or for a strict setting.
+ * Parses numbers as keepalived does. A malformed number such as `10x` is reported, but its leading
+ * digits are still used. Under `--config-test`, or if `isLenient` is false, it's rejected instead.
  *
  * @see keepalived 2.2.7 lib/parser.c `read_int_func`, `read_unsigned_func`,
  * `read_decimal_unsigned_long_func`

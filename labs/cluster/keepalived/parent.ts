@@ -39,7 +39,7 @@ export class Parent {
   #child: Process | undefined;
   #childStartUs = 0;
   #restartSeconds = 0;
-  /** The number of "configuration loaded" notifications that the child still owes. */
+  /** How many "configuration loaded" notifications are still expected from the child process. */
   #pendingLoads = 0;
   #hasStarted = false;
 
@@ -195,7 +195,7 @@ export class Parent {
     return 0;
   }
 
-  /** The real child asks Linux to send it SIGTERM when its parent dies. */
+  /** Sends the child SIGTERM when the parent dies, as real keepalived asks Linux to do. */
   #endChild(isPowerLoss: boolean): void {
     if (!isPowerLoss) this.#child?.signal('SIGTERM');
   }

@@ -53,7 +53,9 @@ export class ScriptTracker {
     this.#condition = script.startsFailed ? 'failed' : fresh;
   }
 
-  /** The script's state, which a new instance starts from. */
+  /**
+   * The script's current state, from which a newly created VRRP instance gets its initial state.
+   */
   get condition(): Condition {
     return this.#condition;
   }
@@ -101,7 +103,10 @@ export class ScriptTracker {
     return { kind: 'timed_out' };
   }
 
-  /** Returns undefined if the command no longer exists, which doesn't count as a failure. */
+  /**
+   * Starts the script. Returns undefined if its command no longer exists, which keepalived doesn't
+   * count as a failed check.
+   */
   #spawn(process: Process): Process | undefined {
     const machine = machineOf(process);
     const [path = '', ...rest] = this.script.words;

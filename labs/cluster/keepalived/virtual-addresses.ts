@@ -1,7 +1,6 @@
 import type { NetworkNamespace } from '../kernel/index.ts';
 import type { Instance, VirtualAddress } from './configuration.ts';
 
-/** The host services that `VirtualAddresses` needs. */
 export interface Announcer {
   readonly netns: NetworkNamespace;
   readonly log: (text: string) => void;

@@ -16,8 +16,8 @@ export interface RouterContext extends Announcer {
 }
 
 /**
- * A script's state. 'pending' and 'reloaded' mean that it has no result yet since startup or since
- * a reload.
+ * The state of a check script. A script with no result yet is 'pending' after startup, and
+ * 'reloaded' after a configuration reload.
  */
 export type Condition = 'pending' | 'reloaded' | 'ok' | 'failed';
 
@@ -73,7 +73,7 @@ export class VirtualRouter {
     return this.#context.netns.host.kernel.nowUs;
   }
 
-  /** Shorter for higher priorities, so the best backup takes over first. */
+  /** VRRP's skew time. It's shorter for higher priorities, so the best backup takes over first. */
   get #skewUs(): number {
     const unitUs = this.instance.version === 3 ? this.#masterAdvertUs : SECOND;
     return Math.floor(((256 - this.priority) * unitUs) / 256);
@@ -231,7 +231,10 @@ export class VirtualRouter {
     }
   }
 
-  /** Responds to a lower-ranked master with an advert, and wins its clients back with ARP. */
+  /**
+   * Handles an advert from a rival master with a lower priority: replies with an advert of our own,
+   * and sends gratuitous ARPs so that clients switch back to this host.
+   */
   #outrank(advert: Advert, from: string): void {
     const { garpLowerDelayUs, garpLowerRepeat, isLowerUnanswered } = this.instance;
     const who = `Received advert from ${from} with lower priority ${advert.priority}`;
@@ -295,7 +298,7 @@ export class VirtualRouter {
     this.#leaveFault();
   }
 
-  /** Leaves or enters FAULT from any state except MASTER. */
+  /** Moves to the state in `#wanted`, which may be FAULT. Not used while this router is MASTER. */
   #leaveFault(): void {
     this.#masterAdvertUs = this.instance.advertUs;
     this.#downUs = this.#masterDownUs;
@@ -342,7 +345,10 @@ export class VirtualRouter {
   }
 }
 
-/** A positive weight applies while the script succeeds, and a negative one while it fails. */
+/**
+ * The priority change for a script's first result. A positive weight is added if the script
+ * succeeds, and a negative weight if it fails.
+ */
 function firstChange(weight: number, isOk: boolean): number {
   return isOk === weight > 0 ? weight : 0;
 }
