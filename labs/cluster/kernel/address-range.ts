@@ -24,7 +24,6 @@ export function isInRange(
   return (numberOf(address) ^ numberOf(start)) >>> (32 - prefixLength) === 0;
 }
 
-/** The number of addresses in the range. */
 export function sizeOfRange({ prefixLength }: AddressRange): number {
   return prefixLength === 0 ? 4_294_967_296 : (1 << (32 - prefixLength)) >>> 0;
 }
@@ -35,7 +34,7 @@ export function addressAt({ address }: AddressRange, offset: number): string {
   return [24, 16, 8, 0].map((bits) => (number >>> bits) & 255).join('.');
 }
 
-/** The inverse of `addressAt`. */
+/** How far `address` is from the start of the range. The inverse of `addressAt`. */
 export function offsetIn({ address: start }: AddressRange, address: string): number {
   return numberOf(address) - numberOf(start);
 }

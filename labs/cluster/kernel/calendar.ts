@@ -9,7 +9,7 @@ import type { Timers, Wait } from './wait.ts';
  */
 export class Calendar {
   readonly #clock: Pick<Timers, 'nowUs'>;
-  /** Each jump's virtual time, and the total skipped up to and including it. */
+  /** For each jump: the virtual time when it happened, and `skippedUs` just after it. */
   readonly #jumps: { readonly atUs: number; readonly skippedUs: number }[] = [];
   readonly #jumped = new Condition();
   #skippedUs = 0;

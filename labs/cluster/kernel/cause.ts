@@ -32,7 +32,8 @@ export class Cause {
   }
 
   /**
-   * Extends the expiry. Pass 1 when a typed program starts, -1 when it exits, 0 on further input.
+   * Keeps the cause from expiring. `change` is 1 when a program started by this input begins, -1
+   * when such a program exits, and 0 when more input arrives.
    */
   count(change: 1 | 0 | -1, nowUs: number): void {
     this.#running += change;
@@ -45,11 +46,11 @@ export class Cause {
   }
 }
 
-/** Lets an untouched cluster skip all cause lookups until the first input. */
+/** False until the first user input, so that cause lookups can be skipped until then. */
 let hasAnyCause = false;
 /** The cause of the current step. */
 let current: Cause | undefined;
-/** The running thread's own cause, which takes precedence over any other. */
+/** The fixed cause of the running thread, if it has one. It overrides any inherited cause. */
 let own: Cause | undefined;
 const kept = new WeakMap<object, Cause>();
 
@@ -64,7 +65,10 @@ export function enterCause(cause: Cause | undefined, ofThread: Cause | undefined
   current = ofThread ?? cause;
 }
 
-/** For the kernel: returns a function that restores the current cause after a stall. */
+/**
+ * Returns a function that restores the current cause. The kernel uses this when it has to pause for
+ * a module to load.
+ */
 export function saveCause(): () => void {
   const saved = [current, own] as const;
   return () => void ([current, own] = saved);
@@ -87,7 +91,7 @@ export function keepCause(thing: object): void {
   if (current !== undefined) kept.set(thing, current);
 }
 
-/** Adopts the cause attached to a dequeued item, unless the thread has its own. */
+/** Makes a dequeued item's cause the current one, unless the running thread has a fixed cause. */
 export function takeCause(thing: object): void {
   if (hasAnyCause) current = own ?? kept.get(thing);
 }

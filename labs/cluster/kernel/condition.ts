@@ -15,7 +15,9 @@ interface Waiter {
  *   while (queue.length === 0) yield condition.changed;
  */
 export class Condition implements Wait<void> {
-  /** A linked list, because most waiters are cancelled or woken individually. */
+  /**
+   * The waiters form a linked list, which makes it cheap to remove one that is cancelled or woken.
+   */
   #first: Waiter | undefined;
   #last: Waiter | undefined;
   #notices = 0;

@@ -30,7 +30,9 @@ export interface RemoteEnd {
 export interface Route {
   /** The server's real IP address, which differs from the dialled one after DNAT. */
   readonly address: string;
-  /** The node that forwards the connection to another node, masquerading it as its own. */
+  /**
+   * The node that forwards the connection to another node, using its own IP as the source (SNAT).
+   */
   readonly via?: NetworkNamespace;
 }
 
@@ -327,13 +329,19 @@ export class Connection {
     return atUs;
   }
 
-  /** Returns the callback for data reaching a host that doesn't know this connection: a reset. */
+  /**
+   * Returns the callback to run when our data reaches `other`, a host that doesn't know this
+   * connection. That host replies with a reset.
+   */
   #refusedBy(other: NetworkNamespace): () => void {
     const reset = (): void => this.#reset('ECONNRESET');
     return () => void this.#kernel.network.transmit(other, this.netns, reset);
   }
 
-  /** The namespace that packets reach now. It isn't the peer's if the virtual IP has moved. */
+  /**
+   * The network namespace that our packets currently reach. It's normally the peer's, but differs
+   * once a virtual IP has moved to another host.
+   */
   #reach(): NetworkNamespace | undefined {
     const { netns, remote } = this;
     if (!this.#canMove) return remote.netns;

@@ -1,22 +1,28 @@
 /**
  * CPU accounting: makes heavy commands take virtual time.
  *
- * Keys are only delivered between virtual instants, so a command that computes without waiting
- * could never be interrupted. Programs therefore count their work, in units of roughly a
+ * Key presses are only delivered when virtual time advances, so Ctrl-C could never interrupt a
+ * command that computes without waiting. Programs therefore count their work, in units of roughly a
  * microsecond on a laptop, and pause once they have done a lot. Counting instead of timing keeps
  * replays exact.
  *
- * A command line and all its child processes share one account. Light accounts never wait. Heavy
- * ones share two leaky buckets: the first holds them to about real time, and the second
- * slows a runaway much further so that replaying it is cheap. Cluster components have no account.
- * Containers have their own pair of buckets, so a busy pod does not slow the reader's commands.
+ * A command line and all its child processes share one account, and an account that has done little
+ * work never waits. Busy accounts are rate-limited by two shared leaky buckets. The first holds
+ * them to about real time. The second slows a runaway command much further, so that replaying it is
+ * cheap.
+ *
+ * Cluster components have no account. Containers have their own pair of buckets, so a busy pod
+ * doesn't slow the reader's commands.
  */
 import { LimitError } from './limits.ts';
 import type { Task, Timers, Wait } from './wait.ts';
 
-/** Work that can be done at one virtual instant. */
+/** How many work units commands can do before virtual time has to advance. */
 export const BURST_WORK = 200_000;
-/** Format 1 labs were recorded without pauses, so they get more room to replay unchanged. */
+/**
+ * The burst for labs saved in record format 1. They were recorded without CPU pauses, so they need
+ * a larger burst to replay unchanged.
+ */
 export const FORMAT_1_BURST_WORK = 1_000_000;
 /** Work that runs at full speed before throttling starts. */
 export const FULL_SPEED_WORK = 4_000_000;
@@ -25,10 +31,13 @@ export const SLOWDOWN = 40;
 /** The most work between two points at which a program can pause. */
 export const OPERATION_WORK_MAX = 2_000_000;
 
-/** An account is light until it has done this much, and earns a unit back every `LIGHT_US`. */
+/**
+ * An account can do `LIGHT_WORK` units without being throttled. It regains one unit of this
+ * allowance every `LIGHT_US`.
+ */
 const LIGHT_WORK = 20_000;
 const LIGHT_US = 500;
-/** Work is settled in batches of this size, to keep timers rare. */
+/** An account checks whether to pause only after this much work, to avoid setting many timers. */
 const BATCH_WORK = 1_000;
 
 /** Costs shared by many programs, in work units. */
@@ -57,7 +66,7 @@ export class Cpu {
   }
 }
 
-/** One pair of leaky buckets. */
+/** The pair of leaky buckets that throttles one group of accounts: host commands, or containers. */
 export class CpuPool {
   readonly cpu: Cpu;
   #fastEmptyAtUs = 0;
@@ -68,7 +77,7 @@ export class CpuPool {
     this.cpu = cpu;
   }
 
-  /** Lets a new command start at full speed, unless another one is still being held back. */
+  /** Empties the buckets so that a new command starts at full speed, unless a command is paused. */
   resetIfIdle(): void {
     if (this.#waiting === 0) this.#fastEmptyAtUs = this.#slowEmptyAtUs = 0;
   }
@@ -136,7 +145,8 @@ export class CpuAccount {
     const pause = left < 0 ? this.#pool.schedule(-left) : undefined;
     if (pause === undefined) return;
     yield pause;
-    // Waiting earns no allowance, or many runaways together would get around the shared buckets.
+    // Time spent paused doesn't refill the allowance. Otherwise many runaway commands running
+    // together could bypass the shared limit.
     this.#settledAtUs = timers.nowUs;
   }
 }
@@ -145,7 +155,10 @@ interface Payer {
   readonly account: CpuAccount | undefined;
 }
 
-/** The running process. It is ambient so that pure functions can count work too. */
+/**
+ * The process being charged for work. It's a module variable so that pure functions can count their
+ * work without being passed a process.
+ */
 let payer: Payer | undefined;
 let operationWork = 0;
 
@@ -169,7 +182,7 @@ export function isMetered(): boolean {
   return payer?.account !== undefined;
 }
 
-/** Runs code that acts for the system, so the running command's limits must not abort it. */
+/** Runs code without charging the current command, so that the command's limits can't abort it. */
 export function unmetered(run: () => void): void {
   const before = payer;
   payer = undefined;
@@ -183,7 +196,7 @@ export function unmetered(run: () => void): void {
 /** Counts work in code that cannot pause. Throws a LimitError if one operation does too much. */
 export function charge(work: number): void {
   const account = payer?.account;
-  // Sizes come from the reader, and a NaN would disable the account.
+  // `work` can derive from the reader's input, so it may be NaN, which would corrupt the account.
   if (account === undefined || !(work > 0)) return;
   operationWork += work;
   if (operationWork > OPERATION_WORK_MAX) {

@@ -1,12 +1,18 @@
 import { SECOND } from './time.ts';
 
-/** A key such as `node/default/web-0`, numbered from its second use on (`…#1`), and its value. */
+/**
+ * A recorded outcome. The key looks like `node/default/web-0`. If the same key is decided again, it
+ * gets a suffix: `#1`, `#2` and so on.
+ */
 export type Decision = readonly [key: string, value: string];
 
-/** Per kind, which is a key's first segment. Keeps the link to a lab with many pods short. */
+/**
+ * The most decisions recorded for each kind, where the kind is a key's first segment, such as
+ * `node`. The limit keeps the shareable link short for a lab with many pods.
+ */
 export const DECISIONS_PER_KIND_MAX = 200;
 
-/** How long other candidates are held back for a recorded winner that doesn't show up. */
+/** During a replay, other candidates wait at most this long for the recorded winner to campaign. */
 const WINNER_WAIT_US = 10 * SECOND;
 /** An election with more failed attempts than this isn't recorded. */
 const ATTEMPTS_MAX = 16;
@@ -25,7 +31,7 @@ interface Election {
  * are part of the record format: see docs/compatibility.md.
  */
 export class Decisions {
-  /** Receives each decision that belongs in the record. */
+  /** Called with each decision that should be stored in the saved lab. */
   onRecord: ((decision: Decision) => void) | undefined;
   readonly #clock: { readonly nowUs: number };
   readonly #expected = new Map<string, string>();
@@ -37,27 +43,30 @@ export class Decisions {
     this.#clock = clock;
   }
 
-  /** Adds saved decisions to reproduce. */
+  /** Loads the decisions of a saved lab, so that the replay reproduces them. */
   expect(decisions: Iterable<Decision>): void {
     for (const [key, value] of decisions) this.#expected.set(key, value);
   }
 
-  /** True if a saved decision, given by its numbered key, hasn't been reached yet. */
+  /** True if the replay hasn't reached this saved decision yet. `key` includes any `#N` suffix. */
   isPending(key: string): boolean {
     return this.#expected.has(key);
   }
 
-  /** Drops the saved decisions that a replay never reached, so they can't steer the live lab. */
+  /**
+   * Drops the saved decisions that the replay never reached, so that they don't affect what the
+   * reader does next.
+   */
   forgetUnused(): void {
     const underWay = new Set([...this.#elections.keys()].map((key) => this.#numbered(key)));
     for (const key of this.#expected.keys()) if (!underWay.has(key)) this.#expected.delete(key);
   }
 
   /**
-   * Returns the saved value for this key, or `own` if there is none.
+   * Returns the saved value for this key, or `own` if there is no usable one.
    *
    * @param own What the component would choose by itself.
-   * @param isUsable Checks a saved value, which may come from any link or no longer fit.
+   * @param isUsable Validates a saved value, which may come from an untrusted link or be outdated.
    */
   decide(key: string, own: string, isUsable: (saved: string) => boolean): string {
     const saved = this.#expected.get(this.#numbered(key));
@@ -68,14 +77,18 @@ export class Decisions {
     return value;
   }
 
-  /** Asked just before a candidate tries to win. False while it's another one's turn. */
+  /**
+   * Whether a candidate may try to win the election now. During a replay, this returns false for
+   * candidates that have to wait for the recorded winner.
+   */
   mayStand(key: string, candidate: string): boolean {
     const { nowUs } = this.#clock;
     const saved = this.#expected.get(this.#numbered(key));
     let election = this.#elections.get(key);
     if (election === undefined) {
       this.#elections.set(key, (election = { attempts: [] }));
-      // Recorded now and unchanged, because holding others back affects the run whoever wins.
+      // Record the saved decision again right away. It makes other candidates wait, so it affects
+      // this run even if a different candidate ends up winning.
       if (saved !== undefined) this.#record(key, saved);
     }
     if (saved === undefined) {
@@ -88,7 +101,10 @@ export class Decisions {
     return nowUs >= election.heldUntilUs;
   }
 
-  /** Ends an election. Its value is the winner, then the times at which others tried and lost. */
+  /**
+   * Ends an election. The recorded value is the winner's name, followed by the times at which other
+   * candidates tried and lost.
+   */
   elect(key: string, winner: string): void {
     const election = this.#elections.get(key);
     const isRecorded = election !== undefined && this.#expected.has(this.#numbered(key));

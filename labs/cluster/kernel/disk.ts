@@ -18,7 +18,10 @@ const BYTES_PER_US = 125;
 const CHUNKS_MAX = 65_536;
 
 interface DiskFile {
-  /** Appended pieces. A rewrite starts a new array, so that `durable` can keep the old one. */
+  /**
+   * The content, in the pieces that were appended. Overwriting the file creates a new array,
+   * because `durable` may still refer to the old one.
+   */
   chunks: string[];
   length: number;
   /** The content that survives a power loss: the first `count` elements of `chunks`. */
@@ -44,7 +47,9 @@ export class Disk {
   #busyUntilUs = 0;
   readonly #timers: Timers;
   readonly #files = new Map<string, DiskFile>();
-  /** Space from `allocate`, which takes no memory. */
+  /**
+   * The space that `allocate` reserved for each file. It counts as used, but takes up no memory.
+   */
   readonly #reserved = new Map<DiskFile, number>();
 
   constructor(timers: Timers) {
@@ -82,7 +87,8 @@ export class Disk {
     if (file === undefined) return undefined;
     if (file.generate) return file.generate();
     if (file.chunks.length > 1) charge((this.#textLength(file) * COST.copy) / 16);
-    // Commands read block by block, and must not join a large file again for each block.
+    // Keep the joined text of a large file. Commands read it block by block, and joining it again
+    // for each block would be slow.
     const isLarge = file.length > MIB && isMetered();
     if (file.chunks.length > 1 && (isLarge || file.durable?.chunks !== file.chunks)) {
       file.chunks = [file.chunks.join('')];
@@ -103,7 +109,10 @@ export class Disk {
       .slice(offset - start);
   }
 
-  /** For a file that changes constantly and is rarely read. It doesn't count as used space. */
+  /**
+   * Makes a file compute its content whenever it's read. This suits a file that changes constantly
+   * but is rarely read. Generated content doesn't count as used space.
+   */
   generate(path: string, content: () => string): void {
     const file = this.#files.get(path);
     if (file) file.generate = content;

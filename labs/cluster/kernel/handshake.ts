@@ -86,7 +86,7 @@ class Syn {
     }
   }
 
-  /** The receiving host may DNAT traffic for its own address to a pod on any node. */
+  /** Handles a SYN that reaches `target`, whose DNAT rules may redirect it to a pod on any node. */
   #arrive(target: NetworkNamespace): void {
     const to = this.#to;
     const isFromOutside = target.host !== this.#from.host;

@@ -5,7 +5,7 @@ export interface Event {
   readonly atUs: number;
   readonly sequence: number;
   run: (() => void) | undefined;
-  /** The user input that triggered it: see cause.ts. */
+  /** The user input that led to this event being scheduled: see cause.ts. */
   readonly cause: Cause | undefined;
 }
 

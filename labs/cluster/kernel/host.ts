@@ -38,9 +38,8 @@ export interface PodRange extends AddressRange {
 export class Host {
   readonly name: string;
   readonly kernel: Kernel;
-  /** The host network namespace. */
   readonly netns: NetworkNamespace;
-  /** The network namespaces of its pods. */
+  /** The network namespaces of the pods on this host. */
   readonly namespaces = new Set<NetworkNamespace>();
   readonly disk: Disk;
   readonly processes = new Map<number, Process>();

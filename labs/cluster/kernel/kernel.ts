@@ -55,7 +55,7 @@ interface Runnable {
   readonly cause: Cause | undefined;
 }
 
-/** A turn that was suspended because a thread needs a module: see modules.ts. */
+/** The state to resume from when the kernel has paused to load a module: see modules.ts. */
 interface Stall {
   readonly module: string;
   readonly thread: Thread;
@@ -104,7 +104,7 @@ export class Kernel implements Timers {
   }
 
   after(delayUs: number, run: () => void): CancelWait {
-    // A NaN, say from `read -t x`, counts as no delay: it would corrupt the queue and the clock.
+    // Treat a NaN delay, such as from `read -t x`, as 0. It would corrupt the queue and the clock.
     const event = this.#queue.add(this.#nowUs + (delayUs > 0 ? Math.round(delayUs) : 0), run);
     return () => {
       event.run = undefined;
@@ -117,8 +117,9 @@ export class Kernel implements Timers {
   }
 
   /**
-   * Calls back once nothing more is due at the current time, before the clock advances. An input
-   * given at that point sees the same state as in a replay, which records only its time.
+   * Calls `run` once nothing more is due at the current time, before the clock advances. User input
+   * should be applied at such a point: a saved lab records only an input's time, so that is where a
+   * replay applies it.
    */
   whenSettled(run: () => void): void {
     this.#atRest.push(run);
@@ -155,7 +156,10 @@ export class Kernel implements Timers {
     return this.run(this.#nowUs, maxSteps);
   }
 
-  /** Like `run`, but continues through stalls. Calls `between` every few thousand steps. */
+  /**
+   * Like `run`, but continues after the kernel pauses to load a module. Calls `between` every few
+   * thousand steps.
+   */
   *runTask(untilUs: number, between?: () => void): HostTask {
     yield* this.finishStall();
     while (!this.run(untilUs, STEPS_BETWEEN)) {
@@ -168,13 +172,19 @@ export class Kernel implements Timers {
     return this.#stall !== undefined;
   }
 
-  /** Calls back now or, during a stall, once the interrupted instant has settled. Keeps order. */
+  /**
+   * Calls `run` immediately, unless the kernel is paused to load a module. In that case `run` is
+   * queued, and called in order once everything due at the current time has run.
+   */
   afterStall(run: () => void): void {
     if (this.#stall) this.#afterStall.push(run);
     else run();
   }
 
-  /** If stalled, asks the host for the module and finishes the interrupted instant. */
+  /**
+   * If the kernel is paused to load a module, yields the module's name so that the caller loads it,
+   * and then runs everything that is still due at the current time.
+   */
   *finishStall(): HostTask {
     while (this.#stall) {
       const { module, thread, restoreCause, restOfTurn } = this.#stall;
@@ -237,7 +247,6 @@ export class Kernel implements Timers {
     }
   }
 
-  /** Returns the cause unless it has expired. */
   #unlessExpired(cause: Cause | undefined): Cause | undefined {
     return cause?.isOver(this.#nowUs) ? undefined : cause;
   }
@@ -265,7 +274,10 @@ export class Kernel implements Timers {
     }
   }
 
-  /** Runs a callback for a process outside its threads. An exception still crashes the process. */
+  /**
+   * Runs a callback on behalf of a process but outside its threads. If the callback throws, the
+   * process crashes.
+   */
   runAs(process: Process, run: () => void): void {
     try {
       unmetered(run);
@@ -281,7 +293,9 @@ export class Kernel implements Timers {
     this.trace.add({ atUs: this.#nowUs, kind: 'panic', from, what: String(error) });
   }
 
-  /** Like `notePanic`, but for observers, which must not change the trace. */
+  /**
+   * Records an exception in `panics` only. Observers use this, since they mustn't change the trace.
+   */
   keepPanic(process: string, error: unknown): void {
     if (this.panics.length < PANICS_KEPT) {
       this.panics.push({ atUs: this.#nowUs, process, error });

@@ -1,12 +1,15 @@
 import type { Random } from './random.ts';
 
-/** Past this many keys, counting restarts in a new epoch, which keeps values unique. */
+/**
+ * The most keys whose uses are counted. Beyond that, the counts are cleared and an epoch number is
+ * incremented, so that earlier values don't repeat.
+ */
 export const KEYS_MAX = 20_000;
 
-/** One numbered use of a key. */
+/** The random generator for one use of a key: its first use, its second, and so on. */
 export interface Claim {
   readonly random: Random;
-  /** Gives the number back, so that a rejected request doesn't shift later values. */
+  /** Undoes this use of the key, so that a rejected request doesn't change later values. */
   readonly release: () => void;
 }
 
@@ -18,8 +21,9 @@ interface Counter {
 /**
  * Randomness for values that readers copy into commands: names, UIDs, IP addresses and ports.
  *
- * A value depends only on the seed and the object it is for, so an unrelated change to the
- * simulator doesn't break saved labs. That makes the keys part of the record format.
+ * A value depends only on the seed and on a key that names its object, so an unrelated change to
+ * the simulator doesn't break saved labs. Changing a key does break them: the keys are part of the
+ * record format.
  *
  * Labs first saved in record format 1 drew these values in sequence from each process's generator.
  * Callers pass that generator as `sequential`, and those labs keep using it.

@@ -8,7 +8,7 @@ export const STRING_MAX = 16 * MIB;
 /** The most words, lines, fields or elements in one list. */
 export const ITEMS_MAX = 1_048_576;
 
-/** Per host. The 110 pods of a full node need three each. */
+/** The most processes on one host. A full node's 110 pods need three processes each. */
 export const PROCESSES_MAX = 1_000;
 
 /** The nesting limit, low enough that no browser's call stack overflows first. */
@@ -34,7 +34,7 @@ export function limitDepth(depth: number): void {
   if (depth > DEPTH_MAX) throw new LimitError('nested too deeply', DEPTH_MAX, 'levels');
 }
 
-/** Joins strings, unless the result would be too long. */
+/** Joins strings. Throws a LimitError if the result would be longer than `STRING_MAX`. */
 export function joinLimited(parts: readonly string[], separator: string): string {
   limitLength(parts.reduce((sum, part) => sum + part.length + separator.length, -separator.length));
   return parts.join(separator);

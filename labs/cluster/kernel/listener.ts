@@ -23,7 +23,7 @@ export class Listener {
     this.port = port;
   }
 
-  /** Starts to listen. A port has one listener at most, even if the addresses differ. */
+  /** Starts listening. Unlike on Linux, two listeners can't share a port on different addresses. */
   static open(
     process: Process,
     port: number,

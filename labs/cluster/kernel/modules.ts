@@ -12,7 +12,7 @@ import type { Task, Wait } from './wait.ts';
  */
 export interface OnDemandModules {}
 
-/** Filled by the host. Modules hold no state, so every kernel in a process shares them. */
+/** The modules that have been loaded, by name. They hold no state, so all kernels share them. */
 export const loadedModules = new Map<string, unknown>();
 
 /** Returns a module's exports without waiting, or undefined if it isn't loaded yet. */
@@ -39,12 +39,16 @@ export function* loadModule<Name extends keyof OnDemandModules>(
   name: Name,
 ): Task<OnDemandModules[Name]> {
   while (!loadedModules.has(name)) yield new ModuleRequest(name);
-  // Resuming from a stall does this too, and limits must not depend on whether there was one.
+  // Reset the work count even if the module was already loaded. Pausing to load it resets the count
+  // too, and a command must hit the same limits either way.
   startOperation();
   return findLoadedModule(name)!;
 }
 
-/** Host code that runs the kernel. It yields the name of each module it needs to continue. */
+/**
+ * Code outside the simulation that drives the kernel. It yields the name of each module that must
+ * be loaded before it can continue.
+ */
 export type HostTask<T = void> = Generator<string, T, void>;
 
 /** Runs a host task to its end. Every module it needs must be loaded already. */

@@ -30,7 +30,10 @@ const SYN_GIVES_UP_US = 127 * SECOND;
 export class Network {
   readonly kernel: Kernel;
   readonly #owners = new Map<string, NetworkNamespace>();
-  /** `#baselines` has baseline links that differ from `defaultLink`. `#links` has later changes. */
+  /**
+   * `#baselines` holds each healthy link that differs from `defaultLink`. `#links` holds the
+   * temporary overrides made by `setLink`.
+   */
   readonly #baselines = new Map<string, Link>();
   readonly #links = new Map<string, Link>();
   readonly #random;
@@ -246,7 +249,6 @@ function keyOf({ name: from }: Host, { name: to }: Host): string {
   return `${from}>${to}`;
 }
 
-/** Applies the sender's netem settings to a link. */
 function applyNetem(cable: Link, netem: Netem): Link {
   const { delayUs, jitterUs, loss } = netem;
   const leastUs = Math.max(0, delayUs - jitterUs);

@@ -21,7 +21,7 @@ export interface PacketRoute {
 export interface FilterRule {
   readonly source?: AddressRange;
   readonly destination?: AddressRange;
-  /** If set, the rule matches only TCP, and only on the given ports, if any. */
+  /** If set, the rule matches only TCP packets. Any ports given here must match too. */
   readonly tcp?: Ports;
   /** `-m conntrack --ctstate` or `-m state --state`. */
   readonly connection?: {
@@ -47,7 +47,7 @@ export interface Destination {
  */
 export interface Translation {
   (to: Destination, from: NetworkNamespace): Destination | undefined;
-  /** The program that installed the rule. The rule stays in place after it exits. */
+  /** The program that installed the rule. The rule stays in place after that program exits. */
   readonly owner?: string;
   /** The rule's lines in `iptables-save` output. */
   list?(table: 'nat' | 'filter'): readonly string[];
@@ -88,7 +88,7 @@ export class PacketFilter {
 
   /** Returns a chain's verdict for a packet. Omit `ports` if it isn't TCP. */
   evaluate(chain: Chain, from: NetworkNamespace, to: NetworkNamespace, ports?: Ports): Verdict {
-    // Only a SYN is evaluated without a source port.
+    // Callers omit the source port only for a SYN, so a packet that has one is ESTABLISHED.
     const state = ports?.source === undefined ? 'NEW' : 'ESTABLISHED';
     const rule = this.rules[chain].find(
       ({ source, destination, tcp, connection }) =>
@@ -100,7 +100,7 @@ export class PacketFilter {
     return rule?.verdict ?? this.policies[chain];
   }
 
-  /** Removes the rules that name one of `other`'s addresses specifically (/32). */
+  /** Removes the rules whose source or destination is exactly one of `other`'s IP addresses. */
   forget(other: NetworkNamespace): void {
     const isAbout = (range: AddressRange | undefined): boolean =>
       range?.prefixLength === 32 && other.holds(range.address);

@@ -32,7 +32,7 @@ class PipeReader extends Stream {
 
   override *read(): Task<string> {
     const pipe = this.#pipe;
-    // Pauses before taking data, so a cancelled read loses nothing.
+    // Any CPU pause happens before the data is taken, so that a cancelled read loses nothing.
     yield* pace(1);
     while (pipe.length === 0 && pipe.hasWriter) yield* wait(pipe.changed.changed);
     const text = pipe.chunks.join('');

@@ -27,7 +27,9 @@ export interface ProcessOptions {
   readonly argv: readonly string[];
   readonly env: Environment;
   readonly cwd: string;
-  /** Descriptors 0, 1, 2 and any more. The process holds each until it ends. */
+  /**
+   * The streams for file descriptors 0, 1, 2 and so on. They're released when the process exits.
+   */
   readonly streams: readonly Stream[];
   readonly isolation: Isolation | undefined;
   /** True if an interactive shell started the process. */
@@ -58,7 +60,7 @@ export interface Mount {
  */
 export class Process {
   readonly pid: number;
-  /** Becomes 1 when the parent exits. */
+  /** The parent's PID, which becomes 1 when the parent exits. */
   parentPid: number;
   /** The error from the most recent failed write. */
   writeError: StreamError | undefined;
@@ -76,7 +78,9 @@ export class Process {
   isTyped: boolean;
   /** The user input that started this process. All its actions are attributed to that input. */
   readonly cause: Cause | undefined;
-  /** Pays for the work of a command and its children. Cluster components have none. */
+  /**
+   * The CPU account shared by a command and its children: see cpu.ts. Cluster components have none.
+   */
   account: CpuAccount | undefined;
   state: 'running' | 'stopped' | 'exited' = 'running';
   exit: Exit | undefined;
@@ -286,8 +290,10 @@ export class Process {
 
   /**
    * Handles an uncaught exception like the Go runtime: prints a panic to stderr and exits with code
-   * 2. A host's PID 1 keeps running. An error whose `cause` is 'upstream' models a panic in the
-   * real program, so it isn't reported as a lab bug.
+   * 2. A host's PID 1 keeps running.
+   *
+   * If the error's `cause` is 'upstream', the real program would panic here too, so it isn't
+   * reported as a bug in the lab.
    */
   crash(error: unknown): void {
     if (error instanceof Error && error.cause === 'upstream') {

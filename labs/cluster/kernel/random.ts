@@ -38,7 +38,6 @@ export class Random {
     return lo + Math.floor((this.uint32() / 4_294_967_296) * (hiExclusive - lo));
   }
 
-  /** Returns true with the given probability. */
   chance(probability: number): boolean {
     return probability > 0 && this.uint32() < probability * 4_294_967_296;
   }
@@ -50,7 +49,6 @@ export class Random {
     return item;
   }
 
-  /** Returns a string of random lower-case hex digits. */
   hex(digits: number): string {
     let text = '';
     while (text.length < digits) {

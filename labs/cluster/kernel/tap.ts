@@ -20,7 +20,7 @@ export interface Tap {
   dialling(process: Process, wanted: Destination, reached: Destination): void;
   /** Called when the connection attempt succeeds or fails. */
   dialled(process: Process, wanted: Destination, result: Connection | DialError): void;
-  /** Called for each message sent. `arrivesAtUs` is undefined if it was dropped. */
+  /** Called for each message sent. `arrivesAtUs` is undefined if the message was dropped. */
   sent(from: Connection, to: Connection, message: Message, arrivesAtUs: number | undefined): void;
   /** Called when one end of a connection sees it close. */
   ended(connection: Connection, why: ConnectionEnd): void;

@@ -41,7 +41,8 @@ export class Thread {
   /**
    * Resumes the generator with `value`, and arms the next wait that it yields.
    *
-   * @returns The request, if the thread stalled on a module. It then still counts as running.
+   * @returns The module request, if the thread has to wait for a module to load. The thread still
+   * counts as running while it waits.
    * @throws Whatever the generator throws, which also ends the thread.
    */
   advance(value: unknown): ModuleRequest | undefined {
@@ -69,7 +70,8 @@ export class Thread {
   }
 
   /**
-   * One callback can serve all waits, because each wakes at most once and never after disarming.
+   * The wake callback that all of this thread's waits share. Sharing is safe because a wait calls
+   * it at most once, and never after being disarmed.
    */
   readonly #wake = (woken: unknown): void => {
     if (!this.#isWaiting || this.isDone) return;
@@ -82,7 +84,8 @@ export class Thread {
     if (this.isDone) return;
     this.#disarm?.();
     this.#finish();
-    // A thread that ends its own process is running now: `advance` unwinds it at its next yield.
+    // A thread can be cancelled while it's running, for example when it ends its own process. In
+    // that case, `advance` runs its `finally` blocks when it next yields.
     if (this.#isRunning) return;
     this.process.kernel.guard(this.process, () => this.#task.return(undefined));
   }

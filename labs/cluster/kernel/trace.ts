@@ -74,7 +74,7 @@ export class Trace {
     return events;
   }
 
-  /** The running hash, as 16 hex digits. */
+  /** The hash of all events so far, as 16 hex digits. */
   get hash(): string {
     const digits = (half: number): string => (half >>> 0).toString(16).padStart(8, '0');
     return digits(this.#high) + digits(this.#low);
