@@ -13,7 +13,10 @@ export function startedUsOf({ status }: Pod): number | undefined {
   return seconds && (seconds - parseTimestamp(formatRfc3339(0))!) * SECOND;
 }
 
-/** Infinity if the pod has no `activeDeadlineSeconds`, or finished for another reason. */
+/**
+ * When the pod reaches its `activeDeadlineSeconds`, on the wall clock. Infinity if the pod has no
+ * deadline, or has already finished for another reason.
+ */
 export function deadlineUsOf({ spec, status }: Pod, startedUs: number): number {
   const isOver = status?.phase === 'Succeeded' || status?.phase === 'Failed';
   if (isOver && status.reason !== EXCEEDED.reason) return Infinity;

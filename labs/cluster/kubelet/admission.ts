@@ -23,7 +23,8 @@ export interface Rejection {
 
 /**
  * Checks that a pod fits this node. The scheduler has normally checked already, but a pod created
- * with `nodeName` bypasses it. Unlike upstream, a critical pod that doesn't fit preempts nothing.
+ * with `nodeName` bypasses the scheduler. Unlike upstream, the kubelet doesn't preempt other pods
+ * to make room for a critical one.
  *
  * Source: pkg/kubelet/lifecycle/predicate.go `Admit`
  */
@@ -36,7 +37,7 @@ export function checkAdmission(
   const room = Number(allocatable['pods'] ?? Infinity);
   if (others.length + 1 > room) return outOf('pods', 1, others.length, room);
   for (const [name, wanted] of requestsOf(pod)) {
-    // An extended resource that the node doesn't list may be managed at cluster level.
+    // Skip an extended resource that this node doesn't list. It may be managed at cluster level.
     if (name.includes('/') && !(name in allocatable)) continue;
     const used = others.reduce((sum, other) => sum + (requestsOf(other).get(name) ?? 0), 0);
     const all = milliValueOf(allocatable[name] ?? '0');
@@ -64,8 +65,9 @@ export function isCritical(pod: Pod): boolean {
 }
 
 /**
- * Disk pressure rejects every pod that isn't critical. Memory pressure alone rejects only
- * BestEffort pods that don't tolerate its taint.
+ * Rejects pods while the node is under pressure. Critical pods are always admitted. Under disk
+ * pressure, all others are rejected. Under memory pressure alone, only BestEffort pods are
+ * rejected, unless they tolerate the memory-pressure taint.
  *
  * Source: pkg/kubelet/eviction/eviction_manager.go `Admit`
  */

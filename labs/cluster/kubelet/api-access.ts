@@ -19,7 +19,9 @@ import type { Settings } from './settings.ts';
 /** The kubelet's two connections to the API server, which share one certificate. */
 export class ApiAccess {
   readonly client: RestClient;
-  /** Node status and leases don't queue behind other requests. */
+  /**
+   * A separate client for node status and leases, so that they don't queue behind other requests.
+   */
   readonly heartbeats: RestClient;
   readonly #config: { -readonly [Key in keyof RestConfig]: RestConfig[Key] };
 
@@ -29,7 +31,10 @@ export class ApiAccess {
     this.heartbeats = new RestClient(process, this.#config);
   }
 
-  /** Closes the connections, because a certificate is presented only in the handshake. */
+  /**
+   * Switches to a new client certificate. This closes the open connections, because a certificate
+   * is presented only during the TLS handshake.
+   */
   useCertificate(certificate: Certificate): void {
     this.#config.certificate = certificate;
     this.client.close();
@@ -56,8 +61,9 @@ export function rotationDeadline({ keyId, notBefore, notAfter }: Certificate): n
 }
 
 /**
- * Returns an error message if the kubelet can't start. Source: `buildKubeletClientConfig` in
- * server.go
+ * Creates the kubelet's API clients, or returns an error message if the kubelet can't start.
+ *
+ * Source: cmd/kubelet/app/server.go `buildKubeletClientConfig`
  */
 export function* openApiAccess(context: CredentialContext): Task<ApiAccess | string> {
   const { process, settings, log, kubeconfig, userAgent } = context;

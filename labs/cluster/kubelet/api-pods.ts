@@ -10,7 +10,7 @@ import { HASH, isStatic, MIRROR } from './static-pods.ts';
 /** Source: status_manager.go `syncPeriod` */
 const RETRY_US = 10 * SECOND;
 
-/** A shorter retry until the Node is known, since a mirror pod needs it as its owner. */
+/** The retry delay until the Node object is known, which a mirror pod needs as its owner. */
 const NODE_US = SECOND;
 
 /** The delay before an overwritten status is restored. Source: status_manager.go `syncPeriod` */
@@ -20,7 +20,9 @@ interface Entry {
   readonly pod: Pod;
   readonly status: PodStatus;
   readonly isOver: boolean;
-  /** The last API status that matched this entry, cached to skip the comparison. */
+  /**
+   * The API server's status object that last matched this entry, so it needn't be compared again.
+   */
   foundIn?: PodStatus;
 }
 
@@ -125,7 +127,7 @@ export class ApiPods {
     return altered;
   }
 
-  /** Sends one entry to the API server. Returns false if it must be retried. */
+  /** Sends one pod's status to the API server. Returns false if that must be retried. */
   *#send({ pod, status, isOver }: Entry): Task<boolean> {
     const { name = '', namespace = '', uid = '' } = pod.metadata;
     const pods = new ResourceClient(this.#client, podKind, namespace, RETRY_US);

@@ -26,9 +26,9 @@ fe00::2\tip6-allrouters
 `;
 
 /**
- * Mounts a pod's `/etc/hosts`, which has its own hostname, and `/etc/resolv.conf`, which points to
- * the cluster's or the node's DNS server according to `dnsPolicy`. On a real node, the runtime
- * writes `resolv.conf` in its own directory.
+ * Writes a pod's `/etc/hosts` and `/etc/resolv.conf`, and returns the mounts for them. The hosts
+ * file includes the pod's own hostname. `resolv.conf` points to the cluster's or the node's DNS
+ * server, depending on `dnsPolicy`. On a real node, the container runtime writes that file instead.
  *
  * Source: pkg/kubelet/kubelet_pods.go `makeHostsMount`; network/dns/dns.go `GetPodDNS`
  */
@@ -117,7 +117,9 @@ function resolverOf(ofMachine: string | undefined, settings: Settings, pod: Pod)
   ].join('\n');
 }
 
-/** Merges the pod's `dnsConfig` into what its `dnsPolicy` gives. Source: `appendDNSConfig` */
+/**
+ * Merges the pod's `dnsConfig` into the settings from its `dnsPolicy`. Source: `appendDNSConfig`
+ */
 function podDnsOf(ofMachine: string | undefined, settings: Settings, pod: Pod): DnsConfig {
   const base = applyDnsPolicy(parseResolvConf(ofMachine ?? ''), settings, pod);
   if (!pod.spec.dnsConfig) return base;

@@ -5,7 +5,9 @@ import { readPodField } from './pod-field.ts';
 import { readResourceField } from './resource-field.ts';
 import { valuesOf } from './volumes/payload.ts';
 
-/** Linux's usual ARG_MAX. It applies to the environment, the command and the arguments each. */
+/**
+ * Linux's usual ARG_MAX. Here it limits the environment, the command and the arguments separately.
+ */
 export const EXPANDED_MAX = 2 * MIB;
 
 function tooLong(what: string): string {

@@ -9,11 +9,14 @@ import type { Container, ContainerRuntime } from './runtime/index.ts';
 const MINIMUM_GRACE_SECONDS = 2;
 
 interface KillOptions {
-  /** For the `Killing` event. */
+  /** The message of the `Killing` event. */
   readonly message?: string;
   /** Overrides the pod's `terminationGracePeriodSeconds`. */
   readonly graceSeconds?: number | undefined;
-  /** Kills to wait for before signalling this container, up to the end of its grace period. */
+  /**
+   * Threads that are stopping other containers. This container is signalled once they finish, or
+   * when its grace period runs out.
+   */
   readonly waitFor?: readonly Thread[];
 }
 
@@ -82,7 +85,8 @@ export function* killContainers(
   try {
     for (const kill of kills) yield* wait(kill.done);
   } finally {
-    // A caller that starts over with a shorter grace period cancels this task.
+    // If the grace period is shortened, the caller cancels this task and starts it again. Cancel
+    // the unfinished threads too.
     for (const kill of kills) if (!kill.isDone) kill.cancel();
   }
 }

@@ -4,7 +4,7 @@ import type { KubeletContext } from './kubelet-context.ts';
 import { referenceTo, runProbe } from './probes/index.ts';
 import type { Container, ContainerRuntime } from './runtime/index.ts';
 
-/** Hooks have no timeout of their own, so this is effectively unlimited. */
+/** Lifecycle hooks have no timeout in Kubernetes, so we use one that is effectively unlimited. */
 const HOOK_TIMEOUT_SECONDS = 24 * 3_600;
 
 /**

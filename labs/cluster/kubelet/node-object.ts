@@ -45,7 +45,7 @@ export function makeNodeStatus(
   const { nodeIp, nodeName, port } = settings;
   const now = formatRfc3339(process.wallUs);
   return {
-    // Extended resources that someone patched into the capacity stay, and become allocatable.
+    // Keep extended resources that were patched into `capacity`, and make them allocatable too.
     capacity: { ...previous?.capacity, ...settings.capacity },
     allocatable: { ...previous?.capacity, ...settings.allocatable },
     conditions: conditionsOf(fault, pressure.conditions, previous?.conditions ?? [], now),

@@ -7,7 +7,7 @@ export type ResourceList = Readonly<Record<string, string>>;
 
 const CPUS = 2;
 
-/** In millicores for `cpu`, and otherwise in bytes. */
+/** Every node's capacity, in millicores for `cpu` and in bytes for the other resources. */
 export const hardware: Readonly<Record<string, number>> = {
   cpu: CPUS * 1_000,
   'ephemeral-storage': 20_145_724 * 1_024,
@@ -20,7 +20,8 @@ const evictionSignals: Readonly<Record<string, string>> = {
 };
 
 /**
- * How much of a resource pods can't request: both reservations and the hard eviction threshold.
+ * How much of a resource is withheld from pods: `kubeReserved` plus `systemReserved` plus the hard
+ * eviction threshold.
  *
  * Source: pkg/kubelet/cm/node_container_manager_linux.go `GetNodeAllocatableReservation`
  */
@@ -55,7 +56,7 @@ export function nodeResourcesOf(config: KubeletConfiguration): {
   };
 }
 
-/** A byte count with the largest binary suffix that divides it, as a Quantity prints. */
+/** Formats bytes like a Kubernetes Quantity, with the largest binary suffix that divides evenly. */
 export function formatBytes(bytes: number): string {
   let amount = bytes;
   let suffix = '';

@@ -49,8 +49,11 @@ export class NodeStatusReporter {
   }
 
   /**
-   * A real kubelet reports pressure with its next periodic update. Until the taint lands, it
-   * rejects replacement pods as fast as they're scheduled, which in the lab would be hundreds.
+   * Reports the node status immediately, so that a node under pressure is tainted quickly.
+   *
+   * A real kubelet waits for its next periodic update. Until the node is tainted, replacement pods
+   * keep being scheduled to it and rejected, and in the lab that would produce hundreds of failed
+   * pods.
    */
   updateNow(): void {
     if (this.node !== undefined) this.#context.process.go(this.#update());
@@ -129,7 +132,7 @@ export class NodeStatusReporter {
     }
     const isDue = process.nowUs - this.#reportedUs >= settings.statusReportUs;
     if (!isDue && !hasNodeChanged(found.status, status)) return undefined;
-    // A merge patch only removes a resource that it sets to null.
+    // In a merge patch, an omitted key is left as it is. To remove a resource, set it to null.
     const cleared = Object.keys(found.status?.allocatable ?? {}).map((name) => [name, null]);
     const allocatable = { ...Object.fromEntries(cleared), ...status.allocatable };
     const patch = { status: { ...status, allocatable } };
@@ -157,14 +160,17 @@ export class NodeStatusReporter {
     this.#podRange = range;
   }
 
-  /** Records an event if Ready changes, including from an Unknown that the controller wrote. */
+  /**
+   * Records an event when the Ready condition changes. That includes a change from Unknown, which
+   * the node lifecycle controller sets.
+   */
   #recordReadyChange({ status }: Node, isReady: boolean): void {
     const before = status?.conditions?.find(({ type }) => type === 'Ready')?.status;
     if (before === undefined || before === (isReady ? 'True' : 'False')) return;
     this.#recordStatusEvent(isReady ? 'NodeReady' : 'NodeNotReady');
   }
 
-  /** Each event is named after the condition's new reason. Source: nodestatus/setters.go */
+  /** Records an event for each changed pressure condition. Source: nodestatus/setters.go */
   #recordPressureChanges({ status: before }: Node, now: NonNullable<Node['status']>): void {
     for (const { reason = '', status, type } of now.conditions ?? []) {
       const old = before?.conditions?.find((condition) => condition.type === type);

@@ -12,7 +12,7 @@ interface ContainerFacts {
 }
 
 /**
- * The conditions that the kubelet owns. It preserves all others.
+ * The pod conditions that the kubelet sets. It leaves conditions of other types unchanged.
  *
  * Source: pkg/kubelet/types `PodConditionByKubelet`
  */
@@ -60,7 +60,7 @@ function whyNotReady(
   return { reason: 'ContainersNotReady', message };
 }
 
-/** A sidecar only has to have started; any other init container must have succeeded. */
+/** Whether an init container is done: a sidecar once it has started, any other once it succeeds. */
 export function hasCompletedInit(spec: Container, { ready, started }: ContainerStatus): boolean {
   return isSidecar(spec) ? started === true : ready;
 }

@@ -10,10 +10,11 @@ export function isTerminalPhase(phase: string | undefined): boolean {
 }
 
 /**
- * The phase that follows from the statuses of all containers, init containers included. Once the
- * pod `isStopped`, nothing restarts, whatever the policy says.
+ * Computes a pod's phase from the statuses of its containers, including init containers.
  *
  * Source: pkg/kubelet/kubelet_pods.go `getPhase`
+ *
+ * @param isStopped true if no container will restart, regardless of the restart policy
  */
 export function phaseOf(
   spec: PodSpec,
@@ -36,7 +37,7 @@ export function phaseOf(
   if (lasting.some((one) => !isRunning(one) && exitCodeOf(one) === undefined)) return 'Pending';
   if (lasting.some(isRunning)) return 'Running';
   if (!isStopped && containers.some(willRestart)) return 'Running';
-  // How a sidecar exited doesn't count.
+  // Only the regular containers decide the outcome. Sidecars' exit codes are ignored.
   const hasSucceeded = (one: Container): boolean =>
     statusOf(one)?.state?.terminated?.exitCode === 0;
   return containers.every(hasSucceeded) ? 'Succeeded' : 'Failed';

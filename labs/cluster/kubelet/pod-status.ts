@@ -24,7 +24,6 @@ export interface WaitingReason {
   readonly message: string;
 }
 
-/** The inputs to `makePodStatus`. */
 export interface PodStatusInputs {
   readonly pod: Pod;
   readonly hostIp: string;
@@ -32,12 +31,12 @@ export interface PodStatusInputs {
   readonly calendar: Calendar;
   readonly startedUs: number;
   readonly sandbox: Sandbox | undefined;
-  /** All runs of all containers, the newest first. */
+  /** Every instance of the pod's containers, including exited ones, newest first. */
   readonly containers: readonly Container[];
   readonly reasons: ReadonlyMap<string, WaitingReason>;
   readonly isStarted: (spec: ContainerSpec, container: Container) => boolean;
   readonly isReady: (spec: ContainerSpec, container: Container) => boolean;
-  /** True once the kubelet has stopped all its containers for good. */
+  /** True once the kubelet has permanently stopped all of the pod's containers. */
   readonly isTerminated: boolean;
   /** True once the pod has been stopped by `activeDeadlineSeconds` or an eviction. */
   readonly isExpired: boolean;
@@ -49,7 +48,8 @@ export function makePodStatus(facts: PodStatusInputs, previous: PodStatus | unde
   const { containers, ephemeralContainers = [], initContainers = [] } = pod.spec;
   const before = previous ?? pod.status ?? {};
   const initStatuses = initContainers.map((spec) => initStatusOf(spec, facts, before));
-  // Unlike init containers, these are listed by name. Source: types.go `SortedContainerStatuses`
+  // Regular containers are sorted by name, whereas init containers keep their order in the spec.
+  // Source: types.go `SortedContainerStatuses`
   const containerStatuses = containers
     .map((spec) => containerStatusOf(spec, facts, before.containerStatuses))
     .sort((a, b) => (a.name < b.name ? -1 : 1));
@@ -134,7 +134,8 @@ function containerStatusOf(
   const [now, before] = facts.containers.filter((one) => one.name === name);
   const waiting = facts.isTerminated ? undefined : facts.reasons.get(name);
   if (now === undefined) {
-    // A finalizer can keep a pod for longer than the runtime keeps its containers.
+    // Keep the last reported status if the container has exited and been removed. That happens when
+    // a finalizer keeps the pod around.
     const old = earlier.find((one) => one.name === name);
     if (old?.state?.terminated) return old;
     const reason = facts.pod.spec.initContainers?.length ? 'PodInitializing' : 'ContainerCreating';
@@ -173,7 +174,7 @@ function containerStatusOf(
   return { ...known, state: stateOf(now, facts), lastState, ready, started };
 }
 
-/** A container that won't restart shows how it ended, not why it waits. */
+/** Whether the container will be started again. If not, its status is Terminated, not Waiting. */
 function mayStartAgain(pod: Pod, spec: ContainerSpec, last: Container): boolean {
   return last.state === 'created' || shouldRestart(pod.spec, spec, last.exitCode);
 }

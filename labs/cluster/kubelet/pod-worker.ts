@@ -13,7 +13,7 @@ import type { ContainerRuntime } from './runtime/index.ts';
 import { syncPod, type SyncError } from './sync-pod.ts';
 import { podFolder } from './volumes/volumes.ts';
 
-/** The retry delay after an error, before up to 50% jitter. Source: kubelet.go `backOffPeriod` */
+/** The retry delay after an error. Up to 50% jitter is added. Source: kubelet.go `backOffPeriod` */
 const FAULT_PAUSE_US = 10 * SECOND;
 /** How long a removed pod's containers are kept. Upstream's container GC runs once a minute. */
 const REMOVED_AFTER_US = MINUTE;
@@ -37,7 +37,7 @@ export class PodWorker {
   readonly #reasons = new Map<string, WaitingReason>();
   readonly #wake = new Condition();
   readonly #thread: Thread;
-  /** On the wall clock, like the pod's `startTime`. */
+  /** When the pod started. Like its `startTime`, this uses the wall clock. */
   readonly #startedUs: number;
   #status: PodStatus | undefined;
   #graceSeconds: number | undefined;
@@ -119,7 +119,8 @@ export class PodWorker {
   }
 
   /**
-   * Ends the pod, with its own grace period unless one is given. A later call can only shorten it.
+   * Starts terminating the pod. Calling this again can shorten the grace period, but never extend
+   * it.
    *
    * Source: pod_workers.go `calculateEffectiveGracePeriod`
    */
@@ -128,7 +129,7 @@ export class PodWorker {
     this.wake();
   }
 
-  /** Stops the pod and fails it. As after a deadline, the Pod object stays. */
+  /** Stops the pod's containers and marks the pod as Failed. The Pod object isn't deleted. */
   evict(eviction: Eviction): void {
     this.#eviction ??= eviction;
     this.wake();
@@ -145,7 +146,7 @@ export class PodWorker {
       if (this.#isWoken || placeholders.isOn !== wasOn) continue;
       const leftUs = this.#isExpired ? Infinity : Math.max(this.#leftUs, SECOND);
       const due = after(Math.min(pauseUs, leftUs));
-      // Turning placeholders on ends the back-off of a pod whose image failed to pull.
+      // If an image failed to pull, retry as soon as the reader turns placeholder containers on.
       const switched = this.#reasons.size > 0 ? placeholders.changed : never;
       yield* select({ woken: this.#wake.changed, due, switched });
     }
@@ -173,8 +174,9 @@ export class PodWorker {
       sinceUs: this.#startedUs,
       status: this.#status!,
     });
-    // A real kubelet makes the status before it acts, so why a start failed shows only at the next
-    // sync: Error before CrashLoopBackOff, and ErrImagePull before ImagePullBackOff.
+    // After a failed start, don't report the status yet. A real kubelet computes the status before
+    // it starts containers, so the failure shows up one sync later. That's why a pod shows Error
+    // before CrashLoopBackOff, and ErrImagePull before ImagePullBackOff.
     if (faults.length === 0) {
       this.#report(runtime);
       return this.#jittered(settings.syncUs);
@@ -229,7 +231,10 @@ export class PodWorker {
     this.#report(runtime);
   }
 
-  /** Starts over whenever the grace period is shortened, as by `kubectl delete --now`. */
+  /**
+   * Stops the pod's containers. If the grace period is shortened meanwhile, as by `kubectl delete
+   * --now`, it starts again with the new one.
+   */
   *#killContainers(runtime: ContainerRuntime): Task<void> {
     const context = this.#context;
     this.#prober.stopLivenessAndStartup();
@@ -261,7 +266,8 @@ export class PodWorker {
   }
 
   /**
-   * Removes the pod's containers and files after a delay, sparing any new ones with the same UID.
+   * Removes the pod's containers and files after a delay. Containers created during the delay, by a
+   * new pod with the same UID, are kept.
    */
   *#remove({ store }: ContainerRuntime): Task<void> {
     const containers = store.containersOf(this.#uid);
@@ -282,7 +288,7 @@ export class PodWorker {
       const pod = podKey(this.pod);
       this.#context.log.info('kubelet.go:2750', 'SyncLoop (probe)', { probe: kind, status, pod });
     }
-    // A sidecar that has started lets the next container start.
+    // Sync now: a failed probe needs a restart, and a started sidecar unblocks the next container.
     if (kind === 'startup' || (kind === 'liveness' && !isSuccess)) this.wake();
     const runtime = this.#runtimeNow();
     if (runtime) this.#report(runtime);

@@ -10,9 +10,7 @@ import type { ContainerRuntime } from './runtime/index.ts';
 
 export type PodSource = 'file' | 'api';
 
-/**
- * Access to this kubelet's Node: the cached object, if there is one yet, and a way to refetch it.
- */
+/** Provides this kubelet's Node object: `node` is the cached copy, and `refresh` refetches it. */
 export interface NodeGetter {
   readonly node: Node | undefined;
   refresh(): Task<Node | undefined>;
@@ -43,7 +41,10 @@ export class PodWorkers {
   readonly #rejected = new Set<string>();
   /** Pods, by UID, whose admission will be rechecked once the Node has been refetched. */
   readonly #held = new Map<string, Pod>();
-  /** Workers whose pods were removed from their source. Admission no longer counts them. */
+  /**
+   * Workers whose pods were deleted from the API or the manifest directory. Admission no longer
+   * counts these pods.
+   */
   readonly #removed = new WeakSet<PodWorker>();
   #isSettled = false;
 
@@ -187,7 +188,8 @@ export class PodWorkers {
   }
 
   #add(pod: Pod): void {
-    // Keep finished workers while a finalizer holds their pod, or the pod would look new.
+    // Drop a finished worker only once its pod is gone. While a finalizer keeps the pod in the API,
+    // a pod without a worker would be mistaken for a new one.
     for (const [uid, worker] of this.#workers) {
       if (worker.isDone && this.#removed.has(worker)) this.#workers.delete(uid);
     }

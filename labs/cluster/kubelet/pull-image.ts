@@ -65,7 +65,10 @@ export function* pullImage(
   return undefined;
 }
 
-/** The placeholder for an image that the lab doesn't have, if the reader has turned them on. */
+/**
+ * Returns a placeholder image if the lab lacks the real one and the reader has enabled
+ * placeholders.
+ */
 export function* maybeUsePlaceholder(
   { context, pod, runtime }: PodSync,
   spec: ContainerSpec,

@@ -9,7 +9,10 @@ const RUNTIME_TIMEOUT_US = 30 * SECOND;
 /** Source: kubelet.go `genericPlegRelistThreshold` */
 const PLEG_THRESHOLD_US = 3 * MINUTE;
 
-/** Undefined if the network is ready, or if the runtime is unreachable and can't report on it. */
+/**
+ * Returns the runtime's error if the pod network isn't ready. Returns undefined if the network is
+ * ready, or if the runtime can't be reached.
+ */
 export function networkErrorOf(runtime: ContainerRuntime | string): string | undefined {
   const fault = typeof runtime === 'string' ? undefined : runtime.networkFault;
   return fault && `container runtime network not ready: ${fault}`;
@@ -43,7 +46,10 @@ export class RuntimeHealth {
     }
   }
 
-  /** Logs only if the network worked before. On a new node it just hasn't been set up yet. */
+  /**
+   * Logs that the pod network isn't ready, but only if it has worked before. On a new node, a
+   * missing network is expected.
+   */
   #logNetworkState(networkReady: string | undefined): void {
     if (networkReady === undefined) this.#hadNetwork = true;
     else if (this.#hadNetwork) {

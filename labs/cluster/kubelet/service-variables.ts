@@ -15,15 +15,15 @@ import type { Klog } from '../logging/klog.ts';
 const SYNC_TIMEOUT_US = SECOND;
 
 /**
- * Environment variables for the Services in a pod's namespace, and always for the API server
- * (`KUBERNETES_SERVICE_HOST`).
+ * Provides the environment variables for the Services in a pod's namespace. Pods in every namespace
+ * also get the variables for the API server (`KUBERNETES_SERVICE_HOST`).
  *
  * They're computed when a container starts, so they miss Services created later. That's why most
  * applications use DNS instead.
  *
- * Unlike upstream, static pods, kube-proxy and kube-system's host-network pods without a service
- * account get none. That spares most kubelets a watch, whose requests would also shift the
- * generated names in format 1 records.
+ * Unlike upstream, some pods get no variables: static pods, kube-proxy, and host-network pods in
+ * kube-system that have no service account. This way most kubelets needn't watch Services. The
+ * extra requests would also change the generated names in labs saved in record format 1.
  *
  * Source: pkg/kubelet/envvars/envvars.go `FromServices`; kubelet_pods.go `getServiceEnvVarMap`
  */

@@ -18,7 +18,7 @@ import { nodeResourcesOf } from './node-resources.ts';
 /** The kubelet's flags and configuration, with defaults applied. */
 export type Settings = Readonly<ReturnType<typeof applyDefaults>>;
 
-/** `../flags/kubelet-field-table.ts` says which flags have an effect. */
+/** `modelled` is empty because ../flags/kubelet-field-table.ts lists the flags that take effect. */
 const daemon: Daemon = {
   program: 'kubelet',
   table: kubeletFlags,
@@ -46,7 +46,10 @@ export function* readSettings(
   return error ? { problem: `failed to construct kubelet dependencies: ${error}` } : settings;
 }
 
-/** kubeadm's own file and flags are known to be valid, so a new lab needn't load the checks. */
+/**
+ * Returns the configuration if the file and flags are exactly as kubeadm wrote them, and otherwise
+ * undefined. kubeadm's settings are known to be valid, so the validation code needn't be loaded.
+ */
 function readUnchanged({ files }: Machine, flags: DaemonFlags): KubeletConfiguration | undefined {
   const text = files.read(flags.text('config'));
   const stock = kubeadmKubeletConfiguration(defaultKubeletParameters);
@@ -70,7 +73,11 @@ function checkClientCa({ files }: Machine, path: string): string | undefined {
   return `${failed}: error loading CA bundle for "client-ca-bundle::${path}": ${why}`;
 }
 
-/** A zero means the default. Source: pkg/kubelet/apis/config/v1beta1/defaults.go */
+/**
+ * Fills in defaults. As upstream, a setting of zero also gets the default.
+ *
+ * Source: pkg/kubelet/apis/config/v1beta1/defaults.go
+ */
 function applyDefaults(machine: Machine, flags: DaemonFlags, config: KubeletConfiguration) {
   const durationUs = (text: string | undefined, fallbackUs: number): number =>
     Math.max(0, parseDuration(text ?? '') ?? 0) || fallbackUs;
@@ -81,7 +88,7 @@ function applyDefaults(machine: Machine, flags: DaemonFlags, config: KubeletConf
   return {
     nodeName: flags.text('hostname-override').toLowerCase() || machine.name,
     nodeIp: isOwnIp ? givenIp : (machine.addresses[0] ?? '127.0.0.1'),
-    /** A `--node-ip` that this host doesn't have. */
+    /** The value of `--node-ip` if it isn't one of this host's addresses, and otherwise ''. */
     foreignIp: isOwnIp || givenIp === '0.0.0.0' ? '' : givenIp,
     kubeconfig: flags.text('kubeconfig') || undefined,
     bootstrapKubeconfig: flags.text('bootstrap-kubeconfig'),

@@ -98,7 +98,7 @@ function verifyRunAsNonRoot(
 ): string | undefined {
   const context = { ...pod.spec.securityContext, ...spec.securityContext };
   const { runAsNonRoot, runAsUser } = context as { runAsNonRoot?: boolean; runAsUser?: number };
-  // The real image might specify a non-root user.
+  // Allow a placeholder container: the real image that it replaces might set a non-root user.
   if (isPlaceholder && runAsUser === undefined) return undefined;
   if (!runAsNonRoot || (runAsUser ?? 0) !== 0) return undefined;
   const what =

@@ -77,7 +77,7 @@ export class StaticPods {
           pod: known?.pod.metadata.uid === pod.metadata.uid ? known!.pod : pod,
         });
     }
-    // Of two files with the same pod name, such as a manifest and its backup, the later one wins.
+    // If two files define the same pod, such as a manifest and its backup, the later file wins.
     const pods = paths.flatMap((path) => this.#pods.get(path)?.pod ?? []);
     this.#onChange([...new Map(pods.map((pod) => [podKey(pod), pod])).values()]);
   }
@@ -122,7 +122,10 @@ export class StaticPods {
     return pod;
   }
 
-  /** Names the pod after the node, and derives its UID from the decoded pod, not the text. */
+  /**
+   * Turns a manifest into this node's static pod by appending the node name to its name and
+   * deriving a UID. The UID depends on the parsed pod, so reformatting the file doesn't change it.
+   */
   #adopt(pod: Pod, path: string): Pod {
     const { nodeName } = this.#settings;
     const uid = new Random(`${nodeName}/${path}/${JSON.stringify(pod, sortKeys)}`).hex(32);
@@ -154,7 +157,12 @@ function sortKeys(_key: string, value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** The first API resource that a pod needs. Source: pkg/api/pod/util.go `HasAPIObjectReference` */
+/**
+ * Returns the first kind of API object that the pod refers to, such as `serviceaccounts`. A static
+ * pod isn't allowed to refer to any.
+ *
+ * Source: pkg/api/pod/util.go `HasAPIObjectReference`
+ */
 function apiReferenceOf(spec: PodSpec): string | undefined {
   if (spec.serviceAccountName) return 'serviceaccounts';
   const containers = [...spec.containers, ...(spec.initContainers ?? [])];

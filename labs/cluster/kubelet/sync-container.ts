@@ -48,7 +48,7 @@ export function* syncContainer(
   return yield* startContainer(sync, sandbox, spec, (last?.attempt ?? -1) + 1);
 }
 
-/** Why a running container must be killed, if it must. */
+/** Returns the reason to kill a running container: its spec changed, or it failed a probe. */
 function killReason(
   prober: PodSync['prober'],
   spec: ContainerSpec,
@@ -83,7 +83,7 @@ export function shouldRun(
   return shouldRestart(pod.spec, spec, last.exitCode);
 }
 
-/** Init containers run once in each sandbox, so again after a reboot. */
+/** Init containers run once per sandbox, so they rerun in a new one, for example after a reboot. */
 function mustInitializeAgain(sync: PodSync, sandbox: Sandbox, spec: ContainerSpec): boolean {
   const isInit = sync.pod.spec.initContainers?.includes(spec) ?? false;
   return isInit && latest(sync, spec)?.sandbox !== sandbox;
@@ -118,7 +118,7 @@ function checkBackOff(sync: PodSync, spec: ContainerSpec, ended: Container): Syn
   };
 }
 
-/** The form used in kubelet messages, such as `etcd-cp-1_kube-system(9d2f…)`. */
+/** Formats a pod as the kubelet's messages do, such as `etcd-cp-1_kube-system(9d2f…)`. */
 export function formatPod({ metadata: { name, namespace, uid } }: Pod): string {
   return `${name}_${namespace}(${uid})`;
 }

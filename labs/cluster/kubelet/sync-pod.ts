@@ -18,7 +18,6 @@ import { isApiBacked, isPersistent, setUpVolumes } from './volumes/volumes.ts';
 const MOUNT_PAUSE_MIN_US = 500 * MILLISECOND;
 const MOUNT_PAUSE_MAX_US = 122 * SECOND;
 
-/** The inputs to one sync of a pod. */
 export interface PodSync {
   readonly context: KubeletContext;
   readonly runtime: ContainerRuntime;
@@ -133,7 +132,7 @@ function* stopPod({ context, pod, runtime }: PodSync): Task<void> {
   yield* runtime.stopSandbox(sandbox);
 }
 
-/** Retries with exponential back-off, starting at 0.5 s. */
+/** Records a `FailedMount` event and schedules a retry, with exponential back-off from 0.5 s. */
 function failMount({ context, pod, sinceUs }: PodSync, why: string): SyncError {
   const { events, process } = context;
   events?.record(referenceTo(pod), 'Warning', 'FailedMount', why);

@@ -23,7 +23,12 @@ import { readStored, store } from './store.ts';
 
 export { runCertificateRotation };
 
-/** Starts a kubelet whose kubeconfig (`own`) doesn't use a valid certificate from the store. */
+/**
+ * Obtains API credentials when the kubelet's kubeconfig doesn't already use a valid certificate
+ * from `--cert-dir`.
+ *
+ * @param own the kubelet's kubeconfig, or the error from loading it
+ */
 export function* bootstrap(
   context: CredentialContext,
   own: RestConfig | string,
@@ -74,8 +79,9 @@ function checkExpiry(own: Certificate | undefined, path: string, now: number): s
 }
 
 /**
- * Prefers a valid certificate from the store. Otherwise `config` is used to request one, and its
- * own certificate, such as the one that `kubeadm init` embeds, serves until then.
+ * Starts certificate rotation. If `--cert-dir` has a valid certificate, the kubelet uses it.
+ * Otherwise it requests one with the credentials in `config`. Until that is issued, it uses the
+ * certificate in `config`, such as the one that `kubeadm init` embeds.
  */
 function* manage(context: CredentialContext, config: RestConfig): Task<ApiAccess | string> {
   const { process, settings } = context;

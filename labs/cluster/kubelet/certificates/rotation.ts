@@ -11,12 +11,13 @@ import { readStored } from './store.ts';
 const BACKOFF_MIN_US = 2 * SECOND;
 const BACKOFF_MAX_US = 32 * SECOND;
 const CHECK_US = 10 * SECOND;
-/** How long the kubelet runs without a certificate. */
+/** After this long without a valid certificate, the kubelet exits if the API server responds. */
 const EXIT_AFTER_US = 300 * SECOND;
 
 /**
- * Renews the certificate whenever it is due. With `first`, it begins by requesting one with those
- * credentials.
+ * Renews the client certificate whenever it is due.
+ *
+ * @param first if given, the credentials with which to request an initial certificate
  */
 export function* runCertificateRotation(
   context: CredentialContext,
@@ -26,7 +27,7 @@ export function* runCertificateRotation(
   const { process } = context;
   if (first) yield* rotate(context, access, first);
   for (;;) {
-    // A calendar jump may have stored the certificate that the kubelet would have by now.
+    // When the lab skips its calendar ahead, it may write a renewed certificate to disk itself.
     adoptStored(context, access);
     const { config } = access.client;
     const left = config.certificate
@@ -37,7 +38,7 @@ export function* runCertificateRotation(
       continue;
     }
     yield* rotate(context, access, config);
-    // A CA that is about to expire issues certificates that are already due.
+    // Pause between renewals. If the CA is about to expire, even a new certificate is already due.
     yield* sleep(CHECK_US);
   }
 }

@@ -6,7 +6,10 @@ import { currentPemPath } from '../api-access.ts';
 
 type Files = Machine['files'];
 
-/** Returns the stored certificate, undefined if there is none, or why it can't be used. */
+/**
+ * Reads the kubelet's current client certificate. Returns undefined if there is none, or an error
+ * message if it can't be used.
+ */
 export function readStored(files: Files, certDir: string): Certificate | string | undefined {
   const path = currentPemPath(certDir);
   const text = files.read(path);

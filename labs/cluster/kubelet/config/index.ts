@@ -26,7 +26,9 @@ import * as validate from './validate.ts';
 type Reader = Pick<Files, 'list' | 'read'>;
 type Log = Pick<Klog, 'info' | 'plain'>;
 
-/** Why the kubelet exits. `during` is its log message, if that isn't "command failed". */
+/**
+ * The error that makes the kubelet exit. `during` replaces the usual "command failed" log message.
+ */
 export interface Failure {
   readonly problem: string;
   readonly during?: string;
@@ -34,14 +36,14 @@ export interface Failure {
 
 const API_VERSION = 'kubelet.config.k8s.io/v1beta1';
 
-/** Without a file, the kubelet keeps its old, insecure defaults. */
+/** The insecure defaults that the kubelet uses when it's started without `--config`. */
 const legacyDefaults: readonly [string, Json][] = [
   ['authentication.anonymous.enabled', true],
   ['authentication.webhook.enabled', false],
   ['authorization.mode', 'AlwaysAllow'],
 ];
 
-/** Flags that have no config file field, and either take effect or need no simulation. */
+/** Supported flags that have no equivalent field in the configuration file. */
 const ownFlags = [
   ...['bootstrap-kubeconfig', 'config', 'config-dir', 'hostname-override', 'kubeconfig'],
   ...['cert-dir', 'node-ip', 'node-labels'],
@@ -102,7 +104,12 @@ function readDropIns(files: Reader, folder: string, values: Values, log: Log): s
   return undefined;
 }
 
-/** An unknown field is only a warning. Source: kubeletconfig/util/codec/codec.go */
+/**
+ * Reads a configuration file into `values`, and returns the error, if any. An unknown field only
+ * causes a warning.
+ *
+ * Source: kubeletconfig/util/codec/codec.go
+ */
 function readFile(files: Reader, path: string, values: Values, log: Log): string | undefined {
   const text = files.read(resolvePath('/', path));
   if (text === undefined) {

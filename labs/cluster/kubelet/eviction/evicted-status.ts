@@ -6,7 +6,7 @@ export interface Eviction {
   readonly graceSeconds: number;
 }
 
-/** An eviction by an earlier kubelet process. The pod must not start again. */
+/** Finds an eviction from before the kubelet restarted, so that the pod isn't started again. */
 export function pastEvictionOf({ status }: Pod): Eviction | undefined {
   if (status?.reason !== 'Evicted') return undefined;
   return { message: status.message ?? '', graceSeconds: 0 };

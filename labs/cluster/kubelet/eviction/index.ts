@@ -31,7 +31,10 @@ export class EvictionManager {
     this.#onConditionChange = onConditionChange;
   }
 
-  /** Called from another loop, so that a healthy node needs no timer for eviction. */
+  /**
+   * Checks the eviction thresholds if a check is due. Another periodic loop calls this, so that
+   * eviction needs no timer of its own on a healthy node.
+   */
   maybeCheck(): void {
     const { process } = this.#context;
     if (process.nowUs < this.#nextCheckUs) return;

@@ -2,7 +2,7 @@ import { requestsOf, milliValueOf, type Pod } from '../../api/index.ts';
 import { formatBytes } from '../node-resources.ts';
 import { bytesOf, type Observations, type Resource, type Threshold } from './thresholds.ts';
 
-/** A pod's use of the starved resource, in bytes. */
+/** How much a pod uses of the resource that the node is low on, in bytes. */
 export interface PodUsage {
   readonly pod: Pod;
   /** Undefined for a pod with nothing running. */
@@ -11,8 +11,9 @@ export interface PodUsage {
 }
 
 /**
- * Sorts pods into eviction order: those over their request first, then lower priority, then
- * further over the request. A pod without statistics counts as over. QoS class plays no part.
+ * Sorts pods into eviction order. Pods that use more than they requested come first, along with
+ * pods that have no usage statistics. Ties are broken by lower priority, and then by the larger
+ * excess over the request. QoS class plays no part.
  *
  * Source: pkg/kubelet/eviction/helpers.go `rankMemoryPressure`, `rankDiskPressureFunc`
  */
@@ -29,7 +30,9 @@ export function rankPods<T extends PodUsage>(usages: readonly T[], resource: Res
   );
 }
 
-/** Source: helpers.go `evictionMessage`, trailing spaces included */
+/**
+ * Matches upstream's text exactly, even its trailing spaces. Source: helpers.go `evictionMessage`
+ */
 export function formatEvictionMessage(
   { containers, pod }: PodUsage,
   { resource, value }: Threshold,

@@ -23,8 +23,8 @@ const IDLE_USAGE: Readonly<Record<Resource, number>> = {
 const BLOCK_BYTES = 4_096;
 
 /**
- * Evicts the first pod in the ranking that isn't critical, and waits for it to stop. Returns false
- * if there was none.
+ * Evicts the highest-ranked non-critical pod, and waits for it to stop. Returns false if there is
+ * no pod to evict.
  *
  * Source: pkg/kubelet/eviction/eviction_manager.go `synchronize`, `evictPod`
  */
@@ -113,7 +113,9 @@ function isActive({ isDone, status }: PodWorker): boolean {
   return !isDone && status?.phase !== 'Failed' && status?.phase !== 'Succeeded';
 }
 
-/** Disk usage is logs and `emptyDir` volumes. A `hostPath` volume isn't charged to the pod. */
+/**
+ * Measures a pod's usage. Logs and `emptyDir` volumes count as disk usage, but `hostPath` doesn't.
+ */
 function measurePod(
   machine: Machine,
   pod: Pod,

@@ -11,7 +11,7 @@ export interface Threshold {
   /** A quantity or a percentage, such as `100Mi` or `10%`. */
   readonly value: string;
   readonly minimumReclaim: string;
-  /** 0 for a hard threshold. */
+  /** How long the threshold must be exceeded before pods are evicted. 0 for a hard threshold. */
   readonly graceUs: number;
 }
 
@@ -27,14 +27,20 @@ const defaultHard = {
   'imagefs.available': '15%',
 };
 
-/** The simulated signals, in the order they're reclaimed. Images share the node's only disk. */
+/**
+ * The simulated eviction signals and their resources, in the order they're handled. `nodefs` and
+ * `imagefs` are the same disk here.
+ */
 export const signalResources: Readonly<Record<string, Resource>> = {
   'memory.available': 'memory',
   'nodefs.available': 'ephemeral-storage',
   'imagefs.available': 'ephemeral-storage',
 };
 
-/** Setting one hard threshold drops the other defaults, unless they're merged explicitly. */
+/**
+ * Reads the eviction thresholds. Setting any `evictionHard` threshold discards all the default
+ * ones, unless `mergeDefaultEvictionSettings` is true.
+ */
 export function thresholdsOf(config: KubeletConfiguration): Threshold[] {
   const { evictionHard = defaultHard, evictionSoft, mergeDefaultEvictionSettings } = config;
   const hard: Readonly<Record<string, string>> = {
@@ -57,7 +63,10 @@ export function thresholdsOf(config: KubeletConfiguration): Threshold[] {
   });
 }
 
-/** Upstream holds percentages as 32-bit floats, which shows in the byte counts it prints. */
+/**
+ * Converts a quantity or a percentage of `capacity` to bytes. Percentages are rounded to a 32-bit
+ * float, as upstream does, so that the byte counts in messages match the real kubelet's.
+ */
 export function bytesOf(value: string, capacity: number): number {
   if (!value.endsWith('%')) return Math.ceil(milliValueOf(value) / 1_000);
   return Math.floor(capacity * Math.fround(Number(value.slice(0, -1)) / 100));

@@ -1,10 +1,10 @@
 /**
- * Placeholders: what a container runs instead of an image that the lab doesn't have, once the
- * reader has typed `placeholders on`. Kubernetes has nothing like this.
+ * Placeholder containers. Once the reader has typed `placeholders on`, a container whose image the
+ * lab doesn't have runs a placeholder instead. Kubernetes has nothing like this.
  *
- * plan.ts reads from the pod what the real image would be expected to do, and program.ts does just
- * that: it listens on the ports, or exits successfully. Network probes really reach it, so they
- * fail when the network does. Exec probes and hooks pass without running.
+ * plan.ts infers from the pod spec what the real image would do: listen on some ports, or run to
+ * completion. program.ts then does only that. Network probes really connect to the placeholder, so
+ * they fail when the network does. Exec probes and hooks pass without running.
  */
 import type { Container, Pod } from '../../api/index.ts';
 import { machineOf, type Image } from '../../machine/index.ts';
@@ -14,7 +14,10 @@ import { makeProgram } from './program.ts';
 
 const PATH = '/lab-placeholder';
 
-/** Enough to look at the container's environment, volumes and network with `kubectl exec`. */
+/**
+ * A placeholder's utilities: enough to inspect its environment, volumes and network with `kubectl
+ * exec`.
+ */
 const tools = [
   ...['sh', 'bash', 'cat', 'curl', 'date', 'df', 'echo', 'env', 'find', 'getent', 'grep', 'head'],
   ...['hostname', 'id', 'kill', 'ls', 'mkdir', 'nc', 'nslookup', 'ping', 'printenv', 'ps', 'rm'],

@@ -5,7 +5,7 @@ export interface Plan {
   readonly image: string;
   /** The TCP ports to listen on, and whether each serves TLS. */
   readonly ports: ReadonlyMap<number, boolean>;
-  /** True if something waits for the container to finish. */
+  /** True if the container is expected to run to completion, so the placeholder should exit. */
   readonly completes: boolean;
   readonly hasCommand: boolean;
 }
@@ -13,7 +13,7 @@ export interface Plan {
 export function planPlaceholder(pod: Pod, container: Container): Plan {
   const { args = [], command = [], image = '' } = container;
   const ports = portsOf(container);
-  // A probe may check another container of the pod, which needs that port for itself.
+  // A probe can target a port of another container in the pod. Leave such ports free for it.
   for (const other of longRunningContainers(pod)) {
     for (const port of tcpPortsOf(other)) {
       if (!tcpPortsOf(container).includes(port)) ports.delete(port);

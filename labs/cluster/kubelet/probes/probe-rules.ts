@@ -3,14 +3,14 @@ import { SECOND } from '../../kernel/index.ts';
 
 export type ProbeKind = 'startup' | 'liveness' | 'readiness';
 
-/** The latest result of a probe, and how many times in a row one container gave it. */
+/** A run of consecutive identical results from one probe of one container. */
 export interface Streak {
   readonly containerId: string;
   readonly isSuccess: boolean;
   readonly length: number;
 }
 
-/** Source: pkg/kubelet/prober/worker.go `doProbe`, here and below */
+/** Adds a probe result to the streak. This file follows pkg/kubelet/prober/worker.go `doProbe`. */
 export function extendStreak(
   last: Streak | undefined,
   containerId: string,
@@ -25,7 +25,10 @@ export function reachesThreshold(probe: Probe, { isSuccess, length }: Streak): b
   return length >= (isSuccess ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3));
 }
 
-/** After the initial delay, only the startup probe runs until it succeeds, then only the others. */
+/**
+ * Whether a probe should run now. No probe runs before its initial delay. The startup probe runs
+ * only until the container has started, and the other two run only after that.
+ */
 export function isProbeDue(
   kind: ProbeKind,
   { initialDelaySeconds = 0 }: Probe,

@@ -77,7 +77,10 @@ export class Prober {
     for (const { thread } of this.#threads.splice(0)) thread.cancel();
   }
 
-  /** A terminating pod is no longer restarted, but it can still become unready. */
+  /**
+   * Called when the pod starts terminating. Its containers will no longer be restarted, but
+   * readiness probes continue so that the pod can become unready.
+   */
   stopLivenessAndStartup(): void {
     for (const { kind, thread } of this.#threads) if (kind !== 'readiness') thread.cancel();
   }
@@ -108,7 +111,11 @@ export class Prober {
     return this.#finding('readiness', spec, container) ?? this.#wasReady(container);
   }
 
-  /** What an earlier kubelet reported. Source: prober_manager.go `isContainerStarted` */
+  /**
+   * Whether the pod's status already showed this container as started before the kubelet restarted.
+   *
+   * Source: prober_manager.go `isContainerStarted`
+   */
   #hadStarted({ id }: Container): boolean {
     const { containerStatuses = [], initContainerStatuses = [] } = this.#pod.status ?? {};
     return [...initContainerStatuses, ...containerStatuses].some(
@@ -117,7 +124,8 @@ export class Prober {
   }
 
   /**
-   * A container that outlived the previous kubelet stays ready until its probe says otherwise.
+   * Whether the container was ready before the kubelet restarted. If so, it stays ready until its
+   * readiness probe fails.
    *
    * Source: prober_manager.go `setReadyStateOnKubeletRestart`
    */
@@ -155,7 +163,7 @@ export class Prober {
           if (reachesThreshold(probe, streak)) this.#setResult(kind, spec, container, isSuccess);
         }
       }
-      // A probe that took longer than its period is followed by the next one at once.
+      // If a probe took longer than its period, run the next one immediately.
       const missed = Math.floor((process.nowUs - tickUs) / periodUs);
       if (missed >= 0) tickUs += Math.max(1, missed) * periodUs;
       if (kind !== 'readiness') yield* sleep(tickUs - process.nowUs);
@@ -230,7 +238,7 @@ export function longRunningContainers({ spec }: Pod): readonly ContainerSpec[] {
   return [...(spec.initContainers ?? []).filter(isSidecar), ...spec.containers];
 }
 
-/** Expects an init container. Source: api/v1/pod `IsRestartableInitContainer` */
+/** Whether an init container is a sidecar. Source: api/v1/pod `IsRestartableInitContainer` */
 export function isSidecar({ restartPolicy }: ContainerSpec): boolean {
   return restartPolicy === 'Always';
 }

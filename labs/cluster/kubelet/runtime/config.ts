@@ -4,11 +4,11 @@ import { CONFIG_PATH, containerdConfig } from './stock-config.ts';
 export interface RuntimeConfig {
   readonly socketPath?: string | undefined;
   readonly isCriDisabled?: boolean;
-  /** Names the settings that have no effect in the lab. */
+  /** A warning that lists the configured settings that have no effect in the lab. */
   readonly warning?: string | undefined;
 }
 
-/** What containerd prints instead of serving. */
+/** The output and exit code when containerd exits instead of starting. */
 interface Exit {
   readonly code: number;
   readonly text: string;
@@ -18,8 +18,8 @@ const CRI_PLUGIN = 'io.containerd.grpc.v1.cri';
 const VALUE = /^("(\\.|[^"\\])*"|'[^']*'|true|false|[+-]?\d[\w.:+-]*|\[.*\]|\{.*\})$/s;
 
 /**
- * Reads containerd's arguments and `config.toml`. Loaded on demand, once either has been changed.
- * The position and wording of TOML syntax errors are approximate.
+ * Parses containerd's arguments and `config.toml`. This module is loaded only if one of them
+ * differs from the default. The position and wording of TOML syntax errors are approximate.
  *
  * Source: containerd 1.7 cmd/containerd/command/main.go; services/server/config/config.go
  */

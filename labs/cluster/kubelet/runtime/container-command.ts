@@ -8,8 +8,8 @@ import {
 import type { ContainerSpec } from './container.ts';
 
 /**
- * An image's contents. A cluster component's image is just a `Program`, named after the image, that
- * sees the host's files outside its mounts.
+ * An image's contents. For a cluster component such as etcd, the image is just a `Program` with no
+ * files of its own. Its container sees the host's files wherever no volume is mounted.
  */
 export type ImageContent = Image | Program;
 

@@ -95,7 +95,8 @@ export class ContainerRuntime {
 
   /** Creates a pod sandbox. Fails if network setup fails or the memory limit is too low. */
   *runSandbox(spec: SandboxSpec): Task<Sandbox | string> {
-    // The order in which sandboxes finish decides which pod gets which IP address.
+    // Derive the delay from the pod's UID. Pods get their IPs in the order their sandboxes finish,
+    // and that order must be the same when a saved lab is replayed.
     const { kernel, random } = this.#process;
     const delay = spec.hasHostNetwork ? random : kernel.keyed.of(`sandbox/${spec.podUid}`, random);
     yield* this.#work(120, 260, delay);
@@ -171,7 +172,8 @@ export class ContainerRuntime {
     const command = content ? commandOf(container, content) : container.command;
     const { streams } = container.io;
     const tooLow = checkMemoryLimit(memoryLimit);
-    // Clear the trace cause, so that the process's later activity isn't attributed to the caller.
+    // Start the process without a cause (kernel/cause.ts), so that its later activity isn't
+    // attributed to the command that led to this call.
     const process = tooLow
       ? undefined
       : withCause(undefined, () => this.#spawn(container, command, streams));
@@ -180,7 +182,8 @@ export class ContainerRuntime {
       this.store.finish(container, 128, 'StartError', why);
       return why;
     }
-    // Cluster components are exempt: Go's runtime exits on a signal even when running as PID 1.
+    // A container's PID 1 ignores signals that it doesn't handle. That doesn't apply to cluster
+    // components, because Go's runtime exits on such signals itself.
     process.isContainerInit = image !== undefined && container.root.pids.numberOf(process) === 1;
     container.process = process;
     container.startedAtUs = process.nowUs;

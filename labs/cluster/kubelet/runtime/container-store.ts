@@ -17,7 +17,7 @@ export class ContainerStore {
   readonly sandboxes = new Map<string, Sandbox>();
   readonly containers = new Map<string, Container>();
   readonly #changed = new Condition();
-  /** Indexes by pod UID, in creation order. */
+  /** The containers and sandboxes of each pod, by pod UID, in creation order. */
   readonly #containersOf = new Map<string, Set<Container>>();
   readonly #sandboxesOf = new Map<string, Set<Sandbox>>();
 
@@ -79,7 +79,7 @@ export class ContainerStore {
     this.#changed.notify();
   }
 
-  /** Marks containers as exited if they died unobserved, as in a power loss. */
+  /** Marks containers as exited if they died while containerd was down, as in a power loss. */
   recover(): void {
     for (const container of this.containers.values()) {
       const isGone = !container.process || container.process.state === 'exited';

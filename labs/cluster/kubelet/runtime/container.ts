@@ -17,12 +17,15 @@ export interface SandboxSpec {
   /** The limit for the whole pod, in bytes. */
   readonly memoryLimit?: number;
   /**
-   * The PID namespace that containers share: the host's or the pod's. By default each has its own.
+   * Whose PID namespace the containers share: the host's or the pod's. If undefined, each container
+   * has its own.
    */
   readonly sees?: 'machine' | 'pod' | undefined;
 }
 
-/** The environment that a pod's containers share. They can start only while it's ready. */
+/**
+ * A pod sandbox: the namespaces that a pod's containers share. It must be ready before they start.
+ */
 export interface Sandbox extends SandboxSpec {
   readonly id: string;
   readonly createdAtUs: number;
@@ -36,7 +39,7 @@ export interface Sandbox extends SandboxSpec {
 export interface ContainerSpec {
   readonly name: string;
   readonly image: string;
-  /** What runs instead of that image: see ../placeholder. */
+  /** A stand-in that runs when the lab doesn't have `image`: see ../placeholder. */
   readonly placeholder?: Image | undefined;
   /** If not empty, these override the image's entrypoint and arguments. */
   readonly command: readonly string[];

@@ -22,7 +22,7 @@ import { CONFIG_PATH, containerdConfig } from './stock-config.ts';
 
 export interface ContainerdView {
   readonly kind: 'containerd';
-  /** By ID, oldest first. The same live map across restarts and reboots. */
+  /** The containers by ID, oldest first. The map is updated in place, even across reboots. */
   readonly containers: ReadonlyMap<string, Container>;
 }
 
@@ -33,9 +33,9 @@ interface Stores {
 }
 
 /**
- * Makes the program `/usr/bin/containerd`. Each machine has the `delivered` images from the start,
- * and pulls others from the registry. With a CNI template, containerd writes the CNI configuration
- * itself; without one, that is left to a network add-on.
+ * Creates the program `/usr/bin/containerd`. The `delivered` images are preinstalled on each
+ * machine, and others are pulled from `registry`. If `hasCniTemplate` is true, containerd writes
+ * the CNI configuration itself. Otherwise a network add-on has to write it.
  */
 export function makeContainerd(
   delivered: ImageTable | ((machine: Machine) => ImageTable),

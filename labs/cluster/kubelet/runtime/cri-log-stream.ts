@@ -62,7 +62,7 @@ export class CriLogStream extends Stream {
     const { files, kernel } = this.#machine;
     const time = formatRfc3339(kernel.wallUs, 6).replace('Z', '000Z');
     const text = lines.map((line) => `${time} ${this.#name} ${tag} ${line}\n`).join('');
-    // Logs rotate, so the file limits for commands don't apply.
+    // Bypass the lab's file size limits. Log rotation already keeps these files bounded.
     unmetered(() => {
       if (files.size(this.#path) > LOG_MAX) files.rename(this.#path, `${this.#path}.1`);
       files.append(this.#path, text);

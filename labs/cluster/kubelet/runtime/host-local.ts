@@ -26,7 +26,10 @@ export class HostLocal {
   }
 
   /**
-   * @param choose Can replace the next address with another free one.
+   * Allocates a free IP address to the sandbox `id`.
+   *
+   * @param choose Given the next free address, returns the one to use. It may pick another free
+   * one.
    * @returns The plugin's error message if all addresses are taken.
    */
   reserve(

@@ -45,7 +45,7 @@ export class ImageStore {
     return name === undefined ? undefined : this.get(name);
   }
 
-  /** What pulling an image would give, without pulling it. */
+  /** Returns the content that pulling the image would fetch, without storing it on the node. */
   *find(image: string): Task<ImageContent | undefined> {
     const whole = normalizeImageName(image);
     const nameAmong = (names: Iterable<string>): string =>
@@ -73,7 +73,7 @@ export class ImageStore {
   }
 }
 
-/** Explains that the lab lacks an image, since it may well exist in a real registry. */
+/** Builds the note that says the lab doesn't have this image, even though a real registry might. */
 function whyMissing(
   { missing, names }: Registry,
   extra: Catalogue | undefined,

@@ -7,7 +7,6 @@ import type { NodeRequest } from './index.ts';
 /** The most output chunks buffered for a slow client. */
 const PIECES_MAX = 10_000;
 
-/** A chunk of container output. */
 interface OutputChunk {
   readonly channel: 'stdout' | 'stderr';
   readonly text: string;

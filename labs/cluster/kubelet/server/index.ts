@@ -66,7 +66,8 @@ export function serveNode(
     const named = workers.all.filter(({ pod: { metadata } }) => {
       return metadata.namespace === namespace && metadata.name === name;
     });
-    // After a restart, the worker that cleans up an earlier pod of this name comes last.
+    // Prefer a worker that isn't terminating. After a kubelet restart, the newest worker may only
+    // be cleaning up an earlier pod with the same name.
     return named.findLast(({ isEnding }) => !isEnding) ?? named.at(-1);
   };
   serveHttps(process, listener, certificate, function* (stream) {

@@ -54,7 +54,7 @@ function format(line: string, { hasTimestamps, since }: LogOptions): string {
   return `${hasTimestamps ? `${time} ` : ''}${tag === 'P' ? text.slice(0, -1) : text}`;
 }
 
-/** Counts characters rather than bytes, which is the same for ASCII. */
+/** Applies `limitBytes`. It counts characters rather than bytes, which is the same for ASCII. */
 function cut(text: string, limit: number): string {
   return text.length > limit ? text.slice(0, limit) : text;
 }

@@ -60,7 +60,10 @@ function* findVolume(client: RestClient, pod: Pod, name: string): Task<Persisten
   return `failed to fetch PV ${volumeName} from API server: ${failureText(volume)}`;
 }
 
-/** Matters for a pod that sets `nodeName`, because the scheduler never saw it. */
+/**
+ * Checks the volume's node affinity. The scheduler normally ensures it, but a pod that sets
+ * `nodeName` bypasses the scheduler.
+ */
 function* checkAffinity(
   client: RestClient,
   { spec: { nodeName: name = '' } }: Pod,
@@ -117,7 +120,7 @@ function mountNfs(
   return failSetUp(name, lines.join('\n'));
 }
 
-/** Returns the server, or the error that mount.nfs prints. */
+/** Returns the machine that serves an NFS export, or the error that mount.nfs would print. */
 function findExport(machine: Machine, source: NonNullable<Volume['nfs']>): Machine | string {
   const isAddress = /^\d+(\.\d+){3}$/.test(source.server);
   const address = isAddress ? source.server : machine.resolveName(source.server);
@@ -130,7 +133,7 @@ function findExport(machine: Machine, source: NonNullable<Volume['nfs']>): Machi
   if (!exports.some((root) => isBelow(path, root))) {
     return `access denied by server while mounting ${share}`;
   }
-  // An export exists from the start, although a topology can only deliver files.
+  // Create the exported directory on first use, since a lab's topology can only predefine files.
   if (exports.includes(path)) server.files.makeDirectory(path, true);
   if (server.files.isDirectory(path)) return server;
   return `mounting ${share} failed, reason given by server: No such file or directory`;

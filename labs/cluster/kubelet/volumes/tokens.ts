@@ -44,7 +44,10 @@ export class Tokens {
     this.#log = log;
   }
 
-  /** If a refresh fails, returns the cached token until it expires, and then an error message. */
+  /**
+   * Returns a token for the pod. If refreshing it fails, the cached token is returned for as long
+   * as it's valid, and after that an error message.
+   */
   *get(pod: Pod, source: TokenSource): Task<{ readonly token: string } | string> {
     const key = keyOf(pod, source);
     const held = this.#held.get(key);

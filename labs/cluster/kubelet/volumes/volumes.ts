@@ -21,7 +21,6 @@ import { filesOfMount, parentPath, resolvePath, type Machine } from '../../machi
 import type { ApiObjects } from '../api-objects.ts';
 import { payloadOf, type Source } from './payload.ts';
 
-/** Where a volume's data is. */
 export type VolumeLocation = Omit<Mount, 'at'>;
 
 /**
@@ -91,7 +90,8 @@ export function setUp({ files, sockets }: Machine, pod: Pod, volume: Volume): st
     return `${kind} volumes are not part of this lab`;
   }
   const type = volume.hostPath?.type ?? '';
-  // Sockets aren't in the lab's file system. The file remains if its server was killed.
+  // Unix sockets aren't stored in the lab's file system, so look them up separately. Any result but
+  // ENOENT means that the socket file exists, even if its server was killed.
   if (type === 'Socket' && sockets.connect(path.replace(/^\/var\/run\//, '/run/')) !== 'ENOENT') {
     return undefined;
   }
@@ -158,7 +158,8 @@ export function mountsOf(
     const from = subPath ? resolvePath(place.from, subPath) : place.from;
     const mount = { ...place, at: mountPath, from };
     if (subPath && !isApiBacked(volume)) {
-      // It fails harmlessly if a file is already there.
+      // Create the directory if it's missing. If the path is an existing file, the error is
+      // ignored.
       filesOfMount(machine, { ...mount, isReadOnly: false }).makeDirectory(from, true);
     }
     mounts.push(readOnly ? { ...mount, isReadOnly: true } : mount);
