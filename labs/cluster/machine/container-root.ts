@@ -22,7 +22,7 @@ export interface ContainerRootOptions {
   readonly image: Image | undefined;
   /** A shared PID namespace. By default, the container gets its own. */
   readonly pids?: Pids | undefined;
-  /** For a chroot, the enclosing container, whose lifetime and memory limit it shares. */
+  /** Set for a chroot: the enclosing container. The chroot shares its lifetime and memory limit. */
   readonly within?: ContainerRoot;
   /** In bytes. Unlimited by default. */
   readonly memoryLimit?: number | undefined;
@@ -86,8 +86,8 @@ export class ContainerRoot implements ContainerEnvironment {
   }
 
   /**
-   * True if the path must still match the image, because the image hasn't been unpacked and no
-   * mount overlaps it. This lets most containers run without unpacking their image.
+   * True if the file at `path` is certain to be the image's original, because the image hasn't been
+   * unpacked yet and no mount overlaps the path. Callers can then avoid unpacking the image.
    */
   isUntouched(path: string): boolean {
     if (this.#image === undefined || this.#own !== undefined) return false;

@@ -33,7 +33,9 @@ export interface FileStatus {
   readonly modifiedAtUs: number;
   /** Permission bits, for `ls -l`: 0o644, 0o755. */
   readonly mode: number;
-  /** Set for a symbolic link, whose size is the length of this path. */
+  /**
+   * Set for a symbolic link: the path that it points to. The link's `size` is this path's length.
+   */
   readonly target?: string;
 }
 

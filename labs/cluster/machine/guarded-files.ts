@@ -3,14 +3,17 @@ import type { FileError } from './files.ts';
 import type { Machine } from './machine.ts';
 import type { Files } from './mounted-files.ts';
 
-/** Whether an NFS client can reach its server. */
+/** Whether an NFS server is powered on and reachable from the client in both directions. */
 export function canReach(client: Host, server: Host): boolean {
   const { network } = client.kernel;
   const links = [network.link(client, server), network.link(server, client)];
   return server.isOn && links.every(({ isCut, loss }) => !isCut && loss < 1);
 }
 
-/** The files behind a mount, as a process on `machine` can use them at this moment. */
+/**
+ * Returns the file system that backs a mount. Writes fail if the mount is read-only, and every
+ * operation fails if its NFS server is currently unreachable.
+ */
 export function filesOfMount(machine: Machine, { isReadOnly, server }: Mount): Files {
   const { files } = (server as Machine | undefined) ?? machine;
   if (server && !canReach(machine, server)) return guardFiles(files, 'EIO');
@@ -18,8 +21,9 @@ export function filesOfMount(machine: Machine, { isReadOnly, server }: Mount): F
 }
 
 /**
- * A mount that fails writes with `EROFS`, or every operation with `EIO`. Real NFS would block while
- * its server is unreachable, unless mounted with `soft`.
+ * Wraps a file system so that writes fail with `EROFS`, or so that every operation fails with
+ * `EIO`. `EIO` models an NFS mount with the `soft` option; by default, real NFS would block
+ * instead.
  */
 function guardFiles(files: Files, error: Extract<FileError, 'EROFS' | 'EIO'>): Files {
   const isReadable = error === 'EROFS';

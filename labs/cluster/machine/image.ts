@@ -9,7 +9,7 @@ import type { ProgramTable } from './find-program.ts';
 export interface Image {
   readonly programs: ProgramTable;
   readonly files: Readonly<Record<string, string>>;
-  /** The default for a container's `command`. The next field is the default for its `args`. */
+  /** `entrypoint` is the default for a container's `command`, and `command` for its `args`. */
   readonly entrypoint: readonly string[];
   readonly command: readonly string[];
   /** The compressed download size, in bytes. */

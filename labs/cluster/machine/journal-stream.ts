@@ -9,7 +9,7 @@ export class JournalStream extends Stream {
   readonly #journal: Journal;
   readonly #unit: string;
   readonly #identifier: string;
-  /** Set by the caller after it spawns the process. */
+  /** The PID recorded with each line. The caller sets it after spawning the process. */
   pid = 0;
   #partial = '';
 

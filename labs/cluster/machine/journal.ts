@@ -17,7 +17,7 @@ export interface JournalEntry {
   readonly priority?: number | undefined;
 }
 
-/** How many lines a machine keeps. */
+/** The most entries that a machine's journal keeps. */
 export const JOURNAL_CAPACITY = 10_000;
 
 /** The systemd journal. It is persistent, so entries survive a reboot. */
@@ -32,7 +32,9 @@ export class Journal {
     this.#machine = machine;
   }
 
-  /** The number that the next entry gets; entries are numbered from 0 since the first boot. */
+  /**
+   * The index that the next entry will get. Indexes start at 0 and keep counting across reboots.
+   */
   get end(): number {
     return this.#dropped + this.#entries.length;
   }

@@ -30,7 +30,6 @@ export class LineDiscipline {
   #readyLength = 0;
   #line: string[] = [];
 
-  /** True if a read wouldn't block. */
   get isReadable(): boolean {
     return this.#ready.length > 0;
   }

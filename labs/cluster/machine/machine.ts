@@ -26,7 +26,10 @@ import { baseName, parentPath, resolvePath } from './path.ts';
 import { Systemd } from './systemd.ts';
 import { UnixSockets } from './unix-sockets.ts';
 
-/** The contents of some programs' files, by path. Undefined for one that isn't installed yet. */
+/**
+ * Overrides the contents of program files, by path. A value of undefined means that the program
+ * isn't installed yet.
+ */
 export type Binaries = Readonly<Record<string, string | undefined>>;
 
 const BINARY_MAX_BYTES = 32;
@@ -129,7 +132,10 @@ export class Machine extends Host {
     return findProgram(this, name, cwd, searchPath) ?? this.#findCopy(name, cwd);
   }
 
-  /** Binaries don't say which program they are, so a copy of one is recognized by its file name. */
+  /**
+   * Recognizes a copy of an installed binary. The file's content doesn't identify the program, so
+   * the copy is matched by its file name.
+   */
   #findCopy(name: string, cwd: string): FoundProgram | undefined {
     const path = resolvePath(cwd, name);
     if (!name.includes('/') || this.files.size(path) > BINARY_MAX_BYTES) return undefined;

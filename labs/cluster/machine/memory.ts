@@ -34,7 +34,9 @@ export class Memory {
     return sum;
   }
 
-  /** How much of its demand a container really holds. */
+  /**
+   * The bytes that a container actually holds, which is less than it asked for if memory is short.
+   */
   residentOf(user: OomTarget): number {
     const bytes = this.#demands.get(user) ?? 0;
     return this.#demand <= ROOM ? bytes : Math.floor((bytes / this.#demand) * ROOM);
@@ -42,7 +44,7 @@ export class Memory {
 
   /** Charges a container for memory until the process that asked for it exits. */
   take(user: OomTarget, process: Process, bytes: number): void {
-    // No single request can use more than the host has, and the cap keeps the sums exact.
+    // Cap the request at the host's total memory, so that a huge value can't make the sums inexact.
     const capped = Math.min(bytes, this.total);
     this.#add(user, capped);
     process.hold({ release: () => this.#add(user, -capped) });

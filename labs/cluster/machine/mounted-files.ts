@@ -18,7 +18,7 @@ export class MountedFiles implements Files {
   readonly #mounts: readonly Mount[];
   readonly #seeThrough: ProcRootResolver;
 
-  /** `own` is lazy: it is only called for paths that no mount covers. */
+  /** `own` returns the container's own files. It's only called for paths outside every mount. */
   constructor(
     own: () => Files,
     behind: (mount: Mount) => Files,
@@ -87,7 +87,7 @@ export class MountedFiles implements Files {
   list(path: string): string[] | undefined {
     const [files, place] = this.#find(path);
     const prefix = path === '/' ? path : `${path}/`;
-    // A mount of a socket or a deleted file has nothing to stat, so it can't be listed.
+    // Hide mount points whose source isn't in the file system, such as a socket or a deleted file.
     const isDangling = (name: string): boolean =>
       this.#mounts.some((one) => one.at === prefix + name && !this.#behind(one).stat(one.from));
     return files.list(place)?.filter((name) => !isDangling(name));

@@ -1,8 +1,9 @@
 /**
- * The Kubernetes releases that the lab has, and which of them a host or a process runs.
+ * The Kubernetes releases that the lab offers, and which one a host or a process is running.
  *
- * The releases differ only in their number. A packaged binary carries that number in its file, so
- * replacing the file changes what the next start reports, while a running process keeps its own.
+ * The releases behave identically and differ only in their version number, which is stored in each
+ * binary's file. Replacing a binary therefore changes the version of processes started later, but
+ * not of one that is already running.
  */
 import type { Process, Program } from '../kernel/index.ts';
 import type { Files } from './mounted-files.ts';
@@ -10,13 +11,13 @@ import type { Files } from './mounted-files.ts';
 export const PREVIOUS_VERSION = 'v1.35.7';
 export const LATEST_VERSION = 'v1.36.3';
 
-/** Oldest first. Each has packages and control plane images. */
+/** The available releases, oldest first. Each has packages and control plane images. */
 export const KUBERNETES_VERSIONS: readonly string[] = [PREVIOUS_VERSION, LATEST_VERSION];
 
 export const KUBERNETES_PACKAGES = ['kubeadm', 'kubectl', 'kubelet'] as const;
 export type PackageName = (typeof KUBERNETES_PACKAGES)[number];
 
-/** How every program's file starts. A packaged one continues with its version. */
+/** The first characters of every program file. In a Kubernetes binary, the version follows them. */
 export const BINARY = '\u007fELF\n';
 
 interface HasFiles {
@@ -38,7 +39,7 @@ export function installedVersion(machine: HasFiles, name: PackageName): string {
   return packagedVersion(machine, name) ?? LATEST_VERSION;
 }
 
-/** `v1.36.3` → 36 */
+/** Returns the minor version: 36 for `v1.36.3`. */
 export function minorOf(version: string): number {
   return Number(version.split('.')[1]);
 }
@@ -70,7 +71,10 @@ export function setRunningVersion(process: Process, version: string): void {
   running.set(process, version);
 }
 
-/** Undefined for a process that hasn't run its first line yet, or isn't part of Kubernetes. */
+/**
+ * The version that a process started with. Undefined if the process hasn't begun running yet, or
+ * isn't a Kubernetes component.
+ */
 export function startedVersion(process: Process): string | undefined {
   return running.get(process);
 }
@@ -80,7 +84,7 @@ export function runningVersion(process: Process): string {
   return startedVersion(process) ?? LATEST_VERSION;
 }
 
-/** A component's image for each release, by its full name. */
+/** Returns one image of a component for each release, keyed by the image's full name. */
 export function releaseImages(name: string, program: Program): ReadonlyMap<string, Program> {
   return new Map(
     KUBERNETES_VERSIONS.map((version): [string, Program] => [

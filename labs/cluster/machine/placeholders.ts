@@ -4,11 +4,11 @@ import { Condition, type Kernel, type Wait } from '../kernel/index.ts';
 export const PLACEHOLDER_IMAGE_ID = 'lab-placeholder';
 
 /**
- * Whether placeholders stand in for the images that the lab doesn't have. Like the registry, this
- * is outside the cluster, so it also holds for nodes that are powered off or join later.
+ * The lab-wide switch for running placeholder containers in place of images that the lab doesn't
+ * have. It's stored outside the cluster, so it also applies to nodes that are off or join later.
  */
 export class PlaceholderSwitch {
-  /** In an incident, a placeholder would hide the fault. */
+  /** Set during an incident scenario to forbid placeholders, because one could hide the fault. */
   isLocked = false;
   #isOn = false;
   readonly #flipped = new Condition();
@@ -35,8 +35,9 @@ export function placeholdersOf(kernel: Kernel): PlaceholderSwitch {
 }
 
 /**
- * A wrong version of a cluster component must keep failing. So must the tag that the Kubernetes
- * Basics tutorial uses to show a failed rollout.
+ * Whether a placeholder may replace this missing image. Two kinds of image must still fail to pull:
+ * a wrong version of a cluster component, and the tag that the Kubernetes Basics tutorial uses to
+ * demonstrate a failed rollout.
  */
 export function canBePlaceholder(image: string): boolean {
   const component = /^registry\.k8s\.io\/(kube-[a-z-]+|etcd|coredns\/coredns)[:@]/;

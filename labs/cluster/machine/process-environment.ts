@@ -23,10 +23,13 @@ export interface Pids {
   numberOf(process: Process): number;
 }
 
-/** Implemented by `ContainerRoot`, whose code a machine without containers doesn't need to load. */
+/**
+ * A process's view of its container. This is an interface, implemented by `ContainerRoot`, so that
+ * a machine without containers doesn't have to load that class.
+ */
 export interface ContainerEnvironment extends Isolation, ProcessEnvironment {
   readonly pids: Pids;
-  /** True if the path is known to match the image, without having to unpack it. */
+  /** True if the file at `path` is certain to be the image's original. Doesn't unpack the image. */
   isUntouched(path: string): boolean;
   takeMemory(process: Process, bytes: number): void;
   /**

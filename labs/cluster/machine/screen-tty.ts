@@ -11,8 +11,8 @@ const SHOWN_MAX = 4 * BURST;
 const BRACKETED_PASTE = '\u001b[?2004';
 
 /**
- * A console's terminal. Output is throttled in virtual time rather than by the UI, because how
- * often the UI reads must not affect programs. Otherwise a saved lab wouldn't replay.
+ * The terminal of a console. Its output is throttled in virtual time, not by waiting for the UI to
+ * read it. If programs depended on how often the UI reads, a saved lab wouldn't replay exactly.
  */
 export class ScreenTty extends Tty {
   #drawn = 0;
@@ -54,8 +54,8 @@ export class ScreenTty extends Tty {
     if (at < 0) return;
     this.#isEdited = text[at + BRACKETED_PASTE.length] === 'h';
     if (this.#isEdited) this.#prompts++;
-    // A line typed key by key is redrawn more often than one that a replay enters all at once.
-    // Reset the count so that both reach the next pause at the same point.
+    // Reset the output count for each command line. Typing a line key by key redraws it more often
+    // than a replay does, which enters it all at once, and both must pause at the same point.
     this.#drawn = 0;
   }
 }

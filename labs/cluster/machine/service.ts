@@ -63,7 +63,7 @@ export class Service {
   #sub: SubState = 'dead';
   #main: Process | undefined;
   #job: Job | undefined;
-  /** True while the current job is running, and false while it waits for a stop to finish. */
+  /** False while the current job is still waiting for the service to finish stopping. */
   #hasJobBegun = false;
   #shouldForgetRestarts = false;
   #stopTimer: CancelWait = () => undefined;
@@ -268,7 +268,9 @@ export class Service {
     this.#enterDead(true);
   }
 
-  /** The process has exited successfully, which is what a oneshot's start job waits for. */
+  /**
+   * Handles a successful exit of the main process. For a oneshot service, this ends the start job.
+   */
   #complete(): void {
     if (this.file.type === 'oneshot') {
       this.#stopTimer();

@@ -27,7 +27,7 @@ export class SessionTable {
     return this.#leaders.has(process);
   }
 
-  /** Starts a session with this process as its leader. */
+  /** Starts a login session whose first process is `leader`. */
   open(leader: Process): void {
     const id = ++this.#lastId;
     const unit = `session-${id}.scope`;

@@ -104,7 +104,8 @@ export class Tty extends Stream implements Terminal {
   /** Handles key presses as a terminal encodes them: `\r` for Enter, `\u0003` for ^C. */
   input(text: string): void {
     if (this.#isHungUp || text === '') return;
-    // A single key still gets through, because it may be Ctrl-C.
+    // Discard pasted text that doesn't fit. A single key is always accepted, since it may be
+    // Ctrl-C.
     if (text.length > 1 && !this.#keys.hasRoomFor(text)) {
       const { message } = new LimitError('input discarded', INPUT_CAPACITY / MIB, 'MiB unread');
       this.#show(`\n${message}\n`);

@@ -21,15 +21,15 @@ export interface UnitFile {
   readonly type: 'simple' | 'notify' | 'oneshot';
   /** The service stays active after its process has exited successfully. */
   readonly remainAfterExit: boolean;
-  /** The unexpanded command, with continuation lines joined. */
+  /** The ExecStart= command, with continuation lines joined but variables not yet expanded. */
   readonly execStart: string;
-  /** The unexpanded commands. */
+  /** The ExecReload= commands, before variables are expanded. */
   readonly execReload: readonly string[];
   readonly restart: RestartPolicy;
   readonly restartUs: number;
   /** `NAME=value` assignments. */
   readonly environment: readonly string[];
-  /** Paths. A leading `-` marks a file as optional. */
+  /** The EnvironmentFile= paths. A leading `-` marks a file as optional. */
   readonly environmentFiles: readonly string[];
   readonly workingDirectory: string;
   readonly startTimeoutUs: number;
@@ -49,9 +49,9 @@ export interface UnitFile {
 const DEFAULT_TIMEOUT_US = 90 * SECOND;
 
 /**
- * Reads a unit file and its drop-ins.
+ * Parses a unit file and its drop-ins.
  *
- * Source:  systemd.unit(5), systemd.service(5); defaults of systemd 252
+ * Source: systemd.unit(5), systemd.service(5); defaults of systemd 252
  */
 export function parseUnitFile(name: string, sources: readonly UnitSource[]): UnitFile {
   const { values, warnings } = parseKeys(sources);

@@ -18,7 +18,7 @@ const modelledKeys: Readonly<Record<string, RegExp>> = {
   Install: /^WantedBy$/,
 };
 
-/** systemd's other keys, mostly by prefix. */
+/** Keys that are valid in systemd but have no effect here. Most are matched by prefix. */
 const otherKeys: Readonly<Record<string, RegExp>> = {
   Unit: /^(Before|Wants|Requi|BindsTo|PartOf|Conflicts|Condition|Assert|On[FS]|Default|StartLimit)/,
   Service: new RegExp(
@@ -29,7 +29,10 @@ const otherKeys: Readonly<Record<string, RegExp>> = {
   Install: /^(Alias|Also|RequiredBy|DefaultInstance)$/,
 };
 
-/** Lines of the packaged units. They ask for nothing that a lab host lacks. */
+/**
+ * Unmodelled lines from the packaged unit files. Ignoring them is harmless, so they need no
+ * warning.
+ */
 const harmlessLines = new Set([
   ...['Wants=network-online.target', 'ConditionFileNotEmpty=/etc/keepalived/keepalived.conf'],
   ...['Delegate=yes', 'LimitNOFILE=65536', 'LimitNOFILE=infinity', 'OOMScoreAdjust=-999'],
@@ -111,8 +114,8 @@ function checkValue(key: string, value: string): string | undefined {
 }
 
 /**
- * Splits a value at whitespace as systemd does, honouring quotes and backslashes. For example, `a
- * "b c"` gives `['a', 'b c']`.
+ * Splits a value at whitespace as systemd does, honouring quotes and backslashes.
+ * For example, `a "b c"` gives `['a', 'b c']`.
  */
 export function splitWords(text: string): string[] {
   const words: string[] = [];

@@ -47,7 +47,10 @@ export class UnitStore {
     return JSON.stringify(this.#sourcesOf(name)) !== JSON.stringify(sources);
   }
 
-  /** Drop-ins apply in file name order, and one in `/etc` hides a packaged one of that name. */
+  /**
+   * Returns the unit file followed by its drop-ins, in file name order. A drop-in in `/etc`
+   * overrides a packaged drop-in with the same name.
+   */
   #sourcesOf(name: string): UnitSource[] {
     const { files } = this.#machine;
     const main = UNIT_FOLDERS.map((folder) => `${folder}/${name}`).find((path) =>
@@ -94,7 +97,10 @@ export class UnitStore {
       .map((path) => `Removed "${path}".`);
   }
 
-  /** Removes local drop-ins, and a local unit file that hides a packaged one. Returns the paths. */
+  /**
+   * Implements `systemctl revert`: removes the unit's local drop-ins, and its local unit file if
+   * that overrides a packaged one. Returns the removed paths.
+   */
   revert(name: string): string[] {
     const { files } = this.#machine;
     const isPackaged = UNIT_FOLDERS.slice(2).some((folder) => files.isFile(`${folder}/${name}`));

@@ -1,6 +1,9 @@
 import type { Process } from '../kernel/index.ts';
 
-/** Respectively: the socket doesn't exist, its process has exited, or its process is stopped. */
+/**
+ * ENOENT means that the socket doesn't exist, ECONNREFUSED that its server has exited, and
+ * ETIMEDOUT that its server is frozen by a stop signal.
+ */
 export type SocketError = 'ENOENT' | 'ECONNREFUSED' | 'ETIMEDOUT';
 
 interface Endpoint {
