@@ -1,4 +1,3 @@
-/** The supported record types. */
 export type RecordType = 'A' | 'AAAA' | 'CNAME' | 'HINFO' | 'PTR' | 'SOA' | 'SRV';
 
 /** Source: RFC 1035 §4.1.1, with BIND's names */

@@ -4,7 +4,9 @@ import { queryServer } from './query-server.ts';
 import type { DnsQuestion, DnsResponse } from './dns-message.ts';
 import { candidatesFor, readResolverConfig, type ResolverConfig } from './resolver-file.ts';
 
-/** The name doesn't exist, or the lookup failed temporarily. Source: getaddrinfo(3) */
+/**
+ * getaddrinfo(3) errors: EAI_NONAME if the name doesn't exist, EAI_AGAIN for a temporary failure.
+ */
 export type LookUpError = 'EAI_NONAME' | 'EAI_AGAIN';
 
 /**

@@ -21,7 +21,7 @@ export interface AskOptions {
   readonly port?: number;
   /** In seconds. */
   readonly timeout: number;
-  /** The source of query IDs; the process's own by default. */
+  /** The generator for query IDs. Defaults to `process.random`. */
   readonly random?: Random;
 }
 
@@ -55,7 +55,7 @@ export function* queryServer(
       error = 'ECONNREFUSED';
     } else {
       const answer = datagram.message.body as DnsResponse;
-      // A late reply to the port's previous user has another ID.
+      // Check the query ID, to ignore a late reply meant for an earlier socket on the same port.
       const isOurs = answer.id >= first && answer.id < first + questions.length;
       if (datagram.from.address === address && isOurs) answers.set(answer.id, answer);
     }

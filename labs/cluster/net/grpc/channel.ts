@@ -19,7 +19,7 @@ import type { Headers } from '../http/http.ts';
 import type { Credentials } from '../tls/files.ts';
 import { clientHandshake, type TlsError } from '../tls/tls.ts';
 
-/** The connection that a call went out on, for `Peer{Addr: …}` in log lines. */
+/** The addresses of the connection that carried a call, for `Peer{Addr: …}` in log lines. */
 export interface PickedConnection {
   remote: string | undefined;
   local: string | undefined;
@@ -245,7 +245,10 @@ function splitTarget(target: string): { readonly host: string; readonly port: st
   return rest.length > 0 ? `address ${target}: too many colons in address` : { host, port };
 }
 
-/** A rejected client certificate is reported on the first read, after the handshake. */
+/**
+ * Formats a TLS error as grpc-go does. A rejected client certificate is reported as a read error,
+ * because a real client learns of it only after the handshake.
+ */
 function describeTlsError({ cause, error }: TlsError): string {
   const when = cause === 'alert' ? 'error reading server preface' : HANDSHAKE_FAILED;
   return `${when}: ${error}`;

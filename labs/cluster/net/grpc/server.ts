@@ -4,7 +4,6 @@ import { traceNames } from './trace-names.ts';
 import { RpcError } from './status.ts';
 import type { Headers } from '../http/http.ts';
 
-/** The server's side of one call. */
 export class ServerCall {
   readonly method: string;
   readonly metadata: Headers;

@@ -100,7 +100,7 @@ export class OutputBuffer {
     this.#texts.offer(text);
   }
 
-  /** Stops accepting text. Anything already buffered is still written. */
+  /** Stops accepting text. Text that is already buffered is still written. */
   close(): void {
     this.#texts.close();
   }

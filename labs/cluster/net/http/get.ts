@@ -22,7 +22,8 @@ export function* getHttp(
   function* exchange(name: string): Task<HttpResponse | string> {
     const found = yield* lookUpHost(process, name);
     if (typeof found === 'string') {
-      // Go passes on the C library's text, which is the same for SERVFAIL and for no server at all.
+      // Go reports the C library's message, which is the same for SERVFAIL and an unreachable
+      // server.
       const why = found === 'EAI_AGAIN' ? 'Temporary failure in name resolution' : 'no such host';
       return `dial tcp: lookup ${name}: ${why}`;
     }

@@ -19,9 +19,15 @@ export interface LinkOptions {
   readonly onEnd?: (link: HttpLink) => void;
   /** The certificate that the peer presented. */
   readonly peer?: Certificate | undefined;
-  /** True if the port is shared by protocol with Go's cmux, which drops unknown protocols. */
+  /**
+   * True if the server tells protocols apart with Go's cmux, as etcd does. Such a server closes a
+   * connection that uses an unknown protocol, without replying.
+   */
   readonly isSorted?: boolean;
-  /** Pings after `timeUs` of silence while streams are open, and closes after `timeoutUs` more. */
+  /**
+   * While streams are open, sends a ping after `timeUs` of silence, and closes the connection if
+   * nothing arrives within `timeoutUs`.
+   */
   readonly keepalive?: { readonly timeUs: number; readonly timeoutUs: number };
 }
 

@@ -15,11 +15,12 @@ import type { HttpStream } from './stream.ts';
 /** Handles one request. Its thread is cancelled if the client aborts the request. */
 export type HttpHandler = (stream: HttpStream) => Task<void>;
 
-/** A handle for shutting a server down. */
 export interface HttpServer {
   /** Closes the listener and all connections immediately. */
   close(): void;
-  /** Stops accepting requests, waits until `endUs` at most for those in flight, then closes. */
+  /**
+   * Stops accepting requests, and closes when those in flight finish or at `endUs` at the latest.
+   */
   drain(endUs: number): Task<void>;
 }
 

@@ -42,7 +42,7 @@ export class HttpStream {
   readonly link: HttpLink;
   /** Only set on the server side. */
   readonly request: RequestHead | undefined;
-  /** Receives frames as they arrive, instead of `receive`. This suits busy streams. */
+  /** If set, frames go to this callback as they arrive rather than being queued for `receive`. */
   onFrame: ((frame: Frame) => void) | undefined;
   /** Called once, when the server sends its first frame. */
   onAnswer: (() => void) | undefined;

@@ -11,7 +11,7 @@ export interface TlsFiles {
 export interface Credentials {
   readonly authorities: readonly Certificate[];
   readonly certificate?: Certificate | undefined;
-  /** Accepts any certificate. */
+  /** Skips verification of the peer's certificate. */
   readonly isInsecure?: boolean;
 }
 

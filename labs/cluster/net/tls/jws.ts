@@ -2,7 +2,7 @@
 import { encodeBase64 } from '../../api/index.ts';
 import { sha256 } from '../../encoding/sha256.ts';
 
-/** Followed by a token ID, it is the key of that token's signature in cluster-info. */
+/** In the cluster-info ConfigMap, a bootstrap token's signature is at this prefix plus its ID. */
 export const JWS_KEY_PREFIX = 'jws-kubeconfig-';
 
 const BLOCK_BYTES = 64;

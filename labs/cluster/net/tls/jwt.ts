@@ -13,7 +13,7 @@ export interface LegacyClaims {
   readonly sub: string;
 }
 
-/** Returns a JSON Web Token. Its signature is a hash of the text and key ID, not cryptography. */
+/** Returns a JSON Web Token. The signature is only a simple hash of the content and the key ID. */
 export function signJwt(claims: object, keyId: string): string {
   const head = { alg: 'RS256', kid: kidOf(keyId) };
   const text = [head, claims].map((part) => toUrl(JSON.stringify(part))).join('.');
@@ -26,7 +26,11 @@ export function decodeJwt(token: string): unknown {
   return parts.length === 3 ? decodePart(parts[1]!) : undefined;
 }
 
-/** Returns why none of the keys verifies a token. Source: pkg/serviceaccount/jwt.go */
+/**
+ * Returns an error message unless one of the keys signed the token.
+ *
+ * Source: pkg/serviceaccount/jwt.go
+ */
 export function checkSignature(token: string, keyIds: readonly string[]): string | undefined {
   const [head = '', body = '', signature] = token.split('.');
   const { kid } = (decodePart(head) ?? {}) as { readonly kid?: string };

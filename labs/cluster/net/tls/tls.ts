@@ -177,10 +177,10 @@ export function describeRejection({ serial, authorityKeyId }: Certificate, fault
 }
 
 /**
- * Performs the server side of the handshake. Unlike in real TLS, a rejection is reported to
- * the client in the ServerHello rather than after it.
+ * Performs the server side of the handshake. Unlike in real TLS, a rejection is reported to the
+ * client in the ServerHello rather than after it.
  *
- * @param clients If given, the CAs for a client certificate, which is then required.
+ * @param clients If given, the client must present a certificate signed by one of these CAs.
  * @returns The client's certificate, or a refusal with the error for the server's log.
  */
 export function* acceptTls(
