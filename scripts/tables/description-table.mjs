@@ -73,12 +73,12 @@ function escapeWide(line) {
 
 function header() {
   return `/**
- * What \`kubectl explain\` says: below each type a line for itself and one for each field, \`!\`
- * for those that must be there. \`=\` lists the only words that a type knows, \`¶\` ends a line.
+ * The text of \`kubectl explain\`. Each type is followed by its own description and one for each
+ * field. \`!\` marks a required field, \`=\` lists an enum's values, and \`¶\` is a line break.
  *
  * \`npm run tables\` writes this file.
  *
- * Source: k8s.io/api and k8s.io/apimachinery, release 1.36, whose words these are
+ * Source: k8s.io/api and k8s.io/apimachinery, release 1.36, from which the text is quoted
  */
 `;
 }

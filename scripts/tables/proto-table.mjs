@@ -45,9 +45,9 @@ function readField(line) {
 
 function header() {
   return `/**
- * In which group and version each type stands, and by which numbers protobuf knows its fields. A
- * star marks those that Go holds by a pointer: zero is a value there, and elsewhere it is none. A
- * message whose name begins with a dot gives its fields to the one around it.
+ * Each API type's group and version, and the protobuf numbers of its fields. A star marks a pointer
+ * field in Go, where a zero value is kept; in other fields, zero means unset. A name that starts
+ * with a dot is an embedded message, whose fields are inlined into the enclosing one.
  *
  * \`npm run tables\` writes this file.
  *

@@ -124,12 +124,15 @@ function collectWithin(types, written, type) {
 
 function header() {
   return `/**
- * The types of the kinds that are served, as Go's structs have them: a type, and below it each
- * field's JSON name with its own type. \`=\` says that a name stands for another type.
+ * The Go types of the API kinds. Each type is followed by its fields' JSON names and types, and
+ * \`=\` marks a type alias.
  *
- * After a type stands how values of the field are merged: \`by name\` tells items apart by that
- * key, \`set\` joins plain values, \`merge\` and \`apply\` hold for a strategic merge and for
- * server-side apply alone, \`atomic\` is replaced whole, \`retain\` drops what a patch leaves out.
+ * A field's type may be followed by its merge strategy:
+ * - \`by KEY\`: list items are matched by that key
+ * - \`set\`: a list of scalars is merged as a set
+ * - \`merge\`, \`apply\`: the strategy is only for a strategic merge patch, or for server-side apply
+ * - \`atomic\`: the value is replaced as a whole
+ * - \`retain\`: keys that a patch omits are removed
  *
  * \`npm run tables\` writes this file.
  *
