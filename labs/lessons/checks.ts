@@ -161,7 +161,7 @@ export function countMembersDown(scene: Scene): number {
 }
 
 /** Extends `message` if a node lacks the static pod's manifest, since waiting won't fix that. */
-export function withCause(message: string, scene: Scene, pod: string): string {
+export function withManifestHint(message: string, scene: Scene, pod: string): string {
   const isMissing = ({ name, state, hasManifest }: StaticPodSnapshot): boolean =>
     name === pod && state === 'absent' && !hasManifest;
   const node = controlPlane(scene).find(({ isOn, pods }) => isOn && pods.some(isMissing));
@@ -179,10 +179,11 @@ export function findLoss(scene: Scene): string | undefined {
   if (dark === 1) return 'One control-plane node is off.';
   if (dark > 1) return `${dark} of ${all} control-plane nodes are off.`;
   const members = countServing(scene, 'etcd');
-  if (members < all) return withCause(`Healthy etcd members: ${members} of ${all}.`, scene, 'etcd');
+  if (members < all)
+    return withManifestHint(`Healthy etcd members: ${members} of ${all}.`, scene, 'etcd');
   const servers = countServing(scene, 'kube-apiserver');
   if (servers < all) {
-    return withCause(`Ready API servers: ${servers} of ${all}.`, scene, 'kube-apiserver');
+    return withManifestHint(`Ready API servers: ${servers} of ${all}.`, scene, 'kube-apiserver');
   }
   const taken = countInRotation(scene);
   return taken < all ? `The load balancer has ${taken} of ${all} API servers up.` : undefined;

@@ -36,7 +36,7 @@ export function asSpecified(spec: ObjectSpec): Start {
 }
 
 /** Use in steps after the object was created. Solve replaces it only if it doesn't work. */
-export function working(spec: ObjectSpec): Start {
+export function keptIfWorking(spec: ObjectSpec): Start {
   return startFor(spec, () => true);
 }
 

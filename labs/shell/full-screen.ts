@@ -10,7 +10,7 @@ const LEAVE = '\u001b[?1049l';
  * Draws full-screen programs. It uses the terminal's alternate screen, so the previous contents
  * return on exit, and only sends the lines that changed.
  *
- * Lines must fit the terminal's width. They may contain colour sequences, such as from `reversed`.
+ * Lines must fit the terminal's width. They may contain colour sequences, as from `reverseVideo`.
  */
 export class FullScreen {
   readonly #process: Process;
@@ -56,6 +56,6 @@ export class FullScreen {
   }
 }
 
-export function reversed(text: string): string {
+export function reverseVideo(text: string): string {
   return text === '' ? '' : `\u001b[7m${text}\u001b[m`;
 }

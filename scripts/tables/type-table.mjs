@@ -130,7 +130,7 @@ function header() {
  * A field's type may be followed by its merge strategy:
  * - \`by KEY\`: list items are matched by that key
  * - \`set\`: a list of scalars is merged as a set
- * - \`merge\`, \`apply\`: the strategy is only for a strategic merge patch, or for server-side apply
+ * - \`merge\`, \`apply\`: only for a strategic merge patch, or only for server-side apply
  * - \`atomic\`: the value is replaced as a whole
  * - \`retain\`: keys that a patch omits are removed
  *

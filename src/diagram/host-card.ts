@@ -1,6 +1,6 @@
 import type { MachineSnapshot } from '../../labs/host/protocol/protocol.ts';
 import { drawBox, drawCard, type Appearance, type Caption } from './shapes/boxes.ts';
-import { bottom, CAPTION, centerY, rect, right, type Rect } from './shapes/geometry.ts';
+import { bottom, CAPTION_HEIGHT, centerY, rect, right, type Rect } from './shapes/geometry.ts';
 import type { Box } from './shapes/shapes.ts';
 import { textWidth } from './shapes/text.ts';
 
@@ -14,14 +14,14 @@ export function needsCompactCards(workers: number): boolean {
 
 /** A narrow card has its status on a second line. */
 export function captionHeight(cardWidth: number): number {
-  return cardWidth < 215 ? CAPTION + SECOND_LINE : CAPTION;
+  return cardWidth < 215 ? CAPTION_HEIGHT + SECOND_LINE : CAPTION_HEIGHT;
 }
 
 export function captionOf(card: Rect, edge: 'top' | 'bottom'): Caption {
   const height = captionHeight(card.width);
   const y = edge === 'top' ? card.y + 1 : bottom(card) - height;
-  const name = rect(card.x + TEXT_INSET, y, card.width - 2 * TEXT_INSET, CAPTION - 1);
-  return height === CAPTION ? { name } : { name, status: { ...name, y: y + SECOND_LINE } };
+  const name = rect(card.x + TEXT_INSET, y, card.width - 2 * TEXT_INSET, CAPTION_HEIGHT - 1);
+  return height === CAPTION_HEIGHT ? { name } : { name, status: { ...name, y: y + SECOND_LINE } };
 }
 
 /** A two-line caption at the left end of a short, wide card. */

@@ -3,7 +3,7 @@
  * lab's record, so that a rewind doesn't undo a hint. Stored format: incident-attempts 1.
  */
 import { isAttemptCode, makeAttemptCode } from '../../labs/host/protocol/attempt.ts';
-import { readStored, writeStored } from '../lab/browser-storage/stored.ts';
+import { readStoredJson, writeStoredJson } from '../lab/browser-storage/stored.ts';
 import { readResults } from './results.ts';
 
 const PREFIX = 'quorate:incident-attempts:1:';
@@ -22,7 +22,7 @@ interface Attempts {
 }
 
 function readAttempts(incident: string): Attempts {
-  const { current, help } = Object(readStored(PREFIX + incident));
+  const { current, help } = Object(readStoredJson(PREFIX + incident));
   return { current, help: Object(help) };
 }
 
@@ -49,7 +49,7 @@ export function mergeHelp(known: HelpUsed, more: Partial<HelpUsed>): HelpUsed {
 export function addHelp(incident: string, attempt: string, more: HelpUsed): HelpUsed {
   const attempts = readAttempts(incident);
   const help = mergeHelp(readHelp(incident, attempt), more);
-  writeStored(PREFIX + incident, { ...attempts, help: { ...attempts.help, [attempt]: help } });
+  writeStoredJson(PREFIX + incident, { ...attempts, help: { ...attempts.help, [attempt]: help } });
   return help;
 }
 
@@ -59,7 +59,7 @@ export function countHints({ hints, isDiagramLive }: HelpUsed): number {
 }
 
 export function setCurrentAttempt(incident: string, attempt: string): void {
-  writeStored(PREFIX + incident, { ...readAttempts(incident), current: attempt });
+  writeStoredJson(PREFIX + incident, { ...readAttempts(incident), current: attempt });
 }
 
 /** The attempt that the reader last opened, unless they've resolved it. */

@@ -1,6 +1,6 @@
 /* The incidents that this reader has resolved. Stored format: incidents 1. */
 import { announceProgress } from '../lab/browser-storage/progress.ts';
-import { readStored, writeStored } from '../lab/browser-storage/stored.ts';
+import { readStoredJson, writeStoredJson } from '../lab/browser-storage/stored.ts';
 
 export const RESULTS_PREFIX = 'quorate:incidents:1:';
 
@@ -28,7 +28,7 @@ export function isIncidentResult(value: unknown): value is IncidentResult {
 }
 
 export function readResults(incident: string): readonly IncidentResult[] {
-  const stored = readStored(RESULTS_PREFIX + incident);
+  const stored = readStoredJson(RESULTS_PREFIX + incident);
   return Array.isArray(stored) ? stored.filter(isIncidentResult) : [];
 }
 
@@ -40,6 +40,6 @@ export function addResults(incident: string, results: readonly IncidentResult[])
     if (!all.some(({ attempt }) => attempt === result.attempt)) all.push(result);
   }
   if (all.length === count) return;
-  writeStored(RESULTS_PREFIX + incident, all);
+  writeStoredJson(RESULTS_PREFIX + incident, all);
   announceProgress();
 }

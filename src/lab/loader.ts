@@ -11,7 +11,7 @@ import { closeSheet, isNarrow, isSheetOpen, openSheet, whenBesideText } from './
 import { embedding } from './embed/embedding.ts';
 import { sharedLabFromUrl } from './records/lab-link.ts';
 import { stepFromUrl } from './steps/step-url.ts';
-import { readText } from './browser-storage/stored.ts';
+import { readStoredText } from './browser-storage/stored.ts';
 import { prefetchWorker, openEarly, workerHost } from './session/worker-host.ts';
 
 /** Loads the lab's UI and renders it in `root`. */
@@ -25,7 +25,7 @@ export function prepareLab(root: HTMLElement, opener: LabOpener): void {
   let opening: Promise<LabSession> | undefined;
   const open = (): Promise<LabSession> => {
     if (opening !== undefined) return opening;
-    opening = openNow(root, opener).catch((error: unknown) => {
+    opening = openLabNow(root, opener).catch((error: unknown) => {
       opening = undefined;
       // Close the lab's sheet, which would cover the error message on the page.
       closeSheet();
@@ -74,14 +74,14 @@ export function prepareLab(root: HTMLElement, opener: LabOpener): void {
 }
 
 /** Starts the lab's worker and loads its UI in parallel. */
-export async function openNow(root: HTMLElement, opener: LabOpener): Promise<LabSession> {
+export async function openLabNow(root: HTMLElement, opener: LabOpener): Promise<LabSession> {
   root.dataset['lab'] = 'opening';
   const { lesson = '', live } = root.dataset;
   const profile = root.dataset['profile'] as ProfileName;
   const passed = live === undefined ? readProgress(lesson) : [];
   // A saved lab can't open early, because record-store.ts has to build its `open` request.
   const isPersisted = live === undefined;
-  const isStored = readText(`quorate:record:${lesson}`) !== undefined;
+  const isStored = readStoredText(`quorate:record:${lesson}`) !== undefined;
   const isResuming = isPersisted && (isStored || isAddressed(root));
   const host = isResuming
     ? workerHost(profile)
@@ -99,7 +99,7 @@ export async function openNow(root: HTMLElement, opener: LabOpener): Promise<Lab
 function showSavedProgress({ dataset }: HTMLElement): void {
   const { lesson = '' } = dataset;
   showBarProgress(readProgress(lesson));
-  if (readText(`quorate:record:${lesson}`) === undefined) return;
+  if (readStoredText(`quorate:record:${lesson}`) === undefined) return;
   import('./chapter/run-marks.ts')
     .then(({ markSavedRunBlocks }) => dataset['lab'] === 'open' || markSavedRunBlocks(lesson))
     .catch(() => undefined);

@@ -1,4 +1,4 @@
-import { readStored, writeStored } from '../lab/browser-storage/stored.ts';
+import { readStoredJson, writeStoredJson } from '../lab/browser-storage/stored.ts';
 
 /** Stored beside the cache, so that every page can check for an offline copy cheaply. */
 const MARK = 'quorate:kept-site:1';
@@ -10,9 +10,9 @@ export interface OfflineCopy {
 }
 
 export function readOfflineCopy(): OfflineCopy | undefined {
-  return readStored(MARK) as OfflineCopy | undefined;
+  return readStoredJson(MARK) as OfflineCopy | undefined;
 }
 
 export function writeOfflineCopy(copy: OfflineCopy | undefined): void {
-  writeStored(MARK, copy);
+  writeStoredJson(MARK, copy);
 }

@@ -1,18 +1,18 @@
-import { readStored } from '../lab/browser-storage/stored.ts';
+import { readStoredJson } from '../lab/browser-storage/stored.ts';
 import type { ChapterOutline } from './outline.ts';
 import { scoreQuiz, type QuizScore } from './quiz-score.ts';
-import { countSteps, groupLabs, isComplete, type Count } from './status.ts';
+import { countSteps, groupLabs, isComplete, type ProgressCount } from './status.ts';
 
 export interface ChapterStatus {
   /** The guided steps of each lab. */
-  readonly labs: readonly Count[];
-  readonly yourTurn: Count;
+  readonly labs: readonly ProgressCount[];
+  readonly yourTurn: ProgressCount;
   readonly quiz: QuizScore;
 }
 
 /** `base` is the site's base path without a trailing slash. */
 export function readChapterStatus(chapter: ChapterOutline, base: string): ChapterStatus {
-  const answers = Object(readStored(`quorate:answers:1:${base}${chapter.page.slice(0, -1)}`));
+  const answers = Object(readStoredJson(`quorate:answers:1:${base}${chapter.page.slice(0, -1)}`));
   return {
     labs: groupLabs(chapter.labs)
       .map((labs) => countSteps(labs, 'guided'))
@@ -26,7 +26,7 @@ export function readChapterStatus(chapter: ChapterOutline, base: string): Chapte
  * The counts for a chapter's labs, "Your turn" steps and quiz. The chapter is considered finished
  * once the first count is complete.
  */
-function partsOf({ labs, yourTurn, quiz }: ChapterStatus): Count[] {
+function partsOf({ labs, yourTurn, quiz }: ChapterStatus): ProgressCount[] {
   const parts = [...labs, yourTurn, { done: quiz.answered, total: quiz.questions }];
   return parts.filter(({ total }) => total > 0);
 }

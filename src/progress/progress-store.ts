@@ -5,7 +5,7 @@
  */
 import { RESULTS_PREFIX, type IncidentResult } from '../incidents/results.ts';
 import { EDITION_PREFIX, STEPS_PREFIX } from '../lab/browser-storage/progress.ts';
-import { unsaved } from '../lab/browser-storage/stored.ts';
+import { unsavedValues } from '../lab/browser-storage/stored.ts';
 import { mergePage, union } from './merge-page.ts';
 import type { ChapterOutline } from './outline.ts';
 import {
@@ -163,7 +163,9 @@ function readPage(path: string): PageProgress | undefined {
 
 /** Returns `empty` if nothing is stored, and undefined if the stored value isn't valid. */
 function read<T>(key: string, isValid: (value: unknown) => value is T, empty: T): T | undefined {
-  const text = unsaved.has(key) ? unsaved.get(key) : readStorage((one) => one.getItem(key));
+  const text = unsavedValues.has(key)
+    ? unsavedValues.get(key)
+    : readStorage((one) => one.getItem(key));
   if (text === null || text === undefined) return empty;
   try {
     const value: unknown = JSON.parse(text);
@@ -177,7 +179,7 @@ function listKeys(): string[] {
   const stored = readStorage((storage) =>
     Array.from({ length: storage.length }, (_, at) => storage.key(at)!),
   );
-  return union(stored ?? [], [...unsaved.keys()]).toSorted();
+  return union(stored ?? [], [...unsavedValues.keys()]).toSorted();
 }
 
 /**
@@ -188,7 +190,7 @@ function readStorage<T>(action: (storage: Storage) => T): T | undefined {
   try {
     return useStorage(action);
   } catch (error) {
-    if (unsaved.size === 0) throw error;
+    if (unsavedValues.size === 0) throw error;
     return undefined;
   }
 }
@@ -212,7 +214,7 @@ function writeAll(changes: ReadonlyMap<string, unknown>): void {
       throw error;
     }
   });
-  for (const key of changes.keys()) unsaved.delete(key);
+  for (const key of changes.keys()) unsavedValues.delete(key);
 }
 
 function useStorage<T>(action: (storage: Storage) => T): T {

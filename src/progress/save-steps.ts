@@ -7,7 +7,7 @@ import {
   readProgress,
   STEPS_PREFIX,
 } from '../lab/browser-storage/progress.ts';
-import { writeStored } from '../lab/browser-storage/stored.ts';
+import { writeStoredJson } from '../lab/browser-storage/stored.ts';
 import { outlineLab } from './lab-outline.ts';
 import { findNewSteps } from './new-steps.ts';
 
@@ -21,9 +21,9 @@ export function saveSteps(words: LessonText, passed: readonly string[]): void {
   const latest = Math.max(...words.steps.map(({ edition = 1 }) => edition));
   // Move the reader to the latest edition, unless they had already finished an earlier one.
   if (latest > readEdition(words.id) && findNewSteps(outlineLab(words)).length === 0) {
-    writeStored(EDITION_PREFIX + words.id, latest);
+    writeStoredJson(EDITION_PREFIX + words.id, latest);
   }
-  writeStored(STEPS_PREFIX + words.id, all);
+  writeStoredJson(STEPS_PREFIX + words.id, all);
   announceProgress();
   requestPersistence();
 }

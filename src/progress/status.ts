@@ -4,14 +4,14 @@ import { readProgress } from '../lab/browser-storage/progress.ts';
 import { findNewSteps } from './new-steps.ts';
 import type { LabOutline } from './outline.ts';
 
-export interface Count {
+export interface ProgressCount {
   readonly done: number;
   readonly total: number;
   /** Steps added since the reader finished the lab. Guided ones aren't in `total`. */
   readonly added?: number;
 }
 
-export const isComplete = ({ done, total }: Count): boolean => total > 0 && done === total;
+export const isComplete = ({ done, total }: ProgressCount): boolean => total > 0 && done === total;
 
 /** Groups a chapter's labs for display. The chapter is finished once the first group is. */
 export function groupLabs(labs: readonly LabOutline[]): LabOutline[][] {
@@ -19,7 +19,10 @@ export function groupLabs(labs: readonly LabOutline[]): LabOutline[][] {
   return [first, ...labs.filter((lab) => !first.includes(lab)).map((lab) => [lab])];
 }
 
-export function countSteps(labs: readonly LabOutline[], kind: 'guided' | 'unguided'): Count {
+export function countSteps(
+  labs: readonly LabOutline[],
+  kind: 'guided' | 'unguided',
+): ProgressCount {
   const count = (select: (lab: LabOutline) => readonly string[]): number =>
     labs.flatMap((lab) => lab[kind].filter((id) => select(lab).includes(id))).length;
   const added = count(findNewSteps);

@@ -8,7 +8,7 @@ import type { LessonText } from '../../labs/lessons/steps.ts';
 import { labsOf, parts } from '../../src/chapters.ts';
 import { scriptLesson } from '../simulation/determinism-script.ts';
 import { expect, test } from './fixtures.ts';
-import type { Played, Run } from './play-in-node.ts';
+import type { PlayedRun, Run } from './play-in-node.ts';
 
 /*
  * The same seed and inputs must give the same trace in Node and in the browser. Each test records a
@@ -67,10 +67,10 @@ async function expectSameTrace(page: Page, run: Run): Promise<void> {
   expect(hash).toBe(played.hash);
 }
 
-function playInNode(run: Run): Played {
+function playInNode(run: Run): PlayedRun {
   const program = fileURLToPath(new URL('play-in-node.ts', import.meta.url));
   const output = execFileSync(process.execPath, [program, JSON.stringify(run)]);
-  return JSON.parse(output.toString()) as Played;
+  return JSON.parse(output.toString()) as PlayedRun;
 }
 
 function workerAddress(profile: ProfileName): string {
@@ -80,7 +80,7 @@ function workerAddress(profile: ProfileName): string {
 }
 
 /** Runs in the page. Replays a record in a new, paused worker and returns the trace hash. */
-function replay(run: Played & { readonly address: string }): Promise<string> {
+function replay(run: PlayedRun & { readonly address: string }): Promise<string> {
   const { address, lesson, seed, endUs, record } = run;
   return new Promise((resolve, reject) => {
     const worker = new Worker(address, { type: 'module' });

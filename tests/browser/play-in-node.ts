@@ -20,7 +20,7 @@ export interface Run {
   readonly play: 'solution' | 'script' | readonly Fault[];
 }
 
-export interface Played {
+export interface PlayedRun {
   readonly lesson: string;
   readonly profile: ProfileName;
   readonly seed: string;
@@ -46,7 +46,7 @@ else {
 const { endUs, record } = session.recording(0);
 const { hash } = session.cluster.kernel.trace;
 const { profile } = lesson.words;
-const played: Played = { lesson: lesson.words.id, profile, seed, endUs, record, hash };
+const played: PlayedRun = { lesson: lesson.words.id, profile, seed, endUs, record, hash };
 process.stdout.write(JSON.stringify(played));
 
 function pass(session: Session, atUs: number): void {

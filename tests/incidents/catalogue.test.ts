@@ -5,7 +5,7 @@ import type { Shortcut } from '../../labs/incidents/incident.ts';
 import { allIncidents } from '../../labs/incidents/index.ts';
 import { standardShortcuts } from '../../labs/incidents/standard-checks.ts';
 import { readReleased } from '../../scripts/released/files.ts';
-import { FULL_FILES } from './causes.ts';
+import { CAUSE_SHARD_COUNT } from './causes.ts';
 
 const incidents = allIncidents().filter(({ id }) => !id.startsWith('team/'));
 const causes = incidents.flatMap((incident) => incident.causes);
@@ -70,7 +70,7 @@ test('every shortcut is exercised by exactly one wrong fix', () => {
 });
 
 test('every shard of the causes has a test file', () => {
-  for (let part = 1; part <= FULL_FILES; part++) {
+  for (let part = 1; part <= CAUSE_SHARD_COUNT; part++) {
     expect(linesOf(`causes-${part}.full.test.ts`)).toContain(`proveRest(${part});`);
   }
 });

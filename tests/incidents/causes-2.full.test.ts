@@ -1,3 +1,3 @@
-import { proveRest } from './causes.ts';
+import { proveCauseShard } from './causes.ts';
 
-proveRest(2);
+proveCauseShard(2);

@@ -1,3 +1,3 @@
-import { proveRest } from './causes.ts';
+import { proveCauseShard } from './causes.ts';
 
-proveRest(6);
+proveCauseShard(6);

@@ -4,7 +4,7 @@ import { proveCause } from './prove.ts';
 
 /** The causes in the quick set. */
 const SAMPLE = ['node-not-ready/kubelet-disabled', 'kubectl-fails-at-random/no-check'];
-export const FULL_FILES = 6;
+export const CAUSE_SHARD_COUNT = 6;
 
 const causes = allIncidents().flatMap((incident) =>
   incident.causes.map(({ id }, index) => ({ incident, index, name: `${incident.id}/${id}` })),
@@ -20,9 +20,9 @@ export function proveSample(): void {
 }
 
 /** Tests one shard of the causes that aren't in `SAMPLE`. `part` starts at 1. */
-export function proveRest(part: number): void {
+export function proveCauseShard(part: number): void {
   const rest = causes.filter(({ name }) => !SAMPLE.includes(name));
   for (const [at, { incident, index }] of rest.entries()) {
-    if (at % FULL_FILES === part - 1) proveCause(incident, index);
+    if (at % CAUSE_SHARD_COUNT === part - 1) proveCause(incident, index);
   }
 }

@@ -13,7 +13,7 @@ import { JOURNAL_CAPACITY } from '../../labs/cluster/machine/journal.ts';
 import { INPUT_CAPACITY, LINE_CAPACITY } from '../../labs/cluster/machine/line-discipline.ts';
 import { NESTING_MAX } from '../../labs/shell/bash/shell.ts';
 import { EDITS_MAX } from '../../labs/shell/coreutils/compare-lines.ts';
-import { HELD_MAX_MIB } from '../../labs/shell/buffered-input.ts';
+import { BUFFERED_MAX_MIB } from '../../labs/shell/buffered-input.ts';
 import { LAB_MEMORY_MAX, VARIABLES_MAX } from '../../labs/shell/memory.ts';
 import { PRECISION_MAX } from '../../labs/shell/number-format.ts';
 import { OPEN_FILES_MAX } from '../../labs/shell/open.ts';
@@ -29,7 +29,7 @@ const limits = {
   'Work at full speed': cpu.FULL_SPEED_WORK,
   'Work in one operation': cpu.OPERATION_WORK_MAX,
   'One string': sizes.STRING_MAX,
-  'Input that one program': HELD_MAX_MIB * sizes.MIB,
+  'Input that one program': BUFFERED_MAX_MIB * sizes.MIB,
   'Variables of one': VARIABLES_MAX,
   'Variables and input': LAB_MEMORY_MAX,
   'Words, lines': sizes.ITEMS_MAX,

@@ -25,7 +25,7 @@ export interface ObservedLab {
   readonly connections: (status: string) => string[];
 }
 
-export async function openObserved(topology: string): Promise<ObservedLab> {
+export async function openObservedCluster(topology: string): Promise<ObservedLab> {
   const session = await open(topology);
   const read = observeCluster(session.cluster);
   return {

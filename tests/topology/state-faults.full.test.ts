@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Session } from '../../labs/host/session.ts';
 import { applyFault } from '../../labs/topology/apply-fault.ts';
-import { openObserved, shell } from './observed-lab.ts';
+import { openObservedCluster, shell } from './observed-lab.ts';
 import { open, run } from './playground-lab.ts';
 
 const PKI = '/etc/kubernetes/pki/etcd';
@@ -9,7 +9,8 @@ const TLS = `--cacert=${PKI}/ca.crt --cert=${PKI}/server.crt --key=${PKI}/server
 const ETCDCTL = `etcdctl --endpoints=https://127.0.0.1:2379 ${TLS}`;
 
 test('leader and quorum match etcdctl, and clients follow the virtual IP', async () => {
-  const { component, connections, read, session, sh } = await openObserved('stacked-3-2-vip');
+  const { component, connections, read, session, sh } =
+    await openObservedCluster('stacked-3-2-vip');
   const { cluster } = session;
   const canWrite = (): boolean => sh(`sleep 5; ${ETCDCTL} put a b`, 'cp-3').includes('OK');
   for (const host of ['cp-1', 'cp-2', 'cp-3']) {
@@ -53,7 +54,10 @@ test('reading the state doesn’t affect the run, however often it’s read', as
     run(session, 3);
     return session.cluster.kernel.trace.hash;
   };
-  const [often, once] = [await openObserved('stacked-1-2'), await openObserved('stacked-1-2')];
+  const [often, once] = [
+    await openObservedCluster('stacked-1-2'),
+    await openObservedCluster('stacked-1-2'),
+  ];
   const hash = play(await open('stacked-1-2'));
   expect([play(often.session, often.read), play(once.session)]).toEqual([hash, hash]);
   expect(once.read()).toEqual(often.read());
@@ -73,7 +77,7 @@ function* corruptions(value: unknown): Generator {
 }
 
 test('corrupt objects in etcd leave the rest of the state intact', async () => {
-  const { read, session, sh } = await openObserved('stacked-1-2');
+  const { read, session, sh } = await openObservedCluster('stacked-1-2');
   sh(`kubectl create deployment shop --image=nginx; kubectl expose deployment shop --port=80
 sleep 5; kubectl set resources deployment shop --requests=cpu=900; sleep 2`);
   const { items } = JSON.parse(
@@ -104,7 +108,7 @@ function keyOf({ kind, metadata: { name } }: Stored): string {
 }
 
 test('a node under pressure shows its condition and taint, and stays ready', async () => {
-  const { read, sh } = await openObserved('stacked-1-2');
+  const { read, sh } = await openObservedCluster('stacked-1-2');
   sh('fallocate -l 18G /var/log/big; sleep 12', 'worker-1');
   expect(read().nodes.find(({ name }) => name === 'worker-1')).toMatchObject({
     isReady: true,

@@ -6,10 +6,10 @@ import {
   type SceneReply,
 } from '../../labs/host/protocol/scene.ts';
 import { StateFeed } from '../../labs/host/reporter/state-feed.ts';
-import { openObserved } from './observed-lab.ts';
+import { openObservedCluster } from './observed-lab.ts';
 import { run } from './playground-lab.ts';
 
-const { component, connections, read, session, sh } = await openObserved('stacked-1-2');
+const { component, connections, read, session, sh } = await openObservedCluster('stacked-1-2');
 const pod = (name: string) => read().pods.find((one) => one.name === name)!;
 const shop = () => read().services.find(({ name }) => name === 'shop')!;
 sh(`kubectl create deployment shop --image=nginx --replicas=2

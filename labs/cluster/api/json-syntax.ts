@@ -5,7 +5,7 @@ export interface JsonSyntaxError {
   readonly text: string;
 }
 
-export const END = 'unexpected end of JSON input';
+export const JSON_EOF = 'unexpected end of JSON input';
 
 /** Returns a syntax error unless the text is exactly one JSON value. */
 export function findJsonSyntaxError(text: string): JsonSyntaxError | undefined {
@@ -157,7 +157,7 @@ export function skipSpace(text: string, from: number): number {
 function syntaxError(text: string, at: number, where: string): JsonSyntaxError {
   const encoder = new TextEncoder();
   const before = encoder.encode(text.slice(0, at)).length;
-  if (at >= text.length) return { offset: before, text: END };
+  if (at >= text.length) return { offset: before, text: JSON_EOF };
   const byte = encoder.encode(text.slice(at, at + 2))[0]!;
   return { offset: before + 1, text: `invalid character ${quoteByte(byte)} ${where}` };
 }

@@ -96,7 +96,10 @@ export function isReservedFor({ spec }: PersistentVolume, { metadata }: KubeObje
 }
 
 /** Returns the volume with a `claimRef` that fully identifies the claim. */
-export function reserve(volume: PersistentVolume, claim: PersistentVolumeClaim): PersistentVolume {
+export function reserveVolume(
+  volume: PersistentVolume,
+  claim: PersistentVolumeClaim,
+): PersistentVolume {
   const reserved = { ...volume, spec: { ...volume.spec, claimRef: referenceToClaim(claim) } };
   if (isReservedFor(volume, claim)) return reserved;
   return withAnnotations(reserved, { [BOUND_BY_CONTROLLER]: 'yes' });

@@ -23,7 +23,7 @@ import type { Klog } from '../logging/klog.ts';
 import { Condition, loadModule, SECOND, sleep, type Process, type Task } from '../kernel/index.ts';
 import { onDemandAccess } from './admission/on-demand-access.ts';
 import { impersonation } from './authentication/impersonation.ts';
-import { anonymous, authentication, type Trust } from './authentication/index.ts';
+import { anonymous, authentication, type TrustedCas } from './authentication/index.ts';
 import { TokenAuthenticator, type TokenSettings } from './authentication/tokens.ts';
 import { ensureDefaultRoles } from './authorization/default-roles.ts';
 import { authorization, Authorizer, type CacheOf } from './authorization/index.ts';
@@ -77,7 +77,7 @@ const ROLES_POLL_US = SECOND / 200;
 
 /** The credentials and keys that the API server loads from files at startup. */
 export interface ServerFiles {
-  readonly trust: Trust;
+  readonly trust: TrustedCas;
   readonly tokens: TokenSettings;
   readonly kubelets: KubeletAccess;
 }

@@ -144,11 +144,11 @@ function pickRoundRobin(servers: readonly Server[]): Server | undefined {
   let chosen: Server | undefined;
   let sum = 0;
   for (const server of servers) {
-    server.setUp += server.config.weight;
+    server.currentWeight += server.config.weight;
     sum += server.config.weight;
-    if (chosen === undefined || server.setUp > chosen.setUp) chosen = server;
+    if (chosen === undefined || server.currentWeight > chosen.currentWeight) chosen = server;
   }
-  if (chosen !== undefined) chosen.setUp -= sum;
+  if (chosen !== undefined) chosen.currentWeight -= sum;
   return chosen;
 }
 

@@ -58,7 +58,7 @@ export const timeoutNames = [
   ...(['http-request', 'tunnel', 'tarpit', 'client-fin', 'server-fin'] as const),
 ] as const;
 
-export type Timeout = (typeof timeoutNames)[number];
+export type TimeoutName = (typeof timeoutNames)[number];
 
 /** The statistics page, as configured by a proxy's `stats` lines. */
 export interface StatsSettings {
@@ -94,7 +94,7 @@ export interface Proxy {
   readonly servers: ServerConfig[];
   /** The defaults for later `server` lines. */
   readonly defaultServer: ServerSettings;
-  readonly timeouts: Partial<Record<Timeout, number>>;
+  readonly timeouts: Partial<Record<TimeoutName, number>>;
   readonly logs: LogTarget[];
   readonly options: Set<string>;
   readonly check: HealthCheck;

@@ -1,13 +1,13 @@
-export type Level = 'NOTICE' | 'WARNING' | 'ALERT';
+export type DiagnosticLevel = 'NOTICE' | 'WARNING' | 'ALERT';
 
 /** A configuration diagnostic. An alert stops HAProxy from starting; a warning doesn't. */
 export interface Diagnostic {
-  readonly level: Level;
+  readonly level: DiagnosticLevel;
   readonly text: string;
 }
 
 /** Formats a line of HAProxy's stderr, such as `[ALERT] (412) : config : …`. */
-export function formatDiagnostic(pid: number, level: Level, text: string): string {
+export function formatDiagnostic(pid: number, level: DiagnosticLevel, text: string): string {
   return `${`[${level}]`.padEnd(10)} (${pid}) : ${text}\n`;
 }
 

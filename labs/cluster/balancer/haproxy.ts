@@ -2,7 +2,7 @@ import { NullStream, type Process, type Program, type Task } from '../kernel/ind
 import { machineOf, resolvePath } from '../machine/index.ts';
 import { Loader } from './loader.ts';
 import { Master } from './master.ts';
-import type { Parsed } from './parse-configuration.ts';
+import type { ParsedConfig } from './parse-configuration.ts';
 import { findBindErrors } from './ports.ts';
 import { BANNER, USAGE } from './version.ts';
 import { Worker } from './worker.ts';
@@ -61,7 +61,11 @@ export const haproxy: Program = function* (process, argv) {
 };
 
 /** Prints the result of `-c` for a file that has no errors, and returns the exit code. */
-function* reportCheckResult(process: Process, parsed: Parsed, isQuiet: boolean): Task<number> {
+function* reportCheckResult(
+  process: Process,
+  parsed: ParsedConfig,
+  isQuiet: boolean,
+): Task<number> {
   const hasListener = parsed.proxies.some(({ binds }) => binds.length > 0);
   if (!isQuiet) {
     if (parsed.diagnostics.length > 0) yield* process.print('Warnings were found.\n');
@@ -75,7 +79,7 @@ const NO_LISTENER =
 
 function* serve(
   process: Process,
-  parsed: Parsed,
+  parsed: ParsedConfig,
   loader: Loader,
   { flags, pidFile }: Options,
 ): Task<number> {

@@ -1,7 +1,7 @@
 import type { Process, Task } from '../kernel/index.ts';
 import { machineOf, resolvePath } from '../machine/index.ts';
-import { formatDiagnostic, type Level } from './diagnostics.ts';
-import { parseConfiguration, type Parsed } from './parse-configuration.ts';
+import { formatDiagnostic, type DiagnosticLevel } from './diagnostics.ts';
+import { parseConfiguration, type ParsedConfig } from './parse-configuration.ts';
 import { VERSION } from './version.ts';
 
 /**
@@ -19,7 +19,7 @@ export class Loader {
   }
 
   /** Parses the file and prints its diagnostics. Returns undefined on a fatal error. */
-  *read(): Task<Parsed | undefined> {
+  *read(): Task<ParsedConfig | undefined> {
     const machine = machineOf(this.#process);
     const text = machine.files.read(resolvePath(this.#process.cwd, this.#path));
     if (text === undefined) {
@@ -34,7 +34,7 @@ export class Loader {
     return parsed.isFatal ? undefined : parsed;
   }
 
-  *printDiagnostic(level: Level, text: string): Task<void> {
+  *printDiagnostic(level: DiagnosticLevel, text: string): Task<void> {
     const { pid } = this.#process;
     let lines = formatDiagnostic(pid, level, text);
     if (level !== 'NOTICE' && !this.#hasPrintedBanner) {

@@ -1,7 +1,7 @@
 import { calendarTime, Channel, type Process, type Task } from '../kernel/index.ts';
 import { syslog } from '../machine/index.ts';
 import type { LogTarget } from './configuration.ts';
-import { formatDiagnostic, type Level } from './diagnostics.ts';
+import { formatDiagnostic, type DiagnosticLevel } from './diagnostics.ts';
 import { logLevels } from './keywords.ts';
 
 /** Lines are dropped once this many are queued. */
@@ -54,7 +54,7 @@ export class Logger {
   }
 
   /** Writes `text` to stderr and `logged` to the log targets. */
-  announce(level: Level, text: string, levelName: string, logged = text): void {
+  announce(level: DiagnosticLevel, text: string, levelName: string, logged = text): void {
     this.#writer.write(2, formatDiagnostic(this.#writer.process.pid, level, text));
     this.log(logged, levelName);
   }

@@ -1,7 +1,7 @@
 import { Channel, exitStatus, wait, type Process, type Task } from '../kernel/index.ts';
 import { JournalStream, machineOf } from '../machine/index.ts';
 import type { Loader } from './loader.ts';
-import type { Parsed } from './parse-configuration.ts';
+import type { ParsedConfig } from './parse-configuration.ts';
 import { findBindErrors } from './ports.ts';
 import { Worker } from './worker.ts';
 
@@ -30,7 +30,7 @@ export class Master {
     this.#loader = loader;
   }
 
-  *run(first: Parsed): Task<number> {
+  *run(first: ParsedConfig): Task<number> {
     const process = this.#process;
     process.view = () => this.#current?.worker.view();
     process.onSignal('SIGUSR2', () => this.#events.offer('reload'));
@@ -60,7 +60,7 @@ export class Master {
   }
 
   /** Starts a worker that takes over the old one's ports. Returns false if a port is in use. */
-  *#start(parsed: Parsed): Task<boolean> {
+  *#start(parsed: ParsedConfig): Task<boolean> {
     const process = this.#process;
     const former = this.#current?.process;
     const faults = findBindErrors(process.netns, parsed, (pid) => pid === former?.pid, true);

@@ -10,19 +10,19 @@ import { Diagnostics, type Diagnostic } from './diagnostics.ts';
 import { globalKeywords, proxyKeywords, sectionNames } from './keywords.ts';
 import { parseLog } from './parse-log.ts';
 import { isIPv6, parseServer, parseServerKeywords } from './parse-server.ts';
-import { keywords } from './proxy-keywords.ts';
+import { keywordHandlers } from './proxy-keywords.ts';
 import { parseStats } from './stats-keywords.ts';
 import { validateConfiguration } from './validate.ts';
 import { didYouMean } from './word-match.ts';
 
-export interface Parsed extends Configuration {
+export interface ParsedConfig extends Configuration {
   readonly diagnostics: readonly Diagnostic[];
   /** True if the configuration has errors that stop HAProxy from starting. */
   readonly isFatal: boolean;
 }
 
 /** Parses haproxy.cfg. Error messages match those of HAProxy 2.6 (src/cfgparse.c). */
-export function parseConfiguration(machine: Machine, path: string, text: string): Parsed {
+export function parseConfiguration(machine: Machine, path: string, text: string): ParsedConfig {
   const reader = new Reader(machine, path);
   const lines = text.split('\n');
   const rest = lines.pop()!;
@@ -84,7 +84,7 @@ class Reader {
     this.#diagnostics.alert(`parsing [${this.#path}:${number}]: ${what} ${raw.length + 1}.`);
   }
 
-  finish(): Parsed {
+  finish(): ParsedConfig {
     const diagnostics = this.#diagnostics;
     const proxies = this.#proxies;
     if (diagnostics.hasAlert)
@@ -177,7 +177,7 @@ class Reader {
       this.#takeServer(proxy, keyword, words, number);
       return;
     }
-    const take = keywords[keyword];
+    const take = keywordHandlers[keyword];
     if (take !== undefined) {
       const fault = take({ proxy, words, diagnostics: this.#diagnostics, where, hasNo });
       const isTight = hasNo || (keyword === 'option' && words.length === 0);

@@ -1,5 +1,5 @@
 import { parseCheckRule, parseHttpchk } from './check-keywords.ts';
-import { timeoutNames, type LogTarget, type Proxy, type Timeout } from './configuration.ts';
+import { timeoutNames, type LogTarget, type Proxy, type TimeoutName } from './configuration.ts';
 import type { Diagnostics } from './diagnostics.ts';
 import { optionNames, plainOptionNames } from './keywords.ts';
 import { parseLog } from './parse-log.ts';
@@ -21,7 +21,7 @@ export interface ProxyLine {
 type Keyword = (line: ProxyLine) => string | undefined;
 
 /** The proxy keywords that have an effect. `server` lines are handled in parse-server.ts. */
-export const keywords: Readonly<Record<string, Keyword>> = {
+export const keywordHandlers: Readonly<Record<string, Keyword>> = {
   log: takeLog,
   mode({ proxy, words: [mode = ''] }) {
     if (mode === 'health') {
@@ -114,7 +114,7 @@ function takeLog({ proxy, words, hasNo }: ProxyLine): string | undefined {
 
 function takeTimeout(line: ProxyLine): string | undefined {
   const [name = '', value, extra] = line.words;
-  if (!timeoutNames.includes(name as Timeout)) {
+  if (!timeoutNames.includes(name as TimeoutName)) {
     const all = timeoutNames.map((one) => `'${one}'`);
     const list = `${all.slice(0, -1).join(', ')} and ${all.at(-1)!}`;
     return `'timeout' supports ${list} (got '${name}')`;
@@ -129,7 +129,7 @@ function takeTimeout(line: ProxyLine): string | undefined {
   if (/^(client.*|http-request|http-keep-alive|tarpit)$/.test(name)) {
     isIgnored(line, what, 'frontend');
   } else isIgnored(line, what, 'backend');
-  line.proxy.timeouts[name as Timeout] = us;
+  line.proxy.timeouts[name as TimeoutName] = us;
   return undefined;
 }
 

@@ -26,7 +26,7 @@ export class Server {
   /** How many times this server was selected (`lbtot` in the statistics). */
   turns = 0;
   /** The server's running score in the smooth weighted round-robin of `Backend.choose`. */
-  setUp = 0;
+  currentWeight = 0;
   #health: number;
   #admin: AdminState;
 

@@ -15,7 +15,7 @@ import type { Configuration, Proxy } from './configuration.ts';
 import { Frontend } from './frontend.ts';
 import { LineWriter, Logger } from './logger.ts';
 import { Session } from './session.ts';
-import { Commands, serveStats, type Overview } from './stats/index.ts';
+import { RuntimeCommands, serveStats, type WorkerState } from './stats/index.ts';
 import type { ConnectionCounters } from './counters.ts';
 
 /** The server state that the diagram shows. */
@@ -99,7 +99,11 @@ export class Worker {
       }
     }
     for (const { level, path } of statsSockets) {
-      machineOf(process).sockets.listen(process, path, new Commands(overview, level, loggerOf));
+      machineOf(process).sockets.listen(
+        process,
+        path,
+        new RuntimeCommands(overview, level, loggerOf),
+      );
     }
     this.#checks = startChecks(process, this.#backends, loggerOf);
     process.onSignal('SIGUSR1', () => this.#stop(writer));
@@ -125,7 +129,7 @@ export class Worker {
     this.#changed.notify();
   }
 
-  #overviewOf(process: Process): Overview {
+  #overviewOf(process: Process): WorkerState {
     return {
       process,
       proxies: this.#configuration.proxies,
@@ -137,7 +141,12 @@ export class Worker {
   }
 
   /** Once `maxconn` is reached, new clients wait in the listen backlog. */
-  *#accept(overview: Overview, frontend: Frontend, listener: Listener, logger: Logger): Task<void> {
+  *#accept(
+    overview: WorkerState,
+    frontend: Frontend,
+    listener: Listener,
+    logger: Logger,
+  ): Task<void> {
     const { maxConnections, process } = overview;
     for (;;) {
       while (this.#sessions >= maxConnections) yield* wait(this.#changed.changed);
@@ -147,7 +156,12 @@ export class Worker {
     }
   }
 
-  *#serve(overview: Overview, frontend: Frontend, client: Connection, logger: Logger): Task<void> {
+  *#serve(
+    overview: WorkerState,
+    frontend: Frontend,
+    client: Connection,
+    logger: Logger,
+  ): Task<void> {
     const { proxy, tally } = frontend;
     const { process } = overview;
     this.#sessions++;

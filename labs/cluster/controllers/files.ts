@@ -2,7 +2,7 @@ import { decodeCertificates, decodeKey, encodeCertificate } from '../api/index.t
 import type { ControllerSettings } from '../client/controller/index.ts';
 import type { RestConfig } from '../client/rest/rest.ts';
 import type { Process } from '../kernel/index.ts';
-import { readerOf } from '../machine/index.ts';
+import { fileReaderOf } from '../machine/index.ts';
 import type { ManagerOptions } from './flags.ts';
 import { isEnabled } from './switches.ts';
 
@@ -15,7 +15,7 @@ export function readFiles(
   config: RestConfig,
 ): Pick<ControllerSettings, 'rootCa' | 'serviceAccountKeyId'> | string {
   const { serviceAccountKeyFile: path } = options;
-  const text = readerOf(process).files.read(path);
+  const text = fileReaderOf(process).files.read(path);
   const key = decodeKey(text ?? '');
   if (path !== '' && !key && isEnabled('serviceaccount-token-controller', options.controllers)) {
     const why =
@@ -43,7 +43,7 @@ function readRootCa(
   { authorities }: RestConfig,
 ): string | { readonly error: string } {
   if (path === '') return authorities.map(encodeCertificate).join('');
-  const text = readerOf(process).files.read(path);
+  const text = fileReaderOf(process).files.read(path);
   if (text !== undefined && decodeCertificates(text).length > 0) return text;
   const why =
     text === undefined
@@ -59,7 +59,7 @@ function checkSigningFiles(
 ): string | undefined {
   if (signingFiles.includes('')) return undefined;
   if (!isEnabled('certificatesigningrequest-signing-controller', controllers)) return undefined;
-  const missing = signingFiles.find((path) => readerOf(process).files.read(path) === undefined);
+  const missing = signingFiles.find((path) => fileReaderOf(process).files.read(path) === undefined);
   if (missing === undefined) return undefined;
   return (
     'failed to init kubernetes.io/kubelet-serving certificate controller: ' +

@@ -18,7 +18,7 @@ import {
   type Program,
   type Task,
 } from '../kernel/index.ts';
-import { readerOf, releaseImages, runningVersion } from '../machine/index.ts';
+import { fileReaderOf, releaseImages, runningVersion } from '../machine/index.ts';
 import { AccountClient } from './account-client.ts';
 import { clusterRoleAggregationController } from './clusterrole-aggregation/index.ts';
 import { cronJobController } from './cronjob/index.ts';
@@ -138,7 +138,7 @@ function* run(
   log.plain('I', 'serving.go:386', 'Generated self-signed cert in-memory');
   const refusal = yield* setUpDelegation(process, options.delegation, userAgent(process), log);
   if (refusal !== undefined) return refusal;
-  const config = restConfigOf(readerOf(process), options.kubeconfig, userAgent(process));
+  const config = restConfigOf(fileReaderOf(process), options.kubeconfig, userAgent(process));
   if (typeof config === 'string') return config;
   log.info('controllermanager.go:209', 'Starting', { version: runningVersion(process) });
   const golang = { GOGC: '', GOMAXPROCS: '', GOTRACEBACK: '' };

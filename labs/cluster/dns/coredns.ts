@@ -8,7 +8,7 @@ import {
   type Process,
   type Task,
 } from '../kernel/index.ts';
-import { readerOf } from '../machine/index.ts';
+import { fileReaderOf } from '../machine/index.ts';
 import { buildServers, type CorefileSource, type Server } from './chain.ts';
 import { optionArgs, type Directive } from './corefile.ts';
 import type { ClusterListers } from './kubernetes-zone.ts';
@@ -47,7 +47,7 @@ export function* runCoredns(
   const ignored = describeUnmodelled(['pidfile', 'plugins'].filter((name) => values.has(name)));
   if (ignored) yield* process.print(`[WARNING] ${ignored}\n`);
   const path = values.get('conf') ?? 'Corefile';
-  const text = readerOf(process).files.read(path);
+  const text = fileReaderOf(process).files.read(path);
   if (text === undefined) {
     const why = `open ${path}: no such file or directory`;
     return yield* exit(process, `loading Caddyfile via flag: ${why}`);
@@ -113,7 +113,7 @@ function* reloadOnChange(process: Process, instance: Instance): Task<void> {
     const [intervalUs = RELOAD_US, jitterUs = RELOAD_US / 2] = reload.args.map(parseDuration);
     const spreadUs = Math.max(1, Math.floor(Math.min(jitterUs, intervalUs / 2)));
     yield* sleep(intervalUs + process.random.int(0, spreadUs));
-    const text = readerOf(process).files.read(instance.source.path);
+    const text = fileReaderOf(process).files.read(instance.source.path);
     if (text === undefined || text === instance.text) continue;
     yield* process.print('[INFO] Reloading\n');
     instance.text = text;

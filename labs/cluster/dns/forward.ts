@@ -1,5 +1,5 @@
 import { SECOND, type Process, type Task } from '../kernel/index.ts';
-import { readerOf } from '../machine/index.ts';
+import { fileReaderOf } from '../machine/index.ts';
 import { queryServer } from '../net/dns/index.ts';
 import { optionArgs, type Directive } from './corefile.ts';
 import {
@@ -71,7 +71,7 @@ function readUpstreams(process: Process, targets: readonly string[]): string[] |
       servers.push(server);
       continue;
     }
-    const text = readerOf(process).files.read(target);
+    const text = fileReaderOf(process).files.read(target);
     if (text === undefined) return `not an IP address or file: "${target}"`;
     for (const [, address] of text.matchAll(/^\s*nameserver\s+(\S+)/gm)) servers.push(address!);
   }

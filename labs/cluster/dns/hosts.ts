@@ -1,4 +1,4 @@
-import { readerOf } from '../machine/index.ts';
+import { fileReaderOf } from '../machine/index.ts';
 import { optionArgs, toFqdn, type Directive } from './corefile.ts';
 import {
   addressOfReverse,
@@ -21,7 +21,7 @@ const DEFAULT_TTL = 3_600;
 export function hostsPlugin({ process, zones: own }: PluginContext, directive: Directive): Plugin {
   const [path = '/etc/hosts', ...named] = directive.args;
   const zones = named.length > 0 ? named : own;
-  const lines = (readerOf(process).files.read(path) ?? '').split('\n');
+  const lines = (fileReaderOf(process).files.read(path) ?? '').split('\n');
   const entries = [
     ...directive.options.map(({ name, args }) => [name, ...args]),
     ...lines.map((line) => line.replace(/#.*/, '').trim().split(/\s+/)),

@@ -51,8 +51,8 @@ import { EtcdServer } from './server.ts';
 import { openPorts } from './service/ports.ts';
 import { logStart, serveClients, serveMetrics, servePeers } from './service/serve.ts';
 import { logClosed, logClosing, stopOnSignal } from './stop.ts';
-import { isSecure, readTls } from './tls.ts';
-import { Storage, type Recovered } from './storage/storage.ts';
+import { isHttpsUrl, readTls } from './tls.ts';
+import { Storage, type RecoveredState } from './storage/storage.ts';
 import type { Bug } from './raft/index.ts';
 
 /** A read-only view of a member's state, for diagrams and checks. */
@@ -150,7 +150,7 @@ function* recover(
   config: EtcdConfig,
   log: EtcdLog,
   bugs: ReadonlySet<Bug>,
-): Task<Recovered | string> {
+): Task<RecoveredState | string> {
   const recovered = storage.recover();
   const error = bugs.has('unsynced-restart') ? undefined : yield* storage.sync();
   if (error) return error;
@@ -213,7 +213,7 @@ function* runMember(
 
 /** Returns an error message if the client-facing TLS files can't be loaded. */
 function checkClientTls(process: Process, config: EtcdConfig): string | undefined {
-  const own = config.listenClientUrls.some(isSecure) && readTls(process, config.clientTls);
+  const own = config.listenClientUrls.some(isHttpsUrl) && readTls(process, config.clientTls);
   return typeof own === 'string' ? own : undefined;
 }
 

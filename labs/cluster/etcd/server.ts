@@ -17,14 +17,14 @@ import { applyEntries, type ApplyContext } from './apply/apply.ts';
 import { ApplyQueue } from './apply/apply-queue.ts';
 import { AuthStore, type AuthInfo } from './auth/index.ts';
 import { Counters } from './metrics/counters.ts';
-import { nodeOf, type ConfChange } from './membership/conf-change.ts';
+import { changedMemberId, type ConfChange } from './membership/conf-change.ts';
 import { failDisk } from './storage/disk-failure.ts';
 import { electionHooksOf } from './election-hooks.ts';
 import type { EtcdConfig } from './flags.ts';
 import { expireLeases, recordTick } from './apply/lease-expiry.ts';
 import type { EtcdLog } from './log.ts';
 import type { Membership } from './membership/membership.ts';
-import { Lessor, Store, type Body } from './mvcc/index.ts';
+import { Lessor, Store, type HeaderlessBody } from './mvcc/index.ts';
 import { PeerTransport } from './peer/peer-transport.ts';
 import { MEMBER_REMOVED } from './peer/peer-post.ts';
 import { publish } from './membership/publish.ts';
@@ -36,7 +36,7 @@ import { RequestIds } from './request-id.ts';
 import type { InternalRequest, Proposal } from './apply/requests.ts';
 import { applySnapshot, maybeSnapshot, mergeSnapshot } from './storage/snapshot.ts';
 import { LatencyMonitor } from './metrics/latency-monitor.ts';
-import type { Recovered, Storage } from './storage/storage.ts';
+import type { RecoveredState, Storage } from './storage/storage.ts';
 import { maybeSetVersion, monitorVersions } from './membership/version-monitor.ts';
 import { timeoutError } from './timeout-error.ts';
 
@@ -94,7 +94,7 @@ export class EtcdServer {
   appliedIndex = 0;
   appliedTerm = 0;
   lastTickAtUs = 0;
-  readonly #waiters = new Map<string, Deferred<Body | RpcError>>();
+  readonly #waiters = new Map<string, Deferred<HeaderlessBody | RpcError>>();
   readonly #queue: ApplyQueue;
   readonly #apply: ApplyContext;
   readonly #ids: RequestIds;
@@ -109,7 +109,7 @@ export class EtcdServer {
     config: EtcdConfig,
     membership: Membership,
     storage: Storage,
-    recovered: Recovered,
+    recovered: RecoveredState,
     log: EtcdLog,
     bugs: ReadonlySet<Bug>,
   ) {
@@ -214,7 +214,7 @@ export class EtcdServer {
    * If there is no leader, the proposal waits for one. As in etcd, timing out at that stage returns
    * `context deadline exceeded` rather than an etcd timeout error.
    */
-  *propose(request: InternalRequest, who?: AuthInfo): Task<Body | RpcError> {
+  *propose(request: InternalRequest, who?: AuthInfo): Task<HeaderlessBody | RpcError> {
     if (this.node.committed > this.appliedIndex + APPLY_GAP_MAX) {
       return etcdError('tooManyRequests');
     }
@@ -230,25 +230,25 @@ export class EtcdServer {
    * @returns The new member list, or a validation or timeout error.
    * @see etcdserver/server.go `configure`
    */
-  *configure(change: ConfChange): Task<Body | RpcError> {
+  *configure(change: ConfChange): Task<HeaderlessBody | RpcError> {
     const id = this.newId();
     const data = JSON.stringify({ id, change });
     const result = yield* this.#proposeAndWait(id, { kind: 'EntryConfChange', data });
     this.log.info('etcdserver/server.go:2051', 'applied a configuration change through raft', {
       'local-member-id': this.membership.localId,
       'raft-conf-change': change.type,
-      'raft-conf-change-node-id': nodeOf(change),
+      'raft-conf-change-node-id': changedMemberId(change),
     });
     return result;
   }
 
-  *#proposeAndWait(id: string, { kind, data }: ProposedEntry): Task<Body | RpcError> {
+  *#proposeAndWait(id: string, { kind, data }: ProposedEntry): Task<HeaderlessBody | RpcError> {
     const startUs = this.process.nowUs;
     const endUs = startUs + this.requestTimeoutUs;
     if (!(yield* this.waitLeader(endUs))) {
       return new RpcError('DeadlineExceeded', 'context deadline exceeded');
     }
-    const answer = new Deferred<Body | RpcError>();
+    const answer = new Deferred<HeaderlessBody | RpcError>();
     this.#waiters.set(id, answer);
     const outcome = this.node.raft.propose(data, kind);
     this.node.pump();

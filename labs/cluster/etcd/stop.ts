@@ -4,13 +4,13 @@ import { transferLeadership } from './leadership-transfer.ts';
 import type { EtcdConfig } from './flags.ts';
 import type { EtcdLog, LogFields } from './log.ts';
 import { hostPort } from './service/ports.ts';
-import { isSecure } from './tls.ts';
+import { isHttpsUrl } from './tls.ts';
 import type { EtcdServer } from './server.ts';
 
 /** How long closing the database takes. The peer ports stay open during this time. */
 const CLEANUP_US = 10_000;
 
-export interface Stop {
+export interface StopHandle {
   /** Registers the client servers, which are drained first on shutdown. */
   serveClients(servers: readonly HttpServer[]): void;
   /**
@@ -23,9 +23,13 @@ export interface Stop {
  * Shuts down gracefully on SIGTERM or SIGINT: stops accepting requests, finishes those in flight,
  * transfers leadership, and only then disconnects from the peers.
  *
- * @see etcd pkg/osutil/interrupt_unix.go, server/embed/etcd.go `Close`, etcdserver `Stop`
+ * @see etcd pkg/osutil/interrupt_unix.go, server/embed/etcd.go `Close`, etcdserver `StopHandle`
  */
-export function stopOnSignal(server: EtcdServer, log: EtcdLog, peers: readonly HttpServer[]): Stop {
+export function stopOnSignal(
+  server: EtcdServer,
+  log: EtcdLog,
+  peers: readonly HttpServer[],
+): StopHandle {
   const { process } = server;
   let clients: readonly HttpServer[] = [];
   for (const [signal, word] of [
@@ -78,7 +82,7 @@ function* close(
   for (const client of clients) yield* client.drain(endUs);
   for (const url of clients.length > 0 ? config.listenClientUrls : []) {
     const error = `accept tcp ${hostPort(url)}: use of closed network connection`;
-    const [kind, line] = isSecure(url) ? ['secure', 236] : ['insecure', 180];
+    const [kind, line] = isHttpsUrl(url) ? ['secure', 236] : ['insecure', 180];
     log.warn(`embed/serve.go:${line}`, `stopping ${kind} grpc server due to error`, { error });
     log.warn(`embed/serve.go:${line + 2}`, `stopped ${kind} grpc server due to error`, { error });
   }

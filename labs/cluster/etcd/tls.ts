@@ -2,7 +2,7 @@ import { TLS_REQUIRED_ALERT, type Handshake } from '../net/http/http.ts';
 import { readCredentials, type Credentials, type TlsFiles } from '../net/tls/files.ts';
 import { acceptTls } from '../net/tls/tls.ts';
 import type { Process } from '../kernel/index.ts';
-import { readerOf, resolvePath } from '../machine/index.ts';
+import { fileReaderOf, resolvePath } from '../machine/index.ts';
 import type { EtcdLog } from './log.ts';
 
 /** The TLS flags for either the client port or the peer port. */
@@ -14,7 +14,7 @@ export interface TlsFlags extends TlsFiles {
 /** Rereads the files for each connection, so a renewed certificate needs no restart. */
 export function readTls(process: Process, files: TlsFiles): Credentials | string {
   const { cwd } = process;
-  return readCredentials((path) => readerOf(process).files.read(resolvePath(cwd, path)), files);
+  return readCredentials((path) => fileReaderOf(process).files.read(resolvePath(cwd, path)), files);
 }
 
 /**
@@ -58,6 +58,6 @@ export function hasTls({ certFile, keyFile }: TlsFiles): boolean {
   return certFile !== '' || keyFile !== '';
 }
 
-export function isSecure(url: string): boolean {
+export function isHttpsUrl(url: string): boolean {
   return url.startsWith('https://');
 }

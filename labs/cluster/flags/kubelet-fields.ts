@@ -2,7 +2,7 @@ import { isFields, type Json, type JsonFields } from '../api/index.ts';
 import { checkDuration, parseDuration } from './duration.ts';
 import { fieldTable } from './kubelet-field-table.ts';
 
-export interface Field {
+export interface KubeletField {
   readonly type: string;
   readonly flag: string | undefined;
   /** `*` if the field is simulated. Otherwise, the fixed value that matches the lab's behaviour. */
@@ -10,9 +10,9 @@ export interface Field {
 }
 
 /** A configuration's values by dotted path, such as `authorization.mode`. */
-export type Values = Map<string, Json>;
+export type KubeletValues = Map<string, Json>;
 
-export const fields: ReadonlyMap<string, Field> = new Map(
+export const fields: ReadonlyMap<string, KubeletField> = new Map(
   fieldTable
     .trim()
     .split('\n')
@@ -25,7 +25,7 @@ export const fields: ReadonlyMap<string, Field> = new Map(
 /** Flattens a document into `values`. Returns its unknown fields, or Go's JSON error. */
 export function decodeFields(
   document: JsonFields,
-  values: Values,
+  values: KubeletValues,
   unknown: string[],
   prefix = '',
 ): string | undefined {
@@ -77,7 +77,7 @@ function mismatch(path: string, type: string, value: Json): string {
 }
 
 /** True if a field asks for behaviour that the lab doesn't have. Empty values mean the default. */
-export function isIgnored({ assumed, type }: Field, value: Json): boolean {
+export function isIgnored({ assumed, type }: KubeletField, value: Json): boolean {
   if (assumed === '*') return false;
   if (type === 'Duration') {
     const us = parseDuration(String(value));
@@ -88,7 +88,7 @@ export function isIgnored({ assumed, type }: Field, value: Json): boolean {
 }
 
 /** Turns dotted paths back into nested objects. */
-export function nest(values: Values): JsonFields {
+export function nestFields(values: KubeletValues): JsonFields {
   const root: Record<string, Json> = {};
   for (const [path, value] of values) {
     const names = path.split('.');

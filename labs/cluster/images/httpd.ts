@@ -11,7 +11,7 @@ import {
 } from '../kernel/index.ts';
 import { DEFAULT_PATH, type Image } from '../machine/index.ts';
 import { commonProgramNames, machinePrograms } from './machine-programs.ts';
-import { clock, findPage, logTime, monthName, padTwoDigits } from './static-site.ts';
+import { clockTimeText, findPage, logTime, monthName, padTwoDigits } from './static-site.ts';
 import { formatIgnoredConfigWarning, PLACEHOLDER_CONFIG } from './ignored-configuration.ts';
 
 const PORT = 80;
@@ -142,7 +142,7 @@ function errorPage(status: number): string {
  */
 function note(process: Process, module: string, text: string): Task<void> {
   const { day, microsecond, month, weekday, year } = calendarTime(process.wallUs);
-  const time = `${clock(process.wallUs)}.${String(microsecond).padStart(6, '0')}`;
+  const time = `${clockTimeText(process.wallUs)}.${String(microsecond).padStart(6, '0')}`;
   const date = `${weekdays[weekday]} ${monthName(month)} ${padTwoDigits(day)} ${time} ${year}`;
   return process.warn(`[${date}] [${module}:notice] [pid 1:tid 1] ${text}\n`);
 }

@@ -12,7 +12,7 @@ export const entrypointLines: readonly LogLine[] = [
 ];
 
 /** Messages and timings from a first start of MySQL 9.6.0. */
-export const firstStart: readonly LogLine[] = [
+export const firstStartLines: readonly LogLine[] = [
   [600, 'Initializing database files'],
   [90, '0 [System] [MY-015017] [Server] MySQL Server Initialization - start.'],
   [

@@ -6,7 +6,7 @@ export const PORT = 3306;
 export const SOCKET = '/var/run/mysqld/mysqld.sock';
 
 /** This file exists once the database is initialized. In the lab it holds the accounts as JSON. */
-export const TABLES = '/var/lib/mysql/mysql.ibd';
+export const TABLES_PATH = '/var/lib/mysql/mysql.ibd';
 
 /** Passwords by user name. */
 export type Accounts = Readonly<Record<string, string>>;
@@ -53,7 +53,9 @@ function* admit(process: Process, connection: Connection): Task<void> {
 
 /** The message is ER_ACCESS_DENIED_ERROR from MySQL's messages_to_clients.txt. */
 function check(process: Process, { password, user }: Login, from: string): LoginError | undefined {
-  const accounts = JSON.parse(processEnvironmentOf(process).files.read(TABLES) ?? '{}') as Accounts;
+  const accounts = JSON.parse(
+    processEnvironmentOf(process).files.read(TABLES_PATH) ?? '{}',
+  ) as Accounts;
   if (accounts[user] === password) return undefined;
   const using = `using password: ${password === '' ? 'NO' : 'YES'}`;
   return { code: 1045, text: `Access denied for user '${user}'@'${from}' (${using})` };

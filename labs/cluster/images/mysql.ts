@@ -16,7 +16,7 @@ import { mysql, mysqladmin } from './mysql-client.ts';
 import {
   entrypointLines,
   shutdownLines,
-  firstStart,
+  firstStartLines,
   temporaryServerStartLines,
   TIME_ZONE_LOAD_MS,
   startupLines,
@@ -24,7 +24,7 @@ import {
   type LogLine,
 } from './mysql-log-table.ts';
 import { checkVariables, randomPassword, readVariables } from './mysql-settings.ts';
-import { serveLogins, PORT, SOCKET, TABLES, type Accounts } from './mysql-login.ts';
+import { serveLogins, PORT, SOCKET, TABLES_PATH, type Accounts } from './mysql-login.ts';
 
 const SCRIPT = '/usr/local/bin/docker-entrypoint.sh';
 
@@ -73,7 +73,7 @@ function* serve(process: Process, version: string, given: Environment): Task<num
       yield* process.warn(formatLine(process.wallUs, words.replaceAll('VERSION', version)));
     }
   };
-  for (const path of [TABLES, SOCKET]) files.makeDirectory(parentPath(path), true);
+  for (const path of [TABLES_PATH, SOCKET]) files.makeDirectory(parentPath(path), true);
   yield* logLines(entrypointLines.slice(0, 1));
   const env = readVariables(given, files, SCRIPT);
   if (typeof env === 'string') {
@@ -81,11 +81,11 @@ function* serve(process: Process, version: string, given: Environment): Task<num
     return 1;
   }
   yield* logLines(entrypointLines.slice(1));
-  if (files.read(TABLES) === undefined) {
+  if (files.read(TABLES_PATH) === undefined) {
     const fault = checkVariables(env);
     if (fault) yield* logLines([[400, fault]]);
     if (fault.startsWith('[ERROR]')) return 1;
-    yield* logLines(firstStart);
+    yield* logLines(firstStartLines);
     yield* prepare(process, env, logLines);
   }
   yield* logLines(startupLines.slice(0, -1));
@@ -110,7 +110,7 @@ type LogLines = (lines: readonly LogLine[]) => Task<void>;
  */
 function* prepare(process: Process, env: Environment, logLines: LogLines): Task<void> {
   const { files } = processEnvironmentOf(process);
-  const write = (accounts: Accounts): unknown => files.write(TABLES, JSON.stringify(accounts));
+  const write = (accounts: Accounts): unknown => files.write(TABLES_PATH, JSON.stringify(accounts));
   write({ root: '' });
   files.write(SOCKET, '');
   yield* logLines(temporaryServerStartLines);

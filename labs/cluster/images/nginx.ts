@@ -15,9 +15,9 @@ import {
 import { LINUX_RELEASE, pidOf, processEnvironmentOf, type Image } from '../machine/index.ts';
 import { commonProgramNames, machinePrograms } from './machine-programs.ts';
 import { parseOptions, signals } from './nginx-options.ts';
-import { clock, fileOf, findPage, logTime, padTwoDigits } from './static-site.ts';
+import { clockTimeText, fileOf, findPage, logTime, padTwoDigits } from './static-site.ts';
 import { formatIgnoredConfigWarning, PLACEHOLDER_CONFIG } from './ignored-configuration.ts';
-import { WELCOME } from './welcome-page.ts';
+import { WELCOME_PAGE } from './welcome-page.ts';
 
 const PORT = 80;
 const ROOT = '/usr/share/nginx/html';
@@ -83,7 +83,7 @@ export function makeNginx(version: string): Image {
       ...machinePrograms('/usr/bin', [...commonProgramNames, 'bash', 'curl', 'getent']),
     ]),
     files: {
-      [`${ROOT}/index.html`]: WELCOME,
+      [`${ROOT}/index.html`]: WELCOME_PAGE,
       [CONFIGURATION]: PLACEHOLDER_CONFIG,
       '/etc/nginx/conf.d/default.conf': PLACEHOLDER_CONFIG,
     },
@@ -249,5 +249,7 @@ function* note(process: Process, level: string, text: string): Task<void> {
   const at = calendarTime(process.wallUs);
   const pid = pidOf(process);
   const date = [at.year, padTwoDigits(at.month), padTwoDigits(at.day)].join('/');
-  yield* process.warn(`${date} ${clock(process.wallUs)} [${level}] ${pid}#${pid}: ${text}\n`);
+  yield* process.warn(
+    `${date} ${clockTimeText(process.wallUs)} [${level}] ${pid}#${pid}: ${text}\n`,
+  );
 }

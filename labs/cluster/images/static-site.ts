@@ -34,11 +34,11 @@ export function fileOf(root: string, path: string): string {
 /** An access log timestamp, such as `02/Nov/2026:08:00:01 +0000`. */
 export function logTime(atUs: number): string {
   const { day, month, year } = calendarTime(atUs);
-  return `${padTwoDigits(day)}/${months[month - 1]}/${year}:${clock(atUs)} +0000`;
+  return `${padTwoDigits(day)}/${months[month - 1]}/${year}:${clockTimeText(atUs)} +0000`;
 }
 
 /** Formats the time of day as `08:00:01`. */
-export function clock(atUs: number): string {
+export function clockTimeText(atUs: number): string {
   const { hour, minute, second } = calendarTime(atUs);
   return [hour, minute, second].map(padTwoDigits).join(':');
 }

@@ -1,5 +1,5 @@
 /** nginx's default "Welcome to nginx!" page, html/index.html. */
-export const WELCOME = `<!DOCTYPE html>
+export const WELCOME_PAGE = `<!DOCTYPE html>
 <html>
 <head>
 <title>Welcome to nginx!</title>

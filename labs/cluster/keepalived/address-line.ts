@@ -1,6 +1,6 @@
-import type { Draft, InstanceSettings } from './configuration.ts';
+import type { ConfigDraft, InstanceSettings } from './configuration.ts';
 import type { Diagnostics } from './diagnostics.ts';
-import { Numbers } from './numbers.ts';
+import { NumberParser } from './numbers.ts';
 
 /** Every simulated host has exactly these interfaces. */
 const interfaces = new Set(['lo', 'eth0']);
@@ -18,7 +18,7 @@ export function isAddress(text: string): boolean {
  * Returns whether the network interface exists. If it doesn't, this also sets
  * `draft.namesMissingInterface`, which makes validation fail later.
  */
-export function checkInterface(draft: Draft, name: string): boolean {
+export function checkInterface(draft: ConfigDraft, name: string): boolean {
   if (interfaces.has(name)) return true;
   draft.namesMissingInterface = true;
   return false;
@@ -30,7 +30,7 @@ export function checkInterface(draft: Draft, name: string): boolean {
  * @see keepalived 2.2.7 keepalived/vrrp/vrrp_ipaddress.c `parse_ipaddress`, `alloc_ipaddress`
  */
 export function parseAddressLine(
-  draft: Draft,
+  draft: ConfigDraft,
   instance: InstanceSettings,
   words: readonly string[],
   diagnostics: Diagnostics,
@@ -39,7 +39,7 @@ export function parseAddressLine(
   const [address = '', length] = whole.split('/');
   let prefixLength = 32;
   if (length !== undefined) {
-    const value = new Numbers(diagnostics).unsigned(length, 0, 32);
+    const value = new NumberParser(diagnostics).unsigned(length, 0, 32);
     if (value === undefined) {
       diagnostics.report(`Invalid address prefix len ${length} for address ${whole} - using 32`);
     }

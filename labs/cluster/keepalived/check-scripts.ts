@@ -1,5 +1,5 @@
 import type { Machine } from '../machine/index.ts';
-import type { Draft, Script } from './configuration.ts';
+import type { ConfigDraft, Script } from './configuration.ts';
 import type { Diagnostics } from './diagnostics.ts';
 
 /**
@@ -9,7 +9,7 @@ import type { Diagnostics } from './diagnostics.ts';
  * @see keepalived 2.2.7 keepalived/vrrp/vrrp.c `check_vrrp_script_security`, lib/notify.c
  * `check_script_secure`
  */
-export function checkScripts(machine: Machine, draft: Draft, diagnostics: Diagnostics): void {
+export function checkScripts(machine: Machine, draft: ConfigDraft, diagnostics: Diagnostics): void {
   if (draft.instances.length === 0) return;
   const { instances, scripts, globals } = draft;
   const isAnyThere = scripts.map((script) => isThere(machine, script, diagnostics)).includes(true);

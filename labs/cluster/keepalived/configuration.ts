@@ -100,7 +100,7 @@ export interface Instance extends InstanceSettings {
 }
 
 /** The configuration that one keepalived process has parsed so far. */
-export interface Draft {
+export interface ConfigDraft {
   readonly globals: GlobalSettings;
   readonly scripts: Script[];
   readonly instances: InstanceSettings[];
@@ -116,7 +116,7 @@ export interface Configuration {
   readonly instances: readonly Instance[];
 }
 
-export function newDraft(globals: GlobalSettings = newGlobals()): Draft {
+export function newDraft(globals: GlobalSettings = newGlobals()): ConfigDraft {
   return { globals, scripts: [], instances: [], hasVrrp: false, namesMissingInterface: false };
 }
 

@@ -2,7 +2,7 @@ import { SECOND } from '../kernel/index.ts';
 import type { GlobalSettings } from './configuration.ts';
 import type { Diagnostics } from './diagnostics.ts';
 import type { Keyword, Keywords } from './keyword-reader.ts';
-import { Numbers } from './numbers.ts';
+import { NumberParser } from './numbers.ts';
 
 const SECONDS_MAX = 4_294;
 const UNSIGNED_MAX = 4_294_967_295;
@@ -24,7 +24,7 @@ const ignoredKeywords = [
 ];
 
 export function globalKeywords(globals: GlobalSettings, diagnostics: Diagnostics): Keywords {
-  const numbers = new Numbers(diagnostics);
+  const numbers = new NumberParser(diagnostics);
   const count = (name: string, text: string, max: number): number | undefined => {
     const value = numbers.unsigned(text, 0, max);
     if (value === undefined) diagnostics.report(`${name} '${text}' invalid - ignoring`);
@@ -82,7 +82,7 @@ function takeVersion(
   words: readonly string[],
   diagnostics: Diagnostics,
 ): void {
-  const version = new Numbers(diagnostics).signed(diagnostics.word(words, 1), 2, 3);
+  const version = new NumberParser(diagnostics).signed(diagnostics.word(words, 1), 2, 3);
   if (version === undefined) diagnostics.report('VRRP Error: Version must be either 2 or 3');
   else globals.version = version === 2 ? 2 : 3;
 }
@@ -93,7 +93,7 @@ function takeStartupDelay(
   diagnostics: Diagnostics,
 ): void {
   const text = diagnostics.word(words, 1);
-  const us = new Numbers(diagnostics).time(text, SECOND / 1_000, UNSIGNED_MAX);
+  const us = new NumberParser(diagnostics).time(text, SECOND / 1_000, UNSIGNED_MAX);
   if (us === undefined) diagnostics.report(`vrrp_startup_delay '${text}' is invalid`);
   else globals.startupDelayUs = us;
 }

@@ -4,12 +4,12 @@ import {
   newInstance,
   PRIORITY_DEFAULT,
   PRIORITY_OWNER,
-  type Draft,
+  type ConfigDraft,
   type InstanceSettings,
 } from './configuration.ts';
 import type { Diagnostics } from './diagnostics.ts';
 import type { Keyword, KeywordReader, Keywords } from './keyword-reader.ts';
-import { Numbers } from './numbers.ts';
+import { NumberParser } from './numbers.ts';
 import { repeatKeywords } from './repeat-keywords.ts';
 import { parseTrackedScript } from './tracked-script.ts';
 
@@ -37,7 +37,7 @@ const ignoredBlocks = [
  *
  * @see keepalived 2.2.7 keepalived/vrrp/vrrp_parser.c `vrrp_…_handler`
  */
-export function instanceKeyword(draft: Draft, diagnostics: Diagnostics): Keyword {
+export function instanceKeyword(draft: ConfigDraft, diagnostics: Diagnostics): Keyword {
   const latest = (): InstanceSettings => draft.instances.at(-1)!;
   const on = (take: (instance: InstanceSettings, words: readonly string[]) => void): Keyword => ({
     take: (words) => take(latest(), words),
@@ -90,7 +90,7 @@ export function instanceKeyword(draft: Draft, diagnostics: Diagnostics): Keyword
 }
 
 function beginInstance(
-  draft: Draft,
+  draft: ConfigDraft,
   words: readonly string[],
   diagnostics: Diagnostics,
   reader: KeywordReader,
@@ -139,14 +139,14 @@ function authenticationKeywords(
 
 /** Handlers for the keywords that take a single value. */
 class Scalars {
-  readonly #draft: Draft;
+  readonly #draft: ConfigDraft;
   readonly #diagnostics: Diagnostics;
-  readonly #numbers: Numbers;
+  readonly #numbers: NumberParser;
 
-  constructor(draft: Draft, diagnostics: Diagnostics) {
+  constructor(draft: ConfigDraft, diagnostics: Diagnostics) {
     this.#draft = draft;
     this.#diagnostics = diagnostics;
-    this.#numbers = new Numbers(diagnostics);
+    this.#numbers = new NumberParser(diagnostics);
   }
 
   readonly state = (instance: InstanceSettings, text: string): void => {

@@ -1,6 +1,6 @@
 import { NullStream, type Process, type Program, type Task } from '../kernel/index.ts';
 import { machineOf, resolvePath } from '../machine/index.ts';
-import { Parent } from './parent.ts';
+import { ParentProcess } from './parent.ts';
 import { parseOptions } from './options.ts';
 import { completeConfiguration, parseForProcess } from './read-configuration.ts';
 import { BANNER } from './version.ts';
@@ -33,7 +33,7 @@ export const keepalived: Program = function* (process, argv) {
     yield* process.warn('keepalived: the help text is not part of this lab; see keepalived(8)\n');
     return 1;
   }
-  const parent = new Parent(file, given.has('log-detail'));
+  const parent = new ParentProcess(file, given.has('log-detail'));
   if (given.has('dont-fork')) return yield* parent.program(process, argv, process.env);
   const child = process.host.spawn({
     program: parent.program,

@@ -10,7 +10,7 @@ const UNSIGNED_MAX = 4_294_967_295;
  * @see keepalived 2.2.7 lib/parser.c `read_int_func`, `read_unsigned_func`,
  * `read_decimal_unsigned_long_func`
  */
-export class Numbers {
+export class NumberParser {
   readonly #diagnostics: Diagnostics;
 
   constructor(diagnostics: Diagnostics) {

@@ -15,7 +15,7 @@ import {
 import { machineOf, resolvePath, syslog } from '../machine/index.ts';
 import type { GlobalSettings } from './configuration.ts';
 import { parseForProcess } from './read-configuration.ts';
-import { NAME } from './version.ts';
+import { VERSION_LINE } from './version.ts';
 import { EXIT_CONFIG, VrrpProcess } from './vrrp-process.ts';
 
 type Event = 'read' | 'reload' | 'stop' | 'ended';
@@ -31,7 +31,7 @@ const LONG_LIFE_US = 60 * SECOND;
 const RESTART_SECONDS_MAX = 60;
 
 /** keepalived's main process. It starts the VRRP child process and restarts it if it dies. */
-export class Parent {
+export class ParentProcess {
   readonly #file: string;
   readonly #isDetailed: boolean;
   readonly #events = new Channel<Event>(EVENTS_MAX);
@@ -53,12 +53,12 @@ export class Parent {
   *#run(process: Process): Task<number> {
     this.#process = process;
     process.hold({ release: (isPowerLoss) => this.#endChild(isPowerLoss) });
-    this.#log(`Starting ${NAME}`);
+    this.#log(`Starting ${VERSION_LINE}`);
     this.#log(`Command line: ${process.argv.map((word) => `'${word}'`).join(' ')}`);
     const text = this.#text();
     if (text === undefined) {
       this.#log(`Unable to find configuration file ${this.#file}`);
-      this.#log(`Stopped ${NAME}`);
+      this.#log(`Stopped ${VERSION_LINE}`);
       return EXIT_NO_CONFIG;
     }
     this.#log(`Configuration file ${this.#file}`);
@@ -156,7 +156,7 @@ export class Parent {
     this.#child = undefined;
     if (exit!.signal === undefined && exit!.code === EXIT_CONFIG) {
       this.#log('Keepalived_vrrp exited with permanent error CONFIG. Terminating');
-      this.#log(`Stopped ${NAME}`);
+      this.#log(`Stopped ${VERSION_LINE}`);
       return EXIT_CONFIG;
     }
     this.#log(`Keepalived_vrrp ${describeExit(exit!)}`);
@@ -191,7 +191,7 @@ export class Parent {
         child.signal('SIGKILL');
       }
     }
-    this.#log(`Stopped ${NAME}`);
+    this.#log(`Stopped ${VERSION_LINE}`);
     return 0;
   }
 

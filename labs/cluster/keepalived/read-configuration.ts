@@ -4,7 +4,7 @@ import { completeInstance } from './complete-instance.ts';
 import {
   newDraft,
   type Configuration,
-  type Draft,
+  type ConfigDraft,
   type GlobalSettings,
   type Instance,
 } from './configuration.ts';
@@ -27,7 +27,7 @@ const foreignBlocks: readonly (readonly [name: string, part: ProcessKind])[] = [
 const otherBlocks = ['virtual_server', 'virtual_server_group', 'SSL', 'bfd_instance'];
 
 export interface ParseResult {
-  readonly draft: Draft;
+  readonly draft: ConfigDraft;
   readonly diagnostics: Diagnostics;
   /** False if parsing stopped early at a missing parameter. */
   readonly isWhole: boolean;
@@ -65,7 +65,7 @@ export interface ReadOptions {
 }
 
 function rootKeywords(
-  draft: Draft,
+  draft: ConfigDraft,
   diagnostics: Diagnostics,
   part: ProcessKind,
   isReload: boolean,

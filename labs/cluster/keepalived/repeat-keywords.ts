@@ -2,7 +2,7 @@ import { SECOND } from '../kernel/index.ts';
 import type { InstanceSettings } from './configuration.ts';
 import type { Diagnostics } from './diagnostics.ts';
 import type { Keyword } from './keyword-reader.ts';
-import { Numbers } from './numbers.ts';
+import { NumberParser } from './numbers.ts';
 
 const SECONDS_MAX = 4_294;
 const UNSIGNED_MAX = 4_294_967_295;
@@ -13,7 +13,7 @@ export function repeatKeywords(
   latest: () => InstanceSettings,
   diagnostics: Diagnostics,
 ): [string, Keyword][] {
-  const numbers = new Numbers(diagnostics);
+  const numbers = new NumberParser(diagnostics);
   const count = (
     words: readonly string[],
     {

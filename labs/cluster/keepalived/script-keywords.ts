@@ -1,10 +1,10 @@
 import { SECOND } from '../kernel/index.ts';
 import { splitWords } from '../machine/index.ts';
-import { newScript, type Draft, type Script } from './configuration.ts';
+import { newScript, type ConfigDraft, type Script } from './configuration.ts';
 import type { Diagnostics } from './diagnostics.ts';
 import { users } from './global-keywords.ts';
 import type { Keyword } from './keyword-reader.ts';
-import { Numbers } from './numbers.ts';
+import { NumberParser } from './numbers.ts';
 
 const SECONDS_MAX = 4_294;
 const COUNT_MAX = 2_147_483_647;
@@ -14,8 +14,8 @@ const COUNT_MAX = 2_147_483_647;
  *
  * @see keepalived 2.2.7 keepalived/vrrp/vrrp_parser.c `vrrp_vscript_…_handler`
  */
-export function scriptKeyword(draft: Draft, diagnostics: Diagnostics): Keyword {
-  const numbers = new Numbers(diagnostics);
+export function scriptKeyword(draft: ConfigDraft, diagnostics: Diagnostics): Keyword {
+  const numbers = new NumberParser(diagnostics);
   let user: 'default' | 'known' | 'unknown' = 'default';
   const latest = (): Script => draft.scripts.at(-1)!;
   const count = (name: 'rise' | 'fall') => (words: readonly string[]) => {
@@ -71,7 +71,7 @@ export function formatCommand(words: readonly string[]): string {
 
 function takeWeight(script: Script, words: readonly string[], diagnostics: Diagnostics): void {
   const text = diagnostics.word(words, 1);
-  const weight = new Numbers(diagnostics).signed(text, -253, 253);
+  const weight = new NumberParser(diagnostics).signed(text, -253, 253);
   if (weight === undefined) {
     diagnostics.report(`vrrp_script ${script.name} weight ${text} must be in [-253, 253]`);
   }
@@ -84,7 +84,7 @@ function takeWeight(script: Script, words: readonly string[], diagnostics: Diagn
 
 /** A script needs a command and, if script security is enabled, an existing user. */
 function isUsable(
-  { globals }: Draft,
+  { globals }: ConfigDraft,
   { name, words }: Script,
   user: 'default' | 'known' | 'unknown',
   diagnostics: Diagnostics,

@@ -11,7 +11,7 @@ import {
 } from '../kernel/index.ts';
 import { findInterpreter, machineOf } from '../machine/index.ts';
 import type { Script } from './configuration.ts';
-import type { Condition } from './virtual-router.ts';
+import type { ScriptState } from './virtual-router.ts';
 
 /** The grace period between SIGTERM and SIGKILL for a timed-out script. See vrrp_scheduler.c. */
 const GRACE_US = 2 * SECOND;
@@ -23,7 +23,7 @@ type Outcome =
 
 /** A change in a script's state. `before` is the previous state. */
 export interface ScriptChange {
-  readonly before: Condition;
+  readonly before: ScriptState;
   readonly isOk: boolean;
 }
 
@@ -41,7 +41,7 @@ export class ScriptTracker {
   readonly #log: (text: string) => void;
   /** A counter from 0 to `rise + fall - 1`. The script is failing while it's below `rise`. */
   #result: number;
-  #condition: Condition;
+  #condition: ScriptState;
   #lastStatus: number | undefined;
   #child: Process | undefined;
 
@@ -56,7 +56,7 @@ export class ScriptTracker {
   /**
    * The script's current state, from which a newly created VRRP instance gets its initial state.
    */
-  get condition(): Condition {
+  get condition(): ScriptState {
     return this.#condition;
   }
 

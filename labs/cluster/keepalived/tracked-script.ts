@@ -1,6 +1,6 @@
-import type { Draft, InstanceSettings } from './configuration.ts';
+import type { ConfigDraft, InstanceSettings } from './configuration.ts';
 import type { Diagnostics } from './diagnostics.ts';
-import { Numbers } from './numbers.ts';
+import { NumberParser } from './numbers.ts';
 
 /** A weight of ±254 is accepted, but clamped to ±253. */
 const WEIGHT_MAX = 254;
@@ -11,7 +11,7 @@ const WEIGHT_MAX = 254;
  * @see keepalived 2.2.7 keepalived/vrrp/vrrp_track.c `alloc_track_script`
  */
 export function parseTrackedScript(
-  draft: Draft,
+  draft: ConfigDraft,
   { name, scripts }: InstanceSettings,
   words: readonly string[],
   diagnostics: Diagnostics,
@@ -29,7 +29,7 @@ export function parseTrackedScript(
     if (text === undefined) {
       return report(`weight without value specified for track script ${tracked} - ignoring`);
     }
-    const value = new Numbers(diagnostics).signed(text, -WEIGHT_MAX, WEIGHT_MAX);
+    const value = new NumberParser(diagnostics).signed(text, -WEIGHT_MAX, WEIGHT_MAX);
     if (value === undefined) {
       report(`track script ${tracked}: weight must be between [-253..253] inclusive, ignoring...`);
     } else if (Math.abs(value) === WEIGHT_MAX) {

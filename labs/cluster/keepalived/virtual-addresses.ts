@@ -1,7 +1,7 @@
 import type { NetworkNamespace } from '../kernel/index.ts';
 import type { Instance, VirtualAddress } from './configuration.ts';
 
-export interface Announcer {
+export interface VipContext {
   readonly netns: NetworkNamespace;
   readonly log: (text: string) => void;
   /** Logs only with `--log-detail`. */
@@ -13,9 +13,9 @@ export interface Announcer {
 export class VirtualAddresses {
   areHeld = false;
   readonly #instance: Instance;
-  readonly #context: Announcer;
+  readonly #context: VipContext;
 
-  constructor(instance: Instance, context: Announcer) {
+  constructor(instance: Instance, context: VipContext) {
     this.#instance = instance;
     this.#context = context;
   }

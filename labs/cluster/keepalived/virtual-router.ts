@@ -6,12 +6,12 @@ import {
   type Instance,
   type TrackedScript,
 } from './configuration.ts';
-import { VirtualAddresses, type Announcer } from './virtual-addresses.ts';
+import { VirtualAddresses, type VipContext } from './virtual-addresses.ts';
 
 export type RouterState = 'INIT' | 'BACKUP' | 'MASTER' | 'FAULT';
 
 /** A router's access to its host, the journal, the clock and its peers. */
-export interface RouterContext extends Announcer {
+export interface RouterContext extends VipContext {
   readonly send: (instance: Instance, advert: Advert) => void;
 }
 
@@ -19,7 +19,7 @@ export interface RouterContext extends Announcer {
  * The state of a check script. A script with no result yet is 'pending' after startup, and
  * 'reloaded' after a configuration reload.
  */
-export type Condition = 'pending' | 'reloaded' | 'ok' | 'failed';
+export type ScriptState = 'pending' | 'reloaded' | 'ok' | 'failed';
 
 /** Converts an IP address to a number, to break ties between routers of equal priority. */
 function rank(address: string): number {
@@ -146,7 +146,7 @@ export class VirtualRouter {
   }
 
   /** Applies a tracked script's initial state, before the router starts. */
-  begin({ weight, isReverse, script: { name } }: TrackedScript, condition: Condition): void {
+  begin({ weight, isReverse, script: { name } }: TrackedScript, condition: ScriptState): void {
     if (condition === 'reloaded') return;
     if (weight !== 0) {
       if (condition !== 'pending')
@@ -160,7 +160,7 @@ export class VirtualRouter {
   }
 
   /** Handles a tracked script's change of state. `before` is its previous state. */
-  handleScript({ weight, isReverse }: TrackedScript, before: Condition, isOk: boolean): void {
+  handleScript({ weight, isReverse }: TrackedScript, before: ScriptState, isOk: boolean): void {
     const isFirst = before === 'pending' || before === 'reloaded';
     if (weight !== 0) {
       const change = isFirst ? firstChange(weight, isOk) : (isOk ? 1 : -1) * Math.abs(weight);

@@ -46,13 +46,13 @@ export {
   type Destination,
   type FilterRule,
   type Ports,
-  type Translation,
+  type DnatRule,
   type Verdict,
 } from './packet-filter.ts';
 export { Process, type Isolation, type Mount } from './process.ts';
 export type { Environment, Program } from './program.ts';
 export { Decisions, type Decision } from './decisions.ts';
-export type { Claim } from './keyed-random.ts';
+export type { RandomClaim } from './keyed-random.ts';
 export { hash32, Random } from './random.ts';
 export { RawSocket, type Packet } from './raw-socket.ts';
 export { exitStatus, parseSignal, signalNumbers, type Exit, type Signal } from './signal.ts';

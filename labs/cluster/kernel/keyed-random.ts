@@ -7,7 +7,7 @@ import type { Random } from './random.ts';
 export const KEYS_MAX = 20_000;
 
 /** The random generator for one use of a key: its first use, its second, and so on. */
-export interface Claim {
+export interface RandomClaim {
   readonly random: Random;
   /** Undoes this use of the key, so that a rejected request doesn't change later values. */
   readonly release: () => void;
@@ -45,7 +45,7 @@ export class KeyedRandom {
   }
 
   /** Returns different numbers for the first, second and each later use of a key. */
-  claim(key: string, sequential: Random): Claim {
+  claim(key: string, sequential: Random): RandomClaim {
     const counter = this.#counterOf(key);
     const number = counter.released.shift() ?? counter.next++;
     return {

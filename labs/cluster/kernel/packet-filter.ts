@@ -45,7 +45,7 @@ export interface Destination {
  * A DNAT rule. It runs once per new connection, and its result applies for the connection's
  * lifetime. Returns the new destination, or undefined if the rule doesn't match.
  */
-export interface Translation {
+export interface DnatRule {
   (to: Destination, from: NetworkNamespace): Destination | undefined;
   /** The program that installed the rule. The rule stays in place after that program exits. */
   readonly owner?: string;
@@ -68,7 +68,7 @@ export class PacketFilter {
    * DNAT rules, where the first match wins. They apply to new connections from the host, from its
    * pods, and from outside to one of its addresses.
    */
-  readonly translations = new Set<Translation>();
+  readonly translations = new Set<DnatRule>();
 
   /** Returns the destination after DNAT. */
   translate(to: Destination, from: NetworkNamespace): Destination {

@@ -2,7 +2,7 @@ import { parseTimestamp, type Pod } from '../api/index.ts';
 import { formatRfc3339, SECOND } from '../kernel/index.ts';
 
 /** Source: pkg/kubelet/active_deadline.go */
-export const EXCEEDED = {
+export const DEADLINE_STATUS = {
   reason: 'DeadlineExceeded',
   message: 'Pod was active on the node longer than the specified deadline',
 };
@@ -19,6 +19,6 @@ export function startedUsOf({ status }: Pod): number | undefined {
  */
 export function deadlineUsOf({ spec, status }: Pod, startedUs: number): number {
   const isOver = status?.phase === 'Succeeded' || status?.phase === 'Failed';
-  if (isOver && status.reason !== EXCEEDED.reason) return Infinity;
+  if (isOver && status.reason !== DEADLINE_STATUS.reason) return Infinity;
   return startedUs + (spec.activeDeadlineSeconds ?? Infinity) * SECOND;
 }

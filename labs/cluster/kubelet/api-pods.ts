@@ -5,7 +5,7 @@ import { after, Condition, never, SECOND, select, type Task } from '../kernel/in
 import type { KubeletContext } from './kubelet-context.ts';
 import { withExternalConditions } from './pod-conditions.ts';
 import { podKey } from './probes/index.ts';
-import { HASH, isStatic, MIRROR } from './static-pods.ts';
+import { HASH_KEY, isStatic, MIRROR_KEY } from './static-pods.ts';
 
 /** Source: status_manager.go `syncPeriod` */
 const RETRY_US = 10 * SECOND;
@@ -116,7 +116,7 @@ export class ApiPods {
   #findOverwritten(): Entry[] {
     const altered: Entry[] = [];
     for (const { metadata, status } of this.#present) {
-      const uid = metadata.annotations?.[MIRROR] ?? metadata.uid ?? '';
+      const uid = metadata.annotations?.[MIRROR_KEY] ?? metadata.uid ?? '';
       const entry = this.#latest.get(uid);
       // Skip pods that haven't changed since the last comparison.
       if (entry === undefined || (status && entry.foundIn === status)) continue;
@@ -134,7 +134,8 @@ export class ApiPods {
     const there = this.#present.find(({ metadata }) => {
       return metadata.name === name && metadata.namespace === namespace;
     });
-    const isOurs = there && (there.metadata.annotations?.[MIRROR] ?? there.metadata.uid) === uid;
+    const isOurs =
+      there && (there.metadata.annotations?.[MIRROR_KEY] ?? there.metadata.uid) === uid;
     if (isOver && isOurs) {
       // Write the final status before deleting, so that watchers see it. Source: `canBeDeleted`
       const final = withExternalConditions(status, there.status);
@@ -167,7 +168,10 @@ export class ApiPods {
     const { name = '', uid = '' } = node.metadata;
     const owner = { apiVersion: 'v1', kind: 'Node', name, uid, controller: true };
     const { uid: hash, resourceVersion: _version, ...meta } = pod.metadata;
-    const annotations = { ...meta.annotations, [MIRROR]: meta.annotations?.[HASH] ?? hash ?? '' };
+    const annotations = {
+      ...meta.annotations,
+      [MIRROR_KEY]: meta.annotations?.[HASH_KEY] ?? hash ?? '',
+    };
     const created = yield* pods.create({
       apiVersion: 'v1',
       kind: 'Pod',

@@ -8,7 +8,7 @@ import type {
 } from '../api/index.ts';
 import { formatRfc3339, type Calendar } from '../kernel/index.ts';
 import { PLACEHOLDER_IMAGE_ID } from '../machine/index.ts';
-import { EXCEEDED } from './active-deadline.ts';
+import { DEADLINE_STATUS } from './active-deadline.ts';
 import { withContainersEnded } from './final-status.ts';
 import { conditionsOf, hasCompletedInit } from './pod-conditions.ts';
 import { isTerminalPhase, phaseOf, type PodPhase } from './pod-phase.ts';
@@ -60,7 +60,11 @@ export function makePodStatus(facts: PodStatusInputs, previous: PodStatus | unde
   const known = { initStatuses, containerStatuses, isInitialized, phase };
   const added = ephemeralContainers.map((spec) => ephemeralStatusOf(spec, facts, before));
   const podIp = podIpNow(facts, before);
-  const { reason, message } = facts.isExpired ? EXCEEDED : phase === before.phase ? before : {};
+  const { reason, message } = facts.isExpired
+    ? DEADLINE_STATUS
+    : phase === before.phase
+      ? before
+      : {};
   const status: PodStatus = {
     ...(pod.metadata.generation !== undefined && { observedGeneration: pod.metadata.generation }),
     phase,

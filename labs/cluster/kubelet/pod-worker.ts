@@ -2,7 +2,7 @@ import { isSame, type Pod, type PodStatus } from '../api/index.ts';
 import { after, Condition, MINUTE, never, SECOND, select, sleep, wait } from '../kernel/index.ts';
 import type { Task, Thread } from '../kernel/index.ts';
 import { placeholdersOf } from '../machine/index.ts';
-import { deadlineUsOf, EXCEEDED, startedUsOf } from './active-deadline.ts';
+import { deadlineUsOf, DEADLINE_STATUS, startedUsOf } from './active-deadline.ts';
 import { asEvicted, pastEvictionOf, type Eviction } from './eviction/evicted-status.ts';
 import { killContainers } from './kill-container.ts';
 import { connectRuntime, type KubeletContext } from './kubelet-context.ts';
@@ -220,7 +220,7 @@ export class PodWorker {
 
   /** Stops a pod that was evicted or passed its deadline. The Pod object and its logs are kept. */
   *#expire(runtime: ContainerRuntime): Task<void> {
-    const { message, reason } = EXCEEDED;
+    const { message, reason } = DEADLINE_STATUS;
     if (!this.#eviction && this.pod.status?.reason !== reason) {
       this.#context.events?.record(referenceTo(this.pod), 'Normal', reason, message);
     }

@@ -31,7 +31,7 @@ export function* readSettings(
   machine: Machine,
   argv: readonly string[],
   log: Klog,
-): Task<Settings | loader.Failure | { readonly stdout: string }> {
+): Task<Settings | loader.ConfigFailure | { readonly stdout: string }> {
   const flags = parseDaemonFlags(argv.slice(1), daemon, installedVersion(machine, 'kubelet'));
   if ('problem' in flags) return { problem: `failed to parse kubelet flag: ${flags.problem}` };
   if ('stdout' in flags) return flags;

@@ -5,11 +5,11 @@ import { parseOneYaml } from '../encoding/yaml/yaml.ts';
 import type { Machine } from '../machine/index.ts';
 import { podKey } from './probes/index.ts';
 import type { Settings } from './settings.ts';
-import type { Source } from './volumes/payload.ts';
+import type { PayloadSource } from './volumes/payload.ts';
 
 const SOURCE = 'kubernetes.io/config.source';
-export const HASH = 'kubernetes.io/config.hash';
-export const MIRROR = 'kubernetes.io/config.mirror';
+export const HASH_KEY = 'kubernetes.io/config.hash';
+export const MIRROR_KEY = 'kubernetes.io/config.mirror';
 
 /**
  * Watches the static pod manifests, each of which defines a pod that runs regardless of the API.
@@ -135,7 +135,7 @@ export class StaticPods {
       uid,
       annotations: {
         ...pod.metadata.annotations,
-        [HASH]: uid,
+        [HASH_KEY]: uid,
         'kubernetes.io/config.seen': formatRfc3339(this.#machine.kernel.wallUs, 6).replace(
           'Z',
           '000Z',
@@ -171,7 +171,7 @@ function apiReferenceOf(spec: PodSpec): string | undefined {
     ...containers.flatMap(({ envFrom = [] }) => envFrom),
     ...(spec.volumes ?? []).flatMap((volume) => [
       volume,
-      ...((volume as Source).projected?.sources ?? []),
+      ...((volume as PayloadSource).projected?.sources ?? []),
     ]),
   ];
   const uses = (prefix: string): boolean =>
@@ -187,5 +187,5 @@ export function isStatic({ metadata: { annotations } }: Pod): boolean {
 
 /** A mirror pod is the API object that represents a static pod. */
 export function isMirror({ metadata: { annotations } }: Pod): boolean {
-  return annotations?.[MIRROR] !== undefined;
+  return annotations?.[MIRROR_KEY] !== undefined;
 }

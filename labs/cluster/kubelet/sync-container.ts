@@ -20,7 +20,7 @@ export function* syncContainer(
   spec: ContainerSpec,
 ): Task<SyncError | undefined> {
   const { context, runtime, prober } = sync;
-  const last = latest(sync, spec);
+  const last = latestRunOf(sync, spec);
   const ended = runsOf(sync, spec).find(({ state }) => state === 'exited');
   if (last?.state === 'running') {
     const why = killReason(prober, spec, last);
@@ -62,7 +62,7 @@ function killReason(
   return { text: `failed ${failed} probe`, ...(graceSeconds !== undefined && { graceSeconds }) };
 }
 
-export function latest(sync: PodSync, spec: ContainerSpec): Container | undefined {
+export function latestRunOf(sync: PodSync, spec: ContainerSpec): Container | undefined {
   return runsOf(sync, spec)[0];
 }
 
@@ -86,7 +86,7 @@ export function shouldRun(
 /** Init containers run once per sandbox, so they rerun in a new one, for example after a reboot. */
 function mustInitializeAgain(sync: PodSync, sandbox: Sandbox, spec: ContainerSpec): boolean {
   const isInit = sync.pod.spec.initContainers?.includes(spec) ?? false;
-  return isInit && latest(sync, spec)?.sandbox !== sandbox;
+  return isInit && latestRunOf(sync, spec)?.sandbox !== sandbox;
 }
 
 function warnOfRestartAll({ context, pod }: PodSync, spec: ContainerSpec): void {

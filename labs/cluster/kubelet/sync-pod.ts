@@ -11,7 +11,7 @@ import { isSidecar, podKey, referenceTo, type Prober } from './probes/index.ts';
 import { networkErrorOf } from './runtime-health.ts';
 import type { ContainerRuntime, PortMapping, Sandbox } from './runtime/index.ts';
 import { startContainer } from './start-container.ts';
-import { latest, shouldRun, syncContainer } from './sync-container.ts';
+import { latestRunOf, shouldRun, syncContainer } from './sync-container.ts';
 import { isApiBacked, isPersistent, setUpVolumes } from './volumes/volumes.ts';
 
 /** Source: util/goroutinemap/exponentialbackoff */
@@ -77,7 +77,7 @@ export function* syncPod(sync: PodSync): Task<SyncError[]> {
 function* startEphemeralContainers(sync: PodSync, sandbox: Sandbox): Task<SyncError[]> {
   const faults: SyncError[] = [];
   for (const spec of sync.pod.spec.ephemeralContainers ?? []) {
-    if (latest(sync, spec) !== undefined) continue;
+    if (latestRunOf(sync, spec) !== undefined) continue;
     const fault = yield* startContainer(sync, sandbox, spec, 0);
     if (fault) faults.push(fault);
   }
@@ -94,7 +94,7 @@ function* initialize(sync: PodSync, sandbox: Sandbox, faults: SyncError[]): Task
   const { initContainers = [], containers } = sync.pod.spec;
   if (initContainers.length === 0) return true;
   const reached = [...initContainers, ...containers].findLastIndex(
-    (spec) => latest(sync, spec)?.sandbox === sandbox,
+    (spec) => latestRunOf(sync, spec)?.sandbox === sandbox,
   );
   for (const [index, spec] of initContainers.entries()) {
     const isBehind = index < reached;
@@ -102,7 +102,7 @@ function* initialize(sync: PodSync, sandbox: Sandbox, faults: SyncError[]): Task
     const fault = yield* syncContainer(sync, sandbox, spec);
     if (fault) faults.push(fault);
     if (isBehind) continue;
-    const last = latest(sync, spec);
+    const last = latestRunOf(sync, spec);
     const isPassed = isSidecar(spec)
       ? last?.state === 'running' && sync.prober.hasStarted(spec, last)
       : last?.state === 'exited' && last.exitCode === 0;
@@ -115,11 +115,11 @@ function* initialize(sync: PodSync, sandbox: Sandbox, faults: SyncError[]): Task
 function hasFinished(sync: PodSync): boolean {
   const { initContainers = [], containers } = sync.pod.spec;
   const isDone = (spec: ContainerSpec): boolean => {
-    const last = latest(sync, spec);
+    const last = latestRunOf(sync, spec);
     return last?.state === 'exited' && !shouldRun(sync, spec, last);
   };
   const hasFailed = (spec: ContainerSpec): boolean =>
-    isDone(spec) && latest(sync, spec)?.exitCode !== 0;
+    isDone(spec) && latestRunOf(sync, spec)?.exitCode !== 0;
   if (isTerminalPhase(sync.status.phase)) return true;
   return initContainers.some(hasFailed) || containers.every(isDone);
 }

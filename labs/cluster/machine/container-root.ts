@@ -8,7 +8,7 @@ import type { Machine } from './machine.ts';
 import { isBelow, MountedFiles, type Files, type ProcRootResolver } from './mounted-files.ts';
 import { parentPath, resolvePath } from './path.ts';
 import { PidNamespace } from './pid-namespace.ts';
-import { containerOf, type ContainerEnvironment, type Pids } from './process-environment.ts';
+import { containerOf, type ContainerEnvironment, type PidTable } from './process-environment.ts';
 
 /** Standard Linux directories, created in every container. */
 const folders = ['/dev', '/etc', '/proc', '/root', '/run', '/sys', '/tmp', '/usr', '/var'];
@@ -21,7 +21,7 @@ export interface ContainerRootOptions {
   /** If undefined, the container sees the host's files and programs. */
   readonly image: Image | undefined;
   /** A shared PID namespace. By default, the container gets its own. */
-  readonly pids?: Pids | undefined;
+  readonly pids?: PidTable | undefined;
   /** Set for a chroot: the enclosing container. The chroot shares its lifetime and memory limit. */
   readonly within?: ContainerRoot;
   /** In bytes. Unlimited by default. */
@@ -40,7 +40,7 @@ export class ContainerRoot implements ContainerEnvironment {
   readonly netns: NetworkNamespace;
   readonly mounts: readonly Mount[];
   readonly files: Files;
-  readonly pids: Pids;
+  readonly pids: PidTable;
   readonly #container: ContainerRoot;
   readonly #machine: Machine;
   readonly #image: Image | undefined;

@@ -20,7 +20,7 @@ export { LOGIN_ARGV, LOGIN_SHELL, loginEnvironment } from './login.ts';
 export { Machine, machineOf, type Binaries, type MachineOptions } from './machine.ts';
 export { MEMORY_TOTAL } from './memory.ts';
 export { isBelow, MountedFiles, type Files } from './mounted-files.ts';
-export { hostPathOf, readerOf, type FileReader } from './mounts.ts';
+export { hostPathOf, fileReaderOf, type FileReader } from './mounts.ts';
 export {
   buildOf,
   installedVersion,
@@ -48,7 +48,7 @@ export {
   pidOf,
   processEnvironmentOf,
   chargeMemory,
-  type Pids,
+  type PidTable,
   type ProcessEnvironment,
 } from './process-environment.ts';
 export { syslog } from './syslog.ts';

@@ -21,7 +21,7 @@ import { findProgram, type FoundProgram, type ProgramTable } from './find-progra
 import { resolveHostName } from './hosts-file.ts';
 import { Journal } from './journal.ts';
 import { Memory } from './memory.ts';
-import { BINARY } from './packages.ts';
+import { BINARY_HEADER } from './packages.ts';
 import { baseName, parentPath, resolvePath } from './path.ts';
 import { Systemd } from './systemd.ts';
 import { UnixSockets } from './unix-sockets.ts';
@@ -95,7 +95,7 @@ export class Machine extends Host {
   addPrograms(programs: ProgramTable): void {
     for (const [path, program] of programs) {
       this.#programs.set(path, program);
-      const text = path in this.#binaries ? this.#binaries[path] : BINARY;
+      const text = path in this.#binaries ? this.#binaries[path] : BINARY_HEADER;
       if (text !== undefined) this.install(path, text, 0o755);
     }
     this.disk.syncAll();
@@ -139,7 +139,7 @@ export class Machine extends Host {
   #findCopy(name: string, cwd: string): FoundProgram | undefined {
     const path = resolvePath(cwd, name);
     if (!name.includes('/') || this.files.size(path) > BINARY_MAX_BYTES) return undefined;
-    if (!this.files.read(path)?.startsWith(BINARY)) return undefined;
+    if (!this.files.read(path)?.startsWith(BINARY_HEADER)) return undefined;
     const original = [...this.#programs].find(([other]) => baseName(other) === baseName(path));
     return original && { path, program: original[1] };
   }

@@ -18,6 +18,6 @@ export interface FileReader {
 }
 
 /** Reads files as the process sees them, inside its container if it has one. */
-export function readerOf(process: Process): FileReader {
+export function fileReaderOf(process: Process): FileReader {
   return processEnvironmentOf(process);
 }

@@ -18,14 +18,14 @@ export const KUBERNETES_PACKAGES = ['kubeadm', 'kubectl', 'kubelet'] as const;
 export type PackageName = (typeof KUBERNETES_PACKAGES)[number];
 
 /** The first characters of every program file. In a Kubernetes binary, the version follows them. */
-export const BINARY = '\u007fELF\n';
+export const BINARY_HEADER = '\u007fELF\n';
 
 interface HasFiles {
   readonly files: Pick<Files, 'read'>;
 }
 
 export function packagedBinary(version: string): string {
-  return `${BINARY}${version}\n`;
+  return `${BINARY_HEADER}${version}\n`;
 }
 
 /** Undefined if the program is missing or didn't come from a package. */

@@ -1,8 +1,8 @@
 import type { Host, Process } from '../kernel/index.ts';
-import { containerOf, type Pids } from './process-environment.ts';
+import { containerOf, type PidTable } from './process-environment.ts';
 
 /** The host's PID namespace, which contains all its processes. */
-export function pidsOf(host: Host): Pids {
+export function pidsOf(host: Host): PidTable {
   return { processes: host.processes, numberOf: ({ pid }) => pid };
 }
 
@@ -14,7 +14,7 @@ export function pidsOf(host: Host): Pids {
  *
  * Source: pid_namespaces(7)
  */
-export class PidNamespace implements Pids {
+export class PidNamespace implements PidTable {
   readonly #host: Host;
   /** The `pause` process, if the pod's containers share the namespace. */
   readonly #first: Process | undefined;

@@ -17,7 +17,7 @@ export interface ProcessEnvironment {
 }
 
 /** A PID namespace. */
-export interface Pids {
+export interface PidTable {
   readonly processes: ReadonlyMap<number, Process>;
   /** Returns the process's PID in this namespace, or 0 if it isn't visible. */
   numberOf(process: Process): number;
@@ -28,7 +28,7 @@ export interface Pids {
  * a machine without containers doesn't have to load that class.
  */
 export interface ContainerEnvironment extends Isolation, ProcessEnvironment {
-  readonly pids: Pids;
+  readonly pids: PidTable;
   /** True if the file at `path` is certain to be the image's original. Doesn't unpack the image. */
   isUntouched(path: string): boolean;
   takeMemory(process: Process, bytes: number): void;

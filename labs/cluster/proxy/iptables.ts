@@ -1,5 +1,5 @@
 import { isSame } from '../api/index.ts';
-import { isInRange, type AddressRange, type Random, type Translation } from '../kernel/index.ts';
+import { isInRange, type AddressRange, type Random, type DnatRule } from '../kernel/index.ts';
 import { formatFilter, formatNat } from './chains.ts';
 import type { Backend, ServiceRule } from './rules.ts';
 
@@ -28,7 +28,7 @@ export interface NodeState {
   nowUs(): number;
 }
 
-export interface ProxyTranslation extends Translation {
+export interface ProxyTranslation extends DnatRule {
   readonly rules: readonly ServiceRule[];
 }
 
@@ -49,7 +49,7 @@ export function translationOf(
     for (const one of [address, ...externalIPs]) byAddress.set(`${protocol} ${one}:${port}`, rule);
     if (nodePort) byPort.set(`${protocol} ${nodePort}`, rule);
   }
-  const translate: Translation = (to, from) => {
+  const translate: DnatRule = (to, from) => {
     const { address, port, protocol = 'TCP' } = to;
     const client = from.addresses[0]!;
     const isFromNode = nodeState.addresses.includes(client);

@@ -5,7 +5,7 @@ import { restConfigOf } from '../client/rest/kubeconfig.ts';
 import { RestClient } from '../client/rest/rest.ts';
 import { allSynced } from '../client/informer/shared-informers.ts';
 import { Condition, sleep, wait, type Process, type Program, type Task } from '../kernel/index.ts';
-import { readerOf, releaseImages, runningVersion } from '../machine/index.ts';
+import { fileReaderOf, releaseImages, runningVersion } from '../machine/index.ts';
 import { parseFlags, type ProxyOptions } from './flags.ts';
 import { translationOf, type NodeState } from './iptables.ts';
 import { rulesOf, type ServiceRule } from './rules.ts';
@@ -17,7 +17,7 @@ const userAgent = (process: Process): string =>
 /** `/usr/local/bin/kube-proxy`. Its rules stay in the kernel after it exits. */
 export const kubeProxy: Program = function* (process, argv) {
   const log = new Klog(process);
-  const options = parseFlags(argv, readerOf(process), runningVersion(process));
+  const options = parseFlags(argv, fileReaderOf(process), runningVersion(process));
   if ('problem' in options) {
     yield* process.warn(`Error: ${options.problem}\n`);
     return 1;
@@ -38,7 +38,7 @@ function* run(process: Process, options: ProxyOptions, log: Klog): Task<string> 
     const message = 'Using lenient decoding as strict decoding failed';
     log.info('options.go:450', message, { err: options.strictError });
   }
-  const config = restConfigOf(readerOf(process), options.kubeconfig, userAgent(process));
+  const config = restConfigOf(fileReaderOf(process), options.kubeconfig, userAgent(process));
   if (typeof config === 'string') return config;
   log.info('server_linux.go:53', 'Using iptables proxy', {});
   const client = new RestClient(process, config);

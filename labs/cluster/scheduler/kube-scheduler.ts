@@ -16,7 +16,7 @@ import {
   type Program,
   type Task,
 } from '../kernel/index.ts';
-import { readerOf, releaseImages, runningVersion } from '../machine/index.ts';
+import { fileReaderOf, releaseImages, runningVersion } from '../machine/index.ts';
 import { parseFlags, type SchedulerOptions } from './flags.ts';
 import { Scheduler } from './scheduler.ts';
 
@@ -38,7 +38,7 @@ const BOOT_MAX_US = 700 * MILLISECOND;
 
 /** `/usr/local/bin/kube-scheduler`. It releases its Lease on SIGTERM. */
 export const kubeScheduler: Program = function* (process, argv) {
-  const options = parseFlags(argv, readerOf(process), runningVersion(process));
+  const options = parseFlags(argv, fileReaderOf(process), runningVersion(process));
   if ('problem' in options) {
     yield* process.warn(`Error: ${options.problem}\n`);
     return 1;
@@ -83,7 +83,7 @@ function* run(process: Process, options: SchedulerOptions, log: Klog): Task<numb
   const { bindAddress, kubeconfig, lock, securePort } = options;
   const refusal = yield* setUpDelegation(process, options.delegation, userAgent(process), log);
   if (refusal !== undefined) return fail(refusal);
-  const config = restConfigOf(readerOf(process), kubeconfig, userAgent(process));
+  const config = restConfigOf(fileReaderOf(process), kubeconfig, userAgent(process));
   if (typeof config === 'string') return fail(config);
   log.info('server.go:175', 'Starting Kubernetes Scheduler', { version: runningVersion(process) });
   const golang = { GOGC: '', GOMAXPROCS: '', GOTRACEBACK: '' };

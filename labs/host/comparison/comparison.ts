@@ -31,7 +31,7 @@ import {
   type TrialResult,
   type Layout,
   type Loss,
-  type Request,
+  type TrialRequest,
   type Trial,
 } from '../protocol/comparison.ts';
 import { Session } from '../session.ts';
@@ -140,11 +140,11 @@ function faultsOf(loss: Loss, layout: Layout): Fault[] {
 
 function summarize(
   layout: Layout,
-  samples: Readonly<Record<Request['kind'], readonly Sample[]>>,
+  samples: Readonly<Record<TrialRequest['kind'], readonly Sample[]>>,
   lostUs: number,
 ): Omit<TrialResult, 'scene'> {
   const seconds = (us: number): number => Math.round((us - lostUs) / MILLISECOND) / 1_000;
-  const requestsOf = (kind: Request['kind']): Request[] =>
+  const requestsOf = (kind: TrialRequest['kind']): TrialRequest[] =>
     samples[kind]
       .filter(({ startUs }) => startUs < lostUs + AFTER_S * SECOND)
       .map(({ startUs, endUs, outcome }) => ({
@@ -163,7 +163,7 @@ function summarize(
 }
 
 /** Downtime in seconds. Each failed request counts as one period. */
-function secondsWithout(requests: readonly Request[]): number {
+function secondsWithout(requests: readonly TrialRequest[]): number {
   const lost = requests.filter(({ start, hasWorked }) => start >= 0 && !hasWorked).length;
   return Math.round((lost * PERIOD_US) / (SECOND / 10)) / 10;
 }

@@ -33,7 +33,7 @@ export interface Trial {
 }
 
 /** One client request. Times are in seconds since the failure, and negative before it. */
-export interface Request {
+export interface TrialRequest {
   readonly kind: 'read' | 'write';
   readonly start: number;
   readonly end: number;
@@ -43,7 +43,7 @@ export interface Request {
 /** The client's results in one cluster. */
 export interface TrialResult {
   readonly layout: Layout;
-  readonly requests: readonly Request[];
+  readonly requests: readonly TrialRequest[];
   /** Seconds of downtime for reads and for writes. */
   readonly withoutReads: number;
   readonly withoutWrites: number;

@@ -32,7 +32,7 @@ function escapeUnit(unit: string): string {
   return `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }
 
-export interface Decoded {
+export interface DecodedFrames {
   readonly messages: readonly unknown[];
   /** Text outside any frame, unchanged. */
   readonly diagnostics: string;
@@ -54,7 +54,7 @@ export class FrameDecoder {
     this.#sender = sender;
   }
 
-  push(chunk: string): Decoded {
+  push(chunk: string): DecodedFrames {
     const messages: unknown[] = [];
     let diagnostics = '';
     for (const part of chunk.split(/(?=\x1e)/)) {

@@ -143,7 +143,7 @@ export interface ReplayReport {
 }
 
 /** The solver's progress on a step: see solver.ts. */
-export interface Solving {
+export interface SolverProgress {
   /** Absent if no step is being solved. */
   readonly step?: string;
   /** The cluster has reached the step's starting state. */
@@ -170,7 +170,7 @@ export interface Recording {
   readonly endUs: number;
   readonly skipUs: number;
   readonly passed: readonly string[];
-  readonly solving: Solving;
+  readonly solving: SolverProgress;
   readonly traceHash: string;
   /** The lab has had more than `INPUTS_KEPT` inputs. This describes it just before that. */
   readonly isIncomplete?: true;
@@ -180,7 +180,7 @@ export interface Recording {
 export interface Replay extends Pick<Recording, 'record' | 'endUs'> {
   /** Set for a rewind, so that the replay works out which steps had passed at that point. */
   readonly rechecksSteps?: boolean;
-  readonly solving?: Solving;
+  readonly solving?: SolverProgress;
   /** True if another build made the record, so that timing may differ. See replay.ts. */
   readonly isOfOtherBuild?: boolean;
   /**

@@ -38,7 +38,7 @@ export function instantiate(compiled: WebAssembly.Module, nowMs: () => number): 
       Object.assign(system, {
         [IMPORT.now]: nowMs,
         // QuickJS reads only the UTC offset from these two imports, so report an offset of zero.
-        [IMPORT.localTime]: (_time: bigint, tm: number) => write(memory, tm + 36, 0),
+        [IMPORT.localTime]: (_time: bigint, tm: number) => writeInt32(memory, tm + 36, 0),
         [IMPORT.timeZone]: () => undefined,
         [IMPORT.growHeap](bytes: number) {
           if (growHeap(bytes)) return true;
@@ -64,7 +64,7 @@ export function instantiate(compiled: WebAssembly.Module, nowMs: () => number): 
   };
 }
 
-export function write(memory: WebAssembly.Memory, address: number, value: number): void {
+export function writeInt32(memory: WebAssembly.Memory, address: number, value: number): void {
   new DataView(memory.buffer).setInt32(address, value, true);
 }
 
@@ -92,5 +92,5 @@ export function trackRejections(
   const f = (_context: number, promise: bigint, reason: bigint, isHandled: number): void =>
     track(promise, reason, isHandled !== 0);
   const wrapper = new WebAssembly.Instance(new WebAssembly.Module(TRACKER_MODULE), { a: { f } });
-  write(memory, runtime + TRACKER_OFFSET, table.grow(1, wrapper.exports['f']));
+  writeInt32(memory, runtime + TRACKER_OFFSET, table.grow(1, wrapper.exports['f']));
 }

@@ -1,6 +1,6 @@
 import { QuickJSFFI } from '@jitl/quickjs-singlefile-browser-release-sync/ffi';
 import { LimitReached, type Sandbox, type SandboxHost } from '../../shell/node/sandbox.ts';
-import { instantiate, trackRejections, write, type Instance } from './instance.ts';
+import { instantiate, trackRejections, writeInt32, type Instance } from './instance.ts';
 
 /** Enough for about 700 nested calls, and well within the smallest stack of a browser's worker. */
 const STACK_BYTES = 128 * 1_024;
@@ -121,7 +121,7 @@ export class QuickJsSandbox implements Sandbox {
     const { glue, memory } = this.#instance;
     const api = this.#api;
     const argv = glue._malloc(4 * args.length);
-    args.forEach((value, index) => write(memory, argv + 4 * index, value));
+    args.forEach((value, index) => writeInt32(memory, argv + 4 * index, value));
     const result = api.QTS_Call(this.#context, callee, api.QTS_GetUndefined(), args.length, argv);
     glue._free(argv);
     return result;

@@ -39,7 +39,7 @@ export type RepairAction =
   | { readonly kind: 'type'; readonly terminal: string; readonly line: string };
 
 /** The command that is repeated until the cluster has settled. */
-export const WAIT = 'sleep 10';
+export const WAIT_COMMAND = 'sleep 10';
 
 /**
  * Yields the possible next actions, most urgent first, or none if the starting state is reached.
@@ -61,7 +61,8 @@ export function* findRepairActions(context: RepairContext): Generator<RepairActi
   yield* findServiceActions(toKeep);
   yield* findEncryptionActions(toKeep);
   const isOutage = kept.some(({ kind }) => kind === 'outage') && isMade;
-  if (!isOutage && !isSettled(context)) yield { kind: 'type', terminal: workstation, line: WAIT };
+  if (!isOutage && !isSettled(context))
+    yield { kind: 'type', terminal: workstation, line: WAIT_COMMAND };
   yield* findStartActions({ ...context, starts: isMade ? starts : starts.slice(0, unmade + 1) });
   // Many checks read the snapshot taken when the last command ended. If the cluster has changed
   // since then, run one more command to get a current snapshot.

@@ -5,7 +5,7 @@ import process from 'node:process';
 import { Readable } from 'node:stream';
 
 /** The lab's address and the client's TLS settings. */
-export interface Access {
+export interface LabCredentials {
   readonly server: string;
   readonly ca: Buffer;
   readonly cert: Buffer;
@@ -28,7 +28,7 @@ const STATUSES_WITHOUT_BODY = new Set([204, 205, 304]);
  * Reads the kubeconfig that `--serve` wrote, or returns an error message. Any other kubeconfig is
  * refused, because KUBECONFIG often names a real cluster, where an exercise would do damage.
  */
-export function readAccess(file: string): Access | string {
+export function readAccess(file: string): LabCredentials | string {
   let text: string;
   try {
     text = readFileSync(file, 'utf8');
@@ -45,7 +45,7 @@ export function readAccess(file: string): Access | string {
   );
 }
 
-function parseAccess(text: string): Access | undefined {
+function parseAccess(text: string): LabCredentials | undefined {
   try {
     const config = JSON.parse(text) as Kubeconfig;
     const { context } = config.contexts.find(({ name }) => name === config['current-context'])!;
@@ -67,7 +67,7 @@ function parseAccess(text: string): Access | undefined {
 }
 
 /** Makes `fetch` do the job of `kubectl proxy` for localhost:8001. Other URLs are unaffected. */
-export function useServedLab(access: Access): void {
+export function useServedLab(access: LabCredentials): void {
   const realFetch = globalThis.fetch;
   // If KUBE_API were set, kube.ts would use that address instead of localhost:8001.
   delete process.env['KUBE_API'];
@@ -86,7 +86,10 @@ export function useServedLab(access: Access): void {
   };
 }
 
-async function send({ server, ...tls }: Access, request: Request): Promise<IncomingMessage> {
+async function send(
+  { server, ...tls }: LabCredentials,
+  request: Request,
+): Promise<IncomingMessage> {
   const { pathname, search } = new URL(request.url);
   const { method, signal } = request;
   const body = Buffer.from(await request.arrayBuffer());

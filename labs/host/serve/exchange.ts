@@ -1,7 +1,7 @@
 import type { HttpChunk, HttpRequest, LabRequest } from '../protocol/protocol.ts';
 
 /** A request in flight in the lab. */
-export interface Call {
+export interface PendingLabCall {
   /** Sends data on an upgraded connection, in the format that the lab's own programs use. */
   sendData(data: unknown, isEnd?: boolean): void;
   cancel(): void;
@@ -17,7 +17,7 @@ export class Exchange {
     this.#ask = ask;
   }
 
-  open(request: Omit<HttpRequest, 'id'>, take: (piece: HttpChunk) => void): Call {
+  open(request: Omit<HttpRequest, 'id'>, take: (piece: HttpChunk) => void): PendingLabCall {
     const id = this.#nextId++;
     this.#waiting.set(id, take);
     this.#ask({ type: 'http', id, ...request });

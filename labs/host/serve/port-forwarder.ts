@@ -1,8 +1,8 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { Duplex } from 'node:stream';
-import type { ForwardedPiece } from '../../cluster/net/http/forwarding.ts';
+import type { PortForwardFrame } from '../../cluster/net/http/forwarding.ts';
 import type { Frame } from '../../cluster/net/http/http.ts';
-import type { Call } from './exchange.ts';
+import type { PendingLabCall } from './exchange.ts';
 
 /** One stream of bytes to and from a client: a SPDY stream or a WebSocket channel. */
 export interface ByteStream {
@@ -28,17 +28,17 @@ interface Connection {
  * TLS is supported.
  */
 export class PortForwarder {
-  readonly #call: Call;
+  readonly #call: PendingLabCall;
   readonly #connections = new Map<number, Connection>();
   #count = 0;
 
-  constructor(call: Call) {
+  constructor(call: PendingLabCall) {
     this.#call = call;
   }
 
   /** Handles data from the pod. */
   take(data: unknown): void {
-    const { connection: number, error, isEnd, message } = data as ForwardedPiece;
+    const { connection: number, error, isEnd, message } = data as PortForwardFrame;
     const connection = this.#connections.get(number);
     if (!connection) return;
     if (error !== undefined) connection.errors?.send(error);
@@ -78,7 +78,7 @@ export class PortForwarder {
     this.#listen(connection);
   }
 
-  #sendData(piece: ForwardedPiece): void {
+  #sendData(piece: PortForwardFrame): void {
     this.#call.sendData(piece);
   }
 

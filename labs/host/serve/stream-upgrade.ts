@@ -4,7 +4,7 @@ import { WebSocketServer, type WebSocket } from 'ws';
 import type { ChannelMessage, ChannelName } from '../../cluster/net/http/channels.ts';
 import type { HttpChunk, HttpRequest } from '../protocol/protocol.ts';
 import { ByteDecoder, ByteEncoder } from './binary-text.ts';
-import type { Call, Exchange } from './exchange.ts';
+import type { PendingLabCall, Exchange } from './exchange.ts';
 import { PortForwarder, type ByteStream } from './port-forwarder.ts';
 import { SpdySession, type SpdyStream } from './spdy.ts';
 
@@ -68,7 +68,7 @@ function refuse(socket: Duplex, { headers = {}, status = 502, text = '' }: HttpC
 
 /** Completes the upgrade, and returns the handler for further data from the lab. */
 function begin(
-  call: Call,
+  call: PendingLabCall,
   request: IncomingMessage,
   socket: Duplex,
   head: Buffer,
@@ -105,13 +105,17 @@ function begin(
   return (piece) => take(piece);
 }
 
-function tunnel(call: Call, websocket: WebSocket): (piece: HttpChunk) => void {
+function tunnel(call: PendingLabCall, websocket: WebSocket): (piece: HttpChunk) => void {
   const session = new SpdySession((bytes) => websocket.send(bytes));
   websocket.on('message', (bytes) => session.push(bytes));
   return forward(call, session, () => websocket.close(1000));
 }
 
-function forward(call: Call, session: SpdySession, end: () => void): (piece: HttpChunk) => void {
+function forward(
+  call: PendingLabCall,
+  session: SpdySession,
+  end: () => void,
+): (piece: HttpChunk) => void {
   const forwarder = new PortForwarder(call);
   const errors = new Map<string, SpdyStream>();
   session.onStream = (stream) => {
@@ -135,7 +139,7 @@ function portsOf({ url = '' }: IncomingMessage): number[] {
  * Source: k8s.io/kubelet pkg/cri/streaming/portforward/websocket.go
  */
 function forwardChannels(
-  call: Call,
+  call: PendingLabCall,
   websocket: WebSocket,
   ports: readonly number[],
 ): (piece: HttpChunk) => void {
@@ -172,7 +176,7 @@ function passTo(forwarder: PortForwarder, end: () => void): (piece: HttpChunk) =
   };
 }
 
-function overWebSocket(call: Call, websocket: WebSocket): (piece: HttpChunk) => void {
+function overWebSocket(call: PendingLabCall, websocket: WebSocket): (piece: HttpChunk) => void {
   const input = new Input(call);
   websocket.on('message', (bytes) => {
     const [first = 0, second = 0] = bytes;
@@ -189,7 +193,11 @@ function overWebSocket(call: Call, websocket: WebSocket): (piece: HttpChunk) => 
 }
 
 /** Each channel is a separate SPDY stream, opened by the client. */
-function overSpdy(call: Call, session: SpdySession, end: () => void): (piece: HttpChunk) => void {
+function overSpdy(
+  call: PendingLabCall,
+  session: SpdySession,
+  end: () => void,
+): (piece: HttpChunk) => void {
   const input = new Input(call);
   const open = new Map<ChannelName, SpdyStream>();
   const early = new Map<ChannelName, Buffer[]>();
@@ -221,7 +229,10 @@ function overSpdy(call: Call, session: SpdySession, end: () => void): (piece: Ht
 }
 
 /** Forwards the lab's output to the client, and acknowledges it for flow control. */
-function forwardOutput(call: Call, { close, sendToClient }: Listener): (piece: HttpChunk) => void {
+function forwardOutput(
+  call: PendingLabCall,
+  { close, sendToClient }: Listener,
+): (piece: HttpChunk) => void {
   const stdout = new ByteEncoder();
   let unread = 0;
   return ({ data, end }) => {
@@ -240,10 +251,10 @@ function forwardOutput(call: Call, { close, sendToClient }: Listener): (piece: H
 
 /** Decodes the client's input to text. A character may be split across two messages. */
 class Input {
-  readonly #call: Call;
+  readonly #call: PendingLabCall;
   readonly #decoder = new ByteDecoder();
 
-  constructor(call: Call) {
+  constructor(call: PendingLabCall) {
     this.#call = call;
   }
 

@@ -9,7 +9,7 @@ import {
   type OpenRequest,
 } from '../protocol/protocol.ts';
 import { Reporter } from '../reporter/reporter.ts';
-import { Restore } from './restore.ts';
+import { RestoreProgress } from './restore.ts';
 import { RunningLab } from './running-lab.ts';
 import { Session } from '../session.ts';
 import { StateFeed } from '../reporter/state-feed.ts';
@@ -73,7 +73,7 @@ export class LabServer {
     const observer = this.#parts.observer?.(name);
     const profile = await this.#parts.profile(name);
     this.#reply({ type: 'boot', state: 'building' });
-    const restore = new Restore(asked, this.#clock, this.#reply);
+    const restore = new RestoreProgress(asked, this.#clock, this.#reply);
     const { reply } = restore;
     const request = await restore.migrate(lesson, this.#parts);
     const { seed, passed } = request;

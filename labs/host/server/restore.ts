@@ -11,7 +11,7 @@ const PROGRESS_MS = 200;
  * Reports the reopening of a saved lab as one stretch of progress, although it has up to three
  * parts: a migration on an earlier release, the boot, and the replay.
  */
-export class Restore {
+export class RestoreProgress {
   readonly #request: OpenRequest;
   readonly #clock: HostClock;
   readonly #send: (reply: LabReply) => void;

@@ -1,7 +1,7 @@
 import { MILLISECOND } from '../../cluster/kernel/index.ts';
-import type { Fault, Solving } from '../protocol/protocol.ts';
+import type { Fault, SolverProgress } from '../protocol/protocol.ts';
 import type { Session } from '../session.ts';
-import { findRepairActions, WAIT, type RepairAction } from '../repair/index.ts';
+import { findRepairActions, WAIT_COMMAND, type RepairAction } from '../repair/index.ts';
 import { withRemainingJumps } from '../repair/starts.ts';
 
 /** The polling interval while waiting for a prompt, in virtual time. */
@@ -58,7 +58,7 @@ export class Solver {
     return this.#unsolved;
   }
 
-  get solving(): Solving {
+  get solving(): SolverProgress {
     return {
       lines: [...this.#lines],
       tries: [...this.#tries],
@@ -69,7 +69,7 @@ export class Solver {
   }
 
   /** Continues from the solver state of another host. */
-  resume({ lines, tries, isStarted, step, busy }: Solving): void {
+  resume({ lines, tries, isStarted, step, busy }: SolverProgress): void {
     this.#isStarted = isStarted;
     this.#lines = [...lines];
     this.#tries = new Map(tries);
@@ -166,7 +166,7 @@ export class Solver {
     const lastLine = lines.pop();
     const isDone = this.#session.isDone(step);
     if (lastLine !== undefined && !isDone && this.#count(step) <= RETRIES_MAX)
-      this.#lines = [WAIT, ...lines.filter((line) => this.#hasFailed(line)), lastLine];
+      this.#lines = [WAIT_COMMAND, ...lines.filter((line) => this.#hasFailed(line)), lastLine];
     else {
       this.#unsolved = isDone ? undefined : step;
       this.#step = undefined;
@@ -186,7 +186,7 @@ export class Solver {
     for (const action of findRepairActions(this.#session.repairContextOf(step))) {
       const key = JSON.stringify(action);
       const tries = this.#tries.get(key) ?? 0;
-      const isWait = action.kind === 'type' && action.line === WAIT;
+      const isWait = action.kind === 'type' && action.line === WAIT_COMMAND;
       if (tries >= (isWait ? WAITS : TRIES)) continue;
       return action;
     }

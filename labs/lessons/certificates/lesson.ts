@@ -11,7 +11,14 @@ import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology, withFiles, withKubeadm } from '../../topology/spec.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
 import { readObject } from '../api-objects.ts';
-import { controlPlane, findLoss, hasRun, visitedWorkers, withCause, succeeded } from '../checks.ts';
+import {
+  controlPlane,
+  findLoss,
+  hasRun,
+  visitedWorkers,
+  withManifestHint,
+  succeeded,
+} from '../checks.ts';
 import { fileReader } from '../file-reader.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
@@ -181,7 +188,8 @@ function findOutage(scene: Scene): string | undefined {
   if (loss !== undefined) return loss;
   const pods = controlPlane(scene).flatMap((node) => node.pods);
   const stopped = pods.find(({ state }) => state !== 'running');
-  if (stopped) return withCause(`One \`${stopped.name}\` isn’t running yet.`, scene, stopped.name);
+  if (stopped)
+    return withManifestHint(`One \`${stopped.name}\` isn’t running yet.`, scene, stopped.name);
   if (!pods.some(({ manager }) => manager?.isLeader))
     return 'No controller manager is leading yet.';
   return pods.some(({ scheduler }) => scheduler?.isLeader)

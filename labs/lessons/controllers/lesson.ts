@@ -20,7 +20,7 @@ import {
 } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
-import { asSpecified, deploymentSpec, working } from '../specs.ts';
+import { asSpecified, deploymentSpec, keptIfWorking } from '../specs.ts';
 import { keyExists, off, ensure, manifestMoved } from '../starts.ts';
 import { words } from './steps.ts';
 import { checkYourTurn } from './your-turn.ts';
@@ -32,7 +32,7 @@ const GRACE_US = 50 * 1_000_000;
 
 const spec = deploymentSpec('shop', 'nginx', 3);
 const shop = [
-  working(spec),
+  keptIfWorking(spec),
   keyExists(spec.key, 'kubectl create deployment shop --image=nginx --replicas=3'),
 ];
 

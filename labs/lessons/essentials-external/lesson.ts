@@ -7,11 +7,11 @@ import { externalTopology } from '../../topology/spec.ts';
 import {
   checklists,
   hasShop,
-  reach,
+  stateTask,
   seeKubectlFail,
   whileOff,
   withShop,
-  writeWithout,
+  writeWhileOff,
 } from '../essentials/index.ts';
 import type { Lesson } from '../lesson.ts';
 import { words } from './steps.ts';
@@ -24,9 +24,9 @@ export const lesson: Lesson = {
     external: {
       breaks: /(cp|etcd)-\d$/,
       tasks: [
-        reach(whileOff(2, 'control-plane')),
-        writeWithout(2),
-        reach(whileOff(2, 'etcd')),
+        stateTask(whileOff(2, 'control-plane')),
+        writeWhileOff(2),
+        stateTask(whileOff(2, 'etcd')),
         seeKubectlFail(whileOff(2, 'etcd')),
       ],
     },

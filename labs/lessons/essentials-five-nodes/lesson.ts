@@ -7,10 +7,10 @@ import { stackedTopology } from '../../topology/spec.ts';
 import {
   checklists,
   hasShop,
-  reach,
+  stateTask,
   whileOff,
   withShop,
-  writeWithout,
+  writeWhileOff,
 } from '../essentials/index.ts';
 import type { Lesson } from '../lesson.ts';
 import { words } from './steps.ts';
@@ -22,7 +22,7 @@ export const lesson: Lesson = {
   ...checklists(words, {
     'your-turn': {
       breaks: /cp-\d$/,
-      tasks: [reach(whileOff(2, 'control-plane')), writeWithout(2)],
+      tasks: [stateTask(whileOff(2, 'control-plane')), writeWhileOff(2)],
     },
   }),
   starts: { 'your-turn': [hasShop] },

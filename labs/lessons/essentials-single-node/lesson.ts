@@ -7,7 +7,7 @@ import { stackedTopology } from '../../topology/spec.ts';
 import { countPoweredOff } from '../checks.ts';
 import {
   checklists,
-  reach,
+  stateTask,
   seeKubectlFail,
   when,
   whileOff,
@@ -26,9 +26,9 @@ export const lesson: Lesson = {
     'single-node': {
       breaks: /cp-1$/,
       tasks: [
-        reach(nodeIsOff),
+        stateTask(nodeIsOff),
         seeKubectlFail(nodeIsOff),
-        reach(when((scene) => countPoweredOff(scene) === 0)),
+        stateTask(when((scene) => countPoweredOff(scene) === 0)),
       ],
     },
   }),

@@ -12,7 +12,7 @@ import {
   hasShop,
   hostsWithout,
   KUBECTL_READ,
-  reach,
+  stateTask,
   run,
   seeKubectlFail,
   start,
@@ -21,7 +21,7 @@ import {
   when,
   whileOff,
   withShop,
-  writeWithout,
+  writeWhileOff,
   type Task,
 } from '../essentials/index.ts';
 import type { Lesson } from '../lesson.ts';
@@ -78,9 +78,9 @@ export const lesson: Lesson = {
     stacked: {
       breaks: /cp-\d$/,
       tasks: [
-        reach(whileOff(1, 'control-plane')),
-        writeWithout(1),
-        reach(when((scene) => controlPlane(scene).filter(({ isOn }) => !isOn).length > 1)),
+        stateTask(whileOff(1, 'control-plane')),
+        writeWhileOff(1),
+        stateTask(when((scene) => controlPlane(scene).filter(({ isOn }) => !isOn).length > 1)),
         seeKubectlFail(whileOff(2, 'control-plane')),
       ],
     },

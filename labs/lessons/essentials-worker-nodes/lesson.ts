@@ -15,7 +15,7 @@ import {
   hasShop,
   haveRun,
   isSpread,
-  reach,
+  stateTask,
   run,
   when,
   withShop,
@@ -59,21 +59,21 @@ const lists = checklists(words, {
   'kube-proxy': {
     breaks: /kube-proxy/,
     tasks: [
-      reach(when(hasFrozenProxy)),
+      stateTask(when(hasFrozenProxy)),
       {
         isCommand: (command) =>
           succeeded(command, CURL) &&
           visitedWorkers(command).some(({ isProxyFrozen }) => isProxyFrozen),
         advise: adviseFrozenWorker,
       },
-      reach(when((scene) => !hasFrozenProxy(scene))),
+      stateTask(when((scene) => !hasFrozenProxy(scene))),
     ],
   },
   logs: {
     breaks: /worker-\d\/kubelet/,
     tasks: [
       run(LOGS),
-      reach(when(hasStoppedKubelet)),
+      stateTask(when(hasStoppedKubelet)),
       {
         isCommand: ({ code, line }) => code !== 0 && LOGS.test(line),
         findMissing: ({ scene }) => {
@@ -87,26 +87,26 @@ const lists = checklists(words, {
   'not-ready': {
     breaks: /worker-\d(\/kubelet)?$/,
     tasks: [
-      reach(({ scene }) => {
+      stateTask(({ scene }) => {
         if (!areBothOn(scene)) return 'Start with both workers on, and stop only the kubelet.';
         const silentUs = silenceUs(scene);
         if (silentUs === undefined) return 'First stop the `kubelet` on `worker-1`.';
         return silentUs < NOT_READY_US ? '' : undefined;
       }),
       listNodes(hasStoppedKubelet, 'Do this while the worker is on and its kubelet is stopped.'),
-      reach(when(isOneOff)),
+      stateTask(when(isOneOff)),
       listNodes(isOneOff, 'Do this while one worker is off.'),
     ],
   },
   eviction: {
     breaks: /worker-\d$/,
     tasks: [
-      reach(({ scene }) => {
+      stateTask(({ scene }) => {
         if (!isOneOff(scene)) return 'First power off `worker-1`, and leave `worker-2` on.';
         return isReplaced(scene) ? undefined : '';
       }),
       run(GET_PODS),
-      reach(when(areBothOn)),
+      stateTask(when(areBothOn)),
       run(GET_PODS, when(areBothOn, 'Power the worker on first.')),
     ],
   },
@@ -114,9 +114,9 @@ const lists = checklists(words, {
     breaks: /worker-2$/,
     since: isReplaced,
     tasks: [
-      reach(when(isSpread)),
-      reach(when(isOneOff)),
-      reach(({ scene }) => {
+      stateTask(when(isSpread)),
+      stateTask(when(isOneOff)),
+      stateTask(({ scene }) => {
         if (!isOneOff(scene)) return 'Power `worker-2` off again, and leave `worker-1` on.';
         return outageUs(scene) < NOT_READY_US ? '' : undefined;
       }),

@@ -39,7 +39,7 @@ export function seeKubectlFail(findMissing: Condition): Task {
   };
 }
 
-export function reach(findMissing: Condition): Task {
+export function stateTask(findMissing: Condition): Task {
   return { findMissing };
 }
 
@@ -63,7 +63,7 @@ export function hostsWithout(scene: Scene, component: string): MachineSnapshot[]
 
 /** A task to stop one instance of a static pod. */
 export function stop(component: string): Task {
-  return reach(({ scene }) => {
+  return stateTask(({ scene }) => {
     if (hostsWithout(scene, component).length > 0) return undefined;
     const isStopping = podsNamed(scene, component).some(({ hasManifest }) => !hasManifest);
     return isStopping ? 'It’s shutting down.' : '';
@@ -72,7 +72,7 @@ export function stop(component: string): Task {
 
 /** A task to start a static pod again. It's done once `isWorking` returns true. */
 export function start(component: string, isWorking: (moment: Moment) => boolean): Task {
-  return reach((moment) => {
+  return stateTask((moment) => {
     const pods = controlPlane(moment.scene).flatMap((machine) => machine.pods);
     if (pods.some((pod) => pod.name === component && (!pod.hasManifest || pod.isFrozen))) return '';
     const isUp = hostsWithout(moment.scene, component).length === 0 && isWorking(moment);
@@ -100,7 +100,7 @@ export function whileOff(count: number, role: 'control-plane' | 'etcd'): Conditi
 }
 
 /** A task to write to the API while `count` control-plane nodes are powered off. */
-export function writeWithout(count: number): Task {
+export function writeWhileOff(count: number): Task {
   return {
     ...run(KUBECTL_WRITE, (moment) => {
       const missing = whileOff(count, 'control-plane')(moment);

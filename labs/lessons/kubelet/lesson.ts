@@ -18,7 +18,7 @@ import {
 } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
-import { deploymentSpec, working } from '../specs.ts';
+import { deploymentSpec, keptIfWorking } from '../specs.ts';
 import { answering, ensure, stopped } from '../starts.ts';
 import { words } from './steps.ts';
 import { checkYourTurn } from './your-turn.ts';
@@ -60,7 +60,7 @@ export const lesson: Lesson = {
   },
   needs: anyOrder(words),
   starts: {
-    pods: [working(deploymentSpec('shop', 'nginx', 3)), noUnspreadDeployment],
+    pods: [keptIfWorking(deploymentSpec('shop', 'nginx', 3)), noUnspreadDeployment],
     silent: [answering],
     'given-up': [spread, stopped('worker-1', 'kubelet')],
     returns: [

@@ -7,7 +7,7 @@ import { stackedTopology, withCoreDns } from '../../topology/spec.ts';
 import { CHANGE_REPLICAS, findObject, succeeded } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
-import { asSpecified, deploymentSpec, podSpec, serviceSpec, working } from '../specs.ts';
+import { asSpecified, deploymentSpec, podSpec, serviceSpec, keptIfWorking } from '../specs.ts';
 import { keyExists, ensure } from '../starts.ts';
 import { words } from './steps.ts';
 import { ALIAS_KEY, checkShortName, CLIENT_KEY } from './your-turn.ts';
@@ -17,9 +17,9 @@ const deployment = deploymentSpec('shop', 'nginx', 2);
 const service = serviceSpec('shop', 80);
 const tools = podSpec('tools', 'busybox', { 'spec.containers.0.args': ['sleep', 'infinity'] });
 const shop = [
-  working(deployment),
+  keptIfWorking(deployment),
   asSpecified(service),
-  working(tools),
+  keptIfWorking(tools),
   keyExists(deployment.key, create),
   keyExists(service.key, expose),
   keyExists(tools.key, run),

@@ -8,7 +8,7 @@ import { stackedTopology } from '../../topology/spec.ts';
 import { CHANGE_REPLICAS, succeeded } from '../checks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
-import { asSpecified, deploymentSpec, podSpec, serviceSpec, working } from '../specs.ts';
+import { asSpecified, deploymentSpec, podSpec, serviceSpec, keptIfWorking } from '../specs.ts';
 import { frozen, keyExists, ensure } from '../starts.ts';
 import { readVisits } from './visits.ts';
 import { words } from './steps.ts';
@@ -18,7 +18,7 @@ const [create = '', expose = '', remember = ''] = words.steps[0]!.solution as st
 const deployment = deploymentSpec('shop', 'nginx', 3);
 const service = serviceSpec('shop', 80);
 const shop = [
-  working(deployment),
+  keptIfWorking(deployment),
   asSpecified(service),
   keyExists(deployment.key, create),
   keyExists(service.key, `${expose}; ${remember}`),

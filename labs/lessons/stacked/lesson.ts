@@ -16,7 +16,7 @@ import {
   IN_KUBE_SYSTEM,
   inspectedThenReached,
   staticPods,
-  withCause,
+  withManifestHint,
   succeeded,
 } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
@@ -112,7 +112,7 @@ function checkServer(view: LabView): string | undefined {
   if (inspectedThenReached(view, isLook, isDown)) return undefined;
   const { scene } = view;
   if (countServing(scene, 'etcd') < 3) {
-    return withCause('This step needs all three etcd members running.', scene, 'etcd');
+    return withManifestHint('This step needs all three etcd members running.', scene, 'etcd');
   }
   if (countStopped(scene, 'kube-apiserver') === 0) {
     return 'Stop one API server. Move its manifest, or the kubelet will restart it.';
@@ -129,7 +129,7 @@ function checkMachine(view: LabView): string | undefined {
     !hasStoppedServer(command.scene);
   if (view.commands.some(isLook)) return undefined;
   if (hasStoppedServer(view.scene)) {
-    return withCause('Restart the stopped API server first.', view.scene, 'kube-apiserver');
+    return withManifestHint('Restart the stopped API server first.', view.scene, 'kube-apiserver');
   }
   const now = countPoweredOff(view.scene);
   if (now === 0) return 'Power off one control-plane node.';

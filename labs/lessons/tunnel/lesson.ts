@@ -8,7 +8,7 @@ import { stackedTopology } from '../../topology/spec.ts';
 import { CHANGE_REPLICAS, podsNamed, visitedWorkers, succeeded } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
-import { asSpecified, deploymentSpec, serviceSpec, working } from '../specs.ts';
+import { asSpecified, deploymentSpec, serviceSpec, keptIfWorking } from '../specs.ts';
 import { keyExists } from '../starts.ts';
 import { words } from './steps.ts';
 import { checkFirewall, KUBELET_PORT } from './your-turn.ts';
@@ -33,7 +33,7 @@ export const lesson: Lesson = {
   starts: {
     forward: [deployment, service].map(asSpecified),
     lost: [
-      working(deployment),
+      keptIfWorking(deployment),
       asSpecified(service),
       keyExists(deployment.key, create),
       keyExists(service.key, expose),

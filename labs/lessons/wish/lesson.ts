@@ -19,14 +19,14 @@ import {
 } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
-import { asSpecified, deploymentSpec, working } from '../specs.ts';
+import { asSpecified, deploymentSpec, keptIfWorking } from '../specs.ts';
 import { keyExists, ensure, manifestMoved } from '../starts.ts';
 import { words } from './steps.ts';
 import { checkYourTurn } from './your-turn.ts';
 
 const [create = ''] = words.steps[0]!.solution as string[];
 const spec = deploymentSpec('shop', 'nginx', 3);
-const shop = [working(spec), keyExists(spec.key, `${create}; sleep 10`)];
+const shop = [keptIfWorking(spec), keyExists(spec.key, `${create}; sleep 10`)];
 
 /** Scales back to three replicas if the reader has more, so that the step's scale-up adds a pod. */
 const three = ensure(

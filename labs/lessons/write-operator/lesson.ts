@@ -22,7 +22,7 @@ import {
   withHello,
 } from './websites.ts';
 import { words } from './steps.ts';
-import { checkYourTurn, START } from './your-turn.ts';
+import { checkYourTurn, START_OPERATOR } from './your-turn.ts';
 
 export const lesson: Lesson = {
   words,
@@ -114,7 +114,9 @@ function checkDrill(view: LabView): string | undefined {
   if (!verdict) return 'With your operator running, run `bash drill.sh` and let it finish.';
   const failure = verdict.data?.['failure'];
   if (!failure) return checkCreate(view);
-  const last = view.commands.findLast(({ line }) => START.test(line) || line.includes('drill.sh'));
+  const last = view.commands.findLast(
+    ({ line }) => START_OPERATOR.test(line) || line.includes('drill.sh'),
+  );
   const isRestarted = last !== undefined && !last.line.includes('drill.sh');
   return isRestarted || predatesEdit(view, verdict)
     ? 'You’ve changed or restarted the operator since the last drill. Run `bash drill.sh` again.'

@@ -15,7 +15,7 @@ const VERSIONS_READ = 20;
 const PROMPT_SECONDS = 15;
 const DELETE = /kubectl\b.*\sdelete\b.*\b(svc|services?)\b/;
 const RESTART = '`pkill node; node --watch operator.ts &`';
-export const START = /\bnode\s+(--watch\s+)?\S+\.ts\b/;
+export const START_OPERATOR = /\bnode\s+(--watch\s+)?\S+\.ts\b/;
 
 export function checkYourTurn(view: LabView): string | undefined {
   const site = findHello(view);
@@ -26,7 +26,7 @@ export function checkYourTurn(view: LabView): string | undefined {
     if (made.length > 0) {
       return 'The Service is gone and hasn’t come back. What would tell your operator?';
     }
-    const started = view.commands.findLast(({ line }) => START.test(line));
+    const started = view.commands.findLast(({ line }) => START_OPERATOR.test(line));
     return started?.line.includes('node solutions/')
       ? `There is no Service \`hello\` yet. A solution is running, not your file: run ${RESTART}.`
       : 'There is no Service `hello` yet.';
@@ -43,7 +43,7 @@ export function checkYourTurn(view: LabView): string | undefined {
   }
   // The deletion must come after the operator's last start. A restart reconciles every Website, so
   // it would recreate the Service even if the operator didn't watch Services.
-  const last = view.commands.findLast(({ line }) => DELETE.test(line) || START.test(line));
+  const last = view.commands.findLast(({ line }) => DELETE.test(line) || START_OPERATOR.test(line));
   const isRestored = made.some(({ metadata }) => metadata.uid !== service.metadata.uid);
   const createdS = parseTimestamp(service.metadata.creationTimestamp) ?? 0;
   const isPrompt =

@@ -2,7 +2,7 @@ import type { Connection, Message } from '../../cluster/kernel/index.ts';
 import type { Message as RaftMessage } from '../../cluster/etcd/raft/index.ts';
 import type { Frame } from '../../cluster/net/http/http.ts';
 import { apiEventOf, etcdEventsOf, etcdKeyOf, summarizeRaft } from './summarize-message.ts';
-import { describeDnat, endOf } from './peers.ts';
+import { describeDnat, requestPeerOf } from './peers.ts';
 import type { RequestLog } from './request-log.ts';
 
 /** A request whose response isn't complete yet. */
@@ -74,8 +74,8 @@ export class HttpCalls {
     const note = [detour, lost].filter(Boolean).join('; ');
     const row = this.#log.add(
       {
-        from: endOf(from.process),
-        to: endOf(to.process),
+        from: requestPeerOf(from.process),
+        to: requestPeerOf(to.process),
         protocol: isGrpc ? 'gRPC' : 'HTTP',
         verb: isGrpc ? path.replace(/^.*\//, '') : method,
         path: isGrpc ? etcdKeyOf(data) : path,
@@ -129,8 +129,8 @@ export class HttpCalls {
       if (event.startsWith('BOOKMARK')) continue;
       this.#log.add(
         {
-          from: endOf(from.process),
-          to: endOf(to.process),
+          from: requestPeerOf(from.process),
+          to: requestPeerOf(to.process),
           protocol: api === undefined ? 'gRPC' : 'HTTP',
           verb: 'event',
           path: event,
@@ -143,7 +143,11 @@ export class HttpCalls {
 
   #noteRaft(from: Connection, to: Connection, data: unknown): void {
     const message = data as RaftMessage;
-    const ends = { from: endOf(from.process), to: endOf(to.process), protocol: 'Raft' as const };
+    const ends = {
+      from: requestPeerOf(from.process),
+      to: requestPeerOf(to.process),
+      protocol: 'Raft' as const,
+    };
     if (!message.type.startsWith('MsgHeartbeat')) {
       this.#log.add({ ...ends, verb: message.type, path: summarizeRaft(message) }, message);
       return;

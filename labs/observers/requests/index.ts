@@ -25,7 +25,7 @@ import type {
 import { DNS_QUERY, DNS_RESPONSE } from '../../cluster/net/dns/index.ts';
 import type { DnsQuery, DnsResponse } from '../../cluster/net/dns/index.ts';
 import { HttpCalls, isStreamMessage } from './http-calls.ts';
-import { describeDnat, endOf, ownerOf } from './peers.ts';
+import { describeDnat, requestPeerOf, ownerOf } from './peers.ts';
 import { RequestLog } from './request-log.ts';
 
 const dialErrors: Readonly<Record<DialError, string>> = {
@@ -55,7 +55,7 @@ export class TrafficDecoder implements Omit<Tap, 'dialling'> {
   }
 
   dialled(process: Process, wanted: Destination, result: Connection | DialError): void {
-    const from = endOf(process);
+    const from = requestPeerOf(process);
     const about = { from, protocol: 'TCP', verb: 'connect' } as const;
     const path = `${wanted.address}:${wanted.port}`;
     if (typeof result === 'string') {
@@ -65,7 +65,8 @@ export class TrafficDecoder implements Omit<Tap, 'dialling'> {
     }
     const server = result.peer;
     const note = server && describeDnat(result, server);
-    if (note) this.log.add({ ...about, to: endOf(server.process), path, note, status: 'open' });
+    if (note)
+      this.log.add({ ...about, to: requestPeerOf(server.process), path, note, status: 'open' });
   }
 
   sent(from: Connection, to: Connection, message: Message, arrivesAtUs: number | undefined): void {
@@ -95,8 +96,8 @@ export class TrafficDecoder implements Omit<Tap, 'dialling'> {
     const server = to?.datagramSockets.get(reached.port);
     const row = this.log.add(
       {
-        from: endOf(process),
-        to: server ? endOf(server.process) : ownerOf(process, reached),
+        from: requestPeerOf(process),
+        to: server ? requestPeerOf(server.process) : ownerOf(process, reached),
         protocol: 'DNS',
         verb: question.type,
         path: question.name,
@@ -135,7 +136,7 @@ export class TrafficDecoder implements Omit<Tap, 'dialling'> {
       return;
     }
     const { address, port } = from.remote;
-    const ends = { from: endOf(from.process), to: endOf(to.process) };
+    const ends = { from: requestPeerOf(from.process), to: requestPeerOf(to.process) };
     const row = this.log.add({
       ...{ ...ends, protocol: 'TCP', verb: protocol },
       ...{ path: `${address}:${port}`, pieces: 1 },

@@ -2,7 +2,7 @@ import type { Connection, Destination, Process } from '../../cluster/kernel/inde
 import type { RequestPeer } from './request-shape.ts';
 
 /** Labels a process with its pod's name, or with its program's name on the host network. */
-export function endOf({ argv, env, host, isolation, netns }: Process): RequestPeer {
+export function requestPeerOf({ argv, env, host, isolation, netns }: Process): RequestPeer {
   const machine = host.name;
   const pod = env['HOSTNAME'];
   if (isolation !== undefined && netns !== host.netns && pod !== undefined) {
@@ -23,7 +23,7 @@ export function listenerAt(from: Process, { address, port }: Destination): Proce
 /** Labels a destination with its listening process, or else with the host that has the IP. */
 export function ownerOf(from: Process, to: Destination): RequestPeer {
   const listener = listenerAt(from, to);
-  if (listener !== undefined) return endOf(listener);
+  if (listener !== undefined) return requestPeerOf(listener);
   const owner = from.kernel.network.find(to.address, from.netns);
   return { ...(owner && { machine: owner.host.name }), who: to.address };
 }

@@ -19,7 +19,7 @@ import type {
 } from '../../cluster/kernel/index.ts';
 import { programOf, type ObservedHost } from './hosts.ts';
 import type { RequestState } from './state-shape.ts';
-import type { List } from './stored-objects.ts';
+import type { ObjectLister } from './stored-objects.ts';
 
 const REQUESTS_MAX = 40;
 /** The resolver's default timeout. */
@@ -44,13 +44,13 @@ interface Entry {
 export class RecentRequests implements Tap {
   readonly #kernel: Kernel;
   readonly #hosts: readonly ObservedHost[];
-  readonly #services: List<Service>;
+  readonly #services: ObjectLister<Service>;
   readonly #entries: Entry[] = [];
   /** Keyed by the client's end of the connection. */
   readonly #unanswered = new Map<Connection, Entry>();
   #lastId = 0;
 
-  constructor(kernel: Kernel, hosts: readonly ObservedHost[], services: List<Service>) {
+  constructor(kernel: Kernel, hosts: readonly ObservedHost[], services: ObjectLister<Service>) {
     this.#kernel = kernel;
     this.#hosts = hosts;
     this.#services = services;

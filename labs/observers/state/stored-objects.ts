@@ -5,19 +5,19 @@ import type { EtcdObserver } from './etcd.ts';
 import { hasSameItems, memoize } from './memoize.ts';
 
 /** Lists the objects of a kind in key order. The array keeps its identity until one changes. */
-export type List<T> = () => readonly T[];
+export type ObjectLister<T> = () => readonly T[];
 
 interface StoredObjects {
-  readonly nodes: List<Node>;
-  readonly pods: List<Pod>;
+  readonly nodes: ObjectLister<Node>;
+  readonly pods: ObjectLister<Pod>;
   /** Every object of a kind that can own pods, directly or not. */
-  readonly owners: List<KubeObject>;
+  readonly owners: ObjectLister<KubeObject>;
   /** Other objects that a custom resource may own. Empty while there is no custom resource. */
-  readonly dependents: List<KubeObject>;
-  readonly claims: List<PersistentVolumeClaim>;
-  readonly volumes: List<PersistentVolume>;
-  readonly services: List<Service>;
-  readonly endpointSlices: List<EndpointSlice>;
+  readonly dependents: ObjectLister<KubeObject>;
+  readonly claims: ObjectLister<PersistentVolumeClaim>;
+  readonly volumes: ObjectLister<PersistentVolume>;
+  readonly services: ObjectLister<Service>;
+  readonly endpointSlices: ObjectLister<EndpointSlice>;
 }
 
 const OWNER_KINDS = ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob'];
@@ -46,7 +46,7 @@ export function storedObjects(etcd: EtcdObserver): StoredObjects {
   };
 }
 
-function joined(listsOf: () => readonly List<KubeObject>[]): List<KubeObject> {
+function joined(listsOf: () => readonly ObjectLister<KubeObject>[]): ObjectLister<KubeObject> {
   const join = memoize((...lists: (readonly KubeObject[])[]) => lists.flat());
   return () => join(...listsOf().map((list) => list()));
 }
@@ -55,7 +55,7 @@ function joined(listsOf: () => readonly List<KubeObject>[]): List<KubeObject> {
  * Lists all custom resources. In etcd, the objects of the CRD `websites.example.com` are under
  * `example.com/websites`.
  */
-function customResources(etcd: EtcdObserver): List<KubeObject> {
+function customResources(etcd: EtcdObserver): ObjectLister<KubeObject> {
   const definitions = listOf(etcd, undefined, 'apiextensions.k8s.io/customresourcedefinitions');
   const listsOf = memoize((all: readonly KubeObject[]) =>
     all.map(({ metadata: { name = '' } }) =>
@@ -73,7 +73,7 @@ function listOf<T extends KubeObject>(
   etcd: EtcdObserver,
   kind: string | undefined,
   folder: string,
-): List<T> {
+): ObjectLister<T> {
   const prefix = `/registry/${folder}/`;
   let parsed = new Map<string, { readonly value: string; readonly object: T | undefined }>();
   let values: readonly string[] = [];

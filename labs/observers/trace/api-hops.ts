@@ -16,7 +16,7 @@ import { connectionHops, isOverdue } from './connection-hops.ts';
 import {
   blockedHop,
   clientOf,
-  component,
+  componentPoint,
   makeHop,
   pathOf,
   tracePointOf,
@@ -164,7 +164,7 @@ function failureHops(call: Call, backend: readonly Call[], state: ClusterState):
   );
   if (isStream(call) && pod?.node) {
     const text = `The API server can't open a stream to the kubelet on ${pod.node}.`;
-    return [blockedHop([server, component(pod.node, 'kubelet')], text, requests)];
+    return [blockedHop([server, componentPoint(pod.node, 'kubelet')], text, requests)];
   }
   const text = status ? `The API server fails with ${status}.` : "The API server doesn't respond.";
   return [blockedHop([server], text, requests)];
@@ -179,5 +179,5 @@ function apiOutage(state: ClusterState): TraceHop | undefined {
   if (members === 1) return findOutage(state, 'etcd', consequence);
   const member = state.components.find(({ name, role }) => name === 'etcd' && !role);
   const text = `etcd has no quorum (${available} of ${members}), so ${consequence}.`;
-  return member && blockedHop([component(member.host, 'etcd')], text);
+  return member && blockedHop([componentPoint(member.host, 'etcd')], text);
 }

@@ -9,7 +9,7 @@ import {
   type Call,
 } from './call.ts';
 import { nounOf, writerOf } from './controller-hops.ts';
-import { blockedHop, component, formatCount, pathOf, tracePointOf, programOf } from './hop.ts';
+import { blockedHop, componentPoint, formatCount, pathOf, tracePointOf, programOf } from './hop.ts';
 import { hasStopped, type TracedPod } from './objects.ts';
 import { podFailure } from './pod-failure.ts';
 import type { Recorder } from './recorder.ts';
@@ -77,7 +77,7 @@ export function findOutage(
   if (!shown || instances.some((one) => !problemOf(one, state))) return undefined;
   const subject = host ? `${name} on ${host}` : name;
   return blockedHop(
-    [component(shown.host, name)],
+    [componentPoint(shown.host, name)],
     `${subject} ${problemOf(shown, state)}, so ${consequence}.`,
   );
 }
@@ -112,7 +112,7 @@ function findDenial(
   const [error, host] = [denials.get(name), activeHostOf(state, name)];
   if (!error || !host) return undefined;
   const text = `RBAC denies ${name}'s requests, so ${consequence}.`;
-  return blockedHop([component(host, name)], text, [`403: ${error}`]);
+  return blockedHop([componentPoint(host, name)], text, [`403: ${error}`]);
 }
 
 /** Returns a blocked hop for a step that only the reader's own program can take. */
@@ -162,7 +162,7 @@ function schedulingBlock(
     const host = activeHostOf(state, 'kube-scheduler');
     const hop = (cause: string): TraceHop | undefined =>
       host
-        ? blockedHop([component(host, 'kube-scheduler')], `${cause}, so ${consequence}.`)
+        ? blockedHop([componentPoint(host, 'kube-scheduler')], `${cause}, so ${consequence}.`)
         : undefined;
     const { schedulerName = 'default-scheduler', schedulingGates = [] } = spec ?? {};
     if (schedulingGates.length > 0) return hop('A scheduling gate is set');
@@ -182,7 +182,7 @@ function schedulingBlock(
   );
   const reason = condition?.message?.replace(/\. .*/, '.') ?? '';
   return blockedHop(
-    [component(rejection.route[0].host.name, 'kube-scheduler')],
+    [componentPoint(rejection.route[0].host.name, 'kube-scheduler')],
     `The scheduler can't place ${formatCount(pods.length, 'pod')}. ${reason}`,
     [formatCall(rejection)],
   );

@@ -1,7 +1,7 @@
 import { formatCall, kindOf, splitByObject, type Call } from './call.ts';
 import { formatCount, formatHosts, makeHop, pathOf, programOf } from './hop.ts';
 import { boundNodeOf } from './objects.ts';
-import type { Effect, Stage } from './order.ts';
+import type { TimedHop, Stage } from './order.ts';
 import type { Recorder } from './recorder.ts';
 import { PROVISIONER, storageStepOf } from './storage-hops.ts';
 import type { HopEffect } from './trace-shape.ts';
@@ -28,7 +28,7 @@ const verbs: Readonly<Record<string, string>> = { POST: 'creates', DELETE: 'dele
  * Builds one hop for each kind of write by a controller or the scheduler, merging the writes for
  * all replicas.
  */
-export function controllerHops({ writes }: Recorder): Effect[] {
+export function controllerHops({ writes }: Recorder): TimedHop[] {
   const groups = new Map<string, Call[]>();
   for (const call of writes) {
     const { plural, subresource } = call.resource!;

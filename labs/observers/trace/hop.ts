@@ -16,15 +16,15 @@ export function programOf({ argv: [path = ''] }: Process): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
-export function component(host: string, name: ComponentName | 'kubectl'): TracePoint {
+export function componentPoint(host: string, name: ComponentName | 'kubectl'): TracePoint {
   return { type: 'component', host, name };
 }
 
 export function tracePointOf(process: Process): TracePoint {
   const [host, program] = [process.host.name, programOf(process)];
-  if (COMPONENT.test(program)) return component(host, program as ComponentName);
+  if (COMPONENT.test(program)) return componentPoint(host, program as ComponentName);
   // Clients have no box of their own, except that the workstation is drawn as kubectl.
-  return host === 'workstation' ? component(host, 'kubectl') : { type: 'host', host };
+  return host === 'workstation' ? componentPoint(host, 'kubectl') : { type: 'host', host };
 }
 
 /** The diagram points from a call's client to its server. The reader's program has its own box. */

@@ -1,7 +1,7 @@
 import { formatCall } from './call.ts';
-import { component, formatHosts, makeHop, tracePointOf, withEffect } from './hop.ts';
+import { componentPoint, formatHosts, makeHop, tracePointOf, withEffect } from './hop.ts';
 import { hasStopped, type TracedPod, type WatchEvent } from './objects.ts';
-import type { Effect, Stage } from './order.ts';
+import type { TimedHop, Stage } from './order.ts';
 import { containerFailure } from './pod-failure.ts';
 import type { Recorder } from './recorder.ts';
 import type { TraceHop } from './trace-shape.ts';
@@ -9,7 +9,7 @@ import type { TraceHop } from './trace-shape.ts';
 /**
  * The hops for kubelets, containerd and kube-proxy. A hop for several nodes is drawn on the first.
  */
-export function nodeHops({ objects }: Recorder): Effect[] {
+export function nodeHops({ objects }: Recorder): TimedHop[] {
   const receivedPods = objects.pods.filter(({ event }) => event?.isReceived);
   const added = receivedPods.filter(({ isDeleted }) => !isDeleted);
   const deleted = receivedPods.filter(({ isDeleted }) => isDeleted);
@@ -19,7 +19,7 @@ export function nodeHops({ objects }: Recorder): Effect[] {
     events,
     `A watch event makes kube-proxy on ${proxies} update its iptables rules.`,
   );
-  const effects = (stage: Stage, hops: TraceHop[], firstUs = 0): Effect[] =>
+  const effects = (stage: Stage, hops: TraceHop[], firstUs = 0): TimedHop[] =>
     hops.map((hop) => ({ stage, firstUs, hop }));
   return [
     ...effects('stop', stopHops(deleted), deleted[0]?.changedUs),
@@ -81,7 +81,7 @@ function runtimeHop(pods: readonly TracedPod[], method: string, verb: string): T
   const [first] = pods;
   if (!first) return [];
   const { isDeleted, name, namespace, node } = first;
-  const path = [component(node!, 'kubelet'), component(node!, 'containerd')];
+  const path = [componentPoint(node!, 'kubelet'), componentPoint(node!, 'containerd')];
   if (!isDeleted) path.push({ type: 'pod', namespace, name });
   const lines = pods.flatMap((pod) =>
     [...pod.containers.keys()].map((container) => `CRI ${method} ${pod.name}/${container}`),

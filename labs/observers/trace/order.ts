@@ -11,7 +11,7 @@ const chains = {
 export type Stage = (typeof chains)[keyof typeof chains][number] | 'other';
 
 /** A merged hop, with the times of its first and last messages. */
-export interface Effect {
+export interface TimedHop {
   readonly stage: Stage;
   readonly firstUs: number;
   readonly lastUs?: number;
@@ -22,11 +22,11 @@ export interface Effect {
  * Sorts hops so that causes come before their effects. Sorting by time isn't enough, because each
  * hop merges messages for several pods, and so the hops overlap in time.
  */
-export function inCausalOrder(effects: readonly Effect[]): TraceHop[] {
+export function inCausalOrder(effects: readonly TimedHop[]): TraceHop[] {
   const byTime = effects.toSorted((a, b) => a.firstUs - b.firstUs);
-  const inStages = (stages: readonly Stage[]): Effect[] =>
+  const inStages = (stages: readonly Stage[]): TimedHop[] =>
     stages.flatMap((wanted) => byTime.filter(({ stage }) => stage === wanted));
-  const startOf = (chain: readonly Effect[]): number =>
+  const startOf = (chain: readonly TimedHop[]): number =>
     Math.min(Number.MAX_VALUE, ...chain.map(({ firstUs }) => firstUs));
   // Pods stop and start in parallel, but the trace is easier to read if the two aren't interleaved.
   const podChains = [chains.stop, chains.start]

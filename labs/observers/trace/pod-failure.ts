@@ -1,6 +1,6 @@
 import { SECOND } from '../../cluster/kernel/index.ts';
 import { formatCall } from './call.ts';
-import { blockedHop, component } from './hop.ts';
+import { blockedHop, componentPoint } from './hop.ts';
 import type { TracedPod } from './objects.ts';
 import type { TraceHop } from './trace-shape.ts';
 
@@ -22,8 +22,8 @@ export function podFailure(pod: TracedPod): TraceHop | undefined {
   const { containers, node, report, warning } = pod;
   const status = report?.object?.status;
   if (!node || status?.phase === 'Succeeded') return undefined;
-  const kubelet = component(node, 'kubelet');
-  const path = [kubelet, component(node, 'containerd')];
+  const kubelet = componentPoint(node, 'kubelet');
+  const path = [kubelet, componentPoint(node, 'containerd')];
   const reports = report ? [formatCall(report)] : [];
   const failure = containerFailure(pod);
   if (failure) return blockedHop(path, failure, reports);

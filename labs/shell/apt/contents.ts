@@ -22,7 +22,7 @@ interface Contents {
   readonly files: Readonly<Record<string, string>>;
 }
 
-export const contents: Readonly<Record<PackageName, Contents>> = {
+export const packageContents: Readonly<Record<PackageName, Contents>> = {
   kubeadm: {
     description: 'Command-line utility for administering a Kubernetes cluster',
     downloadSize: 12_400_000,
@@ -65,7 +65,7 @@ export function* unpack(
   name: PackageName,
   version: string,
 ): Task<FileError | undefined> {
-  for (const [path, text] of Object.entries(contents[name].files)) {
+  for (const [path, text] of Object.entries(packageContents[name].files)) {
     if (isConfiguration(path) && machine.files.isFile(path)) continue;
     const error = yield* writeDurably(machine, path, text);
     if (error) return error;
@@ -86,7 +86,7 @@ export function* startKubelet({ files, systemd }: Machine): Task<void> {
 export function erase({ files, systemd }: Machine, name: PackageName, isPurged: boolean): void {
   if (name === 'kubelet') systemd.request('stop', 'kubelet.service');
   files.remove(`/usr/bin/${name}`);
-  for (const path of Object.keys(contents[name].files)) {
+  for (const path of Object.keys(packageContents[name].files)) {
     if (isPurged || !isConfiguration(path)) files.remove(path);
   }
 }

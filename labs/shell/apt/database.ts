@@ -10,7 +10,7 @@ import {
 } from '../../cluster/machine/index.ts';
 
 export const STATUS_PATH = '/var/lib/dpkg/status';
-export const LISTS = '/var/lib/apt/lists';
+export const APT_LISTS_DIR = '/var/lib/apt/lists';
 const SOURCES = '/etc/apt/sources.list';
 
 /** One repository entry in sources.list or sources.list.d. */
@@ -52,7 +52,7 @@ export function mirrorOf(version: string): string {
 }
 
 export function indexPath(release: string): string {
-  return `${LISTS}/pkgs.k8s.io_core:_stable:_v1.${minorOf(release)}_deb_Packages`;
+  return `${APT_LISTS_DIR}/pkgs.k8s.io_core:_stable:_v1.${minorOf(release)}_deb_Packages`;
 }
 
 /** Parses the sources files. Returns apt's error message if a line is invalid. */

@@ -1,6 +1,6 @@
 import type { Program } from '../../cluster/kernel/index.ts';
 import { machineOf } from '../../cluster/machine/index.ts';
-import { contents } from './contents.ts';
+import { packageContents } from './contents.ts';
 import { readPackages, type Package } from './database.ts';
 import { select } from './front-end.ts';
 
@@ -34,11 +34,11 @@ export const dpkg: Program = function* (process, argv) {
 };
 
 function formatList(packages: readonly Package[]): string {
-  const width = Math.max(...packages.map(({ name }) => contents[name].description.length));
+  const width = Math.max(...packages.map(({ name }) => packageContents[name].description.length));
   const rule = [14, 12, 12, width].map((length) => '='.repeat(length)).join('-');
   const rows = packages.map(({ installed = '', isHeld, name }) => {
     const columns = [name.padEnd(14), installed.padEnd(12), 'amd64'.padEnd(12)];
-    return `${isHeld ? 'hi' : 'ii'}  ${columns.join(' ')} ${contents[name].description}\n`;
+    return `${isHeld ? 'hi' : 'ii'}  ${columns.join(' ')} ${packageContents[name].description}\n`;
   });
   return `${HEADER}+++-${rule}\n${rows.join('')}`;
 }

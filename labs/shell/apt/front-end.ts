@@ -19,7 +19,7 @@ export interface Invocation {
 
 export type Verb = (invocation: Invocation) => Task<number>;
 
-export const ONLY_KUBERNETES = "This lab's apt manages only kubeadm, kubectl and kubelet.";
+export const ONLY_KUBERNETES_HINT = "This lab's apt manages only kubeadm, kubectl and kubelet.";
 
 const FLAGS = `allow-change-held-packages allow-downgrades assume-no assume-yes dry-run installed
   no-install-recommends only-upgrade purge reinstall upgradable upgradeable`;
@@ -52,7 +52,7 @@ export function makeFrontEnd(
     const [verb, ...operands] = parsed.operands;
     if (verb === undefined || has('help', 'version')) {
       const commands = `Commands in this lab: ${Object.keys(verbs).join(', ')}`;
-      const usage = `Usage: ${program} [options] command\n\n${commands}\n${ONLY_KUBERNETES}\n`;
+      const usage = `Usage: ${program} [options] command\n\n${commands}\n${ONLY_KUBERNETES_HINT}\n`;
       yield* process.print(VERSION + (has('version') ? '' : usage));
       return has('help', 'version') ? 0 : 1;
     }

@@ -5,7 +5,7 @@ import { candidateOf, isUpgradable, versionsOf, type Package } from './database.
 import {
   fail,
   matches,
-  ONLY_KUBERNETES,
+  ONLY_KUBERNETES_HINT,
   progress,
   readState,
   select,
@@ -97,6 +97,6 @@ function* refuse(
   const missing = unknown.map((name) => `Unable to locate package ${name}`);
   const code = yield* fail(process, ...errors, ...missing);
   const isOther = (name: string): boolean => !KUBERNETES_PACKAGES.some((own) => own === name);
-  if (unknown.some(isOther)) yield* process.warn(`N: ${ONLY_KUBERNETES}\n`);
+  if (unknown.some(isOther)) yield* process.warn(`N: ${ONLY_KUBERNETES_HINT}\n`);
   return code;
 }

@@ -7,7 +7,7 @@ import {
   versionsOf,
   type Package,
 } from './database.ts';
-import { ONLY_KUBERNETES, progress, select, type Invocation } from './front-end.ts';
+import { ONLY_KUBERNETES_HINT, progress, select, type Invocation } from './front-end.ts';
 
 /** Prints each package named on the command line. An unknown name gives a notice, not an error. */
 function* describeEach(
@@ -20,7 +20,7 @@ function* describeEach(
     if (found.length > 0) continue;
     const isOther = !packages.some((one) => one.name === name);
     yield* process.warn(`N: Unable to locate package ${name}\n`);
-    if (isOther) yield* process.warn(`N: ${ONLY_KUBERNETES}\n`);
+    if (isOther) yield* process.warn(`N: ${ONLY_KUBERNETES_HINT}\n`);
   }
   return 0;
 }

@@ -1,7 +1,7 @@
 import { MILLISECOND, sleep, type Task } from '../../cluster/kernel/index.ts';
 import { fileErrorTexts, minorOf, type FileError } from '../../cluster/machine/index.ts';
 import { LineReader } from '../line-reader.ts';
-import { contents, erase, startKubelet, unpack } from './contents.ts';
+import { packageContents, erase, startKubelet, unpack } from './contents.ts';
 import { isUpgradable, mirrorOf, writeStatus, type Package } from './database.ts';
 import { fail, type Invocation } from './front-end.ts';
 
@@ -122,14 +122,17 @@ function formatSize(bytes: number): string {
 }
 
 function downloadSize(changes: readonly Change[]): number {
-  return changes.reduce((sum, { of, to }) => sum + (to ? contents[of.name].downloadSize : 0), 0);
+  return changes.reduce(
+    (sum, { of, to }) => sum + (to ? packageContents[of.name].downloadSize : 0),
+    0,
+  );
 }
 
 function formatSizes(changes: readonly Change[]): string {
   const size = downloadSize(changes);
   const growth = changes.reduce(
     (sum, { of, from, to }) =>
-      sum + contents[of.name].installedSize * ((to ? 1 : 0) - (from ? 1 : 0)),
+      sum + packageContents[of.name].installedSize * ((to ? 1 : 0) - (from ? 1 : 0)),
     0,
   );
   const effect = growth < 0 ? 'disk space will be freed' : 'of additional disk space will be used';
@@ -148,7 +151,7 @@ function* confirm({ has, process }: Invocation): Task<boolean> {
 function* download({ print }: Invocation, changes: readonly Change[]): Task<void> {
   const fetched = changes.filter(({ to }) => to);
   for (const [at, { of, to = '' }] of fetched.entries()) {
-    const size = formatSize(contents[of.name].downloadSize);
+    const size = formatSize(packageContents[of.name].downloadSize);
     yield* print(`Get:${at + 1} ${mirrorOf(to)}  ${of.name} ${to} [${size}]\n`);
     yield* sleep(STEP_US);
   }

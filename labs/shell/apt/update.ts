@@ -9,7 +9,7 @@ import {
   debianVersion,
   indexPath,
   isUpgradable,
-  LISTS,
+  APT_LISTS_DIR,
   mirrorOf,
   readPackages,
   writeDurably,
@@ -53,8 +53,8 @@ export function* update(invocation: Invocation): Task<number> {
       fetched += 1227 + 2708;
     }
   }
-  for (const name of machine.files.list(LISTS) ?? []) {
-    const path = `${LISTS}/${name}`;
+  for (const name of machine.files.list(APT_LISTS_DIR) ?? []) {
+    const path = `${APT_LISTS_DIR}/${name}`;
     const isListed = sources.some(({ release }) => release && indexPath(release) === path);
     if (!isListed) machine.files.remove(path);
   }

@@ -1,5 +1,5 @@
 import { charge, COST, limitCount, type Task } from '../../cluster/kernel/index.ts';
-import { evaluate, locate, patternText, type AwkRun } from './evaluate.ts';
+import { evaluate, resolveLValue, patternText, type AwkRun } from './evaluate.ts';
 import { missingFunction, missingFunctions, simpleFunctions, substitute } from './functions.ts';
 import { splitFields } from './record.ts';
 import { AwkError } from './token.ts';
@@ -86,7 +86,7 @@ function* callSubstitute(run: AwkRun, given: readonly Expression[], name: string
   const isPlace = to.kind === 'variable' || to.kind === 'field' || to.kind === 'element';
   if (!isPlace)
     throw new AwkError(`run time error: the third argument of ${name} is not a variable`);
-  const place = yield* locate(run, to);
+  const place = yield* resolveLValue(run, to);
   const changed = substitute(variables.asText(place.get()), source, text, name === 'gsub');
   if (changed.count > 0) place.set(changed.text);
   return changed.count;

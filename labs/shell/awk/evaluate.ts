@@ -47,11 +47,11 @@ export function* evaluate(run: AwkRun, of: Expression): Task<Value> {
     case 'variable':
     case 'field':
     case 'element':
-      return (yield* locate(run, of)).get();
+      return (yield* resolveLValue(run, of)).get();
     case 'assign':
       return yield* assign(run, of);
     case 'step': {
-      const place = yield* locate(run, of.to);
+      const place = yield* resolveLValue(run, of.to);
       const before = toNumber(place.get());
       place.set(before + of.by);
       return of.isPrefix ? before + of.by : before;
@@ -91,7 +91,7 @@ export function* patternText(run: AwkRun, of: Expression): Task<string> {
 }
 
 /** Resolves an lvalue once, so `a[i++] += 1` increments `i` only once. */
-export function* locate(
+export function* resolveLValue(
   run: AwkRun,
   place: LValue,
 ): Task<{ get(): Value; set(value: Value): void }> {
@@ -119,7 +119,7 @@ export function* locate(
 
 function* assign(run: AwkRun, of: Extract<Expression, { kind: 'assign' }>): Task<Value> {
   const value = yield* evaluate(run, of.value);
-  const place = yield* locate(run, of.to);
+  const place = yield* resolveLValue(run, of.to);
   const result = of.op === '' ? value : calculate(of.op, toNumber(place.get()), toNumber(value));
   place.set(result);
   return result;
@@ -198,7 +198,7 @@ function* getline(run: AwkRun, of: Extract<Expression, { kind: 'getline' }>): Ta
     }
   }
   if (text === undefined) return 0;
-  if (of.to) (yield* locate(run, of.to)).set(parseInputValue(text));
+  if (of.to) (yield* resolveLValue(run, of.to)).set(parseInputValue(text));
   else variables.record.text = text;
   return 1;
 }

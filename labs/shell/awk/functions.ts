@@ -6,14 +6,14 @@ import { AwkError } from './token.ts';
 import { toNumber, type Value } from './value.ts';
 
 /** The interpreter services available to built-in functions. */
-export interface Caller {
+export interface BuiltinContext {
   readonly asText: (value: Value) => string;
   readonly random: () => number;
   readonly wallUs: number;
   set(name: string, value: Value): void;
 }
 
-type AwkBuiltin = (given: readonly Value[], caller: Caller) => Value;
+type AwkBuiltin = (given: readonly Value[], caller: BuiltinContext) => Value;
 
 /** Built-in functions that take only evaluated arguments. The others are in calls.ts. */
 export const simpleFunctions: Readonly<Record<string, AwkBuiltin>> = {

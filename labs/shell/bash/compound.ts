@@ -54,7 +54,7 @@ export function* runNumericFor(shell: Shell, node: ArithmeticFor): Task<number> 
   return status;
 }
 
-export function* runLoop(shell: Shell, node: While): Task<number> {
+export function* runWhileLoop(shell: Shell, node: While): Task<number> {
   const isWanted = node.kind === 'while';
   let status = 0;
   const { process } = shell;

@@ -2,7 +2,7 @@ import type { CompoundList, Redirected, Script, Statement } from 'unbash';
 import type { Task } from '../../cluster/kernel/index.ts';
 import { evaluate } from './arithmetic.ts';
 import { runCommand } from './command.ts';
-import { runCase, runFor, runIf, runLoop, runNumericFor } from './compound.ts';
+import { runCase, runFor, runIf, runWhileLoop, runNumericFor } from './compound.ts';
 import { evaluateConditional } from './conditional.ts';
 import { startBackground, runPipeline } from './pipeline.ts';
 import { closeSubstitutions } from './process-substitution.ts';
@@ -78,7 +78,7 @@ function* dispatch(shell: Shell, node: CommandNode): Task<number> {
     case 'ArithmeticFor':
       return yield* runNumericFor(shell, node);
     case 'While':
-      return yield* runLoop(shell, node);
+      return yield* runWhileLoop(shell, node);
     case 'Case':
       return yield* runCase(shell, node);
     case 'BraceGroup':

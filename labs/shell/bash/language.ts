@@ -8,7 +8,7 @@ import { completeLine } from './complete.ts';
 import { runScript } from './execute.ts';
 import { formatSyntaxError, runText } from './run-text.ts';
 import type { Shell } from './shell.ts';
-import { parseScript, type Parsed } from './syntax.ts';
+import { parseScript, type ParseOutcome } from './syntax.ts';
 
 /**
  * The parser and interpreter: all of bash except startup and prompting. It's injected so that the
@@ -16,7 +16,7 @@ import { parseScript, type Parsed } from './syntax.ts';
  */
 export interface Language {
   readonly builtins: ReadonlyMap<string, Builtin>;
-  parseScript(text: string): Parsed;
+  parseScript(text: string): ParseOutcome;
   formatSyntaxError: typeof formatSyntaxError;
   runScript: typeof runScript;
   runText(shell: Shell, text: string, from: string): Task<number>;

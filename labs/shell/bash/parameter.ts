@@ -6,7 +6,7 @@ import { addWord, expandPattern, expandText } from './expand.ts';
 import type { Fields } from './fields.ts';
 import { matchesPattern, removeMatch, replaceMatch } from './pattern-match.ts';
 import { quoteWord } from './quote.ts';
-import { addAll, addPositional, parameterValue, readParameter } from './special.ts';
+import { addValueList, addPositional, parameterValue, readParameter } from './special.ts';
 import type { Shell } from './shell.ts';
 import { unwind } from './unwind.ts';
 
@@ -49,7 +49,13 @@ export function* addParameter(
     // In `${@:n}`, offset 0 is $0. Other operations on `$@` don't include $0.
     const values =
       operation.type === 'Slice' ? [shell.name, ...shell.positional] : shell.positional;
-    return addAll(shell, fields, yield* transformAll(shell, values, operation), name, isQuoted);
+    return addValueList(
+      shell,
+      fields,
+      yield* transformAll(shell, values, operation),
+      name,
+      isQuoted,
+    );
   }
   add(yield* transform(shell, yield* valueOf(shell, part, name), operation));
 }
@@ -69,7 +75,7 @@ function* addElements(
   const { variables } = shell;
   const keys = variables.keys(name);
   const add = (values: readonly string[]): void =>
-    addAll(shell, fields, values, index!.text as '@' | '*', isQuoted);
+    addValueList(shell, fields, values, index!.text as '@' | '*', isQuoted);
   if (prefix === '#') return fields.addQuoted(String(keys.length));
   if (prefix === '!') return add(keys);
   const values = keys.map((key) => variables.elements(name)!.get(key)!);

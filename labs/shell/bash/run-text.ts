@@ -1,7 +1,7 @@
 import type { Task } from '../../cluster/kernel/index.ts';
 import { runScript } from './execute.ts';
 import type { Shell } from './shell.ts';
-import { parseScript, type Parsed } from './syntax.ts';
+import { parseScript, type ParseOutcome } from './syntax.ts';
 
 /**
  * Parses and runs shell source. A syntax error prints a message and returns 2.
@@ -17,7 +17,7 @@ export function* runText(shell: Shell, text: string, from: string): Task<number>
 export function formatSyntaxError(
   shell: Shell,
   text: string,
-  parsed: Exclude<Parsed, { kind: 'script' }>,
+  parsed: Exclude<ParseOutcome, { kind: 'script' }>,
   from: string,
 ): string {
   if (parsed.kind === 'limit') return `${shell.name}: ${parsed.message}\n`;

@@ -45,11 +45,11 @@ export function addPositional(
   name: '@' | '*',
   isQuoted: boolean,
 ): void {
-  addAll(shell, fields, shell.positional, name, isQuoted);
+  addValueList(shell, fields, shell.positional, name, isQuoted);
 }
 
 /** Adds each value as a separate field, except that a quoted `*` joins them into one. */
-export function addAll(
+export function addValueList(
   shell: Shell,
   fields: Fields,
   values: readonly string[],

@@ -3,7 +3,7 @@ import { parse, type ParseError, type Script, type Statement, type Word } from '
 
 export type CommandNode = Statement['command'];
 
-export type Parsed =
+export type ParseOutcome =
   | { readonly kind: 'script'; readonly script: Script }
   /** More input is needed, so an interactive shell prompts with `> `. */
   | { readonly kind: 'incomplete'; readonly messages: readonly string[]; readonly position: number }
@@ -11,7 +11,7 @@ export type Parsed =
   | { readonly kind: 'error'; readonly token: string; readonly position: number };
 
 /** Parses one or more complete lines of shell source. */
-export function parseScript(text: string): Parsed {
+export function parseScript(text: string): ParseOutcome {
   try {
     charge(10 + text.length);
     return parseWhole(text);
@@ -22,7 +22,7 @@ export function parseScript(text: string): Parsed {
   }
 }
 
-function parseWhole(text: string): Parsed {
+function parseWhole(text: string): ParseOutcome {
   if (/(^|[^\\])(\\\\)*\\$/.test(text)) {
     return {
       kind: 'incomplete',

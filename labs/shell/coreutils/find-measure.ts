@@ -3,7 +3,7 @@ import { processEnvironmentOf } from '../../cluster/machine/process-environment.
 import { resolvePath } from '../../cluster/machine/path.ts';
 
 /** Tests a file's age or size. */
-export type Measure = (process: Process, path: string) => boolean;
+export type AgeOrSizeTest = (process: Process, path: string) => boolean;
 
 const DAY_US = 24 * 60 * MINUTE;
 const units: Readonly<Record<string, number>> = {
@@ -17,7 +17,7 @@ export const measures = ['-mtime', '-mmin', '-size', '-newer'] as const;
  * exactly. Ages are rounded down to whole days or minutes; sizes are rounded up to whole units.
  * @returns The test, or GNU's error message.
  */
-export function readMeasure(word: string, value: string): Measure | string {
+export function readMeasure(word: string, value: string): AgeOrSizeTest | string {
   if (word === '-newer') return isNewer(value);
   const [, sign = '', digits = '', unit = ''] = /^([+-]?)(\d+)([bcwkMG]?)$/.exec(value) ?? [];
   const isSize = word === '-size';
@@ -38,7 +38,7 @@ export function readMeasure(word: string, value: string): Measure | string {
   };
 }
 
-function isNewer(name: string): Measure {
+function isNewer(name: string): AgeOrSizeTest {
   return (process, path) => {
     const { files } = processEnvironmentOf(process);
     const other = files.stat(resolvePath(process.cwd, name));

@@ -11,7 +11,7 @@ export interface ScanOptions {
 }
 
 /** Scans one input of grep, printing the selected lines and their context. */
-export class Scan {
+export class GrepScanner {
   /** How many lines were selected. */
   count = 0;
   readonly #tool: Tool;

@@ -2,7 +2,7 @@ import { LimitError, type Stream, type Task } from '../../cluster/kernel/index.t
 import { matchesPattern } from '../bash/pattern-match.ts';
 import { compileRegex, loadRegexEngine, type Regex } from '../regex/index.ts';
 import { eachLine, openInput } from './input.ts';
-import { Scan } from './grep-scan.ts';
+import { GrepScanner } from './grep-scan.ts';
 import { makeTool, type Tool } from './tool.ts';
 
 const spec = {
@@ -166,7 +166,7 @@ class Search {
   }
 
   *#scan(name: string, stream: Stream): Task<void> {
-    const scan = new Scan(this.#tool, this.#expression, {
+    const scan = new GrepScanner(this.#tool, this.#expression, {
       name: this.#hasNames ? name : undefined,
       before: this.#before,
       after: this.#after,

@@ -33,7 +33,7 @@ export function readUrl(url: string): ParsedUrl | CurlFailure {
   return { isTls, host, port: Number(port ?? (isTls ? 443 : 80)), path: whole };
 }
 
-export interface Connected {
+export interface CurlConnection {
   readonly link: HttpLink;
   readonly address: string;
   /** The server's certificate. */
@@ -48,7 +48,7 @@ export function* connect(
   options: CurlOptions,
   { host, isTls, port }: ParsedUrl,
   address: string,
-): Task<Connected | CurlFailure> {
+): Task<CurlConnection | CurlFailure> {
   const startUs = process.nowUs;
   const limitUs = options.limitUs('connect-timeout');
   const failed = (error: Parameters<typeof connectFailure>[0]): CurlFailure =>

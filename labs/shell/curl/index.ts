@@ -15,7 +15,7 @@ import { Stream, type Process, type Program, type Task } from '../../cluster/ker
 import { openFile } from '../open.ts';
 import { readOptions, type CurlOptions } from './options.ts';
 import { formatMeter, formatWriteOut } from './report.ts';
-import { transfer, type Outcome, type Write } from './transfer.ts';
+import { transfer, type CurlOutcome, type WriteOutput } from './transfer.ts';
 
 const TRY = "curl: try 'curl --help' or 'curl --manual' for more information\n";
 const VERSION =
@@ -68,13 +68,17 @@ function* fetchOne(
   return outcome.failure?.code ?? 0;
 }
 
-function* printFailure(process: Process, options: CurlOptions, { failure }: Outcome): Task<void> {
+function* printFailure(
+  process: Process,
+  options: CurlOptions,
+  { failure }: CurlOutcome,
+): Task<void> {
   const isQuiet = options.has('silent') && !options.has('show-error');
   if (failure && !isQuiet) yield* process.warn(`curl: (${failure.code}) ${failure.text}\n`);
 }
 
 /** Writes to stdout, or to the `-o` file, which is created on the first write. */
-function makeWriter(process: Process, target: string | undefined): Write {
+function makeWriter(process: Process, target: string | undefined): WriteOutput {
   if (target === undefined || target === '-') return (text) => process.writeTo(1, text);
   let stream: Stream | undefined;
   return function* (text) {

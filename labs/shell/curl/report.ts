@@ -1,7 +1,7 @@
-import type { Outcome } from './transfer.ts';
+import type { CurlOutcome } from './transfer.ts';
 
 /** Expands the variables in a `-w` format, such as `%{http_code}` and `%{time_total}`. */
-export function formatWriteOut(format: string, outcome: Outcome): string {
+export function formatWriteOut(format: string, outcome: CurlOutcome): string {
   const values = valuesOf(outcome);
   const marks: Record<string, string> = { n: '\n', t: '\t', r: '\r' };
   return format
@@ -10,7 +10,7 @@ export function formatWriteOut(format: string, outcome: Outcome): string {
     .replaceAll('%%', '%');
 }
 
-function valuesOf(outcome: Outcome): Record<string, string> {
+function valuesOf(outcome: CurlOutcome): Record<string, string> {
   const { address, endUs, failure, headers, received, startUs, status, url } = outcome;
   const seconds = (endUs - startUs) / 1_000_000;
   const code = String(status).padStart(3, '0');
@@ -37,7 +37,7 @@ const NOTHING = `  0     0    0     0    0     0      0      0 ${TIMES}`;
  * The progress meter's final state. Unlike real curl's, it isn't updated during the transfer, and
  * its speeds are always 0.
  */
-export function formatMeter({ failure, received }: Outcome): string {
+export function formatMeter({ failure, received }: CurlOutcome): string {
   const size = String(received);
   const isEmpty = failure !== undefined || received === 0;
   const counts = `100${size.padStart(6)}  100${size.padStart(6)}    0     0      0      0`;

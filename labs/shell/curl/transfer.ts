@@ -2,14 +2,14 @@ import { lookUpHost } from '../../cluster/net/dns/index.ts';
 import type { ResponseHead } from '../../cluster/net/http/http.ts';
 import { isStreamEnd } from '../../cluster/net/http/http.ts';
 import { after, never, select, type Process, type Task } from '../../cluster/kernel/index.ts';
-import { connect, readUrl, type Connected, type ParsedUrl } from './connect.ts';
+import { connect, readUrl, type CurlConnection, type ParsedUrl } from './connect.ts';
 import { connectFailure, isCurlFailure, timeoutFailure, type CurlFailure } from './failure.ts';
 import type { CurlOptions } from './options.ts';
 import { formatHead, makeRequest, statusLine, type CurlRequest } from './request.ts';
 import { describePeer, describeRequest, describeResponse } from './verbose.ts';
 
 /** The result of a transfer, for `-w` and the progress meter. */
-export interface Outcome {
+export interface CurlOutcome {
   readonly url: string;
   readonly status: number;
   readonly headers: ResponseHead['headers'];
@@ -22,15 +22,15 @@ export interface Outcome {
 }
 
 /** Writes response output. Returns false if the write failed. */
-export type Write = (text: string) => Task<boolean>;
+export type WriteOutput = (text: string) => Task<boolean>;
 
 /** Fetches one URL, within `--max-time`. */
 export function* transfer(
   process: Process,
   options: CurlOptions,
   url: string,
-  write: Write,
-): Task<Outcome> {
+  write: WriteOutput,
+): Task<CurlOutcome> {
   const run = new Transfer(process, options, url, write);
   const limitUs = options.limitUs('max-time');
   const work = process.go(run.run());
@@ -47,14 +47,14 @@ class Transfer {
   readonly #process: Process;
   readonly #options: CurlOptions;
   readonly #url: string;
-  readonly #write: Write;
+  readonly #write: WriteOutput;
   readonly #startUs: number;
-  #connected: Connected | undefined;
+  #connected: CurlConnection | undefined;
   #response: ResponseHead | undefined;
   #received = 0;
   #failure: CurlFailure | undefined;
 
-  constructor(process: Process, options: CurlOptions, url: string, write: Write) {
+  constructor(process: Process, options: CurlOptions, url: string, write: WriteOutput) {
     this.#process = process;
     this.#options = options;
     this.#url = url;
@@ -62,7 +62,7 @@ class Transfer {
     this.#startUs = process.nowUs;
   }
 
-  outcome(): Outcome {
+  outcome(): CurlOutcome {
     const { headers = {}, status = 0 } = this.#response ?? {};
     return {
       url: this.#url,
@@ -114,7 +114,7 @@ class Transfer {
   }
 
   *#exchange(
-    { link }: Connected,
+    { link }: CurlConnection,
     { body, head }: CurlRequest,
     place: ParsedUrl,
   ): Task<CurlFailure | undefined> {

@@ -1,9 +1,9 @@
 import { calendarTime, EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
-import type { Connected, ParsedUrl } from './connect.ts';
+import type { CurlConnection, ParsedUrl } from './connect.ts';
 import { formatHead, type CurlRequest } from './request.ts';
 
 /** The connection details for `-v`. Unlike real curl, it omits the TLS handshake messages. */
-export function describePeer({ address, peer }: Connected, { host, port }: ParsedUrl): string {
+export function describePeer({ address, peer }: CurlConnection, { host, port }: ParsedUrl): string {
   const connected = `* Connected to ${host} (${address}) port ${port} (#0)\n`;
   if (!peer) return connected;
   const { issuer, notAfter, notBefore, subject } = peer;

@@ -1,7 +1,7 @@
 import type { EditBuffer } from './buffer.ts';
 
 /** An action that a key binding asks the editor to take, other than changing the buffer. */
-export type Outcome =
+export type EditorAction =
   | 'accept'
   | 'interrupt'
   | 'end'
@@ -17,7 +17,7 @@ export type Outcome =
  * @param wasKilling Whether the previous key also killed (cut) text.
  * @param lastWord The last word of the previous history entry.
  */
-type Binding = (buffer: EditBuffer, wasKilling: boolean, lastWord: string) => Outcome | void;
+type Binding = (buffer: EditBuffer, wasKilling: boolean, lastWord: string) => EditorAction | void;
 
 const toStart: Binding = (buffer) => buffer.moveTo(0);
 const toEnd: Binding = (buffer) => buffer.moveTo(buffer.chars.length);

@@ -5,7 +5,7 @@ import { EditBuffer } from './buffer.ts';
 import { makeCell, promptCells, splitClusters, type Cell } from './cells.ts';
 import { Display } from './display.ts';
 import type { History } from './history.ts';
-import { bindings, type Outcome } from './bindings.ts';
+import { bindings, type EditorAction } from './bindings.ts';
 import { KeyReader, type Key } from './keys.ts';
 import {
   commonPrefix,
@@ -13,7 +13,7 @@ import {
   type Completer,
   type CompletionResult,
 } from './completion.ts';
-import { Search } from './search.ts';
+import { HistorySearch } from './search.ts';
 
 /** With at least this many completions, the editor asks before listing them. */
 const COMPLETION_QUERY_ITEMS = 100;
@@ -43,7 +43,7 @@ export class LineEditor {
   #historyAt = 0;
   /** Edits to history entries and to the new line, kept while the user browses the history. */
   #drafts = new Map<number, string>();
-  #search: Search | undefined;
+  #search: HistorySearch | undefined;
   #wasTab = false;
   #asked: CompletionResult | undefined;
   /** Output that hasn't been flushed yet. */
@@ -147,7 +147,7 @@ export class LineEditor {
     return outcome === undefined ? undefined : this.#finish(outcome);
   }
 
-  #finish(outcome: Outcome): EditResult | undefined {
+  #finish(outcome: EditorAction): EditResult | undefined {
     switch (outcome) {
       case 'accept':
         this.#output += this.#drawn() + this.#display.moveToEnd() + '\r\n\u001b[?2004l\r';
@@ -171,7 +171,7 @@ export class LineEditor {
         this.#walk(outcome === 'oldest' ? -this.#historyAt : Number.MAX_SAFE_INTEGER);
         return undefined;
       case 'search':
-        this.#search = new Search(this.#options.history.lines, this.buffer.text);
+        this.#search = new HistorySearch(this.#options.history.lines, this.buffer.text);
         return undefined;
       case 'bell':
         this.#output += '\u0007';

@@ -15,7 +15,7 @@ export interface SearchStep {
 }
 
 /** Reverse incremental history search (^R). */
-export class Search {
+export class HistorySearch {
   readonly #lines: readonly string[];
   readonly #before: string;
   #wanted = '';

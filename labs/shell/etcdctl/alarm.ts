@@ -3,7 +3,7 @@ import type { AlarmMember, AlarmResponse } from '../../cluster/client/etcd/index
 import { RpcError } from '../../cluster/net/grpc/grpc.ts';
 import { callFailure, show, type Command } from './command.ts';
 import { EXIT, Failure, type Context } from './context.ts';
-import { decimal } from './print-fields.ts';
+import { decimalId } from './print-fields.ts';
 import { jsonHeader, jsonId, omitEmpty } from './print-json.ts';
 import type { FormattedResponse } from './printer.ts';
 
@@ -47,14 +47,14 @@ function* alarmDisarm(context: Context): Task<number | Failure> {
 
 function showAlarms({ header, alarms }: AlarmResponse): FormattedResponse {
   const lines = alarms.map(({ memberID, alarm }) => {
-    return `memberID:${decimal(memberID)} alarm:${alarm} \n`;
+    return `memberID:${decimalId(memberID)} alarm:${alarm} \n`;
   });
   return {
     simple: lines.join(''),
     fields: {
       header,
       rest: alarms.flatMap(({ memberID, alarm }): [string, string][] => [
-        ['MemberID', decimal(memberID)],
+        ['MemberID', decimalId(memberID)],
         ['AlarmType', `${alarm}\n`],
       ]),
     },

@@ -15,7 +15,7 @@ import { show, type Command } from './command.ts';
 import { EXIT, Failure, type Context } from './context.ts';
 import { flag, parseDuration } from './flags.ts';
 import { formatLeaseId, parseLeaseId, parseIntError } from './lease-id.ts';
-import { decimal, quote } from './print-fields.ts';
+import { decimalId, quote } from './print-fields.ts';
 import { jsonHeader, jsonId } from './print-json.ts';
 import type { FormattedResponse } from './printer.ts';
 
@@ -144,7 +144,7 @@ function* list(context: Context): Task<number | Failure> {
     printer,
     printer.other({
       simple: `found ${ids.length} leases\n${ids.map((id) => `${formatLeaseId(id)}\n`).join('')}`,
-      fields: { header, rest: ids.map((id): [string, string] => ['ID', decimal(id)]) },
+      fields: { header, rest: ids.map((id): [string, string] => ['ID', decimalId(id)]) },
       json: { ...jsonHeader(header), leases: ids.map((id) => ({ id: jsonId(id) })) },
     }),
   );
@@ -191,7 +191,7 @@ function showKeepAlive(answer: LeaseKeepAliveResponse): FormattedResponse {
 
 function idAndTtl({ ID, TTL }: { ID: string; TTL: number }): [string, string | number][] {
   return [
-    ['ID', decimal(ID)],
+    ['ID', decimalId(ID)],
     ['TTL', TTL],
   ];
 }

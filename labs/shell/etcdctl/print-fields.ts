@@ -50,7 +50,7 @@ export class FieldsPrinter implements Printer {
     const blocks = members.map((member) => {
       const peers = member.peerURLs.map((url) => `"PeerURL" : ${quote(url)}\n`).join('');
       const clients = member.clientURLs.map((url) => `"ClientURL" : ${quote(url)}\n`).join('');
-      const name = `"ID" : ${decimal(member.ID)}\n"Name" : ${quote(member.name)}\n`;
+      const name = `"ID" : ${decimalId(member.ID)}\n"Name" : ${quote(member.name)}\n`;
       return `${name}${peers}${clients}"IsLearner" : ${member.isLearner}\n\n`;
     });
     return { out: head(header) + blocks.join('') };
@@ -69,7 +69,7 @@ export class FieldsPrinter implements Printer {
       const fields: [string, string | number][] = [
         ['Version', quote(status.version)],
         ['DBSize', status.dbSize],
-        ['Leader', decimal(status.leader)],
+        ['Leader', decimalId(status.leader)],
         ['IsLearner', String(status.isLearner)],
         ['RaftIndex', status.raftIndex],
         ['RaftTerm', status.raftTerm],
@@ -98,7 +98,7 @@ export class FieldsPrinter implements Printer {
 
 function head(header: pb.ResponseHeader): string {
   return (
-    `"ClusterID" : ${decimal(header.cluster_id)}\n"MemberID" : ${decimal(header.member_id)}\n` +
+    `"ClusterID" : ${decimalId(header.cluster_id)}\n"MemberID" : ${decimalId(header.member_id)}\n` +
     `"Revision" : ${header.revision}\n"RaftTerm" : ${header.raft_term}\n`
   );
 }
@@ -111,13 +111,13 @@ function pair(prefix: string, kv: pb.KeyValue): string {
     ['ModRevision', kv.mod_revision],
     ['Version', kv.version],
     ['Value', quote(kv.value)],
-    ['Lease', kv.lease === undefined ? 0 : decimal(kv.lease)],
+    ['Lease', kv.lease === undefined ? 0 : decimalId(kv.lease)],
   ];
   return fields.map(([name, value]) => `"${prefix}${name}" : ${value}\n`).join('');
 }
 
 /** Converts a hex ID to decimal, such as `18019771712233889772`. */
-export function decimal(id: string): string {
+export function decimalId(id: string): string {
   return id === '' ? '0' : BigInt(`0x${id}`).toString();
 }
 

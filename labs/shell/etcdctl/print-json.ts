@@ -1,7 +1,7 @@
 import type * as pb from '../../cluster/client/etcd/index.ts';
 import { charge } from '../../cluster/kernel/index.ts';
 import { base64 } from './encode-bytes.ts';
-import { decimal } from './print-fields.ts';
+import { decimalId } from './print-fields.ts';
 import type {
   EndpointHash,
   EndpointHealth,
@@ -68,7 +68,7 @@ export class JsonPrinter implements Printer {
   }
 
   memberList({ header, members }: pb.MemberListResponse): PrinterOutput {
-    const id = (text: string): unknown => (this.#isHex ? text : new RawJson(decimal(text)));
+    const id = (text: string): unknown => (this.#isHex ? text : new RawJson(decimalId(text)));
     return print({
       header: omitEmpty({
         cluster_id: id(header.cluster_id),
@@ -101,7 +101,7 @@ export class JsonPrinter implements Printer {
         Status: omitEmpty({
           ...status,
           header: jsonHeader(status.header),
-          leader: status.leader === '' ? 0 : new RawJson(decimal(status.leader)),
+          leader: status.leader === '' ? 0 : new RawJson(decimalId(status.leader)),
         }),
       })),
     );
@@ -124,7 +124,7 @@ export class JsonPrinter implements Printer {
 type Json = Readonly<Record<string, unknown>>;
 
 export function jsonHeader(header: pb.ResponseHeader): Json {
-  const id = (text: string): unknown => (text === '0' ? 0 : new RawJson(decimal(text)));
+  const id = (text: string): unknown => (text === '0' ? 0 : new RawJson(decimalId(text)));
   return omitEmpty({
     cluster_id: id(header.cluster_id),
     member_id: id(header.member_id),
@@ -141,7 +141,7 @@ function pair(kv: pb.KeyValue): Json {
     mod_revision: kv.mod_revision,
     version: kv.version,
     value: base64(kv.value),
-    lease: kv.lease === undefined ? 0 : new RawJson(decimal(kv.lease)),
+    lease: kv.lease === undefined ? 0 : new RawJson(decimalId(kv.lease)),
   });
 }
 
@@ -177,7 +177,7 @@ function txn({ succeeded, responses }: pb.TxnResponse, header: Json): Json {
 
 /** Converts a hex ID to an unquoted decimal without losing precision. */
 export function jsonId(id: string): RawJson {
-  return new RawJson(decimal(id));
+  return new RawJson(decimalId(id));
 }
 
 /** Drops zero and empty values, like Go's `omitempty`. */

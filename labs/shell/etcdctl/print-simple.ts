@@ -9,7 +9,7 @@ import type {
   Printer,
   FormattedResponse,
 } from './printer.ts';
-import { hashRows, memberRows, statusRows, type Rows } from './rows.ts';
+import { hashRows, memberRows, statusRows, type TabularData } from './rows.ts';
 
 /** The default plain-text format. See etcdctl/ctlv3/command/printer_simple.go. */
 export class SimplePrinter implements Printer {
@@ -91,6 +91,6 @@ export class SimplePrinter implements Printer {
   }
 }
 
-function joinRows({ rows }: Rows): string {
+function joinRows({ rows }: TabularData): string {
   return rows.map((row) => `${row.join(', ')}\n`).join('');
 }

@@ -6,7 +6,7 @@ import type {
   PrinterOutput,
   Printer,
 } from './printer.ts';
-import { hashRows, healthRows, memberRows, statusRows, type Rows } from './rows.ts';
+import { hashRows, healthRows, memberRows, statusRows, type TabularData } from './rows.ts';
 
 /**
  * ASCII tables, for member and endpoint lists only. See printer_table.go, olekukonko/tablewriter.
@@ -44,7 +44,7 @@ function unsupported(): undefined {
 }
 
 /** Draws a table with centred headers and right-aligned cells. */
-export function drawTable({ header, rows: untrimmed }: Rows): PrinterOutput {
+export function drawTable({ header, rows: untrimmed }: TabularData): PrinterOutput {
   const rows = untrimmed.map((row) => row.map((cell) => cell.trim()));
   const widths = header.map((name, column) =>
     Math.max(name.length, ...rows.map((row) => row[column]!.length)),

@@ -3,12 +3,12 @@ import { formatBytes } from '../../cluster/encoding/bytes.ts';
 import type { EndpointHash, EndpointHealth, EndpointStatus } from './printer.ts';
 
 /** Tabular data, shared by the simple (comma-separated) and table formats. */
-export interface Rows {
+export interface TabularData {
   readonly header: readonly string[];
   readonly rows: readonly (readonly string[])[];
 }
 
-export function memberRows({ members }: MemberListResponse): Rows {
+export function memberRows({ members }: MemberListResponse): TabularData {
   return {
     header: ['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER'],
     rows: members.map((member) => [
@@ -22,14 +22,14 @@ export function memberRows({ members }: MemberListResponse): Rows {
   };
 }
 
-export function healthRows(list: readonly EndpointHealth[]): Rows {
+export function healthRows(list: readonly EndpointHealth[]): TabularData {
   return {
     header: ['ENDPOINT', 'HEALTH', 'TOOK', 'ERROR'],
     rows: list.map(({ endpoint, health, took, error }) => [endpoint, String(health), took, error]),
   };
 }
 
-export function statusRows(list: readonly EndpointStatus[]): Rows {
+export function statusRows(list: readonly EndpointStatus[]): TabularData {
   return {
     header: [
       ...['ENDPOINT', 'ID', 'VERSION', 'DB SIZE', 'IS LEADER', 'IS LEARNER'],
@@ -50,7 +50,7 @@ export function statusRows(list: readonly EndpointStatus[]): Rows {
   };
 }
 
-export function hashRows(list: readonly EndpointHash[]): Rows {
+export function hashRows(list: readonly EndpointHash[]): TabularData {
   return {
     header: ['ENDPOINT', 'HASH'],
     rows: list.map(({ endpoint, hash }) => [endpoint, String(hash.hash)]),

@@ -1,5 +1,5 @@
 import type { Process, Task } from '../../cluster/kernel/index.ts';
-import { REFUSED, type IpStyle } from './ip.ts';
+import { EXIT_REFUSED, type IpStyle } from './ip.ts';
 import { interfacesOf, type Interface, type InterfaceAddress } from './interfaces.ts';
 import { formatBrief, formatHardware, formatHead, joinLines } from './link.ts';
 
@@ -50,11 +50,11 @@ export function* changeAddress(
   if (isAdd ? isOwn || netns.movableAddresses.has(address) : !isOwn && !held(process, address)) {
     const refusal = isAdd ? 'File exists' : 'Cannot assign requested address';
     yield* process.warn(`RTNETLINK answers: ${refusal}\n`);
-    return REFUSED;
+    return EXIT_REFUSED;
   }
   if (isOwn) {
     yield* process.warn('ip: the primary address cannot be changed in this lab\n');
-    return REFUSED;
+    return EXIT_REFUSED;
   }
   if (isAdd) netns.takeAddress(address, Number(length));
   else netns.giveUpAddress(address);

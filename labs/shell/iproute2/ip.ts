@@ -8,7 +8,7 @@ import { formatRoute, routesOf } from './route.ts';
 /** iproute2's exit codes for a bad argument, an unknown command or option, and a kernel error. */
 const WRONG = 1;
 const WRONG_COMMAND = 255;
-export const REFUSED = 2;
+export const EXIT_REFUSED = 2;
 
 const objects = ['address', 'link', 'neighbour', 'route', 'rule', 'netns', 'maddress'] as const;
 type IpObject = (typeof objects)[number];

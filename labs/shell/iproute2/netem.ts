@@ -17,7 +17,7 @@ export const NETEM_USAGE = `Usage: ... netem [ limit PACKETS ]
 `;
 
 /** tc's error for a missing final argument. */
-export const INCOMPLETE = 'Command line is not complete. Try option "help"';
+export const INCOMPLETE_ERROR = 'Command line is not complete. Try option "help"';
 
 const NOTHING: Netem = { delayUs: 0, jitterUs: 0, loss: 0 };
 
@@ -36,7 +36,7 @@ export function readNetem(words: readonly string[]): Netem | string {
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
     if (word === 'limit') rest.shift();
     else if (word === 'delay' || word === 'latency') {
-      if (rest.length === 0) return INCOMPLETE;
+      if (rest.length === 0) return INCOMPLETE_ERROR;
       const delay = readTime(rest.shift()!);
       if (delay === undefined) return 'Illegal "latency"';
       delayUs = delay;
@@ -49,7 +49,7 @@ export function readNetem(words: readonly string[]): Netem | string {
     } else if (word === 'loss' || word === 'drop') {
       if (rest[0] === 'random') rest.shift();
       const text = rest.shift();
-      if (text === undefined) return INCOMPLETE;
+      if (text === undefined) return INCOMPLETE_ERROR;
       if (!/^\d/.test(text)) return `Unknown loss parameter: ${text}`;
       const percent = /^(\d+(?:\.\d+)?)%?$/.exec(text)?.[1];
       if (percent === undefined || Number(percent) > 100) return 'Illegal "loss percent"';

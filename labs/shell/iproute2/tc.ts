@@ -1,6 +1,6 @@
 import type { Netem, Process, Program, Task } from '../../cluster/kernel/index.ts';
 import { BRIDGE, interfacesOf } from './interfaces.ts';
-import { formatNetem, INCOMPLETE, NETEM_USAGE, readNetem } from './netem.ts';
+import { formatNetem, INCOMPLETE_ERROR, NETEM_USAGE, readNetem } from './netem.ts';
 
 const USAGE = `Usage:	tc [ OPTIONS ] OBJECT { COMMAND | help }
 	tc [-force] -batch filename
@@ -113,7 +113,7 @@ function* applyChange(process: Process, change: Change, words: readonly string[]
   const netem = kind === 'netem' ? readNetem(options) : undefined;
   if (typeof netem === 'string') {
     yield* process.warn(netem.startsWith('What is') ? `${netem}\n${NETEM_USAGE}` : `${netem}\n`);
-    return netem === INCOMPLETE ? WRONG_COMMAND : WRONG;
+    return netem === INCOMPLETE_ERROR ? WRONG_COMMAND : WRONG;
   }
   if (kind !== undefined && netem === undefined && options.length > 0) {
     const [option] = options;

@@ -10,7 +10,7 @@ import {
   type Program,
   type Task,
 } from '../../cluster/kernel/index.ts';
-import { readerOf } from '../../cluster/machine/index.ts';
+import { fileReaderOf } from '../../cluster/machine/index.ts';
 import { hasOption, lastOption, parseOptions } from '../getopt.ts';
 import { sendEcho, type EchoReply } from './echo.ts';
 import { formatSummary, formatTime, type PingStats } from './summary.ts';
@@ -163,7 +163,7 @@ class PingRun {
   get #sender(): string {
     const address = this.#address;
     if (this.#name === address) return address;
-    const hosts = readerOf(this.#process).files.read('/etc/hosts') ?? '';
+    const hosts = fileReaderOf(this.#process).files.read('/etc/hosts') ?? '';
     const line = hosts.split('\n').find((one) => one.split(/\s+/)[0] === address);
     return `${line?.split(/\s+/)[1] ?? address} (${address})`;
   }

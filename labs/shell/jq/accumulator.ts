@@ -1,7 +1,7 @@
 import { charge, limitCount } from '../../cluster/kernel/index.ts';
 import { chargeValue } from './cost.ts';
 import { add } from './operators.ts';
-import type { Outcome } from './outcome.ts';
+import type { FilterOutcome } from './outcome.ts';
 import { isObject, type Json } from './value.ts';
 
 /**
@@ -13,7 +13,7 @@ export class Accumulator {
   #isOwned = false;
 
   /** Replaces the sum with the outcome's last value. Returns its error, if any. */
-  replace({ error, values }: Outcome): Json | undefined {
+  replace({ error, values }: FilterOutcome): Json | undefined {
     this.value = values.at(-1) ?? null;
     this.#isOwned = false;
     return error;

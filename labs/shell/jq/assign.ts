@@ -1,7 +1,7 @@
 import { chargeValue } from './cost.ts';
 import { charge, limitCount } from '../../cluster/kernel/index.ts';
 import { combine } from './operators.ts';
-import { each, failed, one, type Outcome } from './outcome.ts';
+import { each, failed, one, type FilterOutcome } from './outcome.ts';
 import type { Filter } from './syntax.ts';
 import { fieldOf, isObject, isTrue, typeOf, type Json } from './value.ts';
 
@@ -9,13 +9,19 @@ export const assignments: ReadonlySet<string> = new Set([
   ...['=', '|=', '+=', '-=', '*=', '/=', '%=', '//='],
 ]);
 
-export type Run = (filter: Filter, value: Json) => Outcome;
+export type Run = (filter: Filter, value: Json) => FilterOutcome;
 /** Computes the replacement for a value. If it produces no output, the value is deleted. */
-type Change = (value: Json) => Outcome;
+type Change = (value: Json) => FilterOutcome;
 
 /** Evaluates `.a = 1`, `.a |= length`, `.a += 1` and so on. Source: jq manual, Assignment */
-export function assign(sign: string, path: Filter, by: Filter, input: Json, run: Run): Outcome {
-  const first = ({ error, values }: Outcome): Outcome => {
+export function assign(
+  sign: string,
+  path: Filter,
+  by: Filter,
+  input: Json,
+  run: Run,
+): FilterOutcome {
+  const first = ({ error, values }: FilterOutcome): FilterOutcome => {
     return values.length > 0
       ? one(values[0]!)
       : { values: [], ...(error !== undefined && { error }) };
@@ -36,21 +42,21 @@ export function assign(sign: string, path: Filter, by: Filter, input: Json, run:
 }
 
 /** Implements `del(…)`. */
-export function remove(path: Filter, input: Json, run: Run): Outcome {
+export function remove(path: Filter, input: Json, run: Run): FilterOutcome {
   return change(path, input, () => ({ values: [] }), run);
 }
 
 /** Returns a copy of the input with `to` applied at every location that `path` selects. */
-function change(path: Filter, input: Json, to: Change, run: Run): Outcome {
+function change(path: Filter, input: Json, to: Change, run: Run): FilterOutcome {
   charge(0.25);
   switch (path.kind) {
     case 'identity':
       return to(input);
     case 'index': {
       const keys = run(path.by, input);
-      let changed: Outcome = keys.error === undefined ? one(input) : failed(keys.error);
+      let changed: FilterOutcome = keys.error === undefined ? one(input) : failed(keys.error);
       for (const key of keys.values.toReversed()) {
-        const at = (value: Json): Outcome => changeAt(value, key, to);
+        const at = (value: Json): FilterOutcome => changeAt(value, key, to);
         changed = each(changed, (next) => change(path.of, next, at, run));
       }
       return changed;
@@ -80,7 +86,7 @@ function change(path: Filter, input: Json, to: Change, run: Run): Outcome {
   return failed('Invalid path expression');
 }
 
-function changeAt(value: Json, key: Json, to: Change): Outcome {
+function changeAt(value: Json, key: Json, to: Change): FilterOutcome {
   chargeValue(value);
   if (typeof key === 'string' && (value === null || isObject(value))) {
     const { error, values } = to(fieldOf(value ?? {}, key));
@@ -106,14 +112,14 @@ function changeAt(value: Json, key: Json, to: Change): Outcome {
   return failed(`Cannot index ${typeOf(value)} with ${what}`);
 }
 
-function changeEach(value: Json, to: Change): Outcome {
+function changeEach(value: Json, to: Change): FilterOutcome {
   if (Array.isArray(value)) {
     const { error, values } = each({ values: value }, to);
     return error === undefined ? one([...values]) : failed(error);
   }
   if (!isObject(value)) return failed(`Cannot iterate over ${typeOf(value)}`);
   return each({ values: [Object.keys(value)] }, (keys) => {
-    let changed: Outcome = one(value);
+    let changed: FilterOutcome = one(value);
     for (const key of keys as string[]) changed = each(changed, (next) => changeAt(next, key, to));
     return changed;
   });

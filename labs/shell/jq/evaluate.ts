@@ -7,7 +7,7 @@ import { applyFormat } from './formats.ts';
 import { add, combine } from './operators.ts';
 import { reduceStep } from './reduce.ts';
 import type { Filter } from './syntax.ts';
-import { asText, collect, each, failed, iterate, one, type Outcome } from './outcome.ts';
+import { asText, collect, each, failed, iterate, one, type FilterOutcome } from './outcome.ts';
 import {
   describe,
   fieldOf,
@@ -24,9 +24,9 @@ export type Scope = Readonly<Record<string, Json>>;
  * Runs a filter on one input. Unlike jq, it computes all outputs eagerly, so infinite generators
  * don't work.
  */
-export function evaluate(filter: Filter, input: Json, scope: Scope): Outcome {
+export function evaluate(filter: Filter, input: Json, scope: Scope): FilterOutcome {
   charge(0.25);
-  const run = (inner: Filter, value = input): Outcome => evaluate(inner, value, scope);
+  const run = (inner: Filter, value = input): FilterOutcome => evaluate(inner, value, scope);
   switch (filter.kind) {
     case 'identity':
       return one(input);
@@ -75,7 +75,7 @@ function runOther(
   filter: Extract<Filter, { kind: 'object' | 'string' | 'format' | 'call' | 'reduce' }>,
   input: Json,
   scope: Scope,
-): Outcome {
+): FilterOutcome {
   switch (filter.kind) {
     case 'object':
       return runObject(filter.fields, input, scope);
@@ -128,7 +128,7 @@ function descendants(value: Json, found: Json[] = [], depth = 0): Json[] {
   return found;
 }
 
-function index(of: Json, by: Json): Outcome {
+function index(of: Json, by: Json): FilterOutcome {
   if (of === null && (typeof by === 'string' || typeof by === 'number')) return one(null);
   if (isObject(of) && typeof by === 'string') return one(fieldOf(of, by));
   if (Array.isArray(of) && typeof by === 'number') return one(of.at(Math.floor(by)) ?? null);
@@ -138,9 +138,9 @@ function index(of: Json, by: Json): Outcome {
 
 function runSlice(
   filter: Extract<Filter, { kind: 'slice' }>,
-  run: (filter: Filter) => Outcome,
-): Outcome {
-  const bound = (inner: Filter | undefined): Outcome => (inner ? run(inner) : one(null));
+  run: (filter: Filter) => FilterOutcome,
+): FilterOutcome {
+  const bound = (inner: Filter | undefined): FilterOutcome => (inner ? run(inner) : one(null));
   return each(run(filter.of), (of) =>
     each(bound(filter.from), (from) =>
       each(bound(filter.to), (to) => {
@@ -160,9 +160,15 @@ function runSlice(
   );
 }
 
-function runBinary(sign: string, left: Filter, right: Filter, input: Json, scope: Scope): Outcome {
-  const runLeft = (): Outcome => evaluate(left, input, scope);
-  const runRight = (): Outcome => evaluate(right, input, scope);
+function runBinary(
+  sign: string,
+  left: Filter,
+  right: Filter,
+  input: Json,
+  scope: Scope,
+): FilterOutcome {
+  const runLeft = (): FilterOutcome => evaluate(left, input, scope);
+  const runRight = (): FilterOutcome => evaluate(right, input, scope);
   if (assignments.has(sign)) {
     return assign(sign, left, right, input, (inner, value) => evaluate(inner, value, scope));
   }
@@ -197,8 +203,8 @@ function runObject(
   fields: readonly (readonly [Filter, Filter])[],
   input: Json,
   scope: Scope,
-): Outcome {
-  let made: Outcome = one({});
+): FilterOutcome {
+  let made: FilterOutcome = one({});
   for (const [key, value] of fields) {
     made = each(made, (object) =>
       each(evaluate(key, input, scope), (name) =>
@@ -218,8 +224,8 @@ function runString(
   name: string,
   input: Json,
   scope: Scope,
-): Outcome {
-  let made: Outcome = one('');
+): FilterOutcome {
+  let made: FilterOutcome = one('');
   for (const piece of pieces) {
     made = each(made, (text) => {
       if (typeof piece === 'string') return add(text, piece);

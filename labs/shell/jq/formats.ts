@@ -1,9 +1,9 @@
 import { charge, COST } from '../../cluster/kernel/index.ts';
 import { decodeBase64, encodeBase64, escapeUrl } from '../../cluster/api/index.ts';
-import { asText, failed, one, type Outcome } from './outcome.ts';
+import { asText, failed, one, type FilterOutcome } from './outcome.ts';
 import { describe, format, typeOf, type Json } from './value.ts';
 
-type Format = (value: Json) => Outcome;
+type Format = (value: Json) => FilterOutcome;
 
 const row =
   (name: string, separator: string, quote: (text: string) => string): Format =>
@@ -44,7 +44,7 @@ export const formats: Readonly<Record<string, Format>> = {
   },
 };
 
-export function applyFormat(name: string, value: Json): Outcome {
+export function applyFormat(name: string, value: Json): FilterOutcome {
   if (!Object.hasOwn(formats, name)) return failed(`${name} is not a valid format`);
   charge(asText(value).length * COST.scan);
   return formats[name]!(value);

@@ -1,6 +1,6 @@
 import { chargeValue } from './cost.ts';
 import { charge, COST, limitCount } from '../../cluster/kernel/index.ts';
-import { collect, each, failed, iterate, one, asText, type Outcome } from './outcome.ts';
+import { collect, each, failed, iterate, one, asText, type FilterOutcome } from './outcome.ts';
 import type { Argument, JqFunction } from './outcome.ts';
 import { listFunctions } from './list-functions.ts';
 import { Accumulator } from './accumulator.ts';
@@ -17,7 +17,7 @@ import {
   type JsonObject,
 } from './value.ts';
 
-function lengthOf(value: Json): Outcome {
+function lengthOf(value: Json): FilterOutcome {
   if (value === null) return one(0);
   if (typeof value === 'string') return one([...value].length);
   if (typeof value === 'number') return one(Math.abs(value));
@@ -25,19 +25,19 @@ function lengthOf(value: Json): Outcome {
   return one((Array.isArray(value) ? value : Object.keys(value)).length);
 }
 
-function keysOf(value: Json, isSorted: boolean): Outcome {
+function keysOf(value: Json, isSorted: boolean): FilterOutcome {
   if (Array.isArray(value)) return one(value.map((_, at) => at));
   if (isObject(value)) return one(isSorted ? sortedKeys(value) : Object.keys(value));
   return failed(`${describe(value)} has no keys`);
 }
 
-function hasKey(value: Json, key: Json): Outcome {
+function hasKey(value: Json, key: Json): FilterOutcome {
   if (isObject(value) && typeof key === 'string') return one(Object.hasOwn(value, key));
   if (Array.isArray(value) && typeof key === 'number') return one(key >= 0 && key < value.length);
   return failed(`Cannot check whether ${typeOf(value)} has a ${typeOf(key)} key`);
 }
 
-function contains(a: Json, b: Json): Outcome {
+function contains(a: Json, b: Json): FilterOutcome {
   if (typeOf(a) !== typeOf(b)) {
     return failed(`${describe(a)} and ${describe(b)} cannot have their containment checked`);
   }
@@ -58,12 +58,12 @@ function holds(a: Json, b: Json): boolean {
   return compare(a, b) === 0;
 }
 
-function toEntries(value: Json): Outcome {
+function toEntries(value: Json): FilterOutcome {
   if (!isObject(value)) return failed(`${describe(value)} has no keys`);
   return one(Object.entries(value).map(([key, inner]) => ({ key, value: inner })));
 }
 
-function fromEntries(value: Json): Outcome {
+function fromEntries(value: Json): FilterOutcome {
   return each(collect(iterate(value)), (entries) => {
     const object: JsonObject = {};
     for (const entry of entries as Json[]) {
@@ -75,7 +75,7 @@ function fromEntries(value: Json): Outcome {
   });
 }
 
-function mapValues(input: Json, body: Argument): Outcome {
+function mapValues(input: Json, body: Argument): FilterOutcome {
   if (Array.isArray(input)) return collect(each(iterate(input), body));
   if (!isObject(input)) return iterate(input);
   const object: JsonObject = {};
@@ -120,7 +120,7 @@ export const functions: Readonly<Record<string, JqFunction>> = {
     ),
 };
 
-function range(from: Json, to: Json): Outcome {
+function range(from: Json, to: Json): FilterOutcome {
   if (typeof from !== 'number' || typeof to !== 'number') {
     return failed('Range bounds must be numeric');
   }
@@ -131,7 +131,7 @@ function range(from: Json, to: Json): Outcome {
   return { values };
 }
 
-function addAll(input: Json): Outcome {
+function addAll(input: Json): FilterOutcome {
   const items = iterate(input);
   if (items.error !== undefined) return items;
   const sum = new Accumulator();

@@ -1,17 +1,17 @@
 import { sortStable } from '../merge-sort.ts';
 import { charge, limitDepth } from '../../cluster/kernel/index.ts';
-import { collect, each, failed, iterate, one, type Outcome } from './outcome.ts';
+import { collect, each, failed, iterate, one, type FilterOutcome } from './outcome.ts';
 import type { Argument, JqFunction } from './outcome.ts';
 import { compare, describe, isTrue, type Json } from './value.ts';
 
-function sorted(input: Json): Outcome {
+function sorted(input: Json): FilterOutcome {
   if (!Array.isArray(input))
     return failed(`${describe(input)} cannot be sorted, as it is not an array`);
   return one(sortStable(input, compare));
 }
 
 /** Pairs each item with the key that `by` computes for it, sorted by key. */
-function keyed(input: Json, by: Argument): { item: Json; key: Json }[] | Outcome {
+function keyed(input: Json, by: Argument): { item: Json; key: Json }[] | FilterOutcome {
   if (!Array.isArray(input))
     return failed(`${describe(input)} cannot be sorted, as it is not an array`);
   const pairs: { item: Json; key: Json }[] = [];
@@ -27,7 +27,7 @@ function withKeys(
   input: Json,
   by: Argument,
   make: (pairs: { item: Json; key: Json }[]) => Json,
-): Outcome {
+): FilterOutcome {
   const pairs = keyed(input, by);
   return Array.isArray(pairs) ? one(make(pairs)) : pairs;
 }
@@ -51,7 +51,7 @@ function flatten(items: readonly Json[], depth: number): Json[] {
   return flat;
 }
 
-function test(candidates: Outcome, by: Argument, isAny: boolean): Outcome {
+function test(candidates: FilterOutcome, by: Argument, isAny: boolean): FilterOutcome {
   return each(collect(each(candidates, by)), (results) => {
     const items = results as Json[];
     return one(isAny ? items.some(isTrue) : items.every(isTrue));

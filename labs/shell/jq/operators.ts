@@ -1,10 +1,10 @@
 import { chargeValue } from './cost.ts';
 import { limitLength } from '../../cluster/kernel/index.ts';
-import { allocated, failed, one, type Outcome } from './outcome.ts';
+import { allocated, failed, one, type FilterOutcome } from './outcome.ts';
 import { compare, describe, isObject, type Json, type JsonObject } from './value.ts';
 
 /** Applies a binary operator. Incompatible operands produce jq's error message. */
-export function combine(sign: string, a: Json, b: Json): Outcome {
+export function combine(sign: string, a: Json, b: Json): FilterOutcome {
   switch (sign) {
     case '==':
       return one(compare(a, b) === 0);
@@ -29,7 +29,7 @@ export function combine(sign: string, a: Json, b: Json): Outcome {
   }
 }
 
-export function add(a: Json, b: Json): Outcome {
+export function add(a: Json, b: Json): FilterOutcome {
   if (a === null) return one(b);
   if (b === null) return one(a);
   if (typeof a === 'number' && typeof b === 'number') return one(a + b);
@@ -42,7 +42,7 @@ export function add(a: Json, b: Json): Outcome {
   return failed(`${describe(a)} and ${describe(b)} cannot be added`);
 }
 
-function subtract(a: Json, b: Json): Outcome {
+function subtract(a: Json, b: Json): FilterOutcome {
   if (typeof a === 'number' && typeof b === 'number') return one(a - b);
   if (Array.isArray(a) && Array.isArray(b)) {
     return one(a.filter((item) => !b.some((other) => compare(item, other) === 0)));
@@ -50,7 +50,7 @@ function subtract(a: Json, b: Json): Outcome {
   return failed(`${describe(a)} and ${describe(b)} cannot be subtracted`);
 }
 
-function multiply(a: Json, b: Json): Outcome {
+function multiply(a: Json, b: Json): FilterOutcome {
   if (typeof a === 'number' && typeof b === 'number') return one(a * b);
   if (typeof a === 'string' && typeof b === 'number') {
     limitLength(Math.max(1, a.length) * b);
@@ -72,7 +72,7 @@ function merge(a: JsonObject, b: JsonObject): JsonObject {
   return merged;
 }
 
-function divide(sign: string, a: Json, b: Json): Outcome {
+function divide(sign: string, a: Json, b: Json): FilterOutcome {
   if (typeof a === 'string' && typeof b === 'string' && sign === '/') return allocated(a.split(b));
   if (typeof a !== 'number' || typeof b !== 'number') {
     return failed(`${describe(a)} and ${describe(b)} cannot be divided`);

@@ -3,32 +3,32 @@ import { charge, COST, limitCount } from '../../cluster/kernel/index.ts';
 import { describe, format, isObject, type Json } from './value.ts';
 
 /** A filter's result for one input: its outputs, and the error that stopped it, if any. */
-export interface Outcome {
+export interface FilterOutcome {
   readonly values: readonly Json[];
   readonly error?: Json;
 }
 
 /** A function argument. In jq this is a filter, which the function can apply to any value. */
-export type Argument = (value: Json) => Outcome;
+export type Argument = (value: Json) => FilterOutcome;
 
-export type JqFunction = (input: Json, ...args: readonly Argument[]) => Outcome;
+export type JqFunction = (input: Json, ...args: readonly Argument[]) => FilterOutcome;
 
-export function one(value: Json): Outcome {
+export function one(value: Json): FilterOutcome {
   return { values: [value] };
 }
 
 /** Like `one`, but also charges the CPU cost of allocating the value. */
-export function allocated(value: Json): Outcome {
+export function allocated(value: Json): FilterOutcome {
   chargeValue(value);
   return one(value);
 }
 
-export function failed(error: Json): Outcome {
+export function failed(error: Json): FilterOutcome {
   return { values: [], error };
 }
 
 /** Flat-maps over the values. Stops at the first error, keeping the values produced before it. */
-export function each(outcome: Outcome, next: (value: Json) => Outcome): Outcome {
+export function each(outcome: FilterOutcome, next: (value: Json) => FilterOutcome): FilterOutcome {
   const values: Json[] = [];
   for (const value of outcome.values) {
     const result = next(value);
@@ -40,11 +40,11 @@ export function each(outcome: Outcome, next: (value: Json) => Outcome): Outcome 
   return outcome.error === undefined ? { values } : { values, error: outcome.error };
 }
 
-export function collect({ error, values }: Outcome): Outcome {
+export function collect({ error, values }: FilterOutcome): FilterOutcome {
   return error === undefined ? one([...values]) : failed(error);
 }
 
-export function iterate(value: Json): Outcome {
+export function iterate(value: Json): FilterOutcome {
   chargeValue(value);
   if (Array.isArray(value)) return { values: value };
   if (isObject(value)) return { values: Object.values(value) };

@@ -1,7 +1,7 @@
 import { charge, COST, limitDepth } from '../../cluster/kernel/index.ts';
 import type { Json } from './value.ts';
 
-export type Read = { readonly value: Json } | { readonly error: string };
+export type ReadAttempt = { readonly value: Json } | { readonly error: string };
 
 /**
  * Splits streamed text into JSON values, with or without whitespace between them. Each value is
@@ -24,7 +24,7 @@ export class JsonReader {
   }
 
   /** Returns the next value, or undefined if no complete value is buffered. */
-  next(isEnd: boolean): Read | undefined {
+  next(isEnd: boolean): ReadAttempt | undefined {
     if (this.#scan && !isEnd) return undefined;
     this.#drop(/^\s*/.exec(this.#text)![0].length);
     if (this.#text === '') return undefined;
@@ -51,13 +51,13 @@ export class JsonReader {
     this.#text = this.#text.slice(length);
   }
 
-  #unfinished(): Read {
+  #unfinished(): ReadAttempt {
     const { column, line } = this.#place(this.#text.length);
     this.#text = '';
     return { error: `Unfinished JSON term at EOF at line ${line}, column ${column}` };
   }
 
-  #invalid(text: string): Read {
+  #invalid(text: string): ReadAttempt {
     const { column, line } = this.#place(Math.min(text.length + 1, this.#text.length));
     this.#text = '';
     const what = /^[[{"]/.test(text) ? 'Invalid literal' : 'Invalid numeric literal';

@@ -1,7 +1,7 @@
 import { charge, COST } from '../../cluster/kernel/index.ts';
 import type { Accumulator } from './accumulator.ts';
 import { assign, assignments, type Run } from './assign.ts';
-import type { Outcome } from './outcome.ts';
+import type { FilterOutcome } from './outcome.ts';
 import type { Filter } from './syntax.ts';
 import { fieldOf, isObject, type Json } from './value.ts';
 
@@ -31,7 +31,7 @@ function addendOf(step: Filter, state: Json, run: Run): Json | undefined {
   return field === undefined ? undefined : { [key]: field };
 }
 
-function onlyValue({ error, values }: Outcome): Json | undefined {
+function onlyValue({ error, values }: FilterOutcome): Json | undefined {
   return error === undefined && values.length === 1 ? values[0] : undefined;
 }
 

@@ -1,11 +1,15 @@
 import { joinLimited } from '../../cluster/kernel/index.ts';
 import { compileRegex, type Match, type Regex } from '../regex/index.ts';
-import { asText, allocated, each, failed, iterate, one, type Outcome } from './outcome.ts';
+import { asText, allocated, each, failed, iterate, one, type FilterOutcome } from './outcome.ts';
 import type { Argument, JqFunction } from './outcome.ts';
 import { describe, type Json } from './value.ts';
 
 /** Calls `work` if the input is a string, and otherwise fails with the given message. */
-function onText(input: Json, errorMessage: string, work: (text: string) => Outcome): Outcome {
+function onText(
+  input: Json,
+  errorMessage: string,
+  work: (text: string) => FilterOutcome,
+): FilterOutcome {
   return typeof input === 'string' ? work(input) : failed(`${describe(input)} ${errorMessage}`);
 }
 
@@ -15,8 +19,8 @@ function withPattern(
   input: Json,
   pattern: Json,
   flags: string,
-  use: (regex: Regex) => Outcome,
-): Outcome {
+  use: (regex: Regex) => FilterOutcome,
+): FilterOutcome {
   return onText(input, UNMATCHED, () => {
     if (typeof pattern !== 'string') return failed(`${describe(pattern)} ${UNMATCHED}`);
     const regex = compileRegex(pattern, 'perl', flags.replace(/[^ims]/g, ''));
@@ -29,14 +33,14 @@ export function mayUseRegex(filter: string): boolean {
   return /\b(?:test|g?sub)\b/.test(filter);
 }
 
-function test(input: Json, pattern: Argument, flags = ''): Outcome {
+function test(input: Json, pattern: Argument, flags = ''): FilterOutcome {
   return each(pattern(input), (value) =>
     withPattern(input, value, flags, (regex) => one(regex.test(input as string))),
   );
 }
 
 /** Implements `sub` and `gsub`. The filter `by` receives each match's named groups. */
-function replace(input: Json, pattern: Argument, by: Argument, flags: string): Outcome {
+function replace(input: Json, pattern: Argument, by: Argument, flags: string): FilterOutcome {
   return each(pattern(input), (value) =>
     withPattern(input, value, flags, (regex) => {
       let error: Json | undefined;
@@ -51,7 +55,7 @@ function replace(input: Json, pattern: Argument, by: Argument, flags: string): O
   );
 }
 
-function join(input: Json, separator: Json): Outcome {
+function join(input: Json, separator: Json): FilterOutcome {
   if (!Array.isArray(input)) return iterate(input);
   const wrong = input.find((item) => typeof item === 'object' && item !== null);
   if (wrong !== undefined) {
@@ -66,7 +70,7 @@ function join(input: Json, separator: Json): Outcome {
   );
 }
 
-function toNumber(input: Json): Outcome {
+function toNumber(input: Json): FilterOutcome {
   if (typeof input === 'number') return one(input);
   if (typeof input !== 'string') return failed(`${describe(input)} cannot be parsed as a number`);
   const value = Number(input);
@@ -75,7 +79,7 @@ function toNumber(input: Json): Outcome {
   return failed(`Invalid numeric literal ${where}`);
 }
 
-function fromJson(input: Json): Outcome {
+function fromJson(input: Json): FilterOutcome {
   return onText(input, 'only strings can be parsed', (text) => {
     try {
       return one(JSON.parse(text) as Json);

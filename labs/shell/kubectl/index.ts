@@ -25,7 +25,7 @@ import { unsupportedFlagsOf, unsupportedGlobalFlags } from './cli/unsupported-fl
 import { bootCommands } from './cli/boot-commands.ts';
 import { usageFailure } from './objects/change.ts';
 import type { Command } from './cli/command.ts';
-import { findParent, isUnsupported, isKnown, rootHelp } from './cli/command-names.ts';
+import { findParent, isUnsupported, isRealCommand, rootHelp } from './cli/command-names.ts';
 import type { Failure } from './cli/failure.ts';
 import { globalFlags } from './cli/flags.ts';
 import { formatHelp, formatOptions } from './cli/help.ts';
@@ -130,7 +130,7 @@ function* explain(
     yield* process.print(name === 'help' ? rootHelp() : formatOptions());
     return 0;
   }
-  if (!isKnown(name)) {
+  if (!isRealCommand(name)) {
     // Real kubectl treats an unknown command as a plugin name.
     // Source: pkg/cmd `HandlePluginCommand`
     yield* process.warn(

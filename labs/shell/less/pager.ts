@@ -1,6 +1,6 @@
 import { charge, COST, limitCount, type WindowSize } from '../../cluster/kernel/index.ts';
 import type { Key } from '../editor/keys.ts';
-import { reversed } from '../full-screen.ts';
+import { reverseVideo } from '../full-screen.ts';
 import { compileRegex } from '../regex/index.ts';
 
 export interface PagerOptions {
@@ -83,7 +83,8 @@ export class Pager {
       return this.#rows[top + index]?.text.slice(this.#left, this.#left + columns) ?? missing;
     });
     const isAtEnd = this.#isComplete && top + height >= this.#rows.length;
-    const status = reversed((this.#message || (isAtEnd ? '(END)' : '')).slice(0, columns)) || ':';
+    const status =
+      reverseVideo((this.#message || (isAtEnd ? '(END)' : '')).slice(0, columns)) || ':';
     return [...rows, this.#typed === undefined ? status : `/${this.#typed}`.slice(-columns)];
   }
 

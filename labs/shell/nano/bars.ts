@@ -1,4 +1,4 @@
-import { reversed } from '../full-screen.ts';
+import { reverseVideo } from '../full-screen.ts';
 
 /** A shortcut and its label, as shown in the two help lines at the bottom. */
 export type Hint = readonly [key: string, what: string];
@@ -37,18 +37,18 @@ export function titleBar(name: string, isModified: boolean, columns: number): st
   const shown = name.length > room ? `...${name.slice(3 - room)}` : name;
   const start = Math.max(left.length + 2, Math.floor((columns - shown.length) / 2));
   const middle = (left.padEnd(start) + shown).padEnd(columns - right.length);
-  return reversed((middle + right).slice(0, columns));
+  return reverseVideo((middle + right).slice(0, columns));
 }
 
 /** A centred status message, such as `[ Wrote 3 lines ]`. */
 export function statusBar(message: string, columns: number): string {
   if (message === '') return '';
   const text = `[ ${message} ]`.slice(0, columns);
-  return ' '.repeat(Math.floor((columns - text.length) / 2)) + reversed(text);
+  return ' '.repeat(Math.floor((columns - text.length) / 2)) + reverseVideo(text);
 }
 
 export function promptBar(question: string, answer: string, columns: number): string {
-  return reversed(`${question}${answer}`.slice(-columns).padEnd(columns));
+  return reverseVideo(`${question}${answer}`.slice(-columns).padEnd(columns));
 }
 
 /** Renders the two help lines with as many shortcuts as fit. */
@@ -61,7 +61,7 @@ export function hintBars(hints: readonly Hint[], columns: number): readonly [str
     for (let at = 0; at < count; at++) {
       const [key, what] = hints[at * 2 + offset] ?? ['', ''];
       const text = what.slice(0, Math.max(0, width - key.length - 2));
-      line += reversed(key) + ` ${text}`.padEnd(width - key.length);
+      line += reverseVideo(key) + ` ${text}`.padEnd(width - key.length);
     }
     return line;
   };

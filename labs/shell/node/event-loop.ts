@@ -42,7 +42,7 @@ class Exit extends Error {
 }
 
 const INBOX_CAPACITY = 64;
-/** A timer shorter than this doesn't count as a pause, so it counts towards `SPINS_MAX`. */
+/** A timer shorter than this doesn't count as a pause, so it counts towards `BUSY_TURNS_MAX`. */
 const PAUSE_US = 5 * MILLISECOND;
 /** The CPU cost of one `fetch` in work units. It slows down a program that floods the network. */
 const REQUEST_WORK = 1_000;
@@ -122,7 +122,8 @@ export class EventLoop {
       const idleSinceUs = this.#process.nowUs;
       const event = (yield* this.#inbox.take())!;
       if (this.#process.nowUs - idleSinceUs >= PAUSE_US) spins = 0;
-      if (event['isImmediate'] && ++spins > limits.SPINS_MAX) throw new LimitReached('spinning');
+      if (event['isImmediate'] && ++spins > limits.BUSY_TURNS_MAX)
+        throw new LimitReached('spinning');
       const text = JSON.stringify(event);
       try {
         sandbox.run(text, limits.TURN_WORK_MAX * limits.FUEL_PER_WORK);

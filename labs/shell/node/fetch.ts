@@ -15,7 +15,7 @@ export interface FetchRequest {
 }
 
 /** One chunk of a response, or the error that ended it. */
-export type Progress =
+export type FetchProgress =
   | { readonly status?: number; readonly headers?: Headers; data?: string; isEnd: boolean }
   | { readonly error: string };
 
@@ -32,7 +32,7 @@ export class Fetcher {
     this.#env = env;
   }
 
-  *fetch(request: FetchRequest, report: (progress: Progress) => Task<unknown>): Task<unknown> {
+  *fetch(request: FetchRequest, report: (progress: FetchProgress) => Task<unknown>): Task<unknown> {
     const place = readUrl(request.url);
     if ('code' in place) return yield* report({ error: `invalid URL: ${request.url}` });
     if (place.isTls) {
@@ -67,7 +67,7 @@ export class Fetcher {
   *#openApi(
     { body, headers, method }: FetchRequest,
     { path }: ParsedUrl,
-  ): Task<HttpStream | Progress> {
+  ): Task<HttpStream | FetchProgress> {
     if (this.#api === undefined) {
       const config = restConfigOf(machineOf(this.#process), this.#kubeconfig(), 'node');
       if (typeof config === 'string') return { error: `the kubeconfig can't be used: ${config}` };
@@ -86,7 +86,7 @@ export class Fetcher {
     return paths.find((path) => files.isFile(path)) ?? paths[0] ?? usual;
   }
 
-  *#open(request: FetchRequest, { host, path, port }: ParsedUrl): Task<HttpStream | Progress> {
+  *#open(request: FetchRequest, { host, path, port }: ParsedUrl): Task<HttpStream | FetchProgress> {
     const found = yield* lookUpHost(this.#process, host);
     if (typeof found === 'string') return { error: `getaddrinfo ENOTFOUND ${host}` };
     const link = yield* dialHttp(this.#process, found[0]!, port);

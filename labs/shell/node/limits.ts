@@ -1,6 +1,6 @@
 /* A program's resource limits and their error messages. content/limits.mdx lists them. */
 import { LimitError, MIB } from '../../cluster/kernel/index.ts';
-import { MEMORY_MAX, type Limit } from './sandbox.ts';
+import { MEMORY_MAX, type SandboxLimit } from './sandbox.ts';
 
 /** Fuel is the sandbox's measure of execution. The engine uses about this much per microsecond. */
 export const FUEL_PER_WORK = 100;
@@ -17,14 +17,14 @@ export const TIMERS_MAX = 10_000;
 export const REQUESTS_MAX = 500;
 
 /** The maximum number of consecutive event loop turns without a pause between them. */
-export const SPINS_MAX = 5_000;
+export const BUSY_TURNS_MAX = 5_000;
 
-export function describeLimit(limit: Limit): string {
+export function describeLimit(limit: SandboxLimit): string {
   const [problem, max, unit, advice] = limits[limit];
   return `node: ${new LimitError(problem, max, unit).message}\n${advice}\n`;
 }
 
-const limits: Record<Limit, [problem: string, max: number, unit: string, advice: string]> = {
+const limits: Record<SandboxLimit, [problem: string, max: number, unit: string, advice: string]> = {
   fuel: [
     'the program ran for too long without waiting',
     TURN_WORK_MAX,
@@ -53,7 +53,7 @@ const limits: Record<Limit, [problem: string, max: number, unit: string, advice:
   ],
   spinning: [
     'the program never pauses',
-    SPINS_MAX,
+    BUSY_TURNS_MAX,
     'timers in a row',
     'Look for a timer that repeats with no delay, and give it one of at least 10 ms.',
   ],

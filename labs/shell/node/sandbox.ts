@@ -39,15 +39,16 @@ export interface ImportFailure {
 
 export type MakeSandbox = (host: SandboxHost) => Sandbox;
 
-export type Limit = 'fuel' | 'memory' | 'stack' | 'output' | 'timers' | 'requests' | 'spinning';
+export type SandboxLimit =
+  'fuel' | 'memory' | 'stack' | 'output' | 'timers' | 'requests' | 'spinning';
 
 /** Thrown when a program exceeds a limit. The program itself can't catch it, so it always exits. */
 export class LimitReached extends Error {
-  readonly limit: Limit;
+  readonly limit: SandboxLimit;
   /** The program's own stack trace, if it's known. */
   readonly frames: string;
 
-  constructor(limit: Limit, frames = '') {
+  constructor(limit: SandboxLimit, frames = '') {
     super(`The program reached its ${limit} limit.`);
     this.limit = limit;
     this.frames = frames;

@@ -6,7 +6,7 @@ import { readAll } from '../coreutils/input.ts';
 import { errorText, openFile } from '../open.ts';
 
 /** Either an exit status, or an error message to print before exiting with status 1. */
-export type Outcome = number | string;
+export type OpensslOutcome = number | string;
 
 export interface Subcommand {
   /** Space-separated names of the options without a value. */
@@ -16,7 +16,7 @@ export interface Subcommand {
   /** Options whose value must be an integer. */
   readonly numbers?: string;
   readonly hasOperands?: true;
-  readonly run: (call: Invocation) => Task<Outcome>;
+  readonly run: (call: Invocation) => Task<OpensslOutcome>;
 }
 
 /** A parsed command line, with the file handling that the subcommands share. */
@@ -105,7 +105,7 @@ export class Invocation {
   /**
    * Writes to the file named by `option`, or to stdout. With `isSecret`, a new file gets mode 0600.
    */
-  *write(text: string, { option = 'out', isSecret = false } = {}): Task<Outcome> {
+  *write(text: string, { option = 'out', isSecret = false } = {}): Task<OpensslOutcome> {
     const { process } = this;
     const name = this.value(option) ?? '-';
     const { files } = processEnvironmentOf(process);

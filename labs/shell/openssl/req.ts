@@ -9,7 +9,7 @@ import {
 } from '../../cluster/api/index.ts';
 import type { Task } from '../../cluster/kernel/index.ts';
 import { formatName, formatRequestText } from './format.ts';
-import type { Invocation, Outcome, Subcommand } from './invocation.ts';
+import type { Invocation, OpensslOutcome, Subcommand } from './invocation.ts';
 import { generateKey } from './keys.ts';
 import { NO_EXTENSIONS, parseExtensions, sign } from './sign.ts';
 
@@ -28,7 +28,7 @@ export const req: Subcommand = {
   },
 };
 
-function* create(call: Invocation): Task<Outcome> {
+function* create(call: Invocation): Task<OpensslOutcome> {
   const subject = yield* parseSubject(call);
   if (typeof subject === 'string') return subject;
   const extensions = parseExtensions(call.all('addext'));
@@ -79,7 +79,7 @@ function* parseSubject(call: Invocation): Task<Subject | string> {
   return { commonName, organizations };
 }
 
-function* show(call: Invocation, request: CertificateRequest): Task<Outcome> {
+function* show(call: Invocation, request: CertificateRequest): Task<OpensslOutcome> {
   if (call.has('verify')) {
     yield* call.process.warn('Certificate request self-signature verify OK\n');
   }

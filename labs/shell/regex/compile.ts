@@ -1,6 +1,6 @@
 import { charge, currentAccount } from '../../cluster/kernel/index.ts';
 import { limitPatternSize } from './limits.ts';
-import { describeProblem, escapeRegex, translatePosix } from './posix.ts';
+import { describeRegexError, escapeRegex, translatePosix } from './posix.ts';
 import { Regex } from './regex.ts';
 
 /** `lenient` is `perl` without Unicode mode: it accepts stray braces and escapes such as `\-`. */
@@ -39,7 +39,7 @@ export function compile(pattern: string, dialect: Dialect, flags: string): Compi
     return regex;
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    return { error: describeProblem(pattern, dialect === 'basic') };
+    return { error: describeRegexError(pattern, dialect === 'basic') };
   }
 }
 

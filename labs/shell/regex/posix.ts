@@ -2,7 +2,7 @@ export function escapeRegex(text: string): string {
   return text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
 }
 
-export function describeProblem(pattern: string, isBasic: boolean): string {
+export function describeRegexError(pattern: string, isBasic: boolean): string {
   const [open, close] = isBasic ? [/\\\(/g, /\\\)/g] : [/(?<!\\)\(/g, /(?<!\\)\)/g];
   const opened = (pattern.match(open) ?? []).length;
   const closed = (pattern.match(close) ?? []).length;

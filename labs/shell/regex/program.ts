@@ -1,6 +1,12 @@
 import { charge } from '../../cluster/kernel/index.ts';
 import { limitPatternSize } from './limits.ts';
-import { canMatchEmpty, type Atom, type RegexNode, type Repeat, type Syntax } from './syntax.ts';
+import {
+  canMatchEmpty,
+  type Atom,
+  type RegexNode,
+  type Repeat,
+  type RegexSyntax,
+} from './syntax.ts';
 
 /** Tries `first`, and `second` if that fails. */
 interface Split {
@@ -41,7 +47,7 @@ const MATCH = 0;
 export class RegexProgram {
   readonly instructions: Instruction[] = [{ op: 'match' }];
   readonly start: number;
-  readonly names: Syntax['names'];
+  readonly names: RegexSyntax['names'];
   /** The number of syntax nodes after expanding counted repeats such as `a{3}`. */
   size = 0;
   slotCount: number;
@@ -49,7 +55,7 @@ export class RegexProgram {
   hasReferences = false;
   readonly #atoms = new Map<string, RegExp>();
 
-  constructor({ names, root }: Syntax) {
+  constructor({ names, root }: RegexSyntax) {
     this.names = names;
     this.slotCount = names.length * 2;
     this.start = this.#compile(root, MATCH, false);

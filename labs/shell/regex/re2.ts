@@ -1,6 +1,12 @@
 import { RE2JS, RE2JSSyntaxException } from 're2js';
 import { charge } from '../../cluster/kernel/index.ts';
-import { canMatchEmpty, type Atom, type RegexNode, type Repeat, type Syntax } from './syntax.ts';
+import {
+  canMatchEmpty,
+  type Atom,
+  type RegexNode,
+  type Repeat,
+  type RegexSyntax,
+} from './syntax.ts';
 
 /** Returns the start and end of each group in the first match, with -1 for an unused group. */
 export type LinearSearch = (text: string, from: number) => readonly number[] | undefined;
@@ -19,7 +25,7 @@ const COMPILE_WORK = 100;
 const SHARED_ESCAPE = /^\\(?:[dDwWfnrtv!-/:-@[-`{-~]|x..)$/;
 
 /** Compiles a pattern with RE2. Returns undefined if it needs the backtracker. */
-export function compileLinear({ names, root }: Syntax): LinearSearch | undefined {
+export function compileLinear({ names, root }: RegexSyntax): LinearSearch | undefined {
   let compiled: RE2JS;
   try {
     const source = format(root);

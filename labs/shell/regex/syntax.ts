@@ -30,7 +30,7 @@ export type RegexNode =
       readonly isNegated: boolean;
     };
 
-export interface Syntax {
+export interface RegexSyntax {
   readonly root: RegexNode;
   /** One entry per capture group, starting with group 0 for the whole match. */
   readonly names: readonly (string | undefined)[];
@@ -46,7 +46,7 @@ const GROUP_OR_ESCAPED = /\\[^]|\[(?:[^\]\\]|\\[^])*\]|\((?:\?<(?![=!])([^>]+)>|
  * Parses JavaScript's regular expression syntax.
  * @throws SyntaxError if the pattern is invalid.
  */
-export function parseRegex(source: string, flags: string): Syntax {
+export function parseRegex(source: string, flags: string): RegexSyntax {
   // Constructing a RegExp validates the pattern without running it.
   RegExp(source, flags);
   const groups = [...source.matchAll(GROUP_OR_ESCAPED)].filter(([text]) => text.startsWith('('));
@@ -64,11 +64,11 @@ export function canMatchEmpty(node: RegexNode): boolean {
 
 class Parser {
   readonly #source: string;
-  readonly #names: Syntax['names'];
+  readonly #names: RegexSyntax['names'];
   #at = 0;
   #nextGroup = 1;
 
-  constructor(source: string, names: Syntax['names']) {
+  constructor(source: string, names: RegexSyntax['names']) {
     this.#source = source;
     this.#names = names;
   }

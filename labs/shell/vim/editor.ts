@@ -10,7 +10,7 @@ import type { FullScreen } from '../full-screen.ts';
 import { Viewport } from '../nano/view.ts';
 import { runExCommand } from './command-line.ts';
 import { runCommand, type EditorContext, type LastSearch } from './commands.ts';
-import { ESCAPE, PASTE_END, PASTE_START, RESIZED, type VimKeys } from './keys.ts';
+import { ESCAPE, PASTE_END, PASTE_START, RESIZE_KEY, type VimKeys } from './keys.ts';
 import { VimText } from './text.ts';
 
 /** The bottom row is reserved for messages and the `:` command line. */
@@ -50,7 +50,7 @@ export class VimEditor {
       this.#keys.pressed = [];
       const key = yield* this.#keys.next();
       if (key === undefined) return 1;
-      if (key === RESIZED) continue;
+      if (key === RESIZE_KEY) continue;
       this.#message = '';
       try {
         if (key === ':') yield* this.#command();
@@ -88,7 +88,7 @@ export class VimEditor {
   *#nextKey(): Task<string | undefined> {
     for (;;) {
       const key = yield* this.#keys.next();
-      if (key !== RESIZED) return key;
+      if (key !== RESIZE_KEY) return key;
       yield* this.#draw();
     }
   }

@@ -2,7 +2,7 @@ import { select, type Process, type Task, type Terminal } from '../../cluster/ke
 
 export const ESCAPE = '\u001b';
 /** A pseudo-key for a terminal resize, which only needs a redraw. */
-export const RESIZED = 'resized';
+export const RESIZE_KEY = 'resized';
 /** The markers around pasted text. */
 export const PASTE_START = 'paste-start';
 export const PASTE_END = 'paste-end';
@@ -44,7 +44,7 @@ export class VimKeys {
       const first = yield* select({ read: read.done, resized: this.#terminal.resized });
       if (first.which === 'resized') {
         read.cancel();
-        return RESIZED;
+        return RESIZE_KEY;
       }
       if (text === '') return undefined;
       this.#split(text);

@@ -1,6 +1,6 @@
 import { calendarTime, type Process, type WindowSize } from '../../cluster/kernel/index.ts';
 import { charWidth } from '../editor/width.ts';
-import { reversed } from '../full-screen.ts';
+import { reverseVideo } from '../full-screen.ts';
 
 export interface WatchStyle {
   readonly command: string;
@@ -77,9 +77,9 @@ function markChanges(line: string, before: string): string {
   for (const [at, char] of [...line].entries()) {
     if (char !== (then[at] ?? ' ')) run += char;
     else {
-      out += reversed(run) + char;
+      out += reverseVideo(run) + char;
       run = '';
     }
   }
-  return out + reversed(run);
+  return out + reverseVideo(run);
 }

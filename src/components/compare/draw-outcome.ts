@@ -1,5 +1,5 @@
 import { AFTER_S, BEFORE_S } from '../../../labs/host/protocol/comparison.ts';
-import type { TrialResult, Layout, Request } from '../../../labs/host/protocol/comparison.ts';
+import type { TrialResult, Layout, TrialRequest } from '../../../labs/host/protocol/comparison.ts';
 
 export const TITLES: Readonly<Record<Layout, string>> = {
   stacked: 'Stacked etcd',
@@ -28,7 +28,7 @@ export function drawOutcome(result: TrialResult): HTMLElement {
 }
 
 /** Draws a row of reads and a row of writes, with a bar at the start time of each request. */
-function drawBands(requests: readonly Request[]): SVGSVGElement {
+function drawBands(requests: readonly TrialRequest[]): SVGSVGElement {
   const width = (BEFORE_S + AFTER_S) * SECOND;
   const svg = make('svg', { viewBox: `0 0 ${width} ${2 * ROW + 4}`, 'aria-hidden': 'true' });
   for (const request of requests) {
@@ -43,7 +43,7 @@ function drawBands(requests: readonly Request[]): SVGSVGElement {
   return svg as SVGSVGElement;
 }
 
-function outcomeOf({ start, end, hasWorked }: Request): keyof typeof heights {
+function outcomeOf({ start, end, hasWorked }: TrialRequest): keyof typeof heights {
   if (!hasWorked) return 'failed';
   return end - start > QUICK_S ? 'waited' : 'worked';
 }

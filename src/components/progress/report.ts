@@ -7,7 +7,7 @@ import {
   type ChapterStatus,
 } from '../../progress/chapter-status.ts';
 import type { ChapterOutline } from '../../progress/outline.ts';
-import { describeResults, isComplete, type Count } from '../../progress/status.ts';
+import { describeResults, isComplete, type ProgressCount } from '../../progress/status.ts';
 
 export const base = import.meta.env.BASE_URL.replace(/\/$/, '');
 
@@ -85,12 +85,12 @@ function showTotal(name: string, items: readonly boolean[]): void {
   field(name).style.setProperty('--share', `${(100 * done) / (items.length || 1)}%`);
 }
 
-function showCount(place: HTMLElement, count: Count): void {
+function showCount(place: HTMLElement, count: ProgressCount): void {
   const added = count.added ? `, ${count.added} new` : '';
   show(place, `${count.done} of ${count.total}${added}`, count);
 }
 
-function show(place: HTMLElement, text: string, count: Count): void {
+function show(place: HTMLElement, text: string, count: ProgressCount): void {
   place.textContent = text;
   place.dataset['state'] = isComplete(count) ? 'done' : count.done > 0 ? 'started' : '';
 }

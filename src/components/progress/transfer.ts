@@ -8,12 +8,12 @@ import { formatProgressFile, readProgressFile } from '../../progress/progress-fi
 import { exportProgress, importProgress } from '../../progress/progress-store.ts';
 import { download } from '../storage/download.ts';
 
-export interface Outcome {
+export interface TransferOutcome {
   readonly kind: 'done' | 'warning' | 'error';
   readonly text: string;
 }
 
-export function exportFile(base: string): Outcome {
+export function exportFile(base: string): TransferOutcome {
   try {
     const exported = exportProgress(base);
     const now = new Date();
@@ -31,7 +31,7 @@ export async function importFile(
   file: File,
   base: string,
   chapters: readonly ChapterOutline[],
-): Promise<Outcome> {
+): Promise<TransferOutcome> {
   try {
     const imported = importProgress(await readProgressFile(file), base, chapters);
     announceProgress();
@@ -42,11 +42,11 @@ export async function importFile(
   }
 }
 
-function succeed(text: string, skipped: readonly string[]): Outcome {
+function succeed(text: string, skipped: readonly string[]): TransferOutcome {
   return { kind: skipped.length > 0 ? 'warning' : 'done', text };
 }
 
-function fail(summary: string, error: unknown): Outcome {
+function fail(summary: string, error: unknown): TransferOutcome {
   if (!(error instanceof ProgressError)) throw error;
   return { kind: 'error', text: `${summary} ${error.message}` };
 }

@@ -1,5 +1,5 @@
 /* Stores the reader's first and latest answer to each question on this page. */
-import { readStored, writeStored } from '../../lab/browser-storage/stored.ts';
+import { readStoredJson, writeStoredJson } from '../../lab/browser-storage/stored.ts';
 
 /** Keyed by question name. */
 type Answers = Readonly<Record<string, readonly string[]>>;
@@ -10,7 +10,7 @@ export function pageKey(kind: string): string {
 }
 
 function readAll(): Answers {
-  const stored = readStored(pageKey('answers'));
+  const stored = readStoredJson(pageKey('answers'));
   return typeof stored === 'object' && stored !== null ? (stored as Answers) : {};
 }
 
@@ -23,5 +23,5 @@ export function readAnswers(question: string): readonly string[] {
 export function saveAnswer(question: string, answer: string): void {
   const [first = answer] = readAnswers(question);
   const answers = first === answer ? [answer] : [first, answer];
-  writeStored(pageKey('answers'), { ...readAll(), [question]: answers });
+  writeStoredJson(pageKey('answers'), { ...readAll(), [question]: answers });
 }

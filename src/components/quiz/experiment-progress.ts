@@ -1,4 +1,4 @@
-import type { Outcome } from '../../lab/chapter/activity.ts';
+import type { CommandExit } from '../../lab/chapter/activity.ts';
 
 const WAIT = /^kubectl (-n \S+ )?(wait|rollout status) /;
 
@@ -33,7 +33,10 @@ export class ExperimentProgress {
 }
 
 /** Whether a command succeeded, or printed the error that its Run declares in `fails`. */
-export function isExpectedOutcome({ code, output }: Outcome, fails: string | undefined): boolean {
+export function isExpectedOutcome(
+  { code, output }: CommandExit,
+  fails: string | undefined,
+): boolean {
   return fails === undefined ? code === 0 : output.includes(fails);
 }
 

@@ -1,4 +1,4 @@
-import { readStored, writeStored } from '../../lab/browser-storage/stored.ts';
+import { readStoredJson, writeStoredJson } from '../../lab/browser-storage/stored.ts';
 import { pageKey } from './answers.ts';
 
 /** Whether a prediction's guess is stored but its answer hasn't been shown yet. */
@@ -9,10 +9,10 @@ export function isPending(question: string): boolean {
 export function setPending(question: string, isWaiting: boolean): void {
   const pending = readPending().filter((name) => name !== question);
   if (isWaiting) pending.push(question);
-  writeStored(pageKey('pending-predictions'), pending.length > 0 ? pending : undefined);
+  writeStoredJson(pageKey('pending-predictions'), pending.length > 0 ? pending : undefined);
 }
 
 function readPending(): unknown[] {
-  const stored = readStored(pageKey('pending-predictions'));
+  const stored = readStoredJson(pageKey('pending-predictions'));
   return Array.isArray(stored) ? stored : [];
 }

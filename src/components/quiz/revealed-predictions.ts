@@ -1,4 +1,4 @@
-import { readStored, writeStored } from '../../lab/browser-storage/stored.ts';
+import { readStoredJson, writeStoredJson } from '../../lab/browser-storage/stored.ts';
 import { pageKey } from './answers.ts';
 
 /** Whether a prediction's answer was shown without a guess. */
@@ -7,10 +7,10 @@ export function wasRevealed(question: string): boolean {
 }
 
 export function saveRevealed(question: string): void {
-  writeStored(pageKey('revealed-predictions'), [...new Set([...readRevealed(), question])]);
+  writeStoredJson(pageKey('revealed-predictions'), [...new Set([...readRevealed(), question])]);
 }
 
 function readRevealed(): unknown[] {
-  const stored = readStored(pageKey('revealed-predictions'));
+  const stored = readStoredJson(pageKey('revealed-predictions'));
   return Array.isArray(stored) ? stored : [];
 }

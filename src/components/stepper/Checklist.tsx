@@ -5,7 +5,7 @@ import { useSceneUpdates } from '../../lab/diagram/use-scene-updates.ts';
 import BreakButton from './BreakButton.tsx';
 import { isWaitingToBreak } from './mystery.ts';
 import { progressOf } from './step-progress.ts';
-import { reveal } from './stepper.ts';
+import { revealPage } from './stepper.ts';
 import TaskHelp from './TaskHelp.tsx';
 import TaskText from './TaskText.tsx';
 
@@ -19,7 +19,7 @@ export default function Checklist({ session, step }: { session: LabSession; step
   useSceneUpdates(list, session);
   useEffect(() => {
     const page = list.current!.closest<HTMLElement>('.q-page')!;
-    if (isPassed) reveal(page);
+    if (isPassed) revealPage(page);
   }, [isPassed]);
   const current = isWaitingToBreak(session, step) ? -1 : tasksDone;
   const announcement = isPassed ? `Done: ${step.done}` : `Next task: ${task?.text}`;

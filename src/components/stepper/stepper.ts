@@ -49,7 +49,7 @@ export function goToPage(page: HTMLElement | undefined): void {
   show(page, true);
 }
 
-export function reveal(page: HTMLElement): void {
+export function revealPage(page: HTMLElement): void {
   page.toggleAttribute('data-revealed', true);
 }
 
@@ -83,7 +83,7 @@ function handleClick(event: MouseEvent): void {
   } else if (target.closest('[data-go="back"]')) goToPage(pages[at - 1]);
   else if (target.closest('[data-go="next"]')) goToPage(pages[at + 1]);
   else if (target.closest('.q-reveal button')) {
-    reveal(shownPage());
+    revealPage(shownPage());
     shownPage().querySelector<HTMLElement>('.q-why')!.focus();
   }
 }
@@ -103,7 +103,7 @@ function markProgress(): void {
     // A phone shows the static list until the lab is opened.
     for (const task of page.querySelectorAll('.q-checklist-static li')) task.className = 'is-done';
     mark.ariaLabel += ' (done)';
-    reveal(page);
+    revealPage(page);
   }
   const page = shownPage();
   root!.toggleAttribute('data-done', stepOf(page) === undefined || isDone(page));

@@ -1,4 +1,4 @@
-import { unsaved, type UnsavedWork } from '../../lab/browser-storage/stored.ts';
+import { unsavedValues, type UnsavedWork } from '../../lab/browser-storage/stored.ts';
 
 /** Tracks whether closing the page would lose work that is neither stored nor downloaded. */
 export class LeaveGuard {
@@ -10,7 +10,7 @@ export class LeaveGuard {
   readonly #downloaded = new Map<string, unknown>();
 
   get wouldLoseWork(): boolean {
-    if (!this.#isProgressExported && unsaved.size > 0) return true;
+    if (!this.#isProgressExported && unsavedValues.size > 0) return true;
     return [...this.#refused.values()].some((work) => {
       const revision = revisionOf(work);
       return revision !== undefined && revision !== this.#downloaded.get(work.label);

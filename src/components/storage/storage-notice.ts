@@ -1,5 +1,5 @@
 /* The notice that appears on any page when the browser refuses to store the reader's work. */
-import { unsaved, type UnsavedWork } from '../../lab/browser-storage/stored.ts';
+import { unsavedValues, type UnsavedWork } from '../../lab/browser-storage/stored.ts';
 import { linkTo } from '../../link-to.ts';
 import { exportFile } from '../progress/transfer.ts';
 import { download } from './download.ts';
@@ -52,7 +52,7 @@ function createNotice(): HTMLElement {
   document.body.append(style, element);
   // Once another tab has stored a key, this tab's older copy must not overwrite it.
   addEventListener('storage', ({ key, newValue }) => {
-    if (key !== null && newValue !== null) unsaved.delete(key);
+    if (key !== null && newValue !== null) unsavedValues.delete(key);
   });
   addEventListener('beforeunload', (event) => {
     if (guard.wouldLoseWork) event.preventDefault();

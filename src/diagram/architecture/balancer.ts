@@ -4,7 +4,7 @@ import { hostAppearance, hostFaults } from '../appearance/hosts.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { sideCaption } from '../host-card.ts';
 import { drawBox, drawCard, type Appearance } from '../shapes/boxes.ts';
-import { CAPTION, rect, right, rowOf, split, type Rect } from '../shapes/geometry.ts';
+import { CAPTION_HEIGHT, rect, right, rowOf, splitColumns, type Rect } from '../shapes/geometry.ts';
 import type { Box } from '../shapes/shapes.ts';
 import type { Spacing } from './spacing.ts';
 
@@ -16,7 +16,9 @@ const INSET = 3;
 export function balancerHeight(index: ClusterIndex, width: number, spacing: Spacing): number {
   if (index.hosts('balancer').length === 1)
     return width < ONE_LINE_WIDTH ? Math.max(spacing.balancer, 30) : spacing.balancer;
-  return width < INLINE_WIDTH ? 2 * CAPTION + spacing.box + 3 * INSET : spacing.box + 3 * INSET;
+  return width < INLINE_WIDTH
+    ? 2 * CAPTION_HEIGHT + spacing.box + 3 * INSET
+    : spacing.box + 3 * INSET;
 }
 
 export function drawBalancer(index: ClusterIndex, area: Rect): Box[] {
@@ -61,17 +63,17 @@ function drawPair(index: ClusterIndex, hosts: readonly MachineSnapshot[], area: 
     ],
     ...(holders.length === 1 ? { tone: 'normal' } : { tone: 'degraded', icon: 'warning' }),
   };
-  const [left, top] = isInline ? [128, INSET] : [INSET, CAPTION];
+  const [left, top] = isInline ? [128, INSET] : [INSET, CAPTION_HEIGHT];
   const caption = isInline
     ? sideCaption(area, left - 12)
-    : { name: rect(area.x + 10, area.y + 1, area.width - 20, CAPTION - 1) };
+    : { name: rect(area.x + 10, area.y + 1, area.width - 20, CAPTION_HEIGHT - 1) };
   const inner = rect(
     area.x + left,
     area.y + top,
     area.width - left - INSET,
     area.height - top - INSET,
   );
-  const cards = split(
+  const cards = splitColumns(
     inner,
     hosts.map(() => 1),
     2 * INSET,
@@ -91,11 +93,19 @@ function drawHost(
   const appearance = hostAppearance(index, host, { drawn: [] });
   const x = card.x + 96;
   const areas = isInline
-    ? split(rect(x, card.y + INSET, right(card) - x - INSET, card.height - 2 * INSET), [1, 1], 4)
-    : split(rowOf(card, CAPTION, card.height - CAPTION - 2 * INSET), [1, 1], 4);
+    ? splitColumns(
+        rect(x, card.y + INSET, right(card) - x - INSET, card.height - 2 * INSET),
+        [1, 1],
+        4,
+      )
+    : splitColumns(
+        rowOf(card, CAPTION_HEIGHT, card.height - CAPTION_HEIGHT - 2 * INSET),
+        [1, 1],
+        4,
+      );
   const caption = isInline
     ? sideCaption(card, 86)
-    : { name: rect(card.x + 8, card.y + 1, card.width - 16, CAPTION - 1) };
+    : { name: rect(card.x + 8, card.y + 1, card.width - 16, CAPTION_HEIGHT - 1) };
   return [
     drawCard(card, caption, appearance),
     ...(['haproxy', 'keepalived'] as const).map((name, at) =>

@@ -5,8 +5,8 @@ import { drawNote } from '../shapes/boxes.ts';
 import { bottom, centerX, centerY, rect, right } from '../shapes/geometry.ts';
 import type { Point, Rect } from '../shapes/geometry.ts';
 import { drawConnection, drawLine, path } from '../shapes/lines.ts';
-import { pickConnection, routeOf, vertical } from '../shapes/lines.ts';
-import { combine, type LineStatus, type Shapes } from '../shapes/shapes.ts';
+import { pickConnection, routeOf, verticalPath } from '../shapes/lines.ts';
+import { combineShapes, type LineStatus, type Shapes } from '../shapes/shapes.ts';
 import type { ArchitectureLayout } from './layout.ts';
 import { drawRaftLinks } from './raft-links.ts';
 
@@ -15,7 +15,7 @@ const BEST_FIRST: readonly LineStatus[] = ['ok', 'slow', 'blocked', 'failing', '
 const BLOCKED_FIRST: readonly LineStatus[] = ['blocked', 'slow', 'ok', 'failing', 'idle'];
 
 export function drawConnections(index: ClusterIndex, layout: ArchitectureLayout): Shapes {
-  return combine(
+  return combineShapes(
     ...drawTunnels(index, layout),
     ...drawClients(index, layout),
     ...drawBackends(index, layout),
@@ -28,7 +28,7 @@ function drawClients(index: ClusterIndex, layout: ArchitectureLayout): Partial<S
   const { balancer, kubectl, workers } = layout;
   const [admin] = index.connections({ name: 'kubectl' });
   return [
-    drawConnection(admin, vertical(kubectl, balancer, centerX(kubectl))),
+    drawConnection(admin, verticalPath(kubectl, balancer, centerX(kubectl))),
     ...workers.hosts.flatMap(({ card, host, layout: { kubelet, proxy } }) =>
       (
         [

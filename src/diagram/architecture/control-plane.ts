@@ -5,10 +5,18 @@ import { hostAppearance } from '../appearance/hosts.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { captionHeight, captionOf, drawHostCard } from '../host-card.ts';
 import { drawBox, type Caption } from '../shapes/boxes.ts';
-import { bottom, centerX, centerY, PADDING, right, rowOf, split } from '../shapes/geometry.ts';
+import {
+  bottom,
+  centerX,
+  centerY,
+  PADDING,
+  right,
+  rowOf,
+  splitColumns,
+} from '../shapes/geometry.ts';
 import type { Point, Rect } from '../shapes/geometry.ts';
-import { drawConnection, horizontal, path, vertical } from '../shapes/lines.ts';
-import { combine, type Shapes } from '../shapes/shapes.ts';
+import { drawConnection, horizontalPath, path, verticalPath } from '../shapes/lines.ts';
+import { combineShapes, type Shapes } from '../shapes/shapes.ts';
 import type { Spacing } from './spacing.ts';
 
 const CLIENTS = ['kube-scheduler', 'kube-controller-manager', 'kubelet'] as const;
@@ -43,7 +51,7 @@ function inRows(
 ): ControlPlaneLayout {
   const rows = isStacked && !isOneRow ? 3 : 2;
   const row = (at: number): Rect => rowOf(card, captionHeight(card.width) + at * (box + gap), box);
-  const middle = split(
+  const middle = splitColumns(
     row(rows - 2),
     isStacked && isOneRow ? [1, 1.3, 1] : card.width < 200 ? [1, 0.9] : [2, 3],
     card.width < 200 ? 8 : 14,
@@ -61,9 +69,9 @@ function inRows(
     etcd: isStacked ? (isOneRow ? middle[1] : row(0)) : undefined,
     laneX: isStacked && isOneRow ? centerX(middle[1]!) : (right(scheduler) + manager.x) / 2,
     clients: {
-      'kube-scheduler': [scheduler, vertical(scheduler, apiserver, schedulerX)],
-      'kube-controller-manager': [manager, vertical(manager, apiserver, centerX(manager))],
-      kubelet: [kubelet, horizontal(kubelet, apiserver)],
+      'kube-scheduler': [scheduler, verticalPath(scheduler, apiserver, schedulerX)],
+      'kube-controller-manager': [manager, verticalPath(manager, apiserver, centerX(manager))],
+      kubelet: [kubelet, horizontalPath(kubelet, apiserver)],
     },
   };
 }
@@ -108,10 +116,10 @@ export function drawControlPlane(
   const appearance = hostAppearance(index, host, { drawn: ['kubelet'], note });
   const caption = etcd ? captionOf(card, 'top') : captionBeside(card, laneX);
   const [storage] = index.connections({ host: node, name: 'kube-apiserver' }, { name: 'etcd' });
-  return combine(
+  return combineShapes(
     { boxes: drawHostCard(host, card, caption, appearance) },
     ...(etcd
-      ? [component('etcd', etcd), drawConnection(storage, vertical(apiserver, etcd, laneX))]
+      ? [component('etcd', etcd), drawConnection(storage, verticalPath(apiserver, etcd, laneX))]
       : []),
     ...CLIENTS.flatMap((name) => {
       const [area, points] = clients[name];

@@ -4,7 +4,7 @@ import { hostFaults } from '../appearance/hosts.ts';
 import { ClusterIndex, isUserObject } from '../cluster-index.ts';
 import { drawBox } from '../shapes/boxes.ts';
 import { fillHeight, type Rect, type Size } from '../shapes/geometry.ts';
-import { combine, type Box, type Drawing } from '../shapes/shapes.ts';
+import { combineShapes, type Box, type Drawing } from '../shapes/shapes.ts';
 import type { TextVariants } from '../shapes/text.ts';
 import { drawBalancer } from './balancer.ts';
 import { drawConnections } from './connections.ts';
@@ -21,7 +21,7 @@ export function drawArchitecture(scene: Scene, state: ClusterState, size: Size):
     layOutArchitecture(index, size.width, spacingOf(stretch)),
   );
   const { balancer, controlPlane, etcd, height, kubectl, width, workers } = layout;
-  const shapes = combine(
+  const shapes = combineShapes(
     ...etcd.hosts.map((one) => ({ boxes: drawEtcdHost(index, one.host, one.card, one.layout) })),
     ...controlPlane.hosts.map((one) => drawControlPlane(index, one.host, one.card, one.layout)),
     { boxes: [...drawBalancer(index, balancer), ...drawKubectl(index, kubectl)] },

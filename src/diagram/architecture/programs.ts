@@ -5,7 +5,7 @@ import { drawBox } from '../shapes/boxes.ts';
 import { bottom, centerX, centerY, GUTTER, rect, right } from '../shapes/geometry.ts';
 import type { Point, Rect } from '../shapes/geometry.ts';
 import { drawLine, path } from '../shapes/lines.ts';
-import { combine, type Shapes } from '../shapes/shapes.ts';
+import { combineShapes, type Shapes } from '../shapes/shapes.ts';
 import { targetId } from '../target.ts';
 
 export const PROGRAM_WIDTH = 96;
@@ -46,7 +46,7 @@ export function programsBeside(kubectl: Rect, balancer: Rect, count: number): Pl
 
 export function drawPrograms(index: ClusterIndex, placed: readonly PlacedProgram[]): Shapes {
   const [call] = index.connections({ name: 'kubectl' });
-  return combine(
+  return combineShapes(
     ...index.programs.flatMap((program, at) => {
       const { area, points } = placed[at]!;
       const box = drawBox('component', area, programAppearance(index, program));

@@ -1,6 +1,6 @@
 import type { ClusterIndex } from '../cluster-index.ts';
 import { centerY, GUTTER, right, type Point, type Rect } from '../shapes/geometry.ts';
-import { drawConnection, horizontal, path } from '../shapes/lines.ts';
+import { drawConnection, horizontalPath, path } from '../shapes/lines.ts';
 import type { Shapes } from '../shapes/shapes.ts';
 import type { ArchitectureLayout } from './layout.ts';
 
@@ -37,7 +37,7 @@ export function drawRaftLinks(
   const neighbours = members.slice(1).map((to, at) => {
     const from = members[at]!;
     const y = centerY(from.area) + 4;
-    return from.card.y === to.card.y ? link(from, to, horizontal(from.area, to.area, y)) : {};
+    return from.card.y === to.card.y ? link(from, to, horizontalPath(from.area, to.area, y)) : {};
   });
   const firstRow = members.filter(({ card }) => card.y === members[0]!.card.y);
   if (firstRow.length < 3) return neighbours;

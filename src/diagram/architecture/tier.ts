@@ -3,7 +3,7 @@ import { bottom, columnCount, columnWidth, grid, GUTTER, right } from '../shapes
 import type { Cell, Point, Rect } from '../shapes/geometry.ts';
 import { path } from '../shapes/lines.ts';
 
-export interface Placed<Layout> {
+export interface PlacedHost<Layout> {
   readonly host: MachineSnapshot;
   readonly card: Cell;
   readonly layout: Layout;
@@ -11,7 +11,7 @@ export interface Placed<Layout> {
 
 /** Hosts with the same role. They wrap into more rows if they don't fit side by side. */
 export class Tier<Layout extends { readonly height: number }> {
-  readonly hosts: readonly Placed<Layout>[];
+  readonly hosts: readonly PlacedHost<Layout>[];
   readonly top: number;
   readonly bottom: number;
   readonly #gap: number;

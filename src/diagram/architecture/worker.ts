@@ -5,9 +5,9 @@ import type { ClusterIndex } from '../cluster-index.ts';
 import { captionHeight, captionOf, drawHostCard } from '../host-card.ts';
 import { drawPods, POD_GAP } from '../pod-grid.ts';
 import { drawBox } from '../shapes/boxes.ts';
-import { bottom, centerX, PADDING, rowOf, split, type Rect } from '../shapes/geometry.ts';
-import { drawConnection, horizontal, vertical } from '../shapes/lines.ts';
-import { combine, type Shapes } from '../shapes/shapes.ts';
+import { bottom, centerX, PADDING, rowOf, splitColumns, type Rect } from '../shapes/geometry.ts';
+import { drawConnection, horizontalPath, verticalPath } from '../shapes/lines.ts';
+import { combineShapes, type Shapes } from '../shapes/shapes.ts';
 import type { Spacing } from './spacing.ts';
 
 const COMPONENTS: readonly ComponentName[] = ['kube-proxy', 'kubelet', 'containerd'];
@@ -30,7 +30,7 @@ export function layOutWorker(card: Rect, spacing: Spacing, podRows: number): Wor
   const { box, gap, pod } = spacing;
   const isOneRow = card.width >= ONE_ROW_WIDTH;
   const top = rowOf(card, PADDING - 1, box);
-  const [proxy, kubelet, beside] = split(
+  const [proxy, kubelet, beside] = splitColumns(
     top,
     isOneRow ? [1.15, 0.95, 1.15] : [1.1, 1],
     isOneRow ? 10 : 6,
@@ -66,11 +66,11 @@ export function drawWorker(
   const drawn = drawPods(index, index.podsOn(name), pods, { minWidth: 76, rows: podRows });
   const frame = drawHostCard(host, card, captionOf(card, 'bottom'), appearance);
   const boxes = [...frame, ...components, ...drawn.map(({ box }) => box)];
-  if (!runtime) return combine({ boxes });
+  if (!runtime) return combineShapes({ boxes });
   const [socket] = index.connections({ host: name, name: 'kubelet' }, { name: 'containerd' });
   const points =
     runtime.y === kubelet.y
-      ? horizontal(kubelet, runtime)
-      : vertical(kubelet, runtime, centerX(kubelet));
-  return combine({ boxes }, drawConnection(socket, points));
+      ? horizontalPath(kubelet, runtime)
+      : verticalPath(kubelet, runtime, centerX(kubelet));
+  return combineShapes({ boxes }, drawConnection(socket, points));
 }

@@ -4,17 +4,17 @@ import { apiAppearance } from '../appearance/hosts.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { drawBox, drawCard, type Appearance } from '../shapes/boxes.ts';
 import {
-  CAPTION,
+  CAPTION_HEIGHT,
   isNarrow,
   PADDING,
   rect,
   right,
   rowOf,
-  split,
+  splitColumns,
   type Rect,
 } from '../shapes/geometry.ts';
-import { drawLine, horizontal } from '../shapes/lines.ts';
-import { combine, type Box, type Shapes } from '../shapes/shapes.ts';
+import { drawLine, horizontalPath } from '../shapes/lines.ts';
+import { combineShapes, type Box, type Shapes } from '../shapes/shapes.ts';
 import { textWidth, type TextVariants } from '../shapes/text.ts';
 import { isClusterDns, lacksEndpoints } from './services.ts';
 
@@ -24,7 +24,7 @@ const CHAIN_WIDTH_MAX = 560;
 
 export function apiObjectsHeight(width: number, services: number, box: number): number {
   const rows = isNarrow(width) ? Math.max(1, services) : 1;
-  return CAPTION + rows * (box + ROW_GAP) - ROW_GAP + PADDING;
+  return CAPTION_HEIGHT + rows * (box + ROW_GAP) - ROW_GAP + PADDING;
 }
 
 /**
@@ -39,15 +39,15 @@ export function drawApiObjects(
     shown,
   }: { readonly shown: readonly ServiceState[]; readonly others: readonly ServiceState[] },
 ): Shapes {
-  const first = rowOf(card, CAPTION, boxHeight);
+  const first = rowOf(card, CAPTION_HEIGHT, boxHeight);
   const areas = isNarrow(card.width)
     ? shown.map((_, at) => ({ ...first, y: first.y + at * (boxHeight + ROW_GAP) }))
-    : split(
+    : splitColumns(
         first,
         shown.map(() => 1),
         14,
       );
-  const name = rect(card.x + 10, card.y + 1, card.width - 20, CAPTION - 1);
+  const name = rect(card.x + 10, card.y + 1, card.width - 20, CAPTION_HEIGHT - 1);
   const tags = drawTags(others, { ...name, x: name.x + TITLE_WIDTH, width: name.width / 2 - 60 });
   const start = Math.max(name.x + TITLE_WIDTH, ...tags.map(right)) + 4;
   const status = { ...name, x: start, width: right(name) - start };
@@ -56,7 +56,7 @@ export function drawApiObjects(
     details: [],
     tone: 'inactive',
   };
-  return combine(
+  return combineShapes(
     { boxes: [drawCard(card, { name, status }, apiAppearance(index, 'In the API')), ...tags] },
     ...shown.map((service, at) => drawChain(service, areas[at]!)),
     { boxes: shown.length === 0 ? [drawBox('plain', first, empty)] : [] },
@@ -64,7 +64,7 @@ export function drawApiObjects(
 }
 
 function drawChain(service: ServiceState, area: Rect): Shapes {
-  const [left, beside] = split(
+  const [left, beside] = splitColumns(
     { ...area, width: Math.min(area.width, CHAIN_WIDTH_MAX) },
     [2, 3],
     16,
@@ -73,9 +73,9 @@ function drawChain(service: ServiceState, area: Rect): Shapes {
     drawBox('object', left!, serviceAppearance(service)),
     drawBox('object', beside!, endpointsAppearance(service)),
   ];
-  return combine(
+  return combineShapes(
     { boxes },
-    drawLine(`selects-${boxes[0]!.id}`, 'reference', horizontal(left!, beside!)),
+    drawLine(`selects-${boxes[0]!.id}`, 'reference', horizontalPath(left!, beside!)),
   );
 }
 

@@ -7,11 +7,11 @@ import { bottom, centerX, columnCount, columnWidth, fillHeight, grid } from '../
 import { GUTTER, isNarrow, PADDING, rect, right } from '../shapes/geometry.ts';
 import type { Rect, Size, Stretch } from '../shapes/geometry.ts';
 import { drawLine, path } from '../shapes/lines.ts';
-import { combine, type Drawing, type Shapes } from '../shapes/shapes.ts';
+import { combineShapes, type Drawing, type Shapes } from '../shapes/shapes.ts';
 import { matchesAny, objectSubjects } from '../subjects.ts';
 import { apiObjectsHeight, drawApiObjects } from './api-objects.ts';
 import { drawNode, nodeHeight, nodeSpacing, type NetworkCard, type NodeSpacing } from './node.ts';
-import type { Traffic } from './node.ts';
+import type { ServiceTraffic } from './node.ts';
 import { drawControlPlane, drawOtherWorkers, drawOutside } from './other-hosts.ts';
 import { drawRequests } from './requests.ts';
 import { chooseServices, recentRequests } from './services.ts';
@@ -71,7 +71,7 @@ export function drawNetwork(
     drawOutside(index, layout.outside, traffic),
   ];
   const { width, height } = layout;
-  const shapes = combine(
+  const shapes = combineShapes(
     drawApiObjects(index, layout.api, layout.box, services),
     ...cards,
     ...workers.map((worker) => drawWatch(index, layout, worker)),
@@ -83,7 +83,7 @@ export function drawNetwork(
 /** Chooses the worker to draw in full in a large cluster, where the others share one card. */
 function chooseWorker(
   workers: readonly MachineSnapshot[],
-  { requests }: Traffic,
+  { requests }: ServiceTraffic,
   focus: readonly string[],
 ): MachineSnapshot {
   const wanted = [...focus, ...requests.map(({ host }) => host).toReversed()];

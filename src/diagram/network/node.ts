@@ -17,8 +17,8 @@ import {
   type Rect,
   type Stretch,
 } from '../shapes/geometry.ts';
-import { drawLine, vertical } from '../shapes/lines.ts';
-import { combine, type Box, type Shapes } from '../shapes/shapes.ts';
+import { drawLine, verticalPath } from '../shapes/lines.ts';
+import { combineShapes, type Box, type Shapes } from '../shapes/shapes.ts';
 import { drawBackends, type Backend } from './backends.ts';
 import { clientAppearance } from './client.ts';
 import { drawRules } from './rules.ts';
@@ -37,7 +37,7 @@ export interface NodeSpacing {
   readonly pod: number;
 }
 
-export interface Traffic {
+export interface ServiceTraffic {
   readonly services: readonly ServiceState[];
   readonly requests: readonly RequestState[];
 }
@@ -76,7 +76,7 @@ export function drawNode(
   host: MachineSnapshot,
   card: Rect,
   spacing: NodeSpacing,
-  { requests, services }: Traffic,
+  { requests, services }: ServiceTraffic,
 ): NetworkCard {
   const { name } = host;
   const top = rowOf(card, PADDING, spacing.proxy);
@@ -109,7 +109,7 @@ export function drawNode(
     note: index.node(name)?.podCIDR,
   });
   const { status } = index.component(name, 'kube-proxy');
-  const shapes = combine(
+  const shapes = combineShapes(
     { boxes: drawHostCard(host, card, captionOf(card, 'bottom'), appearance) },
     {
       boxes: [
@@ -122,7 +122,7 @@ export function drawNode(
     drawLine(
       `writes-${name}`,
       'call',
-      vertical(proxy, area, centerX(area)),
+      verticalPath(proxy, area, centerX(area)),
       status === 'running' ? 'ok' : status === 'absent' ? 'idle' : 'failing',
     ),
   );

@@ -12,20 +12,24 @@ import {
   GUTTER,
   PADDING,
   rowOf,
-  split,
+  splitColumns,
   type Rect,
 } from '../shapes/geometry.ts';
-import { combine } from '../shapes/shapes.ts';
+import { combineShapes } from '../shapes/shapes.ts';
 import { drawBackends } from './backends.ts';
 import { clientAppearance } from './client.ts';
-import { EXIT_MARGIN, type NetworkCard, type NodeSpacing, type Traffic } from './node.ts';
+import { EXIT_MARGIN, type NetworkCard, type NodeSpacing, type ServiceTraffic } from './node.ts';
 import { ruleState } from './rules.ts';
 import { serviceKey } from './services.ts';
 
 const PROXY_HEIGHT = 30;
 
 /** Draws the hosts outside the cluster. They have no kube-proxy, so they can't reach ClusterIPs. */
-export function drawOutside(index: ClusterIndex, area: Rect, { requests }: Traffic): NetworkCard {
+export function drawOutside(
+  index: ClusterIndex,
+  area: Rect,
+  { requests }: ServiceTraffic,
+): NetworkCard {
   const hosts = index.scene.machines
     .filter(({ role }) => role !== 'worker' && role !== 'control-plane')
     .map(({ name }) => name);
@@ -42,7 +46,7 @@ export function drawOutside(index: ClusterIndex, area: Rect, { requests }: Traff
     rules: new Map(),
     backends: [],
   };
-  return { ...combine({ boxes: [client] }), ...card, laneY: centerY(area) };
+  return { ...combineShapes({ boxes: [client] }), ...card, laneY: centerY(area) };
 }
 
 /** The control-plane nodes share a small card. They have rules too, and may run CoreDNS. */
@@ -50,7 +54,7 @@ export function drawControlPlane(
   index: ClusterIndex,
   card: Rect,
   spacing: NodeSpacing,
-  traffic: Traffic,
+  traffic: ServiceTraffic,
 ): NetworkCard {
   const machines = index.hosts('control-plane');
   const hosts = machines.map(({ name }) => name);
@@ -78,12 +82,12 @@ export function drawControlPlane(
   // In a short card, kube-proxy sits beside the pods, and requests arrive from above.
   const isLow = row.y - card.y < PADDING + PROXY_HEIGHT;
   const [pods, proxyArea] = isLow
-    ? split(row, [1, 1], POD_GAP)
+    ? splitColumns(row, [1, 1], POD_GAP)
     : [row, rowOf(card, PADDING, PROXY_HEIGHT)];
   const proxy = drawBox('component', proxyArea!, proxyAppearance(index, hosts, traffic));
   const backends = drawBackends(index, hosts, pods!, traffic.requests);
   return {
-    ...combine({
+    ...combineShapes({
       boxes: [drawCard(card, caption, appearance), proxy, ...backends.map(({ box }) => box)],
     }),
     hosts,
@@ -103,7 +107,7 @@ export function drawOtherWorkers(
   machines: readonly MachineSnapshot[],
   card: Rect,
   spacing: NodeSpacing,
-  traffic: Traffic,
+  traffic: ServiceTraffic,
 ): NetworkCard {
   const hosts = machines.map(({ name }) => name);
   const row = rowOf(card, PADDING, spacing.proxy);
@@ -124,7 +128,7 @@ export function drawOtherWorkers(
     tone: 'normal',
   });
   return {
-    ...combine({ boxes: [frame, proxy, ...tags, ...backends.map(({ box }) => box)] }),
+    ...combineShapes({ boxes: [frame, proxy, ...tags, ...backends.map(({ box }) => box)] }),
     hosts,
     card,
     isWorker: true,
@@ -140,7 +144,7 @@ export function drawOtherWorkers(
 function proxyAppearance(
   index: ClusterIndex,
   hosts: readonly string[],
-  { services }: Traffic,
+  { services }: ServiceTraffic,
 ): Appearance {
   const appearances = hosts.map((host): Appearance => {
     const appearance = componentAppearance(index, index.component(host, 'kube-proxy'));

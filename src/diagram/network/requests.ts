@@ -1,7 +1,13 @@
 import type { RequestState } from '../../../labs/host/protocol/protocol.ts';
 import { bottom, centerX, centerY, GUTTER, right, type Point } from '../shapes/geometry.ts';
-import { drawLine, horizontal, path } from '../shapes/lines.ts';
-import { combine, type Box, type LineStatus, type Route, type Shapes } from '../shapes/shapes.ts';
+import { drawLine, horizontalPath, path } from '../shapes/lines.ts';
+import {
+  combineShapes,
+  type Box,
+  type LineStatus,
+  type Route,
+  type Shapes,
+} from '../shapes/shapes.ts';
 import { latestRequests } from './backends.ts';
 import type { NetworkCard } from './node.ts';
 
@@ -53,7 +59,9 @@ export function drawRequests(
       second ? drawLine(`request-${id}`, 'request', second, status) : {},
     ];
   });
-  return combine(...drawn, { routes: cards.flatMap((card) => routesFrom(card, backends, trunkX)) });
+  return combineShapes(...drawn, {
+    routes: cards.flatMap((card) => routesFrom(card, backends, trunkX)),
+  });
 }
 
 /** Finds the row of a rules box that lists `address`, so that the request line can start there. */
@@ -63,7 +71,7 @@ function ruleRow(box: Box, address: string): Box | undefined {
 }
 
 function intoRules(client: Box, table: Box): Point[] {
-  return horizontal(client, table, centerY(table));
+  return horizontalPath(client, table, centerY(table));
 }
 
 /** The path of a NodePort request, from outside the workers to a node's rules box. */

@@ -13,7 +13,7 @@ export interface Rect extends Size {
 /** Between a card's edge and its contents. */
 export const PADDING = 7;
 /** The row of a card that holds its name and status. */
-export const CAPTION = 21;
+export const CAPTION_HEIGHT = 21;
 /** Between two cards. Lines run down the middle of it. */
 export const GUTTER = 12;
 
@@ -48,7 +48,7 @@ export function rowOf(card: Rect, top: number, height: number): Rect {
 }
 
 /** Splits an area into columns whose widths follow the weights. */
-export function split(area: Rect, weights: readonly number[], gap: number): Rect[] {
+export function splitColumns(area: Rect, weights: readonly number[], gap: number): Rect[] {
   const sum = (list: readonly number[]): number => list.reduce((a, b) => a + b, 0);
   const unit = (area.width - gap * (weights.length - 1)) / sum(weights);
   return weights.map((weight, index) => {
@@ -80,7 +80,7 @@ export function grid(
   columns: number,
   [gapX, gapY]: readonly [number, number],
 ): Cell[] {
-  const cells = split(firstRow, Array<number>(columns).fill(1), gapX);
+  const cells = splitColumns(firstRow, Array<number>(columns).fill(1), gapX);
   return Array.from({ length: count }, (_, index) => {
     const [row, column] = [Math.floor(index / columns), index % columns];
     return { ...cells[column]!, y: firstRow.y + row * (firstRow.height + gapY), row, column };

@@ -45,7 +45,7 @@ export function drawLine(
 }
 
 /** From one box straight up or down to another. */
-export function vertical(from: Rect, to: Rect, x: number): Point[] {
+export function verticalPath(from: Rect, to: Rect, x: number): Point[] {
   const isDown = from.y < to.y;
   return [
     [x, isDown ? bottom(from) : from.y],
@@ -54,7 +54,7 @@ export function vertical(from: Rect, to: Rect, x: number): Point[] {
 }
 
 /** From one box straight across to another. */
-export function horizontal(from: Rect, to: Rect, y = centerY(from)): Point[] {
+export function horizontalPath(from: Rect, to: Rect, y = centerY(from)): Point[] {
   const isRight = from.x < to.x;
   return [
     [isRight ? right(from) : from.x, y],

@@ -88,7 +88,7 @@ export interface Shapes {
 
 export interface Drawing extends Shapes, Size {}
 
-export function combine(...parts: readonly Partial<Shapes>[]): Shapes {
+export function combineShapes(...parts: readonly Partial<Shapes>[]): Shapes {
   return {
     boxes: parts.flatMap(({ boxes = [] }) => boxes),
     lines: parts.flatMap(({ lines = [] }) => lines),

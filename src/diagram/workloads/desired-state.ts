@@ -9,10 +9,18 @@ import { customOwnerOf, isUnhealthy, moreWorkloadsAppearance } from '../appearan
 import { replicaSetAppearance, workloadAppearance } from '../appearance/workloads.ts';
 import { isUserObject, type ClusterIndex } from '../cluster-index.ts';
 import { drawBox, drawCard } from '../shapes/boxes.ts';
-import { bottom, CAPTION, centerX, grid, isNarrow, PADDING, rect } from '../shapes/geometry.ts';
+import {
+  bottom,
+  CAPTION_HEIGHT,
+  centerX,
+  grid,
+  isNarrow,
+  PADDING,
+  rect,
+} from '../shapes/geometry.ts';
 import { right, rowOf, type Rect } from '../shapes/geometry.ts';
-import { drawLine, horizontal, path } from '../shapes/lines.ts';
-import { combine, type Box, type Shapes } from '../shapes/shapes.ts';
+import { drawLine, horizontalPath, path } from '../shapes/lines.ts';
+import { combineShapes, type Box, type Shapes } from '../shapes/shapes.ts';
 import { matchesAny, objectSubjects, rankByFocus } from '../subjects.ts';
 import { drawOperator, findOperator, OPERATOR_WIDTH } from './operator.ts';
 import { drawOverview, overviewHeight } from './overview.ts';
@@ -40,7 +48,7 @@ interface Chain extends Shapes {
 }
 
 /** The workloads to draw. `all` is in display order, and `ranked` has the most important first. */
-export interface Selection {
+export interface ShownWorkloads {
   readonly all: readonly WorkloadState[];
   readonly ranked: readonly WorkloadState[];
   /**
@@ -59,7 +67,7 @@ export function selectWorkloads(
   index: ClusterIndex,
   width: number,
   focus: readonly string[],
-): Selection {
+): ShownWorkloads {
   const subjects = (one: WorkloadState): string[] => [
     ...objectSubjects(one.kind, one),
     ...one.replicaSets.flatMap(({ name }) => objectSubjects('ReplicaSet', { ...one, name })),
@@ -81,13 +89,13 @@ export function selectWorkloads(
   return { all, ranked, family, hasOverview: isMany && all.length > most, operator };
 }
 
-export function desiredStateHeight(width: number, box: number, selection: Selection): number {
+export function desiredStateHeight(width: number, box: number, selection: ShownWorkloads): number {
   const isStacked = hasControllerRow(width, selection.operator);
   return rowTop(width, selection) + box + PADDING + (isStacked ? box + MANAGER_ROW_GAP : 0);
 }
 
-function rowTop(width: number, { all, hasOverview }: Selection): number {
-  return CAPTION + (hasOverview ? overviewHeight(all.length, width - 2 * PADDING) : 0);
+function rowTop(width: number, { all, hasOverview }: ShownWorkloads): number {
+  return CAPTION_HEIGHT + (hasOverview ? overviewHeight(all.length, width - 2 * PADDING) : 0);
 }
 
 /** Whether the controllers sit above the objects, for lack of room beside them. */
@@ -109,7 +117,7 @@ export function drawDesiredState(
   index: ClusterIndex,
   card: Rect,
   boxHeight: number,
-  selection: Selection,
+  selection: ShownWorkloads,
 ): Chain {
   const { all, hasOverview, operator, ranked } = selection;
   const isStacked = hasControllerRow(card.width, operator);
@@ -124,7 +132,7 @@ export function drawDesiredState(
   const { owners, ...objects } = drawWorkloads(index, area, selection);
   const appearance = leaderAppearance(index, 'kube-controller-manager');
 
-  const caption = { name: rect(card.x + 10, card.y + 1, card.width - 20, CAPTION - 1) };
+  const caption = { name: rect(card.x + 10, card.y + 1, card.width - 20, CAPTION_HEIGHT - 1) };
   // The controller manager doesn't reconcile custom resources, so its arrow mustn't point at one.
   const isBuiltIn = ({ target }: Box): boolean =>
     target?.type !== 'workload' || !all.some(({ custom, kind }) => custom && kind === target.kind);
@@ -133,10 +141,12 @@ export function drawDesiredState(
   );
   const points =
     end &&
-    (isStacked ? path([centerX(end), bottom(manager)], { y: area.y }) : horizontal(manager, end));
-  const shapes = combine(
+    (isStacked
+      ? path([centerX(end), bottom(manager)], { y: area.y })
+      : horizontalPath(manager, end));
+  const shapes = combineShapes(
     { boxes: [drawCard(card, caption, apiAppearance(index, 'Desired state'))] },
-    { boxes: hasOverview ? drawOverview(index, rowOf(card, CAPTION, 0), all, ranked) : [] },
+    { boxes: hasOverview ? drawOverview(index, rowOf(card, CAPTION_HEIGHT, 0), all, ranked) : [] },
     objects,
     operator
       ? drawOperator(
@@ -153,7 +163,7 @@ export function drawDesiredState(
   return { ...shapes, owners };
 }
 
-function drawWorkloads(index: ClusterIndex, area: Rect, selection: Selection): Chain {
+function drawWorkloads(index: ClusterIndex, area: Rect, selection: ShownWorkloads): Chain {
   const { family, hasOverview } = selection;
   const all = hasOverview ? family : selection.all;
   const ranked = [
@@ -191,7 +201,7 @@ function drawWorkloads(index: ClusterIndex, area: Rect, selection: Selection): C
   const owners = chains
     .flatMap((chain) => chain.owners)
     .filter(({ workload }) => family.includes(workload));
-  return { ...combine(...chains, ...custom, { boxes: rest }), owners };
+  return { ...combineShapes(...chains, ...custom, { boxes: rest }), owners };
 }
 
 /**
@@ -225,7 +235,7 @@ function drawChain(
       ? [{ box: head, workload }]
       : sets.map(({ name }, at) => ({ box: children[at]!, workload, replicaSet: name }));
   const lines = children.map((child, at) => drawOwnerLine(head, child, at === 0));
-  return { ...combine({ boxes: [head, ...children] }, ...lines), owners };
+  return { ...combineShapes({ boxes: [head, ...children] }, ...lines), owners };
 }
 
 /**
@@ -234,7 +244,7 @@ function drawChain(
  */
 function drawOwnerLine(owner: Box, child: Box, isNext: boolean): Partial<Shapes> {
   const points = isNext
-    ? horizontal(owner, child)
+    ? horizontalPath(owner, child)
     : path(
         [right(owner) - 12, bottom(owner)],
         { y: bottom(owner) + 4 },

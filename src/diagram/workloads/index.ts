@@ -6,14 +6,21 @@ import { ClusterIndex, isUserObject } from '../cluster-index.ts';
 import { needsCompactCards } from '../host-card.ts';
 import { POD_GAP, type DrawnPods } from '../pod-grid.ts';
 import { TWO_LINE_POD } from '../shapes/boxes.ts';
-import { bottom, CAPTION, centerX, centerY, columnCount, columnWidth } from '../shapes/geometry.ts';
+import {
+  bottom,
+  CAPTION_HEIGHT,
+  centerX,
+  centerY,
+  columnCount,
+  columnWidth,
+} from '../shapes/geometry.ts';
 import { fillHeight, grid, GUTTER, isNarrow, PADDING, rect, right } from '../shapes/geometry.ts';
 import type { Point, Rect, Size, Stretch } from '../shapes/geometry.ts';
 import { drawLine, path } from '../shapes/lines.ts';
-import { combine, type Drawing, type Shapes } from '../shapes/shapes.ts';
+import { combineShapes, type Drawing, type Shapes } from '../shapes/shapes.ts';
 import { matchesAny, objectSubjects } from '../subjects.ts';
 import { desiredStateHeight, drawDesiredState, type PodOwner } from './desired-state.ts';
-import { selectWorkloads, type Selection } from './desired-state.ts';
+import { selectWorkloads, type ShownWorkloads } from './desired-state.ts';
 import { drawNode, nodeBaseHeight, podsPerRow, type NodeOptions } from './node.ts';
 import { drawRemoteStorage, placeOf, REMOTE_CARD_HEIGHT, STORAGE_ROW } from './storage.ts';
 import { drawUnscheduled, UNSCHEDULED_ROW_HEIGHT } from './unscheduled.ts';
@@ -45,7 +52,7 @@ interface Layout extends Size {
 /** The inputs that determine the size of the layout. */
 interface Contents extends NodeOptions, CardStyle {
   readonly hosts: number;
-  readonly selection: Selection;
+  readonly selection: ShownWorkloads;
   readonly hasRemoteStorage: boolean;
   readonly hasFewPods: boolean;
   /** The number of pods on the busiest node. */
@@ -114,7 +121,7 @@ export function drawWorkloads(
   const { width, height } = layout;
   const remote = layout.remote ? drawRemoteStorage(index, layout.remote, focus) : {};
   const binding = drawBinding(index, layout);
-  return { width, height, ...combine(desired, ...cards, remote, ...ownership, binding) };
+  return { width, height, ...combineShapes(desired, ...cards, remote, ...ownership, binding) };
 }
 
 /** The ways to draw the nodes' cards, best first. */
@@ -178,9 +185,9 @@ function layOut(contents: Contents, width: number, stretch: Stretch): Layout {
  * writes the node's name into the pod and never contacts the node.
  */
 function drawBinding(index: ClusterIndex, { nodes, unscheduled, width }: Layout): Partial<Shapes> {
-  const y = bottom(unscheduled) - CAPTION - 18;
+  const y = bottom(unscheduled) - CAPTION_HEIGHT - 18;
   const points = isNarrow(width)
-    ? path([BINDING_X, bottom(unscheduled) - CAPTION], { y: nodes[0]!.y })
+    ? path([BINDING_X, bottom(unscheduled) - CAPTION_HEIGHT], { y: nodes[0]!.y })
     : path([right(unscheduled) - PADDING, y], { x: nodes[0]!.x });
   return drawLine(
     'bind',

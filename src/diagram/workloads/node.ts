@@ -11,7 +11,7 @@ import type { ClusterIndex } from '../cluster-index.ts';
 import { captionHeight, captionOf, drawHostCard } from '../host-card.ts';
 import { drawPods, POD_GAP, podSlots, type DrawnPods } from '../pod-grid.ts';
 import { drawBox, drawNote } from '../shapes/boxes.ts';
-import { bottom, PADDING, rowOf, split, type Rect } from '../shapes/geometry.ts';
+import { bottom, PADDING, rowOf, splitColumns, type Rect } from '../shapes/geometry.ts';
 import type { Box, Line } from '../shapes/shapes.ts';
 import { fitText, LINE_HEIGHT, listVariants, type TextVariants } from '../shapes/text.ts';
 import { drawStorage, STORAGE_HEIGHT, storageAt } from './storage.ts';
@@ -105,7 +105,7 @@ export function drawNode(
 function drawAgents(index: ClusterIndex, name: string, area: Rect, isWide: boolean): Box[] {
   const node = index.node(name);
   const [kubelet, meters] = isWide
-    ? split(area, [2, 3.3], GAP)
+    ? splitColumns(area, [2, 3.3], GAP)
     : [
         { ...area, height: KUBELET },
         { ...area, y: area.y + KUBELET + GAP },

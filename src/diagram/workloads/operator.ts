@@ -5,8 +5,8 @@ import { programAppearance } from '../appearance/programs.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { drawBox } from '../shapes/boxes.ts';
 import { bottom, centerX, type Rect } from '../shapes/geometry.ts';
-import { drawLine, horizontal, path } from '../shapes/lines.ts';
-import { combine, type Shapes } from '../shapes/shapes.ts';
+import { drawLine, horizontalPath, path } from '../shapes/lines.ts';
+import { combineShapes, type Shapes } from '../shapes/shapes.ts';
 
 export const OPERATOR_WIDTH = 104;
 
@@ -32,10 +32,13 @@ export function drawOperator(
 ): Shapes {
   const appearance = programAppearance(index, program);
   const box = drawBox('component', { ...row, width: OPERATOR_WIDTH }, appearance);
-  if (resource?.x !== objects.x) return combine({ boxes: [box] });
+  if (resource?.x !== objects.x) return combineShapes({ boxes: [box] });
   const points =
     resource.y > box.y
       ? path([centerX(box), bottom(box)], { y: resource.y })
-      : horizontal(box, resource);
-  return combine({ boxes: [box] }, drawLine('operate', 'progress', points, progressOf(appearance)));
+      : horizontalPath(box, resource);
+  return combineShapes(
+    { boxes: [box] },
+    drawLine('operate', 'progress', points, progressOf(appearance)),
+  );
 }

@@ -6,8 +6,8 @@ import { sideCaption } from '../host-card.ts';
 import { POD_GAP, podSlots, type DrawnPods } from '../pod-grid.ts';
 import { drawBox, drawCard } from '../shapes/boxes.ts';
 import { centerX, grid, PADDING, rect, type Rect } from '../shapes/geometry.ts';
-import { drawLine, vertical } from '../shapes/lines.ts';
-import { combine, type Box, type Shapes } from '../shapes/shapes.ts';
+import { drawLine, verticalPath } from '../shapes/lines.ts';
+import { combineShapes, type Box, type Shapes } from '../shapes/shapes.ts';
 import { rankByFocus, subjectsOf } from '../subjects.ts';
 import type { Target } from '../target.ts';
 
@@ -52,7 +52,7 @@ export function drawStorage(
     if (!user || !slot) unplaced.push(item);
     else parts.push(drawPair(index, item, take(free, slot)), drawUse(user, slot, pods));
   }
-  return combine(...parts, ...unplaced.map((item) => drawPair(index, item, take(free))));
+  return combineShapes(...parts, ...unplaced.map((item) => drawPair(index, item, take(free))));
 }
 
 /** Volumes whose data isn't on any node, such as NFS exports. */
@@ -72,7 +72,7 @@ export function drawRemoteStorage(
   const count = Math.min(items.length, podSlots(row, items.length, { minWidth: 76 }).length);
   const width = Math.min(row.width, count * REMOTE_WIDTH_MAX);
   const slots = grid({ ...row, width }, count, count, [POD_GAP, 0]);
-  return combine({ boxes: [frame] }, drawStorage(index, items, slots, focus));
+  return combineShapes({ boxes: [frame] }, drawStorage(index, items, slots, focus));
 }
 
 function take(free: Set<Rect>, slot = [...free][0]!): Rect {
@@ -108,7 +108,7 @@ function drawUse(user: Box, slot: Rect, pods: readonly DrawnPods[]): Partial<Sha
   return drawLine(
     `claim-${user.id}`,
     'reference',
-    vertical(user, slot, centerX(user)),
+    verticalPath(user, slot, centerX(user)),
     'ok',
     false,
   );

@@ -4,7 +4,15 @@ import { programAppearance } from '../appearance/programs.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { drawPods, podSlots } from '../pod-grid.ts';
 import { drawBox, drawCard, drawNote, type Appearance } from '../shapes/boxes.ts';
-import { bottom, CAPTION, PADDING, rect, rowOf, split, type Rect } from '../shapes/geometry.ts';
+import {
+  bottom,
+  CAPTION_HEIGHT,
+  PADDING,
+  rect,
+  rowOf,
+  splitColumns,
+  type Rect,
+} from '../shapes/geometry.ts';
 import type { Box } from '../shapes/shapes.ts';
 import type { TextVariants } from '../shapes/text.ts';
 import type { DrawnCard } from './node.ts';
@@ -14,7 +22,7 @@ const SCHEDULER = 35;
 const REASON = 15;
 const POD = 36;
 /** The height of the Unscheduled card in the phone layout, where it's a horizontal row. */
-export const UNSCHEDULED_ROW_HEIGHT = PADDING + POD + 6 + SCHEDULER + CAPTION;
+export const UNSCHEDULED_ROW_HEIGHT = PADDING + POD + 6 + SCHEDULER + CAPTION_HEIGHT;
 
 /** Short labels for the scheduler's rejection messages, shown after a node's name. */
 const REASONS: readonly (readonly [RegExp, string])[] = [
@@ -41,8 +49,8 @@ export function drawUnscheduled(
   isRow: boolean,
   focus: readonly string[],
 ): DrawnCard {
-  const inner = rowOf(card, PADDING, card.height - PADDING - CAPTION);
-  const [own, beside] = isRow ? split(inner, [1, 1], 8) : [inner];
+  const inner = rowOf(card, PADDING, card.height - PADDING - CAPTION_HEIGHT);
+  const [own, beside] = isRow ? splitColumns(inner, [1, 1], 8) : [inner];
   const scheduler = { ...own!, y: bottom(inner) - SCHEDULER, height: SCHEDULER };
   const rows = !isRow && inner.height > 230 ? 2 : 1;
   const area = { ...own!, height: rows * (POD + 6) - 6 };
@@ -56,7 +64,9 @@ export function drawUnscheduled(
   const reasons = beside ?? rect(inner.x + 2, top + 4, inner.width - 2, scheduler.y - top - 6);
   const appearance = schedulerAppearance(index);
 
-  const caption = { name: rect(card.x + 10, bottom(card) - CAPTION, card.width - 20, CAPTION - 1) };
+  const caption = {
+    name: rect(card.x + 10, bottom(card) - CAPTION_HEIGHT, card.width - 20, CAPTION_HEIGHT - 1),
+  };
   const frame = drawCard(card, caption, {
     name: ['Unscheduled'],
     details: [[waiting.length > 0 ? plural(waiting.length, 'pod') : 'no pods']],

@@ -1,4 +1,4 @@
-import { readStored } from './stored.ts';
+import { readStoredJson } from './stored.ts';
 
 /** The number in each key is a format version. Increment it when the value's shape changes. */
 export const STEPS_PREFIX = 'quorate:progress:1:';
@@ -7,7 +7,7 @@ const CHANGED = 'quorate:progress-changed';
 
 /** The ids of the steps of a lesson that this reader has ever passed. */
 export function readProgress(lesson: string): readonly string[] {
-  const stored = readStored(STEPS_PREFIX + lesson);
+  const stored = readStoredJson(STEPS_PREFIX + lesson);
   if (!Array.isArray(stored)) return [];
   return stored.filter((id): id is string => typeof id === 'string');
 }
@@ -17,7 +17,7 @@ export function readProgress(lesson: string): readonly string[] {
  * edition 1, which requires only the lab's original steps.
  */
 export function readEdition(lesson: string): number {
-  return Number(readStored(EDITION_PREFIX + lesson)) || 1;
+  return Number(readStoredJson(EDITION_PREFIX + lesson)) || 1;
 }
 
 export function announceProgress(): void {

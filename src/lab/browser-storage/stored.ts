@@ -7,11 +7,11 @@
  * Values that the browser refused to store, by key. They can be read and exported until the page
  * closes.
  */
-export const unsaved = new Map<string, string | undefined>();
+export const unsavedValues = new Map<string, string | undefined>();
 
 /** Returns undefined if nothing is stored or the browser refuses. */
-export function readText(key: string): string | undefined {
-  if (unsaved.has(key)) return unsaved.get(key);
+export function readStoredText(key: string): string | undefined {
+  if (unsavedValues.has(key)) return unsavedValues.get(key);
   try {
     return localStorage.getItem(key) ?? undefined;
   } catch {
@@ -24,7 +24,7 @@ export function writeText(key: string, text: string | undefined): boolean {
   try {
     if (text === undefined) localStorage.removeItem(key);
     else localStorage.setItem(key, text);
-    unsaved.delete(key);
+    unsavedValues.delete(key);
     return true;
   } catch {
     return false;
@@ -32,19 +32,19 @@ export function writeText(key: string, text: string | undefined): boolean {
 }
 
 /** Returns undefined if nothing is stored, it can't be read, or it isn't JSON. */
-export function readStored(key: string): unknown {
+export function readStoredJson(key: string): unknown {
   try {
-    return JSON.parse(readText(key) ?? 'null') ?? undefined;
+    return JSON.parse(readStoredText(key) ?? 'null') ?? undefined;
   } catch {
     return undefined;
   }
 }
 
-export function writeStored(key: string, value: unknown): void {
+export function writeStoredJson(key: string, value: unknown): void {
   const text = value === undefined ? undefined : JSON.stringify(value);
   // Don't warn if the value is unchanged, since some settings are rewritten on every page load.
-  if (writeText(key, text) || text === readText(key)) return;
-  unsaved.set(key, text);
+  if (writeText(key, text) || text === readStoredText(key)) return;
+  unsavedValues.set(key, text);
   reportUnsaved();
 }
 

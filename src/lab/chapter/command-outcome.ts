@@ -1,6 +1,6 @@
 import type { CommandResult } from '../../../labs/host/protocol/protocol.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import type { Outcome } from './activity.ts';
+import type { CommandExit } from './activity.ts';
 
 /** The exit status of a command that was interrupted with Ctrl-C. */
 const INTERRUPTED = 130;
@@ -15,7 +15,7 @@ export function watchExitCode(session: LabSession, command: string): () => numbe
   return () => resultsOf(session).slice(earlier).find(isOwn)?.code ?? 0;
 }
 
-export function formatOutcome({ code, output }: Outcome): string {
+export function formatOutcome({ code, output }: CommandExit): string {
   if (code === INTERRUPTED) return 'Stopped';
   if (code !== 0) return `Failed (exit code ${code})`;
   return output === '' ? 'Done, no output' : 'Finished';

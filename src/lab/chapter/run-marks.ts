@@ -2,7 +2,7 @@
 import type { RecordedInput } from '../../../labs/host/protocol/protocol.ts';
 import { actionsOf } from '../timeline/actions.ts';
 import { parseRecord } from '../records/record-format.ts';
-import { readText } from '../browser-storage/stored.ts';
+import { readStoredText } from '../browser-storage/stored.ts';
 
 /**
  * When a command is repeated, a later block with that command is marked only if it's within this
@@ -43,6 +43,6 @@ export function markRunBlocks(inputs: readonly RecordedInput[]): void {
 
 /** For a phone, where the lab doesn't open until it's needed. */
 export function markSavedRunBlocks(lesson: string): void {
-  const record = parseRecord(lesson, readText);
+  const record = parseRecord(lesson, readStoredText);
   if (typeof record === 'object') markRunBlocks(record.inputs);
 }

@@ -4,7 +4,7 @@ import type { LabSession } from '../session/lab-session.ts';
 import type { LabPane } from '../session/lab-state.ts';
 import { isNarrow, openSheet } from '../sheet/sheet.ts';
 import { traceWhenTyped } from '../trace/trace-command.ts';
-import { reportActivity, type Outcome } from './activity.ts';
+import { reportActivity, type CommandExit } from './activity.ts';
 import { clickOrderOf } from './click-order.ts';
 import { formatOutcome, watchExitCode } from './command-outcome.ts';
 import { CommandOutput } from './command-output.ts';
@@ -107,7 +107,7 @@ function runCommand(
   const run = session.run.peek();
   let output: CommandOutput | undefined;
   let exitCode: (() => number) | undefined;
-  const outcome = (): Outcome => ({ code: exitCode!(), output: output!.text });
+  const outcome = (): CommandExit => ({ code: exitCode!(), output: output!.text });
   const resume = (): void => session.togglePause();
   const stop = (): void => session.type(machine, '\x03');
   const update = (): void => {

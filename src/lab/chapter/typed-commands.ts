@@ -1,6 +1,6 @@
 import { TypedLine } from '../timeline/typed-line.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import { EMPTY_LINE } from '../terminal/prompt-watcher.ts';
+import { CLEAR_LINE_KEYS } from '../terminal/prompt-watcher.ts';
 import { stepContaining } from './step-markers.ts';
 
 export interface ChapterCommand {
@@ -28,7 +28,7 @@ export function followTypedCommands(
     if (!lines.has(terminal)) lines.set(terminal, new TypedLine());
     const [line] = lines.get(terminal)!.type(text);
     // A command from a button has already set up its own trace.
-    if (line === undefined || text.startsWith(EMPTY_LINE)) return;
+    if (line === undefined || text.startsWith(CLEAR_LINE_KEYS)) return;
     const matches = commands.filter(({ command }) => isSameCommand(line, command));
     const shown = session.shownStep.peek();
     // Reselecting the step closes an earlier step's trace. Skip that if another step also has this

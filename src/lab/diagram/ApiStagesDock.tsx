@@ -1,7 +1,7 @@
 import type { ApiRequestState } from '../../../labs/host/protocol/protocol.ts';
 import type { CoveredDrawing } from '../../diagram/cover-workers.ts';
 import ApiStages from './ApiStages.tsx';
-import { MARGIN } from './use-drawing.ts';
+import { DRAWING_MARGIN } from './use-drawing.ts';
 
 interface Props {
   request: ApiRequestState | undefined;
@@ -14,7 +14,7 @@ export default function ApiStagesDock({ request, covered, frameHeight }: Props) 
   let style;
   if (covered) {
     const [left, top] = covered.corner;
-    const slack = Math.max(MARGIN, (frameHeight - covered.drawing.height) / 2);
+    const slack = Math.max(DRAWING_MARGIN, (frameHeight - covered.drawing.height) / 2);
     style = { left, minHeight: Math.max(0, frameHeight - slack - top) };
   }
   return (

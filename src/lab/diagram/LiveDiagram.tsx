@@ -12,7 +12,7 @@ import { moveFocus, useDiagramFocus } from './focus.ts';
 import ScrollCue from './ScrollCue.tsx';
 import ShapeButton from './ShapeButton.tsx';
 import { shownStages } from './shown-stages.ts';
-import { MARGIN, useDrawing } from './use-drawing.ts';
+import { DRAWING_MARGIN, useDrawing } from './use-drawing.ts';
 import { useSize } from './use-size.ts';
 
 /** The selected view of a running Kubernetes cluster. It's one tab stop; arrow keys move inside. */
@@ -44,7 +44,7 @@ export default function LiveDiagram({ session }: { session: LabSession }) {
       drawn
     );
   const [width, height] = [drawing?.width ?? 0, drawing?.height ?? 0].map(
-    (one) => one + 2 * MARGIN,
+    (one) => one + 2 * DRAWING_MARGIN,
   );
   return (
     <div class="q-diagram-area">
@@ -55,7 +55,7 @@ export default function LiveDiagram({ session }: { session: LabSession }) {
             <svg
               key={view}
               class="q-diagram"
-              viewBox={`${-MARGIN} ${-MARGIN} ${width} ${height}`}
+              viewBox={`${-DRAWING_MARGIN} ${-DRAWING_MARGIN} ${width} ${height}`}
               width={width}
               height={height}
               role="toolbar"

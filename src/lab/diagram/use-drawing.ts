@@ -14,7 +14,7 @@ import type { LabSession } from '../session/lab-session.ts';
 const SECOND_US = 1_000_000;
 const SCROLLBAR = 12;
 /** Room for the rings that reach past the outermost boxes. */
-export const MARGIN = 2;
+export const DRAWING_MARGIN = 2;
 
 /** The current view's drawing. It's recomputed only when something in it can have changed. */
 export function useDrawing(
@@ -39,7 +39,10 @@ export function useDrawing(
   const atUs = useComputed(() => drawingTime(session.scene.value, session.clock.value.nowUs)).value;
   const drawing = useMemo(() => {
     if (!scene?.cluster || !size) return undefined;
-    const room = { width: size.width - 2 * MARGIN, height: size.height - 2 * MARGIN };
+    const room = {
+      width: size.width - 2 * DRAWING_MARGIN,
+      height: size.height - 2 * DRAWING_MARGIN,
+    };
     const state = trace.value ? stateAtHop(scene.cluster, trace.value) : scene.cluster;
     const cluster = hideServices(state, hides ?? []);
     const draw = (width: number): Drawing =>

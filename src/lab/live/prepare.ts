@@ -1,4 +1,4 @@
-import { openNow, whenVisible } from '../loader.ts';
+import { openLabNow, whenVisible } from '../loader.ts';
 import { whenBesideText } from '../sheet/sheet.ts';
 import { choiceOf, showExplanation, type Choice } from './controls.ts';
 import type { LiveCluster } from './live-cluster.ts';
@@ -26,7 +26,7 @@ export function prepareLive(root: HTMLElement): void {
   const open = (): void => {
     if (isOpening) return;
     isOpening = true;
-    openNow(root, async (_, host) => {
+    openLabNow(root, async (_, host) => {
       const module = await import('./live-cluster.ts');
       live = new module.LiveCluster(root, host);
       for (const choice of queued.splice(0)) live.choose(choice);

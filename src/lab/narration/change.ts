@@ -1,7 +1,7 @@
 import type { ClusterState } from '../../../labs/host/protocol/protocol.ts';
 
 /** Higher ranks are narrated first. */
-export const RANK = {
+export const CHANGE_RANK = {
   /** One pod's progress, or a process coming up. */
   detail: 0,
   workload: 1,

@@ -8,7 +8,7 @@ import {
   isSameEnd,
   linksBetween,
 } from '../scene/scene-queries.ts';
-import { nameKey, pairWithPrevious, RANK, without, type Change } from './change.ts';
+import { nameKey, pairWithPrevious, CHANGE_RANK, without, type Change } from './change.ts';
 import { componentKey } from './host-changes.ts';
 
 /** Changes to quorum, leaders, load balancer backends and nodes. */
@@ -25,7 +25,7 @@ export function* controlPlaneChanges(before: Scene, after: Scene): Generator<Cha
 }
 
 function reaction(subject: string, text: string): Change {
-  return { subject, rank: RANK.reaction, text };
+  return { subject, rank: CHANGE_RANK.reaction, text };
 }
 
 function* quorumChanges({ etcd: old }: ClusterState, { etcd }: ClusterState): Generator<Change> {
@@ -33,12 +33,12 @@ function* quorumChanges({ etcd: old }: ClusterState, { etcd }: ClusterState): Ge
   if (etcd.members === 0) return;
   if (old.members === 0) {
     const state = etcd.hasQuorum ? 'has started' : 'is waiting for a quorum';
-    yield { subject: 'quorum', rank: RANK.outage, text: `etcd ${state}: ${count}.` };
+    yield { subject: 'quorum', rank: CHANGE_RANK.outage, text: `etcd ${state}: ${count}.` };
   } else if (old.hasQuorum !== etcd.hasQuorum) {
     const text = etcd.hasQuorum
       ? `etcd has quorum: ${count}.`
       : `etcd lost quorum: ${count}, so writes fail.`;
-    yield { subject: 'quorum', rank: RANK.outage, text };
+    yield { subject: 'quorum', rank: CHANGE_RANK.outage, text };
   } else if (old.members !== etcd.members) {
     yield reaction('membership', `etcd’s membership changed: ${count}.`);
   }
@@ -57,7 +57,7 @@ function* etcdChanges(before: Scene, after: Scene): Generator<Change> {
     const text = isFull(after)
       ? 'etcd raised a NOSPACE alarm and rejects new data.'
       : 'etcd’s NOSPACE alarm was cleared.';
-    yield { subject: 'alarm', rank: RANK.outage, text };
+    yield { subject: 'alarm', rank: CHANGE_RANK.outage, text };
   }
 }
 
@@ -114,7 +114,7 @@ function* registrationChanges(before: ClusterState, after: ClusterState): Genera
   for (const { name } of without(before.nodes, after.nodes, nameKey))
     yield {
       subject: `node/${name}`,
-      rank: RANK.cause,
+      rank: CHANGE_RANK.cause,
       text: `Node ${name} was deleted from the API.`,
     };
   for (const { name } of without(after.nodes, before.nodes, nameKey))
@@ -172,7 +172,7 @@ function* nodeChanges(old: NodeState, now: NodeState, scene: Scene): Generator<C
   }
   if (old.isCordoned !== now.isCordoned) {
     const text = `Node ${name} was ${now.isCordoned ? 'cordoned' : 'uncordoned'}.`;
-    yield { subject: `cordon/${name}`, rank: RANK.cause, text };
+    yield { subject: `cordon/${name}`, rank: CHANGE_RANK.cause, text };
   }
   for (const condition of without(now.conditions, old.conditions, String)) {
     yield reaction(`condition/${name}`, `Node ${name} reports ${condition}.`);

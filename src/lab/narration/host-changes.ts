@@ -4,7 +4,7 @@ import type {
   MachineSnapshot,
 } from '../../../labs/host/protocol/protocol.ts';
 import { componentsOf, linksBetween } from '../scene/scene-queries.ts';
-import { nameKey, pairWithPrevious, RANK, without, type Change } from './change.ts';
+import { nameKey, pairWithPrevious, CHANGE_RANK, without, type Change } from './change.ts';
 
 const LEASE_HOLDERS = new Set(['kube-scheduler', 'kube-controller-manager']);
 
@@ -34,17 +34,17 @@ export function* hostChanges(before: Scene, after: Scene): Generator<Change> {
     // When etcd has no quorum, Lease holders restart. Don't let that symptom hide the loss of
     // quorum.
     const isSymptom = after.cluster?.etcd.hasQuorum === false && LEASE_HOLDERS.has(now.name);
-    if (!isSymptom || change.rank === RANK.cause) yield change;
+    if (!isSymptom || change.rank === CHANGE_RANK.cause) yield change;
   }
   const expiry = describeExpiry(after);
   if (expiry !== undefined && expiry !== describeExpiry(before))
-    yield { subject: 'certificates', rank: RANK.outage, text: expiry };
+    yield { subject: 'certificates', rank: CHANGE_RANK.outage, text: expiry };
   const isRenewed = components.some(
     ([old, now]) => old.problem === 'cert expired' && now.status === 'running',
   );
   if (expiry === undefined && isRenewed) {
     const text = 'Every running API server has a valid certificate again.';
-    yield { subject: 'certificates', rank: RANK.outage, text };
+    yield { subject: 'certificates', rank: CHANGE_RANK.outage, text };
   }
   for (const [old, now] of hosts) if (old.isOn && now.isOn) yield* configurationChanges(old, now);
 }
@@ -68,7 +68,7 @@ export function componentKey({
 }
 
 function cause(subject: string, text: string): Change {
-  return { subject, rank: RANK.cause, text };
+  return { subject, rank: CHANGE_RANK.cause, text };
 }
 
 function statusChange(old: ComponentState, now: ComponentState): Change {
@@ -78,21 +78,21 @@ function statusChange(old: ComponentState, now: ComponentState): Change {
     rank,
     text: `${subject} ${what}.`,
   });
-  const exitRank = old.status === 'starting' ? RANK.detail : RANK.reaction;
-  const startRank = old.status === 'stopped' ? RANK.cause : RANK.detail;
+  const exitRank = old.status === 'starting' ? CHANGE_RANK.detail : CHANGE_RANK.reaction;
+  const startRank = old.status === 'stopped' ? CHANGE_RANK.cause : CHANGE_RANK.detail;
   switch (now.status) {
     case 'frozen':
-      return toChange(RANK.cause, 'is frozen: the process exists but doesn’t respond');
+      return toChange(CHANGE_RANK.cause, 'is frozen: the process exists but doesn’t respond');
     case 'running':
-      if (old.status === 'frozen') return toChange(RANK.cause, 'resumed');
+      if (old.status === 'frozen') return toChange(CHANGE_RANK.cause, 'resumed');
       return toChange(startRank, 'is running');
     case 'starting':
       return toChange(startRank, 'is starting');
     case 'crashing':
-      if (now.problem) return toChange(RANK.reaction, `can’t start: ${now.problem}`);
+      if (now.problem) return toChange(CHANGE_RANK.reaction, `can’t start: ${now.problem}`);
       return toChange(exitRank, 'exited and is waiting to be restarted');
     default:
-      return toChange(RANK.cause, 'stopped');
+      return toChange(CHANGE_RANK.cause, 'stopped');
   }
 }
 

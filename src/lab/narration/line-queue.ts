@@ -1,5 +1,5 @@
 import type { ClusterState } from '../../../labs/host/protocol/protocol.ts';
-import { RANK, type Change } from './change.ts';
+import { CHANGE_RANK, type Change } from './change.ts';
 
 /** The narration may lag this many lines behind the cluster. */
 const PENDING_MAX = 3;
@@ -28,12 +28,14 @@ export class LineQueue {
     const fresh = lines.filter(({ subject, rank }, index) => {
       const isRepeat = subjects.has(subject);
       subjects.add(subject);
-      return !isRepeat && (index === 0 || rank > RANK.detail || shown.has(subject));
+      return !isRepeat && (index === 0 || rank > CHANGE_RANK.detail || shown.has(subject));
     });
-    const isCause = first.rank === RANK.cause;
+    const isCause = first.rank === CHANGE_RANK.cause;
     const earlier = isCause
       ? []
-      : this.#pending.filter(({ subject, rank }) => rank > RANK.detail && !subjects.has(subject));
+      : this.#pending.filter(
+          ({ subject, rank }) => rank > CHANGE_RANK.detail && !subjects.has(subject),
+        );
     // Always keep the newest change's main line, so that the narration ends on the latest state.
     const others = [...earlier.toReversed(), ...fresh.slice(1)].sort((a, b) => b.rank - a.rank);
     const retained = new Set([first, ...others.slice(0, PENDING_MAX - 1)]);

@@ -1,7 +1,7 @@
 import { DAY_US } from '../../../labs/host/protocol/calendar.ts';
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
 import { formatLabDate } from '../time/lab-date.ts';
-import { plural, RANK, type Change } from './change.ts';
+import { plural, CHANGE_RANK, type Change } from './change.ts';
 import { controlPlaneChanges } from './control-plane-changes.ts';
 import type { CrashLoops } from './crash-loops.ts';
 import { hostChanges } from './host-changes.ts';
@@ -24,7 +24,7 @@ function calendarChanges(before: Scene, { atUs, skippedUs = 0 }: Scene): Change[
   const days = (skippedUs - (before.skippedUs ?? 0)) / DAY_US;
   if (days <= 0) return [];
   const text = `The calendar jumped ${plural(days, 'day')}, to ${formatLabDate(atUs, skippedUs)}.`;
-  return [{ subject: 'calendar', rank: RANK.cause, text }];
+  return [{ subject: 'calendar', rank: CHANGE_RANK.cause, text }];
 }
 
 function programChanges(before: Scene, after: Scene): Change[] {
@@ -32,6 +32,6 @@ function programChanges(before: Scene, after: Scene): Change[] {
     const earlier = before.cluster?.programs?.find((one) => one.name === name);
     if (earlier?.status === status) return [];
     const text = `Your ${name} is ${status}.`;
-    return [{ subject: `program/${name}`, rank: RANK.cause, text }];
+    return [{ subject: `program/${name}`, rank: CHANGE_RANK.cause, text }];
   });
 }

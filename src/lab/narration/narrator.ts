@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { formatClock } from '../time/clock.ts';
-import { RANK } from './change.ts';
+import { CHANGE_RANK } from './change.ts';
 import { CrashLoops } from './crash-loops.ts';
 import { LineQueue, type Line } from './line-queue.ts';
 import { narrate } from './narrate.ts';
@@ -40,7 +40,7 @@ class Narrator {
       this.#publish();
     });
     session.statusMessage.subscribe((text) => {
-      if (text !== '') this.#queue.interrupt({ subject: '', rank: RANK.cause, text });
+      if (text !== '') this.#queue.interrupt({ subject: '', rank: CHANGE_RANK.cause, text });
       else if (this.#queue.current?.time === undefined) {
         this.#queue.current = undefined;
         this.#queue.advance();

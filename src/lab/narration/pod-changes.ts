@@ -1,5 +1,5 @@
 import type { ClusterState, PodState } from '../../../labs/host/protocol/protocol.ts';
-import { nameKey, plural, qualifiedName, RANK, without, type Change } from './change.ts';
+import { nameKey, plural, qualifiedName, CHANGE_RANK, without, type Change } from './change.ts';
 import { isAwaitingRestart, type CrashLoops } from './crash-loops.ts';
 
 const FAILURE = /Err|BackOff|OOMKilled|Evicted|Failed|Invalid/;
@@ -34,7 +34,7 @@ export function* podChanges(
     groups.set(key, group);
   };
   for (const pod of without(before, after, nameKey)) {
-    if (pod.status !== 'Terminating') add(pod, [RANK.reaction, 'was deleted']);
+    if (pod.status !== 'Terminating') add(pod, [CHANGE_RANK.reaction, 'was deleted']);
   }
   for (const pod of after) add(pod, podUpdate(known.get(nameKey(pod)), pod, atUs, loops));
   for (const { first, update, count } of groups.values()) {
@@ -61,13 +61,13 @@ function podUpdate(
   const { status, node, rejections, evictionUs } = pod;
   if (status === 'Terminating') {
     if (old?.status === status) return undefined;
-    return [RANK.reaction, pod.isEvicted ? `was evicted from ${node}` : 'was deleted'];
+    return [CHANGE_RANK.reaction, pod.isEvicted ? `was evicted from ${node}` : 'was deleted'];
   }
   const failure = failureOf(old, pod, loops);
-  if (failure) return [RANK.workload, failure];
+  if (failure) return [CHANGE_RANK.workload, failure];
   if (rejections && !old?.rejections) {
     return [
-      RANK.workload,
+      CHANGE_RANK.workload,
       `can’t be scheduled: ${[...new Set(Object.values(rejections))].join('; ')}`,
     ];
   }
@@ -75,22 +75,24 @@ function podUpdate(
     const seconds = Math.ceil((evictionUs - atUs) / 1_000_000);
     const wait =
       seconds < 90 ? plural(seconds, 'second') : `about ${Math.round(seconds / 60)} minutes`;
-    return [RANK.workload, `on ${node} will be evicted in ${wait}`];
+    return [CHANGE_RANK.workload, `on ${node} will be evicted in ${wait}`];
   }
   if (!old)
     return [
-      RANK.workload,
+      CHANGE_RANK.workload,
       node ? `was created and assigned to ${node}` : 'was created, with no node yet',
     ];
-  if (node !== old.node && node) return [RANK.workload, `was assigned to ${node}`];
-  if (loops.changeOf(pod) === 'ended' && pod.isReady) return [RANK.workload, 'stopped crashing'];
+  if (node !== old.node && node) return [CHANGE_RANK.workload, `was assigned to ${node}`];
+  if (loops.changeOf(pod) === 'ended' && pod.isReady)
+    return [CHANGE_RANK.workload, 'stopped crashing'];
   if (loops.has(pod)) return undefined;
-  if (pod.restarts > old.restarts) return [RANK.workload, `had a container restarted on ${node}`];
+  if (pod.restarts > old.restarts)
+    return [CHANGE_RANK.workload, `had a container restarted on ${node}`];
   if (status === 'Completed' && pod.isFinished && !old.isFinished)
-    return [RANK.detail, 'completed'];
+    return [CHANGE_RANK.detail, 'completed'];
   // A pod with an owner is skipped, because readiness is narrated for its workload as a whole.
   if (pod.owner || pod.isReady === old.isReady) return undefined;
-  return [RANK.detail, pod.isReady ? `became ready on ${node}` : 'was marked not ready'];
+  return [CHANGE_RANK.detail, pod.isReady ? `became ready on ${node}` : 'was marked not ready'];
 }
 
 /** A failure that the kubelet keeps retrying is narrated once, when it begins. */

@@ -5,7 +5,7 @@ import {
   pairWithPrevious,
   plural,
   qualifiedName,
-  RANK,
+  CHANGE_RANK,
   without,
   type Change,
 } from './change.ts';
@@ -25,12 +25,12 @@ export function* serviceChanges(
     const { clusterIP } = service;
     yield toChange(
       service,
-      RANK.cause,
+      CHANGE_RANK.cause,
       `was created${clusterIP ? ` with ClusterIP ${clusterIP}` : ''}`,
     );
   }
   for (const service of without(before.services, after.services, nameKey))
-    yield toChange(service, RANK.cause, 'is gone from the API');
+    yield toChange(service, CHANGE_RANK.cause, 'is gone from the API');
   yield* ruleChanges(before, after);
   for (const pair of pairWithPrevious(before.services, after.services, nameKey)) {
     const [old = [], ready = []] = pair.map(readyIps);
@@ -38,9 +38,9 @@ export function* serviceChanges(
     // Ignore crash-looping pods, whose endpoints are ready for a moment after each restart.
     const steady = (ips: string[]): string => ips.filter((ip) => !loopingIps.has(ip)).join();
     if (steady(old) === steady(ready) || nameKey(service) === 'default/kubernetes') continue;
-    if (ready.length === 0) yield toChange(service, RANK.reaction, 'has no ready endpoints');
+    if (ready.length === 0) yield toChange(service, CHANGE_RANK.reaction, 'has no ready endpoints');
     else {
-      const rank = old.length === 0 ? RANK.workload : RANK.detail;
+      const rank = old.length === 0 ? CHANGE_RANK.workload : CHANGE_RANK.detail;
       yield {
         ...toChange(service, rank, `has ${plural(ready.length, 'ready endpoint')}`),
         isTrueOf: ({ services }) =>
@@ -71,7 +71,7 @@ function* ruleChanges(before: ClusterState, after: ClusterState): Generator<Chan
       const { problem } = compareRules(service, node);
       const toChange = (what: string): Change => ({
         subject: `rules/${node}/${nameKey(service)}`,
-        rank: RANK.reaction,
+        rank: CHANGE_RANK.reaction,
         text: `The rules for Service ${qualifiedName(service)} on ${node} are ${what}.`,
       });
       if (obstacle && problem && problem !== oldProblem)

@@ -5,7 +5,7 @@ import {
   pairWithPrevious,
   plural,
   qualifiedName,
-  RANK,
+  CHANGE_RANK,
   without,
   type Change,
 } from './change.ts';
@@ -46,7 +46,7 @@ export function* workloadChanges(
     const text = `${kind} ${qualifiedName(now)} has ${ready} of ${plural(desired, 'pod')} ready.`;
     yield {
       subject: `ready/${workloadKey(now)}`,
-      rank: ready === desired ? RANK.workload : RANK.detail,
+      rank: ready === desired ? CHANGE_RANK.workload : CHANGE_RANK.detail,
       text,
       isTrueOf: ({ workloads }) =>
         workloads.some((one) => workloadKey(one) === workloadKey(now) && one.ready === ready),
@@ -63,7 +63,7 @@ function* outcomeChanges(old: WorkloadState | undefined, now: WorkloadState): Ge
   const { job, kind, problem } = now;
   const toChange = (what: string): Change => ({
     subject: `outcome/${workloadKey(now)}`,
-    rank: RANK.reaction,
+    rank: CHANGE_RANK.reaction,
     text: `${kind} ${qualifiedName(now)} ${what}.`,
   });
   if (problem && problem !== old?.problem)
@@ -78,7 +78,7 @@ function* specChanges(
 ): Generator<Change> {
   const toChange = (workload: WorkloadState, what: string): Change => ({
     subject: workloadKey(workload),
-    rank: RANK.cause,
+    rank: CHANGE_RANK.cause,
     text: `${workload.kind} ${qualifiedName(workload)} ${what}.`,
   });
   // Skip ReplicaSets, which are briefly listed as workloads after their Deployment is deleted.

@@ -1,7 +1,7 @@
 import { startOver } from '../timeline/start-over.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { canMakeOwnLab, makeOwnLab } from './make-own-lab.ts';
-import { needsAttention, notes } from './record-notes.ts';
+import { needsAttention, recordNotes } from './record-notes.ts';
 import { urlWithoutHash } from '../steps/step-url.ts';
 import CodeText from '../widgets/CodeText.tsx';
 
@@ -31,7 +31,8 @@ export default function RecordNote({ session }: { session: LabSession }) {
     );
   }
   // A storage failure has its own notice, which offers the lab as a download.
-  if (note === undefined || note.value === '' || note.value === notes.storageFull) return null;
+  if (note === undefined || note.value === '' || note.value === recordNotes.storageFull)
+    return null;
   const isWarning = needsAttention(note.value);
   return (
     <div class={isWarning ? 'q-record is-warning' : 'q-record'}>

@@ -12,7 +12,7 @@ import { formatSeed, parseSeed } from '../../../labs/host/protocol/seed.ts';
 import {
   INPUTS_KEPT,
   type RecordedInput,
-  type Solving,
+  type SolverProgress,
 } from '../../../labs/host/protocol/protocol.ts';
 import {
   isCount,
@@ -46,7 +46,7 @@ export interface RecordHead {
   /** The ids of the passed steps. */
   readonly passed: readonly string[];
   /** The state of a solution that was still running. */
-  readonly solving?: Solving;
+  readonly solving?: SolverProgress;
   /** A description of the input that crashed or hung the lab. */
   readonly endedBy?: string;
 }

@@ -7,7 +7,7 @@ import {
 import { formatClock } from '../time/clock.ts';
 import { codeSpan } from '../widgets/code-span.ts';
 
-export const notes = {
+export const recordNotes = {
   step: 'This lab starts at the step in the link. Your own lab is unchanged.',
   link: 'This lab came from a link or file. Changes are saved with it, not in your own lab.',
   unverified: 'This lab was saved by another version of the site, so details may differ.',
@@ -56,7 +56,7 @@ export function formatReplay(report: ReplayReport): string {
     );
   }
   const [first, ...others] = replacements;
-  if (first === undefined) return isUnmigrated ? notes.unverified : '';
+  if (first === undefined) return isUnmigrated ? recordNotes.unverified : '';
   const [typed, used] = first.map((value) => codeSpan(shorten(value)));
   const more = others.length > 0 ? ` (${replacements.length} values changed in all)` : '';
   const guessed = replacements.slice(0, guesses).map(([value]) => codeSpan(value));
@@ -70,7 +70,7 @@ export function formatReplay(report: ReplayReport): string {
 
 /** False for a note that needs no action from the reader. */
 export function needsAttention(note: string): boolean {
-  return note !== notes.step && note !== notes.link && !note.startsWith(RESTORED);
+  return note !== recordNotes.step && note !== recordNotes.link && !note.startsWith(RESTORED);
 }
 
 function shorten(value: string): string {

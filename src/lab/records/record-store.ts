@@ -12,8 +12,8 @@ import { readProgress } from '../browser-storage/progress.ts';
 import { findSuspect, listActions } from './record-actions.ts';
 import { headKey, parseRecord, CHUNK_SIZE, chunkKey, RECORD_FORMAT } from './record-format.ts';
 import type { LabRecord, RecordHead } from './record-format.ts';
-import { formatOverflow, formatRecovery, formatReplay, notes } from './record-notes.ts';
-import { readStored, readText } from '../browser-storage/stored.ts';
+import { formatOverflow, formatRecovery, formatReplay, recordNotes } from './record-notes.ts';
+import { readStoredJson, readStoredText } from '../browser-storage/stored.ts';
 import { writeAtomically } from '../browser-storage/write-atomically.ts';
 
 /** The minimum interval between writes when only the clock has changed. */
@@ -69,7 +69,8 @@ export class RecordStore {
   constructor(lesson: string, build: string, { link, problem, step }: UrlOptions = {}) {
     this.#lesson = lesson;
     this.#start = step !== undefined ? { step } : problem && { script: problem.script };
-    this.#beside = link !== undefined ? notes.link : step !== undefined ? notes.step : '';
+    this.#beside =
+      link !== undefined ? recordNotes.link : step !== undefined ? recordNotes.step : '';
     const part = link !== undefined ? `lab-${link.slice(-LINK_END)}` : `step-${step}`;
     const own = problem === undefined ? lesson : `${lesson}#problem-${problem.id}`;
     this.name = this.#beside === '' ? own : `${lesson}#${part}`;
@@ -78,7 +79,7 @@ export class RecordStore {
   }
 
   get isFromLink(): boolean {
-    return this.#beside === notes.link;
+    return this.#beside === recordNotes.link;
   }
 
   /** Reads the reader's own lab for this page: the one that opens without a link or step. */
@@ -102,7 +103,7 @@ export class RecordStore {
 
   /** Whether this browser already has a record of this lab. */
   get isKnown(): boolean {
-    return readText(headKey(this.name)) !== undefined;
+    return readStoredText(headKey(this.name)) !== undefined;
   }
 
   get isSaving(): boolean {
@@ -240,8 +241,8 @@ export class RecordStore {
   }
 
   #read(): void {
-    const found = parseRecord(this.name, readText);
-    if (typeof found === 'string') this.#stop(`${found} ${notes.unreadable}`);
+    const found = parseRecord(this.name, readStoredText);
+    if (typeof found === 'string') this.#stop(`${found} ${recordNotes.unreadable}`);
     if (typeof found !== 'object') return;
     this.#take(found);
   }
@@ -254,7 +255,7 @@ export class RecordStore {
   }
 
   #readStamp(): string | undefined {
-    const head = readStored(headKey(this.name)) as { readonly stamp?: string } | undefined;
+    const head = readStoredJson(headKey(this.name)) as { readonly stamp?: string } | undefined;
     return head?.stamp;
   }
 
@@ -264,7 +265,7 @@ export class RecordStore {
     const first = Math.floor(this.#unchanged / CHUNK_SIZE);
     const last = Math.ceil(this.inputs.value.length / CHUNK_SIZE);
     const pieces = new Map<string, string | undefined>();
-    for (let piece = last; readText(chunkKey(this.name, piece)) !== undefined; piece++) {
+    for (let piece = last; readStoredText(chunkKey(this.name, piece)) !== undefined; piece++) {
       pieces.set(chunkKey(this.name, piece), undefined);
     }
     for (let piece = first; piece < last; piece++) {
@@ -284,7 +285,7 @@ export class RecordStore {
 
   /** Whether this tab may still save. Stops saving if another tab has written the record. */
   #canSave(): boolean {
-    if (this.#isRecording && this.#readStamp() !== this.#stamp) this.#stop(notes.otherTab);
+    if (this.#isRecording && this.#readStamp() !== this.#stamp) this.#stop(recordNotes.otherTab);
     return this.#isRecording;
   }
 
@@ -305,7 +306,7 @@ export class RecordStore {
       stamp,
     });
     const isStored = writeAtomically(pieces.set(headKey(this.name), text));
-    if (!isStored) this.#stop(notes.storageFull);
+    if (!isStored) this.#stop(recordNotes.storageFull);
     return isStored;
   }
 

@@ -3,7 +3,7 @@ import { pageUrl } from '../embed/embedding.ts';
 import { writeLink } from './lab-link.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import type { LabRecord } from './record-format.ts';
-import { notes } from './record-notes.ts';
+import { recordNotes } from './record-notes.ts';
 import { reportUnsaved } from '../browser-storage/stored.ts';
 
 const ADVICE =
@@ -25,7 +25,7 @@ export function reportUnsavedLab({ recordStore, words }: LabSession): void {
     return recordStore.isSaving || last === undefined ? undefined : `${inputs.length} ${last.atUs}`;
   };
   recordStore.note.subscribe((note) => {
-    if (note !== notes.storageFull) return;
+    if (note !== recordNotes.storageFull) return;
     const getFiles = async (): Promise<File[]> =>
       recordStore.record ? [await toFile(recordStore.record, '')] : [];
     reportUnsaved({ label: 'Download this lab', advice: ADVICE, getFiles, getRevision });

@@ -2,7 +2,7 @@ import { useSignal } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { LabSession } from '../session/lab-session.ts';
 import { RequestFeed } from './request-feed.ts';
-import { matches } from './row-text.ts';
+import { matchesSearch } from './row-text.ts';
 import RequestFilters from './RequestFilters.tsx';
 import RequestRows from './RequestRows.tsx';
 import './requests.css';
@@ -37,7 +37,7 @@ export default function RequestList({ session }: Props) {
 
   const only = feed.shownInput;
   const rows = feed.rows.value.filter(
-    (row) => (only === undefined || row.inputs.includes(only)) && matches(row, text.value),
+    (row) => (only === undefined || row.inputs.includes(only)) && matchesSearch(row, text.value),
   );
   useEffect(() => {
     if (isAtEnd.current) list.current?.scrollTo({ top: list.current.scrollHeight });

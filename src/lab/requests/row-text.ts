@@ -29,7 +29,7 @@ export function formatRow(row: RequestRow): string {
 }
 
 /** Whether the row contains every word of the search text, in any order. */
-export function matches(row: RequestRow, typed: string): boolean {
+export function matchesSearch(row: RequestRow, typed: string): boolean {
   const wanted = typed.toLowerCase().split(/\s+/).filter(Boolean);
   if (wanted.length === 0) return true;
   const text = `${formatRow(row)} ${explainRow(row)}`.toLowerCase();

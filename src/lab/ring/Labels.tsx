@@ -1,7 +1,7 @@
 import { centreOf, type Rect } from './geometry.ts';
 import { LEGEND_ROW_PX, type Layout } from './layout.ts';
 import { messageKinds, messageOutlines } from './message-kinds.ts';
-import { MARKS, type QuorumView } from './ring-state.ts';
+import { TONE_MARKS, type QuorumView } from './ring-state.ts';
 
 export function QuorumBadge({
   quorum: { tone, title, detail },
@@ -14,7 +14,7 @@ export function QuorumBadge({
   return (
     <g class={`q-ring-quorum is-${tone}`}>
       <text class="is-status" x={x} y={y - 4}>
-        {tone === 'healthy' ? '✓ ' : MARKS[tone]}
+        {tone === 'healthy' ? '✓ ' : TONE_MARKS[tone]}
         {title}
       </text>
       <text class="is-detail" x={x} y={y + 13}>

@@ -1,5 +1,5 @@
 import type { Size } from './layout.ts';
-import { MARKS, type HostView } from './ring-state.ts';
+import { TONE_MARKS, type HostView } from './ring-state.ts';
 
 export interface CardLine {
   readonly kind: 'name' | 'status' | 'detail' | 'problem';
@@ -15,12 +15,12 @@ const LETTER_PX = 6.3;
  */
 export function cardLines({ name, tone, status, raft, problem }: HostView, card: Size): CardLine[] {
   const title: CardLine = { kind: 'name', text: name };
-  const state: CardLine = { kind: 'status', text: `${MARKS[tone] ?? ''}${status}` };
+  const state: CardLine = { kind: 'status', text: `${TONE_MARKS[tone] ?? ''}${status}` };
   const warning: CardLine | undefined =
     problem === undefined ? undefined : { kind: 'problem', text: `✕ ${problem}` };
   if (card.height < 3 * LINE_PX) {
     if (!warning || tone === 'fault') return [title, state];
-    return [{ ...title, text: `${MARKS[tone] ?? ''}${name}` }, warning];
+    return [{ ...title, text: `${TONE_MARKS[tone] ?? ''}${name}` }, warning];
   }
   if (warning) return [title, state, warning];
   if (!raft) return [title, state];

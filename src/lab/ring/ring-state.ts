@@ -30,7 +30,7 @@ export interface QuorumView {
 }
 
 /** Marks that tell the tones apart without colour. */
-export const MARKS: Readonly<Partial<Record<Tone, string>>> = { leader: '★ ', fault: '✕ ' };
+export const TONE_MARKS: Readonly<Partial<Record<Tone, string>>> = { leader: '★ ', fault: '✕ ' };
 
 export function viewHost(scene: Scene, { name, isOn, disk }: MachineSnapshot): HostView {
   if (!isOn) return { name, tone: 'fault', status: 'powered off' };

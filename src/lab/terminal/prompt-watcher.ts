@@ -13,7 +13,7 @@ const LINES_MAX = 100;
 /** The most commands that can be queued for a busy terminal. Any more are dropped. */
 const WAITING_MAX = 20;
 /** Ctrl-E and Ctrl-U, which clear any half-typed text before a command is inserted. */
-export const EMPTY_LINE = '\x05\x15';
+export const CLEAR_LINE_KEYS = '\x05\x15';
 
 /**
  * Queues commands for one terminal and types each at a prompt. If it were typed earlier, the
@@ -70,7 +70,7 @@ export class PromptWatcher {
     const { command, onTyped } = this.#waiting.shift()!;
     // Mark the prompt as used, so that the command's echo isn't mistaken for a new one.
     this.#takePrompt();
-    this.#type(`${EMPTY_LINE}${command}\r`);
+    this.#type(`${CLEAR_LINE_KEYS}${command}\r`);
     onTyped();
   }
 

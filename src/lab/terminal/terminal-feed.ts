@@ -4,7 +4,7 @@ const HELD_LIMIT = 256 * 1024;
 const GATHER_MS = 8;
 
 /** Draws text, and calls `done` when it's ready for more. */
-export type Sink = (text: string, done: () => void) => void;
+export type TerminalSink = (text: string, done: () => void) => void;
 
 /**
  * Buffers a terminal's output until a sink is attached. Output after a pause is written
@@ -13,7 +13,7 @@ export type Sink = (text: string, done: () => void) => void;
  */
 export class TerminalFeed {
   #held = '';
-  #sink: Sink | undefined;
+  #sink: TerminalSink | undefined;
   #isDue = false;
   #drawnMs = -GATHER_MS;
 
@@ -24,7 +24,7 @@ export class TerminalFeed {
   }
 
   /** Returns a function that detaches the sink. */
-  attach(sink: Sink): () => void {
+  attach(sink: TerminalSink): () => void {
     this.#sink = sink;
     this.#isDue = false;
     // Flush buffered output without the batching delay.

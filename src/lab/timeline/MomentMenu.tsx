@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import CodeText from '../widgets/CodeText.tsx';
 import { nextIndex } from '../widgets/roving.ts';
 
-export interface Moment {
+export interface RewindPoint {
   readonly name: string;
   /** Shown in small text below the name. */
   readonly note: string;
@@ -11,7 +11,7 @@ export interface Moment {
 
 interface Props {
   title: string;
-  moments: readonly Moment[];
+  moments: readonly RewindPoint[];
   /** The button that opened the menu. */
   anchor: HTMLElement;
   onClose: () => void;

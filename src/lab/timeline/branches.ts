@@ -10,7 +10,7 @@ import { signal, type Signal } from '@preact/signals';
 import type { LabRecord } from '../records/record-format.ts';
 import { readRecord } from '../records/record-format.ts';
 import type { RecordStore } from '../records/record-store.ts';
-import { readStored, readText, writeText } from '../browser-storage/stored.ts';
+import { readStoredJson, readStoredText, writeText } from '../browser-storage/stored.ts';
 import { isPrefixOf, type Run } from './actions.ts';
 
 /** Increment this for any change that an older release would misread. */
@@ -23,7 +23,7 @@ const keyOf = (lab: string): string => `quorate:ways:${lab}`;
 
 /** Skips any stored run that can't be read. */
 function readBranches(lab: string): LabRecord[] {
-  const { format, ways: branches } = (readStored(keyOf(lab)) ?? {}) as Partial<
+  const { format, ways: branches } = (readStoredJson(keyOf(lab)) ?? {}) as Partial<
     Record<string, unknown>
   >;
   if (format !== BRANCHES_FORMAT || !Array.isArray(branches)) return [];
@@ -50,7 +50,7 @@ function writeBranches(lab: string, branches: readonly LabRecord[]): number {
 
 /** Whether a newer release wrote the stored runs, in which case they mustn't be overwritten. */
 function isNewer(lab: string): boolean {
-  const { format = 0 } = (readStored(keyOf(lab)) ?? {}) as { readonly format?: number };
+  const { format = 0 } = (readStoredJson(keyOf(lab)) ?? {}) as { readonly format?: number };
   return format > BRANCHES_FORMAT;
 }
 
@@ -99,7 +99,7 @@ export class Branches {
 
   /** Snapshots the stored runs, and returns a function that restores the snapshot. */
   backUp(): () => void {
-    const text = readText(keyOf(this.#lab));
+    const text = readStoredText(keyOf(this.#lab));
     return () => void writeText(keyOf(this.#lab), text);
   }
 }

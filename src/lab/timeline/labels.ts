@@ -2,10 +2,10 @@ import { actionsOf } from './actions.ts';
 import type { Rewinder } from './rewinder.ts';
 import type { LabRecord } from '../records/record-format.ts';
 import { formatClock } from '../time/clock.ts';
-import type { Moment } from './MomentMenu.tsx';
+import type { RewindPoint } from './MomentMenu.tsx';
 
 /** Menu entries for the previous runs, each named after its last action. */
-export function branchEntriesOf(rewinder: Rewinder): Moment[] {
+export function branchEntriesOf(rewinder: Rewinder): RewindPoint[] {
   return rewinder.branches.all.value.map((branch) => {
     const name = lastNameOf(branch);
     const count = actionsOf(branch.inputs).length;

@@ -3,7 +3,7 @@
  * Each sets a CSS custom property to the size of the pane before it, as a percentage, and is saved
  * in localStorage. TwoColumnContent.astro restores the text width before the first paint.
  */
-import { readStored, writeStored } from '../browser-storage/stored.ts';
+import { readStoredJson, writeStoredJson } from '../browser-storage/stored.ts';
 
 export interface Divider {
   readonly label: string;
@@ -53,11 +53,11 @@ export function resizePane({ max, min, property }: Divider, share: number | unde
 }
 
 export function savePosition({ key, property }: Divider): void {
-  writeStored(key, document.documentElement.style.getPropertyValue(property) || undefined);
+  writeStoredJson(key, document.documentElement.style.getPropertyValue(property) || undefined);
 }
 
 /** Applies the saved position, if there is one. */
 export function restorePosition(border: Divider): void {
-  const stored = Number.parseFloat(String(readStored(border.key)));
+  const stored = Number.parseFloat(String(readStoredJson(border.key)));
   if (!Number.isNaN(stored)) resizePane(border, stored);
 }

@@ -1,13 +1,13 @@
 import { findViolations } from '../accessibility.ts';
 import { expect, test as base } from '../fixtures.ts';
 import { LabPage } from '../lab-page.ts';
-import { Double, type DoubleBehavior } from './double.ts';
+import { ServiceDouble, type DoubleBehavior } from './double.ts';
 
 /** Points every page at a test double of the WebContainer service, which `behavior` configures. */
-export const test = base.extend<{ behavior: DoubleBehavior; double: Double }>({
+export const test = base.extend<{ behavior: DoubleBehavior; double: ServiceDouble }>({
   behavior: ['serves', { option: true }],
   double: async ({ behavior, page }, use) => {
-    const double = await Double.start(behavior);
+    const double = await ServiceDouble.start(behavior);
     await page.addInitScript((url) => {
       Object.assign(globalThis, { WEBCONTAINER_API_IFRAME_URL: url });
     }, double.origin);

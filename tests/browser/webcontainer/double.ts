@@ -39,7 +39,7 @@ interface Tree {
   readonly d: Readonly<Record<string, Tree | { readonly f: { readonly c: string } }>>;
 }
 
-export class Double {
+export class ServiceDouble {
   /** Set before the page boots: a command to run instead of the lab's program. */
   instead: Run | undefined;
   /** Set before the page boots: the boot doesn't finish until this resolves. */
@@ -61,8 +61,8 @@ export class Double {
     });
   }
 
-  static async start(behavior: DoubleBehavior = 'serves'): Promise<Double> {
-    const double = new Double(behavior, await freePort());
+  static async start(behavior: DoubleBehavior = 'serves'): Promise<ServiceDouble> {
+    const double = new ServiceDouble(behavior, await freePort());
     await new Promise<void>((resolve) => double.#server.listen(0, '127.0.0.1', resolve));
     return double;
   }

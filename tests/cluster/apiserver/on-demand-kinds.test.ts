@@ -1,7 +1,7 @@
 /* One cluster for the whole file: each test continues from the one before it. */
 import { beforeAll, expect, test } from 'vitest';
 import { groupVersionOf, inertKinds, kinds } from '../../../labs/cluster/api/index.ts';
-import { openObserved, type ObservedLab } from '../../topology/observed-lab.ts';
+import { openObservedCluster, type ObservedLab } from '../../topology/observed-lab.ts';
 import { backend, samples, template } from './inert-objects.ts';
 
 let lab: ObservedLab;
@@ -21,7 +21,7 @@ const webhook = (fields: object) => ({ webhooks: [{ ...hook, ...fields }] });
 const ports = [{ port: 80 }];
 
 beforeAll(async () => {
-  lab = await openObserved('stacked-1-2');
+  lab = await openObservedCluster('stacked-1-2');
   sh('kubectl create ns team; kubectl config set-context --current --namespace=team');
 });
 

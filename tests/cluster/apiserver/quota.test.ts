@@ -1,6 +1,6 @@
 /* One cluster for the whole file, with a namespace for each test. */
 import { beforeAll, expect, test } from 'vitest';
-import { openObserved, type ObservedLab } from '../../topology/observed-lab.ts';
+import { openObservedCluster, type ObservedLab } from '../../topology/observed-lab.ts';
 import { cronTab, definition } from './custom-resources.ts';
 
 let lab: ObservedLab;
@@ -29,7 +29,7 @@ function enter(namespace: string, quotaFlags?: string): void {
 }
 
 beforeAll(async () => {
-  lab = await openObserved('stacked-1-2');
+  lab = await openObservedCluster('stacked-1-2');
 });
 
 test('a pod quota limits a burst of pods, and deleted or finished pods free it up', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { CronJob, Job } from '../../../labs/cluster/api/index.ts';
-import { HOLD, PODS, SharedLab, templateOf } from './shared-lab.ts';
+import { HOLD_FINALIZERS, PODS, SharedLab, templateOf } from './shared-lab.ts';
 
 const JOBS = '/apis/batch/v1/namespaces/default/jobs';
 const CRON_JOBS = '/apis/batch/v1/namespaces/default/cronjobs';
@@ -87,7 +87,7 @@ describe('a Job', () => {
 
   it('that is being deleted starts no more pods', () => {
     const app = createJob({ completions: 2 });
-    lab.patch(`${JOBS}/${app}`, { metadata: { finalizers: HOLD } });
+    lab.patch(`${JOBS}/${app}`, { metadata: { finalizers: HOLD_FINALIZERS } });
     lab.request('DELETE', `${JOBS}/${app}`, { body: { propagationPolicy: 'Background' } });
     finish(app, 'Succeeded');
     expect(lab.listOf(app)).toHaveLength(1);

@@ -9,7 +9,7 @@ import type {
   PodDisruptionBudget,
   ReplicaSet,
 } from '../../../labs/cluster/api/index.ts';
-import { HOLD, PODS, SharedLab, templateOf, workload } from './shared-lab.ts';
+import { HOLD_FINALIZERS, PODS, SharedLab, templateOf, workload } from './shared-lab.ts';
 
 const CORE = '/api/v1/namespaces/default';
 const SETS = '/apis/apps/v1/namespaces/default/replicasets';
@@ -176,7 +176,10 @@ describe('the garbage collector', () => {
       const { uid } = lab.create(maps, { metadata: { name } }).metadata;
       const child = createPod(
         {},
-        { finalizers: HOLD, ownerReferences: [{ ...owner, name, uid, blockOwnerDeletion }] },
+        {
+          finalizers: HOLD_FINALIZERS,
+          ownerReferences: [{ ...owner, name, uid, blockOwnerDeletion }],
+        },
       );
       lab.request('DELETE', `${maps}/${name}`, { body: { propagationPolicy: 'Foreground' } });
       lab.run(0.5);
@@ -190,7 +193,7 @@ it('a terminating namespace names the resources and finalizers that remain', () 
   const path = '/api/v1/namespaces/shop';
   lab.create('/api/v1/namespaces', { metadata: { name: 'shop' } });
   for (const name of ['a', 'b'])
-    lab.create(`${path}/configmaps`, { metadata: { name, finalizers: HOLD } });
+    lab.create(`${path}/configmaps`, { metadata: { name, finalizers: HOLD_FINALIZERS } });
   lab.request('DELETE', path);
   lab.run(7);
   expect(
@@ -245,7 +248,7 @@ it('a stale DisruptionTarget is reset after two minutes, unless the kubelet set 
 });
 
 it('a pod on a missing node fails with DeletionByPodGC after 40 s', () => {
-  const path = `${PODS}/${createPod({ nodeName: 'missing' }, { finalizers: HOLD })}`;
+  const path = `${PODS}/${createPod({ nodeName: 'missing' }, { finalizers: HOLD_FINALIZERS })}`;
   lab.run(39);
   expect(lab.read<Pod>(path).status?.phase).toBe('Pending');
   lab.run(42);

@@ -13,7 +13,7 @@ import {
   zoneState,
   type ZoneState,
 } from '../../../labs/cluster/controllers/node-lifecycle/disruption.ts';
-import { observe } from '../../../labs/cluster/controllers/node-lifecycle/node-health.ts';
+import { observeHealth } from '../../../labs/cluster/controllers/node-lifecycle/node-health.ts';
 import {
   excessTerminated,
   isOnOutOfServiceNode,
@@ -122,7 +122,7 @@ describe('node lifecycle', () => {
       const before = { ready: ready(20), renewTime: secondsAgo(10), seenUs: 1 };
       const current = { ...node('a'), status: { conditions: [ready(statusAge)] } };
       const lease = { spec: { renewTime: secondsAgo(leaseAge) } } as Lease;
-      expect(observe(before, current, lease, { nowUs: 2, wallUs: 2 }).seenUs).toBe(
+      expect(observeHealth(before, current, lease, { nowUs: 2, wallUs: 2 }).seenUs).toBe(
         isHeartbeat ? 2 : 1,
       );
     },

@@ -5,7 +5,7 @@ import type {
   Deployment,
   ReplicaSet,
 } from '../../../labs/cluster/api/index.ts';
-import { HOLD, PODS, SharedLab, templateOf, workload } from './shared-lab.ts';
+import { HOLD_FINALIZERS, PODS, SharedLab, templateOf, workload } from './shared-lab.ts';
 
 const [DEPLOYMENTS, SETS, DAEMONS, REVISIONS] = [
   'deployments',
@@ -166,7 +166,11 @@ describe('a ReplicaSet', () => {
   });
 
   it("copies the template's annotations and finalizers to its pods", () => {
-    const metadata = { labels: { app: 'copy' }, annotations: { a: 'b' }, finalizers: HOLD };
+    const metadata = {
+      labels: { app: 'copy' },
+      annotations: { a: 'b' },
+      finalizers: HOLD_FINALIZERS,
+    };
     lab.create(SETS, workload('copy', { template: { ...templateOf('copy'), metadata } }));
     lab.run(0.5);
     expect(lab.listOf('copy')).toMatchObject([{ metadata }]);
@@ -178,7 +182,7 @@ it.each([
   ['Deployment', DEPLOYMENTS],
 ])('a %s that is being deleted no longer scales', (_kind, path) => {
   const app = create(path);
-  lab.patch(`${path}/${app}`, { metadata: { finalizers: HOLD } });
+  lab.patch(`${path}/${app}`, { metadata: { finalizers: HOLD_FINALIZERS } });
   lab.request('DELETE', `${path}/${app}`);
   update(path, app, { replicas: 3 });
   expect(lab.listOf(app)).toHaveLength(1);

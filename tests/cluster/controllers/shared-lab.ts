@@ -3,7 +3,7 @@ import { formatRfc3339 } from '../../../labs/cluster/kernel/index.ts';
 import { ControlLab } from './control-lab.ts';
 
 export const PODS = '/api/v1/namespaces/default/pods';
-export const HOLD = ['example.com/hold'];
+export const HOLD_FINALIZERS = ['example.com/hold'];
 
 /** One control plane for a whole test file. Each test uses its own `app` label. */
 export class SharedLab extends ControlLab {

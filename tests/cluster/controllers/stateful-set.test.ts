@@ -1,6 +1,6 @@
 /* One cluster for the whole file: each test continues from the one before it. */
 import { beforeAll, expect, test } from 'vitest';
-import { openObserved, type ObservedLab } from '../../topology/observed-lab.ts';
+import { openObservedCluster, type ObservedLab } from '../../topology/observed-lab.ts';
 import { statefulSet } from './stateful-sets.ts';
 
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service=nodeshutdown:NoExecute';
@@ -19,7 +19,7 @@ const events = (name: string): string[] =>
   field(`events --field-selector involvedObject.name=${name}`, '.message');
 
 beforeAll(async () => {
-  lab = await openObserved('stacked-1-2');
+  lab = await openObservedCluster('stacked-1-2');
   sh('kubectl delete pods --all');
 });
 

@@ -3,11 +3,11 @@ import {
   NORMAL_RATE,
   REDUCED_RATE,
   TaintingQueue,
-  type Rate,
+  type TaintRate,
 } from '../../../labs/cluster/controllers/node-lifecycle/tainting-queue.ts';
 import { Host, Kernel, SECOND, sleep } from '../../../labs/cluster/kernel/index.ts';
 
-it.each<[string, Rate, string, string[]]>([
+it.each<[string, TaintRate, string, string[]]>([
   ['one every 10 s, in order', NORMAL_RATE, '', ['a 0', 'b 10', 'c 20']],
   ['one every 100 s at the secondary rate', REDUCED_RATE, '', ['a 0', 'b 100', 'c 200']],
   ['not at all at a rate of zero', 'never', '', []],

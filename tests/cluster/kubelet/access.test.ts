@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { RestClient } from '../../../labs/cluster/client/rest/rest.ts';
 import { SECOND } from '../../../labs/cluster/kernel/index.ts';
 import type { KubeletContext } from '../../../labs/cluster/kubelet/kubelet-context.ts';
-import { Access } from '../../../labs/cluster/kubelet/server/access.ts';
+import { RequestAuth } from '../../../labs/cluster/kubelet/server/access.ts';
 import type { HttpStream } from '../../../labs/cluster/net/http/http.ts';
 
 interface Review {
@@ -27,7 +27,7 @@ function setUp(right: string, own: object = {}) {
   } as unknown as RestClient;
   const process = { nowUs: 0 };
   const settings = { authorizationMode: 'Webhook', isTokenReviewed: true, ...own };
-  const access = new Access({ process, settings } as unknown as KubeletContext, client);
+  const access = new RequestAuth({ process, settings } as unknown as KubeletContext, client);
   const ask = (line: string, token = 'good'): number => {
     const [method, path] = line.split(' ');
     const headers = token ? { authorization: `Bearer ${token}` } : {};

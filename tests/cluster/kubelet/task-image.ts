@@ -6,7 +6,7 @@ import {
   wait,
   type Program,
 } from '../../../labs/cluster/kernel/index.ts';
-import { readerOf } from '../../../labs/cluster/machine/index.ts';
+import { fileReaderOf } from '../../../labs/cluster/machine/index.ts';
 
 /**
  * A test image that runs its arguments as steps, in order, and then sleeps forever:
@@ -17,7 +17,7 @@ export const taskImage: Program = function* (process, argv) {
   for (const word of argv.slice(1)) {
     const [verb, value = ''] = word.split(/:(.*)/s);
     if (verb === 'say') yield* process.print(`${value}\n`);
-    if (verb === 'show') yield* process.print(`${readerOf(process).files.read(value)}\n`);
+    if (verb === 'show') yield* process.print(`${fileReaderOf(process).files.read(value)}\n`);
     if (verb === 'wait') yield* sleep(Number(value) * SECOND);
     if (verb === 'listen') Listener.open(process, Number(value));
     if (verb === 'exit') return Number(value);

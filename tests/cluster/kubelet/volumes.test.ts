@@ -3,7 +3,7 @@ import { encodeBase64, type Pod } from '../../../labs/cluster/api/index.ts';
 import { Kernel, never, wait } from '../../../labs/cluster/kernel/index.ts';
 import type { ApiObjects } from '../../../labs/cluster/kubelet/api-objects.ts';
 import { readPodField } from '../../../labs/cluster/kubelet/pod-field.ts';
-import { payloadOf, type Source } from '../../../labs/cluster/kubelet/volumes/payload.ts';
+import { payloadOf, type PayloadSource } from '../../../labs/cluster/kubelet/volumes/payload.ts';
 import { mountsOf, setUpVolumes } from '../../../labs/cluster/kubelet/volumes/volumes.ts';
 import { MountedFiles } from '../../../labs/cluster/machine/mounted-files.ts';
 import { bareMachine, webPod } from './fakes.ts';
@@ -29,7 +29,7 @@ describe('a volume', () => {
   const items = ['z', 'a'].map((key) => ({ key, path: `dir/${key}` }));
   const app = { configMap: { name: 'app' } };
 
-  it.each<[Source, object | string]>([
+  it.each<[PayloadSource, object | string]>([
     [app, { a: '1', b: '2' }],
     [{ configMap: { name: 'app', items: items.slice(1) } }, { 'dir/a': '1' }],
     [{ configMap: { name: 'app', items } }, 'configmap references non-existent config key: z'],

@@ -1,21 +1,21 @@
 /* Failure drills for both etcd topologies: losing API servers, two nodes or the load balancer. */
-import { testRow } from './check-row.ts';
+import { testDrillRow } from './check-row.ts';
 
-testRow('both: 1 apiserver', {
+testDrillRow('both: 1 apiserver', {
   fails: { must: ['EOF'], may: [] },
   slowestFailureS: 3,
   worksAfterwards: true,
   servesAgainWithinS: 0,
 });
 
-testRow('both: all apiservers', {
+testDrillRow('both: all apiservers', {
   fails: { must: ['EOF'], may: [] },
   slowestFailureS: 3,
   worksAfterwards: false,
   servesAgainWithinS: 8,
 });
 
-testRow('both: 2 nodes', {
+testDrillRow('both: 2 nodes', {
   fails: {
     must: ['EOF', 'timeout'],
     may: [
@@ -28,21 +28,21 @@ testRow('both: 2 nodes', {
   servesAgainWithinS: 10,
 });
 
-testRow('both: 2 apiservers', {
+testDrillRow('both: 2 apiservers', {
   fails: { must: ['EOF'], may: [] },
   slowestFailureS: 3,
   worksAfterwards: true,
   servesAgainWithinS: 0,
 });
 
-testRow('both: apiserver frozen', {
+testDrillRow('both: apiserver frozen', {
   fails: { must: ['timeout'], may: [] },
   slowestFailureS: 15,
   worksAfterwards: true,
   servesAgainWithinS: 0,
 });
 
-testRow('both: apiserver SIGTERM', {
+testDrillRow('both: apiserver SIGTERM', {
   fails: { must: ['EOF'], may: [] },
   slowestFailureS: 3,
   worksAfterwards: true,
@@ -50,7 +50,7 @@ testRow('both: apiserver SIGTERM', {
 });
 
 // Requests in flight through the load balancer fail with EOF.
-testRow('both: balancer killed', {
+testDrillRow('both: balancer killed', {
   fails: { must: ['refused'], may: ['EOF'] },
   slowestFailureS: 0,
   worksAfterwards: false,

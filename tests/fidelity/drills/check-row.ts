@@ -8,7 +8,7 @@ import { recordingsOf, type Recording } from './recorded.ts';
 import { findRows, type Row } from './rows.ts';
 
 /** What must hold for any seed in one failure scenario (a `Row`). Times are in seconds. */
-export interface Facts {
+export interface DrillFacts {
   /**
    * Errors of requests through the load balancer: `may` are allowed, `must` occur in every drill.
    */
@@ -33,7 +33,7 @@ const QUIET_S = 5;
 /** The most that the probes' own delay adds to a failed request's duration. */
 const LATENESS_S = 0.03;
 
-export function testRow(name: string, facts: Facts): void {
+export function testDrillRow(name: string, facts: DrillFacts): void {
   const row = findRows(name)[0]!;
   const recordings = recordingsOf(row);
   test(`the drill "${row.name}" behaves as recorded, over ${SEEDS} seeds`, () => {
@@ -49,7 +49,11 @@ function drillAll(row: Row, windowUs: number): Summaries[] {
   return Array.from({ length: SEEDS }, (_, at) => summarize(drill(row, windowUs, `${at + 1}`)));
 }
 
-function checkFacts(summaries: Summaries, facts: Facts, recordings: readonly Recording[]): void {
+function checkFacts(
+  summaries: Summaries,
+  facts: DrillFacts,
+  recordings: readonly Recording[],
+): void {
   const measure = (name: string, of = summaries) => measureOf(name, of);
   const { windowUs, summaries: recorded } = recordings[0]!;
   const kinds = [...summaries].filter(([name]) => name.startsWith('lb.'));

@@ -4,12 +4,12 @@ import type { Recording } from './recorded.ts';
 /** One measure's recorded values and its simulated distribution. */
 export interface Comparison {
   readonly measure: string;
-  readonly recorded: readonly Compared[];
+  readonly recorded: readonly ComparedValue[];
   /** Undefined if no drill produced a value. */
   readonly simulated: Spread | undefined;
 }
 
-export interface Compared {
+export interface ComparedValue {
   readonly recording: string;
   readonly value: number;
   /** Whether the value is between p5 and p95, within the measure's resolution. */
@@ -38,7 +38,7 @@ function compareMeasure(
 ): Comparison {
   const values = drills.map(of).filter((value) => value !== undefined);
   const simulated = values.length > 0 ? spreadOf(values) : undefined;
-  const recorded: Compared[] = [];
+  const recorded: ComparedValue[] = [];
   for (const { name: recording, summaries } of recordings) {
     const value = of(summaries);
     if (value === undefined) continue;

@@ -10,12 +10,12 @@ export interface Job {
   readonly seed: string;
 }
 
-export interface Done extends Job {
+export interface DrillResult extends Job {
   readonly summaries: Summaries;
 }
 
 parentPort!.on('message', (job: Job) => {
   const row = rows.find(({ name }) => name === job.row)!;
   const summaries = summarize(drill(row, job.windowUs, job.seed));
-  parentPort!.postMessage({ ...job, summaries } satisfies Done);
+  parentPort!.postMessage({ ...job, summaries } satisfies DrillResult);
 });

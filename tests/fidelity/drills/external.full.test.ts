@@ -1,5 +1,5 @@
 /* Failure drills for external etcd, where each API server connects to every member. */
-import { testRow } from './check-row.ts';
+import { testDrillRow } from './check-row.ts';
 
 /** The error for a write that the killed member was handling. */
 const inFlight = '500 rpc error: code = Unavailable desc = error reading from server: EOF';
@@ -10,32 +10,32 @@ const leaderLost = [
 ];
 
 // Only requests in flight on the killed member fail.
-testRow('external: etcd follower', {
+testDrillRow('external: etcd follower', {
   fails: { must: [], may: [inFlight] },
   worksAfterwards: true,
   servesAgainWithinS: 0,
 });
 
-testRow('external: etcd leader', {
+testDrillRow('external: etcd leader', {
   fails: { must: [], may: leaderLost },
   worksAfterwards: true,
   servesAgainWithinS: 0,
 });
 
-testRow('external: an apiserver and a member', {
+testDrillRow('external: an apiserver and a member', {
   fails: { must: ['EOF'], may: leaderLost },
   worksAfterwards: true,
   servesAgainWithinS: 0,
 });
 
-testRow('external: etcd quorum lost', {
+testDrillRow('external: etcd quorum lost', {
   fails: { must: ['timeout', 'EOF'], may: leaderLost },
   slowestFailureS: 15,
   worksAfterwards: false,
   servesAgainWithinS: 6,
 });
 
-testRow('external: 1 apiserver, redispatch', {
+testDrillRow('external: 1 apiserver, redispatch', {
   fails: { must: [], may: ['refused', 'EOF'] },
   worksAfterwards: true,
   servesAgainWithinS: 0,

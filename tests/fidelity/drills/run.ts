@@ -10,7 +10,7 @@ import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import type { Summaries } from './measures.ts';
-import type { Done, Job } from './drill-worker.ts';
+import type { DrillResult, Job } from './drill-worker.ts';
 import { recordingsOf } from './recorded.ts';
 import { findRows } from './rows.ts';
 import { formatRow } from './table.ts';
@@ -45,7 +45,7 @@ process.exitCode = isMissed ? 1 : 0;
 /** Runs the jobs on one worker thread per CPU. */
 async function runAll(all: readonly Job[]): Promise<{ row: string; summaries: Summaries }[]> {
   const waiting = [...all];
-  const done: Done[] = [];
+  const done: DrillResult[] = [];
   const work = (): Promise<void> =>
     new Promise((resolve, reject) => {
       const worker = new Worker(new URL('./drill-worker.ts', import.meta.url));
@@ -55,7 +55,7 @@ async function runAll(all: readonly Job[]): Promise<{ row: string; summaries: Su
         else void worker.terminate().then(() => resolve());
       };
       worker.on('error', reject);
-      worker.on('message', (result: Done) => {
+      worker.on('message', (result: DrillResult) => {
         done.push(result);
         next();
       });

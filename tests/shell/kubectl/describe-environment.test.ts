@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { describeEnvironment } from '../../../labs/shell/kubectl/commands/describe/environment.ts';
-import { Page } from '../../../labs/shell/kubectl/commands/describe/page.ts';
+import { DescribePage } from '../../../labs/shell/kubectl/commands/describe/page.ts';
 
 test('describe names the Secrets and ConfigMaps that an environment comes from', () => {
-  const page = new Page(0);
+  const page = new DescribePage(0);
   describeEnvironment(page, {
     name: 'app',
     envFrom: [{ secretRef: { name: 'db' } }, { configMapRef: { name: 'flags' }, prefix: 'X_' }],

@@ -40,7 +40,7 @@ import { StackedCluster } from './cluster.ts';
 import type { Operation } from './history.ts';
 import { Nemesis } from './nemesis.ts';
 import { recoveryProgram, type Recovery } from './recovery.ts';
-import { Tally } from './tally.ts';
+import { EventTally } from './tally.ts';
 import { tenantProgram } from './tenant.ts';
 
 export interface SimulationOptions {
@@ -57,7 +57,7 @@ export interface Outcome {
   readonly operations: readonly Operation[];
   readonly healedAtUs: number;
   readonly recovery: Recovery;
-  readonly tally: Tally;
+  readonly tally: EventTally;
   readonly endedAtUs: number;
   readonly traceHash: string;
   /** The last events before the violation or the end of the run, oldest first. */
@@ -96,7 +96,7 @@ class Simulation {
   readonly #cluster: StackedCluster;
   readonly #checkers: readonly Checker[] = makeCheckers();
   readonly #operations: Operation[] = [];
-  readonly #tally = new Tally();
+  readonly #tally = new EventTally();
   readonly #recovery: Recovery = {
     servesAtUs: undefined,
     wholeAtUs: undefined,

@@ -2,7 +2,7 @@ import type { Node } from '../../../labs/cluster/api/index.ts';
 import type { AcceptedWrite } from './write-observer.ts';
 
 /** Counts notable events, so that tests can check that the faults had an effect. */
-export class Tally {
+export class EventTally {
   /** How often the Lease changed hands. */
   reigns = 0;
   /** How often a node's Ready condition became Unknown. */

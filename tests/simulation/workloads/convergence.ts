@@ -25,7 +25,7 @@ import { controllerOf, isReady } from '../../../labs/cluster/client/pod-control/
 import { failureText, isFailure } from '../../../labs/cluster/client/rest/resource.ts';
 import type { Task } from '../../../labs/cluster/kernel/index.ts';
 import type { Finding } from '../kubernetes/checkers/checker.ts';
-import type { Server } from './workloads.ts';
+import type { ServerClient } from './workloads.ts';
 
 /** The objects that the workloads involve, as listed by one API server. */
 export interface ClusterSnapshot {
@@ -51,7 +51,7 @@ const kinds = {
 };
 
 /** Returns an error message if a list request fails. */
-export function* readSnapshot(server: Server): Task<ClusterSnapshot | string> {
+export function* readSnapshot(server: ServerClient): Task<ClusterSnapshot | string> {
   const snapshot: Record<string, readonly KubeObject[]> = {};
   for (const [name, kind] of Object.entries(kinds)) {
     const list = yield* server.of(kind as never).list();

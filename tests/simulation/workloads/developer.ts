@@ -14,7 +14,13 @@ import {
   type Program,
   type Task,
 } from '../../../labs/cluster/kernel/index.ts';
-import { makeBudget, makeDaemonSet, makeDeployment, makeService, Server } from './workloads.ts';
+import {
+  makeBudget,
+  makeDaemonSet,
+  makeDeployment,
+  makeService,
+  ServerClient,
+} from './workloads.ts';
 
 const APPS = ['a', 'b', 'c'];
 const THINK_TIME_MAX_US = 2_500 * MILLISECOND;
@@ -35,7 +41,7 @@ export function developerProgram(servers: readonly string[], untilUs: number): P
 
 function* changeWorkload(process: Process, servers: readonly string[], number: number): Task<void> {
   const { random } = process;
-  const server = new Server(process, random.pick(servers), 'developer');
+  const server = new ServerClient(process, random.pick(servers), 'developer');
   const app = random.pick(APPS);
   const deployments = server.of(deploymentKind);
   const roll = random.int(0, 20);
@@ -73,14 +79,14 @@ function* makeTwoServices(
   const [clusterIP, nodePort] = [`10.96.0.${100 + (number % 100)}`, 30_000 + (number % 100)];
   const asked = process.random.pick([{}, { clusterIP }, { nodePort }]);
   const makers = servers.slice(0, 2).map(function* (via, at): Task<void> {
-    const server = new Server(process, via, 'developer');
+    const server = new ServerClient(process, via, 'developer');
     yield* server.of(serviceKind).create(makeService(`s${number}-${at}`, app, asked));
     server.client.close();
   });
   yield* runConcurrently(process, makers);
 }
 
-function* removePod(server: Server, usesEviction: boolean): Task<void> {
+function* removePod(server: ServerClient, usesEviction: boolean): Task<void> {
   const pods = server.of(podKind);
   const list = yield* pods.list();
   if (isFailure(list) || !('items' in list) || list.items.length === 0) return;

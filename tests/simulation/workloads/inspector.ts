@@ -14,7 +14,7 @@ import {
   type Task,
 } from '../../../labs/cluster/kernel/index.ts';
 import type { Finding } from '../kubernetes/checkers/checker.ts';
-import { makeBudget, makeDeployment, Server } from './workloads.ts';
+import { makeBudget, makeDeployment, ServerClient } from './workloads.ts';
 import { findFault, readSnapshot, type ClusterSnapshot } from './convergence.ts';
 
 export interface Report {
@@ -47,7 +47,7 @@ export function inspectorProgram(servers: readonly string[], report: Report): Pr
 
 /** Creates a Deployment with a PodDisruptionBudget, so that every run has at least one. */
 function* createBudgetedDeployment(process: Process): Task<void> {
-  const server = new Server(process, 'lb', 'inspector');
+  const server = new ServerClient(process, 'lb', 'inspector');
   yield* server.of(deploymentKind).create(makeDeployment('last', REPLICAS));
   yield* server.of(podDisruptionBudgetKind).create(makeBudget('last', 2));
   server.client.close();
@@ -55,7 +55,7 @@ function* createBudgetedDeployment(process: Process): Task<void> {
 
 function* awaitConvergence(process: Process, report: Report): Task<ClusterSnapshot> {
   for (;;) {
-    const server = new Server(process, 'lb', 'inspector');
+    const server = new ServerClient(process, 'lb', 'inspector');
     const snapshot = yield* readSnapshot(server);
     server.client.close();
     if (typeof snapshot === 'string')
@@ -77,7 +77,7 @@ function* evictAll(
     const guarded = pods.filter((pod) => isBudgetOf(budget, pod));
     const askedUs = process.nowUs;
     const asking = guarded.map(function* ({ metadata }, at): Task<number | undefined> {
-      const server = new Server(process, servers[at % servers.length]!, 'inspector');
+      const server = new ServerClient(process, servers[at % servers.length]!, 'inspector');
       const path = `/api/v1/namespaces/default/pods/${metadata.name}/eviction`;
       const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: metadata.name } };
       const answer = yield* server.client.request('POST', path, { body });

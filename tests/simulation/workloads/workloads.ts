@@ -19,7 +19,7 @@ import { machineOf } from '../../../labs/cluster/machine/index.ts';
 const TIMEOUT_US = 4 * SECOND;
 
 /** A connection to one API server or to the load balancer. */
-export class Server {
+export class ServerClient {
   readonly client: RestClient;
 
   constructor(process: Process, via: string, userAgent: string) {

@@ -6,7 +6,7 @@ import { drawView } from '../../../src/diagram/index.ts';
 import { focusOf } from '../../../src/diagram/subjects.ts';
 import { summarize } from '../../../src/diagram/summary.ts';
 import type { Target } from '../../../src/diagram/target.ts';
-import { openObserved, type ObservedLab } from '../../topology/observed-lab.ts';
+import { openObservedCluster, type ObservedLab } from '../../topology/observed-lab.ts';
 import { run } from '../../topology/playground-lab.ts';
 import { geometryFlaws } from './geometry-flaws.ts';
 import { SIZES } from './sizes.ts';
@@ -32,7 +32,9 @@ function createShop(): void {
 }
 
 beforeEach(async ({ task }) => {
-  lab = await openObserved(task.name.includes('virtual IP') ? 'stacked-3-2-vip' : 'stacked-1-2');
+  lab = await openObservedCluster(
+    task.name.includes('virtual IP') ? 'stacked-3-2-vip' : 'stacked-1-2',
+  );
 });
 
 test('proxy rules missing an endpoint are drawn as stale, unless the policy is Local', () => {

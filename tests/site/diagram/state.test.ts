@@ -4,7 +4,7 @@ import type { ViewName } from '../../../labs/lessons/steps.ts';
 import { drawView } from '../../../src/diagram/index.ts';
 import type { Box, Drawing } from '../../../src/diagram/shapes/shapes.ts';
 import { summarize } from '../../../src/diagram/summary.ts';
-import { openObserved, type ObservedLab } from '../../topology/observed-lab.ts';
+import { openObservedCluster, type ObservedLab } from '../../topology/observed-lab.ts';
 import { run } from '../../topology/playground-lab.ts';
 import { geometryFlaws, touches } from './geometry-flaws.ts';
 import { SIZES } from './sizes.ts';
@@ -43,7 +43,7 @@ function podsOn(node: string, selector = 'app=shop'): string[] {
 
 describe('the diagram of a cluster with one control-plane node', () => {
   beforeAll(async () => {
-    lab = await openObserved('stacked-1-2');
+    lab = await openObservedCluster('stacked-1-2');
     lab.sh('kubectl create deployment shop --image=nginx --replicas=2');
     lab.sh('kubectl expose deployment shop --port=80; kubectl rollout status deployment shop');
     run(lab.session, 2);
@@ -180,7 +180,7 @@ describe('the diagram of a cluster with three control-plane nodes', () => {
     draw('architecture').lines.find((line) => line.id === id)?.status;
 
   beforeAll(async () => {
-    lab = await openObserved('stacked-3-2');
+    lab = await openObservedCluster('stacked-3-2');
   });
 
   test('stars mark the Lease holders and the Raft leader', () => {

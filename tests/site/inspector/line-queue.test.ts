@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { RANK } from '../../../src/lab/narration/change.ts';
+import { CHANGE_RANK } from '../../../src/lab/narration/change.ts';
 import { LineQueue, type Line } from '../../../src/lab/narration/line-queue.ts';
 
-function line(rank: keyof typeof RANK, text: string, subject = text): Line {
-  return { rank: RANK[rank], text, subject };
+function line(rank: keyof typeof CHANGE_RANK, text: string, subject = text): Line {
+  return { rank: CHANGE_RANK[rank], text, subject };
 }
 
 /** What the reader sees once these lines have arrived in quick succession. */

@@ -16,7 +16,11 @@ import { canMakeOwnLab, saveAsOwnLab } from '../../../src/lab/records/make-own-l
 import { RECORD_FORMAT, type LabRecord } from '../../../src/lab/records/record-format.ts';
 import { RecordStore } from '../../../src/lab/records/record-store.ts';
 import { reportUnsavedLab } from '../../../src/lab/records/report-unsaved-lab.ts';
-import { unsaved, writeStored, type UnsavedWork } from '../../../src/lab/browser-storage/stored.ts';
+import {
+  unsavedValues,
+  writeStoredJson,
+  type UnsavedWork,
+} from '../../../src/lab/browser-storage/stored.ts';
 import { exportProgress } from '../../../src/progress/progress-store.ts';
 import { saveSteps } from '../../../src/progress/save-steps.ts';
 import { Storage } from '../timeline/storage.ts';
@@ -35,7 +39,7 @@ afterEach(async () => {
   await vi.dynamicImportSettled();
   vi.unstubAllGlobals();
   showStorageNotice.mockClear();
-  unsaved.clear();
+  unsavedValues.clear();
 });
 
 /** Runs `write`, which must show the notice, and returns the files that the notice offers. */
@@ -62,8 +66,8 @@ test.each(['full', 'blocked'])(
     const before = new Map(storage.texts);
     storage.room = 0;
     if (how === 'blocked') vi.stubGlobal('localStorage', null);
-    writeStored('quorate:setting', undefined);
-    expect(unsaved.size).toBe(0);
+    writeStoredJson('quorate:setting', undefined);
+    expect(unsavedValues.size).toBe(0);
     await expectNotice(() => saveAnswer('asked', 'One'));
     await expectNotice(() => saveAnswer('guessed', 'Two'));
     await expectNotice(() => setPending('guessed', true));
@@ -92,7 +96,7 @@ test('the next write that succeeds also stores what was refused', () => {
   storage.room = Infinity;
   saveAnswer('second', 'Two');
   expect(storage.getItem('quorate:answers:1:/quorum')).toBe('{"first":["One"],"second":["Two"]}');
-  expect(unsaved.size).toBe(0);
+  expect(unsavedValues.size).toBe(0);
 });
 
 test('a lab, its previous runs and unsaved edits are offered as files', async () => {

@@ -4,12 +4,12 @@ import { isSame, type KubeObject, type ManagedFieldsEntry } from '../object.ts';
 import { failure, type Status } from '../status.ts';
 import { compareObjects, fieldsOf } from './compare.ts';
 import { intersection, isEmpty, pathsOf, union, without, type FieldSet } from './field-set.ts';
-import { isEntryOf, makeEntry, setEntries, type Writer } from './track-write.ts';
+import { isEntryOf, makeEntry, setEntries, type FieldWriter } from './track-write.ts';
 import { mergeApplied, pruneFields } from './merge-applied.ts';
 
-export interface Applied {
+export interface AppliedConfig {
   readonly object: KubeObject;
-  readonly by: Writer;
+  readonly by: FieldWriter;
   /** Takes ownership of conflicting fields (`--force-conflicts`). */
   readonly isForced: boolean;
 }
@@ -27,7 +27,7 @@ const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
  */
 export function applyFields(
   current: KubeObject | undefined,
-  { by, isForced, object }: Applied,
+  { by, isForced, object }: AppliedConfig,
 ): KubeObject | Status {
   const kind = typeNameOf(object);
   const entries = current?.metadata.managedFields ?? [];

@@ -16,6 +16,6 @@
  *
  * Source: sigs.k8s.io/structured-merge-diff v6; apimachinery pkg/util/managedfields, release 1.36
  */
-export { applyFields, type Applied } from './apply.ts';
+export { applyFields, type AppliedConfig } from './apply.ts';
 export { union as uniteFields } from './field-set.ts';
-export { trackWrite, type Writer } from './track-write.ts';
+export { trackWrite, type FieldWriter } from './track-write.ts';

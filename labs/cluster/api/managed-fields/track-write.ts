@@ -5,7 +5,7 @@ import { compareObjects } from './compare.ts';
 import { covers, isEmpty, intersects, union, without, type FieldSet } from './field-set.ts';
 
 /** The field manager, subresource and time of a write. */
-export interface Writer {
+export interface FieldWriter {
   readonly name: string;
   readonly subresource: string;
   /** In RFC 3339 format. */
@@ -18,7 +18,11 @@ export interface Writer {
  *
  * Source: structured-merge-diff merge/update.go `Update`; apimachinery managedfields
  */
-export function trackWrite(before: KubeObject | undefined, after: KubeObject, by: Writer): void {
+export function trackWrite(
+  before: KubeObject | undefined,
+  after: KubeObject,
+  by: FieldWriter,
+): void {
   const entries = startFrom(before, after, by);
   const [old, next] = [before, after] as unknown[] as (JsonFields | undefined)[];
   const { changed, removed } = compareObjects(typeNameOf(after), old, next!);
@@ -51,7 +55,7 @@ export function trackWrite(before: KubeObject | undefined, after: KubeObject, by
 function renewOwn(
   entries: readonly ManagedFieldsEntry[],
   changed: FieldSet,
-  by: Writer,
+  by: FieldWriter,
 ): ManagedFieldsEntry[] | undefined {
   const own = entries.find((entry) => isEntryOf(entry, 'Update', by));
   if (isEmpty(changed)) return [...entries];
@@ -65,7 +69,7 @@ function renewOwn(
 function startFrom(
   before: KubeObject | undefined,
   after: KubeObject,
-  { subresource }: Writer,
+  { subresource }: FieldWriter,
 ): readonly ManagedFieldsEntry[] {
   const stored = before?.metadata.managedFields ?? [];
   const sent = after.metadata.managedFields;
@@ -78,14 +82,14 @@ function startFrom(
 export function isEntryOf(
   { manager, operation, subresource = '' }: ManagedFieldsEntry,
   way: ManagedFieldsEntry['operation'],
-  by: Writer,
+  by: FieldWriter,
 ): boolean {
   return operation === way && manager === by.name && subresource === by.subresource;
 }
 
 export function makeEntry(
   operation: ManagedFieldsEntry['operation'],
-  { name, subresource, time }: Writer,
+  { name, subresource, time }: FieldWriter,
   apiVersion: string,
   fieldsV1: ManagedFieldsEntry['fieldsV1'],
 ): ManagedFieldsEntry {

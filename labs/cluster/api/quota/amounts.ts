@@ -24,12 +24,14 @@ export function formatQuantity(thousandths: bigint, like: string): string {
 }
 
 /** The form in which Kubernetes shows a quantity: `1.5Gi` becomes `1536Mi`. */
-export function canonical(quantity: string): string {
+export function canonicalAmount(quantity: string): string {
   return formatQuantity(valueOf(quantity), quantity);
 }
 
 export function canonicalAmounts(amounts: Amounts): Record<string, string> {
-  return Object.fromEntries(Object.entries(amounts).map(([name, one]) => [name, canonical(one)]));
+  return Object.fromEntries(
+    Object.entries(amounts).map(([name, one]) => [name, canonicalAmount(one)]),
+  );
 }
 
 function combine(a: Amounts, b: Amounts, join: (x: bigint, y: bigint) => bigint): Amounts {

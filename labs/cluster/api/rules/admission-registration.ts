@@ -7,7 +7,7 @@ import {
   countAt,
   countColumn,
   defineRules,
-  expand,
+  expandPath,
   fieldColumn,
   read,
   type PathRules,
@@ -53,7 +53,8 @@ export function webhookRules(defaults: PathRules['defaults'] = {}): KindRules {
       'webhooks[].failurePolicy': failurePolicies,
       'webhooks[].sideEffects?': ['None', 'NoneOnDryRun'],
     },
-    validate: (object) => expand(object, 'webhooks[]').flatMap((at) => checkWebhook(object, at)),
+    validate: (object) =>
+      expandPath(object, 'webhooks[]').flatMap((at) => checkWebhook(object, at)),
   });
 }
 
@@ -65,7 +66,9 @@ function checkWebhook(object: KubeObject, at: string): FieldError[] {
     const why = 'should be a domain with at least three segments separated by dots';
     errors.push(invalidValue(`${at}.name`, name, why));
   }
-  const first = expand(object, 'webhooks[]').find((one) => read(object, `${one}.name`) === name);
+  const first = expandPath(object, 'webhooks[]').find(
+    (one) => read(object, `${one}.name`) === name,
+  );
   if (name && first !== at) errors.push(duplicate(`${at}.name`, name));
   const seconds = read<number>(object, `${at}.timeoutSeconds`)!;
   if (seconds < 1 || seconds > TIMEOUT_SECONDS_MAX) {

@@ -5,7 +5,7 @@ import {
   column,
   countColumn,
   defineRules,
-  expand,
+  expandPath,
   fieldColumn,
   flagColumn,
   read,
@@ -19,7 +19,7 @@ export const csiDriverRules = defineRules({
     flagColumn('PodInfoOnMount', 'spec.podInfoOnMount'),
     flagColumn('StorageCapacity', 'spec.storageCapacity'),
     column('TokenRequests', (driver) => {
-      const audiences = expand(driver, 'spec.tokenRequests[].audience');
+      const audiences = expandPath(driver, 'spec.tokenRequests[].audience');
       return audiences.map((at) => read(driver, at)).join(',') || '<unset>';
     }),
     flagColumn('RequiresRepublish', 'spec.requiresRepublish'),

@@ -3,7 +3,7 @@ import { checkPort } from '../kinds/field-checks.ts';
 import { checkSelector, formatSelector, type MetaSelector } from '../meta-selector.ts';
 import { isDnsLabel, isDnsSubdomain } from '../name-rule.ts';
 import type { KubeObject } from '../object.ts';
-import { column, countAt, defineRules, expand, fieldColumn, read } from './paths.ts';
+import { column, countAt, defineRules, expandPath, fieldColumn, read } from './paths.ts';
 
 const HOSTS_SHOWN_MAX = 3;
 const CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
@@ -15,7 +15,7 @@ export const ingressRules = defineRules({
     fieldColumn('Class', 'spec.ingressClassName'),
     column('Hosts', formatHosts),
     column('Address', (ingress) =>
-      expand(ingress, 'status.loadBalancer.ingress[]')
+      expandPath(ingress, 'status.loadBalancer.ingress[]')
         .map((at) => read(ingress, `${at}.ip`) ?? read(ingress, `${at}.hostname`))
         .join(','),
     ),
@@ -27,7 +27,7 @@ export const ingressRules = defineRules({
 });
 
 function formatHosts(ingress: KubeObject): string {
-  const hosts = expand(ingress, 'spec.rules[].host?').map((at) => read(ingress, at));
+  const hosts = expandPath(ingress, 'spec.rules[].host?').map((at) => read(ingress, at));
   const more = countAt(ingress, 'spec.rules') - HOSTS_SHOWN_MAX;
   const shown = hosts.slice(0, HOSTS_SHOWN_MAX).join(',') || '*';
   return hosts.length > HOSTS_SHOWN_MAX ? `${shown} + ${more} more...` : shown;
@@ -39,13 +39,13 @@ function checkIngress(ingress: KubeObject, old?: KubeObject): FieldError[] {
     return [invalidValue('spec', read(ingress, 'spec.rules') ?? null, why)];
   }
   const backends = ['spec.defaultBackend?', `${PATHS}.backend`].flatMap((one) =>
-    expand(ingress, one),
+    expandPath(ingress, one),
   );
   return [
     ...checkNames(ingress, 'spec.rules[].host', (host) =>
       /^\d+(\.\d+){3}$/.test(host) ? ['must be a DNS name, not an IP address'] : isHost(host),
     ),
-    ...expand(ingress, PATHS).flatMap((at) => checkPath(ingress, at)),
+    ...expandPath(ingress, PATHS).flatMap((at) => checkPath(ingress, at)),
     ...backends.flatMap((at) => checkBackend(ingress, at)),
     ...backends.flatMap((at) => checkNames(ingress, `${at}.service.name`, isDnsLabel)),
     ...checkNames(ingress, 'spec.tls[].hosts[]', isHost),
@@ -60,7 +60,7 @@ function isHost(host: string): string[] {
 }
 
 function checkNames(object: KubeObject, pattern: string, rule: typeof isHost): FieldError[] {
-  return expand(object, pattern).flatMap((at) => {
+  return expandPath(object, pattern).flatMap((at) => {
     const name = read(object, at);
     return name ? rule(name).map((why) => invalidValue(at, name, why)) : [];
   });
@@ -135,7 +135,8 @@ const policyRules = defineRules({
     'spec.egress[].ports[].protocol': ['TCP', 'UDP', 'SCTP'],
   },
   validate: (policy) => {
-    const all = (...patterns: string[]): string[] => patterns.flatMap((one) => expand(policy, one));
+    const all = (...patterns: string[]): string[] =>
+      patterns.flatMap((one) => expandPath(policy, one));
     return [
       ...checkSelector(read<MetaSelector>(policy, 'spec.podSelector'), 'spec.podSelector'),
       ...all('spec.ingress[].ports[]', 'spec.egress[].ports[]').flatMap((at) =>
@@ -179,7 +180,7 @@ function checkPeer(policy: KubeObject, at: string): FieldError[] {
   if (/^[\da-f]*:[\da-f:.]*\/\d+$/i.test(cidr)) return [];
   const outer = prefixOf(cidr);
   if (outer === undefined) return [invalidValue(path, cidr, NOT_A_RANGE)];
-  return expand(policy, `${at}.ipBlock.except[]`).flatMap((one) => {
+  return expandPath(policy, `${at}.ipBlock.except[]`).flatMap((one) => {
     const text = read(policy, one) ?? '';
     const inner = prefixOf(text);
     if (inner === undefined) return [invalidValue(one, text, NOT_A_RANGE)];

@@ -23,13 +23,13 @@ export function countAt(object: object, path: string): number {
  * Expands a pattern such as `spec.rules[].host` into one path per list item. A step that ends in
  * `?` is optional: if the object lacks it, no paths are returned for it.
  */
-export function expand(object: object, pattern: string): string[] {
+export function expandPath(object: object, pattern: string): string[] {
   const match = /^(.*?)(\[\]|\?)(.*)$/.exec(pattern);
   if (!match) return [pattern];
   const [, head = '', mark, tail = ''] = match;
-  if (mark === '?') return read(object, head) === undefined ? [] : expand(object, head + tail);
+  if (mark === '?') return read(object, head) === undefined ? [] : expandPath(object, head + tail);
   return (read<unknown[]>(object, head) ?? []).flatMap((_, at) =>
-    expand(object, `${head}[${at}]${tail}`),
+    expandPath(object, `${head}[${at}]${tail}`),
   );
 }
 
@@ -52,19 +52,19 @@ export function defineRules(rules: PathRules, overrides: Partial<KindRules> = {}
     hasGeneration: true,
     setDefaults: (draft) => {
       for (const [pattern, value] of Object.entries(defaults)) {
-        for (const path of expand(draft, pattern)) setDefault(draft, path, value);
+        for (const path of expandPath(draft, pattern)) setDefault(draft, path, value);
       }
     },
     validate: (object, old) => [
       ...needed
-        .flatMap((pattern) => expand(object, pattern))
+        .flatMap((pattern) => expandPath(object, pattern))
         .filter(
           (path) =>
             (read<unknown>(object, path) ?? '') === '' || read<[]>(object, path)?.length === 0,
         )
         .map((path) => required(path)),
       ...Object.entries(words).flatMap(([pattern, known]) =>
-        expand(object, pattern).flatMap((path) => checkEnum(read(object, path), known, path)),
+        expandPath(object, pattern).flatMap((path) => checkEnum(read(object, path), known, path)),
       ),
       ...(validate?.(object, old) ?? []),
     ],

@@ -2,7 +2,7 @@ import { isSame, isStatus, nodeKind, type Node, type Pod, type Status } from '..
 import type { Task } from '../../kernel/index.ts';
 import { nodeOf } from '../authorization/node-authorizer.ts';
 import { deny, type Admission, type Plugin } from './plugin.ts';
-import { MIRROR } from './service-account.ts';
+import { MIRROR_KEY } from './service-account.ts';
 
 /**
  * Lets a kubelet modify only its own Node, pods and Lease. Upstream's rules for other kinds aren't
@@ -108,8 +108,8 @@ function* checkMirror(admission: Admission, node: string): Task<Status | undefin
   const only = (what: string): Status => {
     return deny(admission, `node "${node}" can only create pods with ${what}`);
   };
-  if (metadata.annotations?.[MIRROR] === undefined) {
-    const why = `pod does not have "${MIRROR}" annotation`;
+  if (metadata.annotations?.[MIRROR_KEY] === undefined) {
+    const why = `pod does not have "${MIRROR_KEY}" annotation`;
     return deny(admission, `${why}, node "${node}" can only create mirror pods`);
   }
   if (spec.nodeName !== node) return only('spec.nodeName set to itself');

@@ -10,7 +10,7 @@ import { MILLISECOND, sleep, type Task } from '../../kernel/index.ts';
 import { deny, type Admission, type Plugin } from './plugin.ts';
 import { mountToken, wantsToken } from './token-volume.ts';
 
-export const MIRROR = 'kubernetes.io/config.mirror';
+export const MIRROR_KEY = 'kubernetes.io/config.mirror';
 
 /** Source: plugin/pkg/admission/serviceaccount `getServiceAccount` */
 const RETRY_US = 100 * MILLISECOND;
@@ -29,7 +29,7 @@ export const serviceAccount: Plugin = {
   *admit(admission) {
     const { metadata, spec } = admission.object as Pod;
     if (admission.operation !== 'create' || !spec) return undefined;
-    if (metadata.annotations?.[MIRROR] !== undefined) {
+    if (metadata.annotations?.[MIRROR_KEY] !== undefined) {
       if (!spec.serviceAccountName) return undefined;
       return deny(admission, 'a mirror pod may not reference service accounts');
     }

@@ -28,7 +28,7 @@ export const anonymous: User = { name: 'system:anonymous', groups: ['system:unau
 export const CREDENTIAL_ID = 'authentication.kubernetes.io/credential-id';
 
 /** The CAs of `--client-ca-file` and `--requestheader-client-ca-file`, as last loaded. */
-export interface Trust {
+export interface TrustedCas {
   readonly clientCas: () => readonly Certificate[];
   readonly proxyCas: () => readonly Certificate[];
 }
@@ -38,7 +38,7 @@ export interface Trust {
  * 401. So do missing ones, unless `allowsAnonymous` is set.
  */
 export function authentication(
-  trust: Trust,
+  trust: TrustedCas,
   tokens: TokenAuthenticator,
   allowsAnonymous: boolean,
   log: Klog,
@@ -79,7 +79,7 @@ export function authentication(
  */
 function readCertificate(
   peer: Certificate,
-  trust: Trust,
+  trust: TrustedCas,
   process: Process,
   errors: string[],
 ): User | undefined {

@@ -1,6 +1,6 @@
 import { ageOf, type Cell, type Column, type PrinterColumn } from '../../api/index.ts';
 import { ageColumn, nameColumn } from '../../api/kinds/column-table.ts';
-import { formatValue, walk } from '../../encoding/jsonpath/jsonpath.ts';
+import { formatValue, walkPath } from '../../encoding/jsonpath/jsonpath.ts';
 import { isPathError, parsePath } from '../../encoding/jsonpath/syntax.ts';
 
 /** Source: apiextensions-apiserver pkg/registry/customresource/tableconvertor */
@@ -19,7 +19,7 @@ export function columnsOf(printed: readonly PrinterColumn[] = []): Column[] {
 /** The first value that a JSONPath finds. */
 export function valueAt(object: object, jsonPath: string): unknown {
   const path = parsePath(jsonPath);
-  const found = isPathError(path) ? path : walk(path, object);
+  const found = isPathError(path) ? path : walkPath(path, object);
   return isPathError(found) ? undefined : found[0];
 }
 

@@ -29,14 +29,14 @@ import { defineCustomKind } from './custom-kind.ts';
 import { CLEANUP_FINALIZER, definitionRules } from './definition-kind.ts';
 import { definitionOutline } from './definition-schema.ts';
 import type { ServerDependencies } from './gate.ts';
-import { describeCustomApi, type Published } from './openapi.ts';
+import { describeCustomApi, type PublishedKind } from './openapi.ts';
 import { finalize, syncStatus } from './reconcile.ts';
 
 export const kindRules = { CustomResourceDefinition: definitionRules };
 
 const RETRY_US = 5 * SECOND;
 
-interface Version extends Published {
+interface Version extends PublishedKind {
   readonly registry: Registry;
   readonly isServed: boolean;
 }

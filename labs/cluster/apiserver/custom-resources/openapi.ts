@@ -1,6 +1,6 @@
 import { groupVersionOf, type Kind, type Schema } from '../../api/index.ts';
 
-export interface Published {
+export interface PublishedKind {
   readonly kind: Kind;
   readonly schema: Schema;
 }
@@ -8,8 +8,8 @@ export interface Published {
 const ROOT = '/openapi/v3';
 
 /** The OpenAPI documents of custom resources, which `kubectl explain` reads. */
-export function describeCustomApi(path: string, all: readonly Published[]): object | undefined {
-  const pathOf = ({ kind }: Published): string => `apis/${groupVersionOf(kind)}`;
+export function describeCustomApi(path: string, all: readonly PublishedKind[]): object | undefined {
+  const pathOf = ({ kind }: PublishedKind): string => `apis/${groupVersionOf(kind)}`;
   if (path === ROOT) {
     const paths = all.map(pathOf).map((one) => [one, { serverRelativeURL: `${ROOT}/${one}` }]);
     return { paths: Object.fromEntries(paths) };
@@ -37,7 +37,7 @@ function operationsOf({ group, version, kind, plural, isNamespaced }: Kind): [st
   return [path, { get: about, patch: { ...about, parameters } }];
 }
 
-function componentOf({ kind: { group, version, kind }, schema }: Published): [string, object] {
+function componentOf({ kind: { group, version, kind }, schema }: PublishedKind): [string, object] {
   const properties = {
     ...schema.properties,
     apiVersion: { type: 'string' },

@@ -12,7 +12,7 @@
 import { kinds, usageMarkerKind, type Kind } from '../../api/index.ts';
 import { MINUTE, type Process } from '../../kernel/index.ts';
 import type { Klog } from '../../logging/klog.ts';
-import { readerOf } from '../../machine/index.ts';
+import { fileReaderOf } from '../../machine/index.ts';
 import type { ApiServerConfig } from '../flags.ts';
 import { loadReloading } from '../startup/reload.ts';
 import { storageKey } from '../storage/storage.ts';
@@ -34,7 +34,7 @@ export function loadEncryption(
   log: Klog,
 ): Transformer | string {
   const read = (): ReturnType<typeof parseConfiguration> => {
-    const rules = parseConfiguration(path, readerOf(process).files.read(path));
+    const rules = parseConfiguration(path, fileReaderOf(process).files.read(path));
     return typeof rules === 'string' ? `error while parsing file: ${rules}` : rules;
   };
   const report = (error: string): void => {

@@ -1,5 +1,5 @@
 import type { Kind, KubeObject, Pod } from '../../api/index.ts';
-import type { Claim, Process } from '../../kernel/index.ts';
+import type { RandomClaim, Process } from '../../kernel/index.ts';
 import { makeName, makeUuid } from '../housekeeping/identity.ts';
 
 /** Generates the name and UID for one create request. See kernel/keyed-random.ts. */
@@ -7,8 +7,8 @@ export class GeneratedMetadata {
   readonly #process: Process;
   readonly #kind: Kind;
   readonly #draft: KubeObject;
-  #name: Claim | undefined;
-  #uid: Claim | undefined;
+  #name: RandomClaim | undefined;
+  #uid: RandomClaim | undefined;
 
   constructor(process: Process, kind: Kind, draft: KubeObject) {
     this.#process = process;
@@ -42,7 +42,7 @@ export class GeneratedMetadata {
     if (status !== 409) this.#name?.release();
   }
 
-  #claim(what: string, name: string): Claim {
+  #claim(what: string, name: string): RandomClaim {
     const { kernel, random } = this.#process;
     return kernel.keyed.claim(this.#keyOf(what, name), random);
   }

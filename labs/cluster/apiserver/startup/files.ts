@@ -1,7 +1,7 @@
 import { decodeKey, decodeKeys, type Certificate } from '../../api/index.ts';
 import type { Process } from '../../kernel/index.ts';
 import type { Klog } from '../../logging/klog.ts';
-import { readerOf, type FileReader } from '../../machine/index.ts';
+import { fileReaderOf, type FileReader } from '../../machine/index.ts';
 import { readCaBundle } from '../../net/tls/ca-bundle.ts';
 import { readCredentials } from '../../net/tls/files.ts';
 import { selfSigned } from '../../net/tls/self-signed.ts';
@@ -26,7 +26,7 @@ export function loadFiles(
   config: ApiServerConfig,
   log: Klog,
 ): LoadedFiles | string {
-  const reader = readerOf(process);
+  const reader = fileReaderOf(process);
   const report = (caller: string) => (error: string) =>
     log.error(caller, 'Unhandled Error', `key failed with : ${error}`, {
       logger: 'UnhandledError',
@@ -59,7 +59,7 @@ export function loadFiles(
 function readServingCertificate(process: Process, config: ApiServerConfig): Certificate | string {
   const { tlsCertFile: certFile, tlsKeyFile: keyFile } = config;
   if (certFile === '' && keyFile === '') return selfSigned(process, config.advertiseAddress);
-  const { files } = readerOf(process);
+  const { files } = fileReaderOf(process);
   const absent = [certFile, keyFile].find((path) => files.read(path) === undefined);
   if (absent !== undefined) return noFile(absent);
   if (files.read(certFile) === '' || files.read(keyFile) === '') {

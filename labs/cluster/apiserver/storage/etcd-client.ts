@@ -2,7 +2,7 @@ import { EtcdClient } from '../../client/etcd/index.ts';
 import { readCredentials } from '../../net/tls/files.ts';
 import { SECOND, type Process } from '../../kernel/index.ts';
 import type { Klog } from '../../logging/klog.ts';
-import { readerOf } from '../../machine/index.ts';
+import { fileReaderOf } from '../../machine/index.ts';
 import type { ApiServerConfig } from '../flags.ts';
 
 const KEEPALIVE = { timeUs: 30 * SECOND, timeoutUs: 10 * SECOND };
@@ -22,7 +22,7 @@ export function dialEtcd(
 ): EtcdClient | string {
   const { etcdServers: endpoints, etcdTls } = config;
   const isPlain = Object.values(etcdTls).every((path) => path === '');
-  const read = (path: string): string | undefined => readerOf(process).files.read(path);
+  const read = (path: string): string | undefined => fileReaderOf(process).files.read(path);
   const tls = isPlain ? undefined : readCredentials(read, etcdTls);
   if (typeof tls === 'string') return tls;
   return new EtcdClient(process, {

@@ -2,7 +2,7 @@ import { badRequest, escapeUrl, isStatus, podKind } from '../../api/index.ts';
 import { isStreamEnd } from '../../net/http/http.ts';
 import { parseTarget } from '../../net/http/query.ts';
 import { RestError } from '../../client/rest/rest.ts';
-import { NO_TLS } from '../../net/tls/tls.ts';
+import { NOT_TLS_ERROR } from '../../net/tls/tls.ts';
 import type { Task } from '../../kernel/index.ts';
 import { textReply, objectReply } from '../pipeline/pipeline.ts';
 import type { ApiReply, ApiRequest } from '../pipeline/request.ts';
@@ -50,7 +50,7 @@ export function* serveUpgrade(request: ApiRequest, context: TunnelContext): Task
   const client = kubeletClient(request, context, server);
   const upstream = yield* client.open(head.method, path, { isUpgrade: true });
   if (upstream instanceof RestError) {
-    const why = upstream.cause === 'not TLS' ? NO_TLS : upstream.reason;
+    const why = upstream.cause === 'not TLS' ? NOT_TLS_ERROR : upstream.reason;
     return textReply(500, `error dialing backend: ${why}`);
   }
   const first = yield* upstream.receive();

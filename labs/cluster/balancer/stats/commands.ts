@@ -5,8 +5,8 @@ import type { AdminState, Server } from '../server.ts';
 import { VERSION } from '../version.ts';
 import { formatCsv } from './csv.ts';
 import { formatInfo } from './info.ts';
-import { proxyId, type Overview } from './overview.ts';
-import { rowsOf, type Row } from './rows.ts';
+import { proxyId, type WorkerState } from './overview.ts';
+import { rowsOf, type StatsRow } from './rows.ts';
 
 type LoggerOf = (backend: { readonly proxy: Proxy }) => Logger;
 
@@ -21,12 +21,12 @@ const states: readonly AdminState[] = ['ready', 'drain', 'maint'];
  *
  * Based on HAProxy 2.6 (src/cli.c, src/server.c, src/stats.c, src/proxy.c) and its responses.
  */
-export class Commands {
-  readonly #overview: Overview;
+export class RuntimeCommands {
+  readonly #overview: WorkerState;
   readonly #level: AccessLevel;
   readonly #loggerOf: LoggerOf;
 
-  constructor(overview: Overview, level: AccessLevel, loggerOf: LoggerOf) {
+  constructor(overview: WorkerState, level: AccessLevel, loggerOf: LoggerOf) {
     this.#overview = overview;
     this.#level = level;
     this.#loggerOf = loggerOf;
@@ -80,7 +80,7 @@ export class Commands {
     if (proxy === '') return formatCsv(rows);
     if (/^(typed|json|desc)$/.test(proxy)) return `${proxy} is not modelled in this lab.\n`;
     if (proxy === 'up' || proxy === 'no-maint' || rest.length > 0) {
-      const isHidden = ({ svname, status = '' }: Row): boolean => {
+      const isHidden = ({ svname, status = '' }: StatsRow): boolean => {
         const isServer = svname !== 'FRONTEND' && svname !== 'BACKEND';
         if (!isServer) return false;
         return status === 'MAINT' || (proxy === 'up' && String(status).startsWith('DOWN'));
@@ -90,7 +90,7 @@ export class Commands {
     const found = this.#overview.proxies.find(({ name }) => name === proxy);
     const id = found === undefined ? Number(proxy) : proxyId(this.#overview, found);
     if (Number.isNaN(id)) return 'No such proxy.\n';
-    const isShown = ({ iid, sid, type }: Row): boolean =>
+    const isShown = ({ iid, sid, type }: StatsRow): boolean =>
       (id === -1 || iid === id) &&
       (Number(kinds) === -1 || (Number(kinds) & (1 << Number(type))) !== 0) &&
       (Number(server) === -1 || sid === Number(server));

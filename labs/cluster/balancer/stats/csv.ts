@@ -1,8 +1,8 @@
 import { columns } from './columns-table.ts';
-import type { Row } from './rows.ts';
+import type { StatsRow } from './rows.ts';
 
 /** As in HAProxy, the header starts with `# ` and every line ends with a comma. */
-export function formatCsv(rows: readonly Row[]): string {
+export function formatCsv(rows: readonly StatsRow[]): string {
   const lines = rows.map((row) => columns.map((name) => `${quote(row[name])},`).join(''));
   return [`# ${columns.join()},`, ...lines, ''].join('\n');
 }

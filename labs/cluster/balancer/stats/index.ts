@@ -15,6 +15,6 @@
  * Source: Debian 12's HAProxy 2.6.12, queried on loopback with healthy, failing and stopped
  * servers.
  */
-export { Commands } from './commands.ts';
-export type { Overview } from './overview.ts';
+export { RuntimeCommands } from './commands.ts';
+export type { WorkerState } from './overview.ts';
 export { serveStats } from './page.ts';

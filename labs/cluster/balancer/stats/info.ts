@@ -1,12 +1,12 @@
 import { SECOND } from '../../kernel/index.ts';
 import { VERSION } from '../version.ts';
-import type { Overview } from './overview.ts';
+import type { WorkerState } from './overview.ts';
 
 /** The output of `show info`, without the lines on memory, TLS, pipes and compression. */
-export function formatInfo(overview: Overview): string {
+export function formatInfo(overview: WorkerState): string {
   const { frontends, maxConnections, process, startUs } = overview;
   const seconds = Math.floor((process.nowUs - startUs) / SECOND);
-  const sum = (count: (frontend: Overview['frontends'][number]) => number): number =>
+  const sum = (count: (frontend: WorkerState['frontends'][number]) => number): number =>
     frontends.reduce((all, frontend) => all + count(frontend), 0);
   const rate = sum(({ tally }) => tally.rate.read(process.nowUs));
   const lines: readonly (readonly [string, string | number])[] = [

@@ -4,7 +4,7 @@ import type { Proxy } from '../configuration.ts';
 import type { Frontend } from '../frontend.ts';
 
 /** The parts of an HAProxy worker that the statistics report on and the runtime commands modify. */
-export interface Overview {
+export interface WorkerState {
   readonly process: Process;
   /** In configuration order. */
   readonly proxies: readonly Proxy[];
@@ -18,6 +18,6 @@ export interface Overview {
 const FIRST_ID = 2;
 
 /** A proxy's `iid` column. */
-export function proxyId({ proxies }: Overview, proxy: Proxy): number {
+export function proxyId({ proxies }: WorkerState, proxy: Proxy): number {
   return FIRST_ID + proxies.indexOf(proxy);
 }

@@ -4,7 +4,7 @@ import { Condition, wait, type Connection, type Task } from '../../kernel/index.
 import type { StatsSettings } from '../configuration.ts';
 import type { Frontend } from '../frontend.ts';
 import { formatCsv } from './csv.ts';
-import type { Overview } from './overview.ts';
+import type { WorkerState } from './overview.ts';
 import { rowsOf } from './rows.ts';
 
 interface Answer {
@@ -18,7 +18,7 @@ interface Answer {
  * answers every other path with 503, even if the proxy has servers.
  */
 export function* serveStats(
-  overview: Overview,
+  overview: WorkerState,
   frontend: Frontend,
   settings: StatsSettings,
   client: Connection,
@@ -32,7 +32,7 @@ export function* serveStats(
 }
 
 function answer(
-  overview: Overview,
+  overview: WorkerState,
   frontend: Frontend,
   settings: StatsSettings,
   stream: HttpStream,
@@ -46,7 +46,7 @@ function answer(
 }
 
 function pageFor(
-  overview: Overview,
+  overview: WorkerState,
   { accounts, realm, refreshSeconds, uri }: StatsSettings,
   method: string,
   path: string,

@@ -5,16 +5,16 @@ import type { Frontend } from '../frontend.ts';
 import type { Server } from '../server.ts';
 import type { ConnectionCounters } from '../counters.ts';
 import { emptyRow } from './columns-table.ts';
-import { proxyId, type Overview } from './overview.ts';
+import { proxyId, type WorkerState } from './overview.ts';
 
 /** The statistics of one frontend, backend or server. Missing columns are printed empty. */
-export type Row = Readonly<Record<string, string | number>>;
+export type StatsRow = Readonly<Record<string, string | number>>;
 
 /** The values of the `type` column. */
 const kinds = { frontend: 0, backend: 1, server: 2 } as const;
 
 /** Lists each proxy's rows in HAProxy's order: frontend, servers, backend. */
-export function rowsOf(overview: Overview): Row[] {
+export function rowsOf(overview: WorkerState): StatsRow[] {
   return overview.proxies.flatMap((proxy) => {
     const frontend = overview.frontends.find((one) => one.proxy === proxy);
     const backend = overview.backends.find((one) => one.proxy === proxy);
@@ -26,7 +26,7 @@ export function rowsOf(overview: Overview): Row[] {
   });
 }
 
-function frontendRow(overview: Overview, frontend: Frontend): Row {
+function frontendRow(overview: WorkerState, frontend: Frontend): StatsRow {
   const { proxy, requests, tally } = frontend;
   const { nowUs } = overview.process;
   const rate = tally.rate.read(nowUs);
@@ -48,7 +48,7 @@ function frontendRow(overview: Overview, frontend: Frontend): Row {
   };
 }
 
-function serverRow(overview: Overview, backend: Backend, server: Server): Row {
+function serverRow(overview: WorkerState, backend: Backend, server: Server): StatsRow {
   const { config, tally, uptime } = server;
   const { nowUs } = overview.process;
   return {
@@ -74,7 +74,7 @@ function serverRow(overview: Overview, backend: Backend, server: Server): Row {
   };
 }
 
-function checkColumns({ config, health, lastResult }: Server): Row {
+function checkColumns({ config, health, lastResult }: Server): StatsRow {
   const shared = {
     check_rise: config.rise,
     check_fall: config.fall,
@@ -122,7 +122,7 @@ function statusOf({ admin, config, health, isUp }: Server): string {
   return health === 0 ? 'DOWN' : `DOWN ${health}/${rise}`;
 }
 
-function backendRow(overview: Overview, backend: Backend): Row {
+function backendRow(overview: WorkerState, backend: Backend): StatsRow {
   const { proxy, servers, tally, uptime } = backend;
   const { nowUs } = overview.process;
   const { active, backup } = backend.count();
@@ -150,7 +150,7 @@ function backendRow(overview: Overview, backend: Backend): Row {
  *
  * @see HAProxy 2.6 src/cfgparse.c
  */
-function fullConnections({ maxConnections, proxies }: Overview, proxy: Proxy): number {
+function fullConnections({ maxConnections, proxies }: WorkerState, proxy: Proxy): number {
   const before = proxies.filter(({ defaultBackend, kind, name }) => {
     return kind !== 'backend' && (defaultBackend ?? name) === proxy.name;
   });
@@ -158,11 +158,11 @@ function fullConnections({ maxConnections, proxies }: Overview, proxy: Proxy): n
 }
 
 function identityColumns(
-  overview: Overview,
+  overview: WorkerState,
   proxy: Proxy,
   svname: string,
   kind: keyof typeof kinds,
-): Row {
+): StatsRow {
   const { mode, name } = proxy;
   const id = { pid: 1, iid: proxyId(overview, proxy), sid: 0 };
   const letter = kind[0]!;
@@ -170,7 +170,7 @@ function identityColumns(
   return { ...none, pxname: name, svname, mode, type: kinds[kind], ...id, '-': '-' };
 }
 
-function countColumns(tally: ConnectionCounters, nowUs: number): Row {
+function countColumns(tally: ConnectionCounters, nowUs: number): StatsRow {
   return {
     scur: tally.current,
     smax: tally.max,
@@ -183,7 +183,7 @@ function countColumns(tally: ConnectionCounters, nowUs: number): Row {
 }
 
 /** The columns on connection attempts and aborts, which only servers and backends have. */
-function triesColumns(tally: ConnectionCounters, nowUs: number): Row {
+function triesColumns(tally: ConnectionCounters, nowUs: number): StatsRow {
   return {
     econ: tally.failures,
     wretr: tally.retries,
@@ -196,7 +196,7 @@ function triesColumns(tally: ConnectionCounters, nowUs: number): Row {
 }
 
 /** Counts responses by status class, as `hrsp_2xx` and so on. */
-function statusColumns({ statuses }: Frontend): Row {
+function statusColumns({ statuses }: Frontend): StatsRow {
   const counts: Record<string, number> = {};
   for (const [status, count] of statuses) {
     const name = `hrsp_${Math.floor(status / 100)}xx`;

@@ -1,4 +1,4 @@
-import { RpcError, type Code } from '../../net/grpc/status.ts';
+import { RpcError, type GrpcCode } from '../../net/grpc/status.ts';
 
 /**
  * etcd server errors, with their gRPC codes. Like the real client, ours identifies them by message.
@@ -61,7 +61,7 @@ const table = {
   timeoutConnectionLost: ['Unavailable', 'request timed out, possibly due to connection lost'],
   unhealthy: ['Unavailable', 'unhealthy cluster'],
   badLeaderTransferee: ['FailedPrecondition', 'bad leader transferee'],
-} as const satisfies Record<string, readonly [Code, string]>;
+} as const satisfies Record<string, readonly [GrpcCode, string]>;
 
 export type EtcdErrorName = keyof typeof table;
 

@@ -2,7 +2,7 @@ import { configMapKind, isStatus } from '../../api/index.ts';
 import type { DaemonFlags } from '../../flags/index.ts';
 import { SECOND, type Process, type Task } from '../../kernel/index.ts';
 import type { Klog } from '../../logging/klog.ts';
-import { readerOf } from '../../machine/index.ts';
+import { fileReaderOf } from '../../machine/index.ts';
 import { readCaBundle } from '../../net/tls/ca-bundle.ts';
 import { restConfigOf } from './kubeconfig.ts';
 import { failureText, isFailure, ResourceClient } from './resource.ts';
@@ -59,7 +59,7 @@ export function* setUpDelegation(
   userAgent: string,
   log: Klog,
 ): Task<string | undefined> {
-  const reader = readerOf(process);
+  const reader = fileReaderOf(process);
   const load = (path: string): RestConfig | string | undefined =>
     path === '' ? undefined : restConfigOf(reader, path, userAgent);
   const config = load(options.authenticationKubeconfig);

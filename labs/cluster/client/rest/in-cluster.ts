@@ -1,6 +1,6 @@
 import { decodeCertificates } from '../../api/index.ts';
 import type { Process } from '../../kernel/index.ts';
-import { readerOf } from '../../machine/index.ts';
+import { fileReaderOf } from '../../machine/index.ts';
 import type { RestConfig } from './rest.ts';
 
 /** Where the service account token and CA certificate are mounted in a pod. */
@@ -23,7 +23,7 @@ export function inClusterConfig(process: Process, userAgent: string): RestConfig
       'KUBERNETES_SERVICE_PORT must be defined'
     );
   }
-  const { files } = readerOf(process);
+  const { files } = fileReaderOf(process);
   const token = files.read(`${SERVICE_ACCOUNT_DIR}/token`);
   if (token === undefined) {
     return `open ${SERVICE_ACCOUNT_DIR}/token: no such file or directory`;

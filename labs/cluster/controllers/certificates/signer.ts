@@ -11,7 +11,7 @@ import {
 import { unwrap, ReconcileError, type ControllerContext } from '../../client/controller/index.ts';
 import { ResourceClient } from '../../client/rest/resource.ts';
 import { formatRfc3339, SECOND, type Task } from '../../kernel/index.ts';
-import { readerOf } from '../../machine/index.ts';
+import { fileReaderOf } from '../../machine/index.ts';
 import { readCredentials } from '../../net/tls/files.ts';
 import { wallSeconds } from '../../net/tls/tls.ts';
 import { requestOf, signerRules } from './signer-rules.ts';
@@ -50,7 +50,7 @@ function issue(
   { process, settings }: ControllerContext,
 ): Certificate {
   const [certFile, keyFile] = settings.signingFiles;
-  const { files } = readerOf(process);
+  const { files } = fileReaderOf(process);
   const pair = readCredentials((path) => files.read(path), { certFile, keyFile, caFile: '' });
   if (typeof pair === 'string') throw new ReconcileError(`error auto signing csr: ${pair}`);
   const ca = pair.certificate!;

@@ -1,7 +1,7 @@
 import type { Kind, KubeObject, OwnerReference } from '../../api/index.ts';
 import { CustomKinds } from './custom-kinds.ts';
 
-export interface Item {
+export interface GraphItem {
   readonly kind: Kind;
   readonly object: KubeObject;
 }
@@ -9,14 +9,14 @@ export interface Item {
 /** Owner references, indexed by UID. Source: pkg/controller/garbagecollector/graph_builder.go */
 export class OwnerGraph {
   readonly customKinds = new CustomKinds();
-  readonly #items = new Map<string, Item>();
+  readonly #items = new Map<string, GraphItem>();
   readonly #dependents = new Map<string, Set<string>>();
 
-  get(uid: string): Item | undefined {
+  get(uid: string): GraphItem | undefined {
     return this.#items.get(uid);
   }
 
-  set(item: Item): void {
+  set(item: GraphItem): void {
     const { uid = '' } = item.object.metadata;
     this.#unlink(uid);
     this.#items.set(uid, item);
@@ -31,7 +31,7 @@ export class OwnerGraph {
     this.#items.delete(uid);
   }
 
-  dependentsOf(uid: string): Item[] {
+  dependentsOf(uid: string): GraphItem[] {
     const uids = [...(this.#dependents.get(uid) ?? [])];
     return uids.flatMap((dependent) => this.#items.get(dependent) ?? []);
   }
@@ -46,12 +46,15 @@ export class OwnerGraph {
   }
 }
 
-export function ownersOf({ object }: Item): readonly OwnerReference[] {
+export function ownersOf({ object }: GraphItem): readonly OwnerReference[] {
   return object.metadata.ownerReferences ?? [];
 }
 
 /** Whether the object is being deleted and, if `finalizer` is given, has that finalizer. */
-export function isDeleting({ object }: Item, finalizer?: 'foregroundDeletion' | 'orphan'): boolean {
+export function isDeleting(
+  { object }: GraphItem,
+  finalizer?: 'foregroundDeletion' | 'orphan',
+): boolean {
   const { deletionTimestamp, finalizers = [] } = object.metadata;
   return deletionTimestamp !== undefined && (!finalizer || finalizers.includes(finalizer));
 }

@@ -32,7 +32,7 @@ import { allSynced } from '../../client/informer/shared-informers.ts';
 import { onKindUsed } from '../../client/on-demand-kinds/index.ts';
 import { failureText, isFailure, ResourceClient, type Result } from '../../client/rest/resource.ts';
 import type { Task } from '../../kernel/index.ts';
-import { isDeleting, OwnerGraph, ownersOf, type Item } from './graph.ts';
+import { isDeleting, OwnerGraph, ownersOf, type GraphItem } from './graph.ts';
 
 /** RBAC objects are skipped because there are many, and they have no owners in a lab. */
 const isWatched = ({ group, kind, verbs }: Kind): boolean =>
@@ -95,7 +95,7 @@ function* collect(
   { client }: ControllerContext,
   graph: OwnerGraph,
   queue: WorkQueue,
-  item: Item,
+  item: GraphItem,
 ): Task<string | undefined> {
   const { kind, object } = item;
   const { name = '', namespace, uid = '' } = object.metadata;
@@ -128,7 +128,7 @@ function* collect(
   return faultOf(yield* objects.delete(name, options));
 }
 
-function blocks(dependent: Item, owner: string): boolean {
+function blocks(dependent: GraphItem, owner: string): boolean {
   return ownersOf(dependent).some(({ blockOwnerDeletion, uid }) => {
     return uid === owner && blockOwnerDeletion === true;
   });
@@ -141,7 +141,7 @@ function blocks(dependent: Item, owner: string): boolean {
 function* classify(
   client: ResourceClient<KubeObject>['client'],
   graph: OwnerGraph,
-  item: Item,
+  item: GraphItem,
 ): Task<{ readonly solid: number | string; readonly others: readonly string[] }> {
   let solid = 0;
   const others: string[] = [];
@@ -159,7 +159,7 @@ function* classify(
 function* exists(
   client: ResourceClient<KubeObject>['client'],
   graph: OwnerGraph,
-  { object }: Item,
+  { object }: GraphItem,
   reference: OwnerReference,
 ): Task<boolean | string> {
   const { apiVersion, kind: name, name: owner, uid } = reference;
@@ -175,7 +175,7 @@ function* exists(
 /** Removes the given UIDs from an object's `ownerReferences`. */
 function* release(
   client: ResourceClient<KubeObject>['client'],
-  { kind, object }: Item,
+  { kind, object }: GraphItem,
   owners: readonly string[],
 ): Task<string | undefined> {
   const { name = '', namespace, resourceVersion, uid } = object.metadata;

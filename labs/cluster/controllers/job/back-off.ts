@@ -6,7 +6,7 @@ const PAUSE_MIN = 10;
 const PAUSE_MAX = 600;
 
 /** A Job's consecutive pod failures, and the time of the last one in Unix seconds. */
-export interface Failures {
+export interface FailureStreak {
   readonly count: number;
   readonly lastAt: number;
 }
@@ -17,10 +17,10 @@ export interface Failures {
  * Source: pkg/controller/job/backoff_utils.go `newBackoffRecord`
  */
 export function countFailures(
-  before: Failures | undefined,
+  before: FailureStreak | undefined,
   succeeded: readonly Pod[],
   failed: readonly Pod[],
-): Failures | undefined {
+): FailureStreak | undefined {
   const lastSuccess = Math.max(-Infinity, ...succeeded.map(endOf));
   const ends = failed.map(endOf).filter((at) => at > lastSuccess);
   const known = succeeded.length === 0 ? before : undefined;
@@ -45,7 +45,7 @@ function endOf({ metadata, status }: Pod): number {
 }
 
 /** The remaining back-off before the next pod. It starts at 10 s and doubles with each failure. */
-export function remainingBackoffUs(failures: Failures | undefined, wallUs: number): number {
+export function remainingBackoffUs(failures: FailureStreak | undefined, wallUs: number): number {
   if (failures === undefined) return 0;
   let seconds = PAUSE_MIN;
   for (let more = failures.count - 1; more > 0 && seconds < PAUSE_MAX; more--) seconds *= 2;

@@ -34,7 +34,7 @@ import {
   type ReconcileContext,
 } from '../../client/controller/index.ts';
 import { SECOND, type Task } from '../../kernel/index.ts';
-import { isTracked, RETRY, type JobState } from './sync-state.ts';
+import { isTracked, JOB_RETRY, type JobState } from './sync-state.ts';
 import { FinalizerExpectations } from './finalizer-expectations.ts';
 import { startOrphanCleanup } from './orphan-pods.ts';
 import { syncJob } from './sync-job.ts';
@@ -52,7 +52,7 @@ export const jobController = defineController<Job, JobState>({
   adopts: true,
   batchUs: BATCH_US,
   workers: 5,
-  retry: RETRY,
+  retry: JOB_RETRY,
   secondary: startOrphanCleanup,
   createState: () => ({ lifted: new FinalizerExpectations(), failures: new Map() }),
   reconcile,

@@ -9,7 +9,7 @@ import {
 } from '../../client/controller/index.ts';
 import { objectKey } from '../../client/informer/lister.ts';
 import type { Task } from '../../kernel/index.ts';
-import { isTracked, RETRY, untrack } from './sync-state.ts';
+import { isTracked, JOB_RETRY, untrack } from './sync-state.ts';
 
 /**
  * Removes the tracking finalizer from pods that no running Job will count, so they can be deleted.
@@ -26,7 +26,7 @@ export function startOrphanCleanup(context: ControllerContext): Task<void> {
       watch(jobKind, trackedPods, ({ type, object }) => type === 'delete' || isJobFinished(object)),
     ],
     workers: 5,
-    retry: RETRY,
+    retry: JOB_RETRY,
     reconcile,
   });
 }

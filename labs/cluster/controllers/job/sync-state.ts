@@ -3,16 +3,16 @@ import { withoutFinalizer, type ReconcileContext } from '../../client/controller
 import { failureText, isFailure, ResourceClient } from '../../client/rest/resource.ts';
 import type { RestClient } from '../../client/rest/rest.ts';
 import { MINUTE, SECOND, type Task } from '../../kernel/index.ts';
-import type { Failures } from './back-off.ts';
+import type { FailureStreak } from './back-off.ts';
 import type { FinalizerExpectations } from './finalizer-expectations.ts';
 
 /** Source: `DefaultJobApiBackOff`, `MaxJobApiBackOff` */
-export const RETRY = { minUs: SECOND, maxUs: MINUTE };
+export const JOB_RETRY = { minUs: SECOND, maxUs: MINUTE };
 
 /** What the controller remembers between reconciles, by job key. */
 export interface JobState {
   readonly lifted: FinalizerExpectations;
-  readonly failures: Map<string, Failures>;
+  readonly failures: Map<string, FailureStreak>;
 }
 
 /** The state passed through one reconcile of one Job. */

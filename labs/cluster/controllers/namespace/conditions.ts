@@ -1,6 +1,6 @@
 import type { NamespaceCondition } from '../../api/index.ts';
 import { formatRfc3339 } from '../../kernel/index.ts';
-import type { Content } from './content.ts';
+import type { LeftoverContent } from './content.ts';
 
 /** Each condition's reason and message when its status is False. */
 const okConditions: Readonly<Record<string, Pick<NamespaceCondition, 'reason' | 'message'>>> = {
@@ -28,7 +28,7 @@ const okConditions: Readonly<Record<string, Pick<NamespaceCondition, 'reason' | 
 
 /** The conditions of a terminating namespace. Source: deletion/status_condition_utils.go */
 export function conditionsOf(
-  content: Content,
+  content: LeftoverContent,
   before: readonly NamespaceCondition[] = [],
   wallUs: number,
 ): NamespaceCondition[] {
@@ -43,7 +43,7 @@ export function conditionsOf(
   });
 }
 
-function problemsOf({ errors, finalizers, objects }: Content): typeof okConditions {
+function problemsOf({ errors, finalizers, objects }: LeftoverContent): typeof okConditions {
   const list = (counts: ReadonlyMap<string, number>, word: string): string =>
     [...counts]
       .map(([name, count]) => `${name} ${word} ${count} resource instances`)

@@ -21,7 +21,7 @@ import { RestError, type RestClient } from '../../client/rest/rest.ts';
 import type { Task } from '../../kernel/index.ts';
 
 /** What remains in a namespace after a deletion pass. */
-export interface Content {
+export interface LeftoverContent {
   /** The estimated time until everything is gone, or 0 if nothing remains. */
   seconds: number;
   /** Object counts by resource, with keys such as `pods.` and `leases.coordination.k8s.io`. */
@@ -41,8 +41,17 @@ const FINALIZER_SECONDS = 15;
  *
  * @param age how long the namespace has been terminating, in seconds
  */
-export function* deleteContent(client: RestClient, namespace: string, age: number): Task<Content> {
-  const content: Content = { seconds: 0, objects: new Map(), finalizers: new Map(), errors: [] };
+export function* deleteContent(
+  client: RestClient,
+  namespace: string,
+  age: number,
+): Task<LeftoverContent> {
+  const content: LeftoverContent = {
+    seconds: 0,
+    objects: new Map(),
+    finalizers: new Map(),
+    errors: [],
+  };
   yield* deleteAll(client, podKind, namespace, age, content);
   if (content.objects.size > 0 || content.errors.length > 0) return content;
   const marks = yield* new ResourceClient(client, usageMarkerKind).list();
@@ -69,7 +78,7 @@ function* deleteAll(
   kind: Kind,
   namespace: string,
   age: number,
-  content: Content,
+  content: LeftoverContent,
 ): Task<void> {
   const objects = new ResourceClient(client, kind, namespace);
   const before = yield* objects.list();

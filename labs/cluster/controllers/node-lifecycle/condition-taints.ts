@@ -1,7 +1,7 @@
 import { nodeKind, type Node } from '../../api/index.ts';
 import { startReconciler, type ControllerContext } from '../../client/controller/index.ts';
 import type { Task } from '../../kernel/index.ts';
-import { isTaint, NOT_READY, swapTaints, UNREACHABLE, type TaintName } from './taints.ts';
+import { isSameTaint, NOT_READY, swapTaints, UNREACHABLE, type TaintName } from './taints.ts';
 
 const UNSCHEDULABLE = 'node.kubernetes.io/unschedulable';
 
@@ -41,8 +41,8 @@ function* reconcile(node: Node, context: ControllerContext): Task<void> {
   const present = (node.spec?.taints ?? []).filter(
     ({ key, effect }) => effect === 'NoSchedule' && ours.has(key),
   );
-  const missing = wanted.filter((taint) => !present.some((other) => isTaint(taint, other)));
-  const extra = present.filter((taint) => !wanted.some((other) => isTaint(taint, other)));
+  const missing = wanted.filter((taint) => !present.some((other) => isSameTaint(taint, other)));
+  const extra = present.filter((taint) => !wanted.some((other) => isSameTaint(taint, other)));
   if (missing.length === 0 && extra.length === 0) return;
   if (yield* swapTaints(context, name, missing, extra)) return;
   const what = 'Failed to taint NoSchedule on node, requeue it';

@@ -1,5 +1,5 @@
 import type { Node, NodeCondition } from '../../api/index.ts';
-import { NORMAL_RATE, REDUCED_RATE, type Rate } from './tainting-queue.ts';
+import { NORMAL_RATE, REDUCED_RATE, type TaintRate } from './tainting-queue.ts';
 
 /** Source: node_lifecycle_controller.go `ZoneState` */
 export type ZoneState = 'Initial' | 'Normal' | 'PartialDisruption' | 'FullDisruption';
@@ -34,7 +34,7 @@ export function zoneState(conditions: readonly (NodeCondition | undefined)[]): Z
 }
 
 /** Source: `setLimiterInZone` */
-export function rateFor(state: ZoneState, size: number): Rate {
+export function rateFor(state: ZoneState, size: number): TaintRate {
   if (state !== 'PartialDisruption') return NORMAL_RATE;
   return size > LARGE_ZONE_NODES ? REDUCED_RATE : 'never';
 }

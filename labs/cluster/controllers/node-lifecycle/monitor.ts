@@ -4,7 +4,12 @@ import type { Lister } from '../../client/informer/lister.ts';
 import { failureText, isFailure, ResourceClient } from '../../client/rest/resource.ts';
 import { MILLISECOND, sleep, wait, type Task } from '../../kernel/index.ts';
 import { isExcluded, zoneOf } from './disruption.ts';
-import { observe, readyCondition, withUnknownConditions, type NodeHealth } from './node-health.ts';
+import {
+  observeHealth,
+  readyCondition,
+  withUnknownConditions,
+  type NodeHealth,
+} from './node-health.ts';
 import { markPodsNotReady } from './pods.ts';
 import { Zones } from './zones.ts';
 
@@ -110,7 +115,7 @@ export class NodeMonitor {
         const what = 'Missing timestamp for Node. Assuming now as a timestamp';
         log.info(`${FILE}:873`, what, { logger, node: name });
       }
-      const health = observe(before, current, lease, process);
+      const health = observeHealth(before, current, lease, process);
       this.#health.set(name, health);
       if (process.nowUs <= health.seenUs + settings.nodeMonitorGraceUs) return current;
       const unknownNode = withUnknownConditions(current, process.wallUs);

@@ -27,7 +27,7 @@ export function readyCondition({ status }: Node): NodeCondition | undefined {
  *
  * Source: the first half of `tryUpdateNodeHealth`
  */
-export function observe(
+export function observeHealth(
   before: NodeHealth | undefined,
   node: Node,
   lease: Lease | undefined,

@@ -9,14 +9,14 @@ import {
 } from '../../kernel/index.ts';
 
 /** The interval between two nodes being tainted, in microseconds. */
-export type Rate = number | 'never';
+export type TaintRate = number | 'never';
 
 /**
  * `--node-eviction-rate` defaults to 0.1 nodes per second, and `--secondary-node-eviction-rate` to
  * 0.01.
  */
-export const NORMAL_RATE: Rate = 10 * SECOND;
-export const REDUCED_RATE: Rate = 100 * SECOND;
+export const NORMAL_RATE: TaintRate = 10 * SECOND;
+export const REDUCED_RATE: TaintRate = 100 * SECOND;
 
 /**
  * A rate-limited queue of one zone's nodes that are waiting for a NoExecute taint. It uses a token
@@ -30,7 +30,7 @@ export class TaintingQueue {
   readonly #process: Process;
   readonly #names = new Set<string>();
   readonly #changed = new Condition();
-  #rate: Rate = NORMAL_RATE;
+  #rate: TaintRate = NORMAL_RATE;
   #nextUs: number;
 
   constructor(process: Process) {
@@ -54,7 +54,7 @@ export class TaintingQueue {
    * Changes the rate. If the bucket had no token, the next node waits a full interval at the new
    * rate.
    */
-  setRate(rate: Rate): void {
+  setRate(rate: TaintRate): void {
     if (rate === this.#rate) return;
     const hadToken = this.#rate !== 'never' && this.#nextUs <= this.#process.nowUs;
     this.#rate = rate;

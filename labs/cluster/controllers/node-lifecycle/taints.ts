@@ -13,12 +13,12 @@ const PAUSE_US = 100 * MILLISECOND;
 /** The fields that identify a taint. */
 export type TaintName = Pick<Taint, 'key' | 'effect'>;
 
-export function isTaint(one: TaintName, other: TaintName): boolean {
+export function isSameTaint(one: TaintName, other: TaintName): boolean {
   return one.key === other.key && one.effect === other.effect;
 }
 
 export function hasTaint({ spec }: Node, name: TaintName): boolean {
-  return spec?.taints?.some((taint) => isTaint(taint, name)) ?? false;
+  return spec?.taints?.some((taint) => isSameTaint(taint, name)) ?? false;
 }
 
 /**
@@ -46,7 +46,7 @@ export function* swapTaints(
       break;
     }
     const before = node.spec?.taints ?? [];
-    const kept = before.filter((taint) => !remove.some((gone) => isTaint(gone, taint)));
+    const kept = before.filter((taint) => !remove.some((gone) => isSameTaint(gone, taint)));
     const added = add.filter((taint) => !hasTaint(node, taint));
     if (added.length === 0 && kept.length === before.length) return true;
     const taints = [...kept, ...added.map((taint) => ({ ...taint, timeAdded }))];

@@ -18,7 +18,7 @@ import {
   findMatchingVolume,
   findMismatch,
   isReservedFor,
-  reserve,
+  reserveVolume,
   SELECTED_NODE,
   STORAGE_PROVISIONER,
   wantsDefaultClass,
@@ -163,7 +163,7 @@ function* bind(found: PersistentVolume, unbound: Claim, context: ReconcileContex
   let [volume, claim] = [found, unbound];
   if (volume.spec.claimRef?.uid !== claim.metadata.uid) {
     const volumes = new ResourceClient(context.client, persistentVolumeKind);
-    volume = unwrap(yield* volumes.update(reserve(volume, claim)));
+    volume = unwrap(yield* volumes.update(reserveVolume(volume, claim)));
   }
   yield* setPhase(volume, 'Bound', context);
   const claims = claimsOf(claim, context);

@@ -39,7 +39,7 @@ function runNodes(nodes: readonly TemplateNode[], data: unknown): string | PathE
       out += node.text;
       continue;
     }
-    const found = walk('path' in node ? node.path : node.range, data);
+    const found = walkPath('path' in node ? node.path : node.range, data);
     if (isPathError(found)) return found;
     if ('path' in node) {
       out += found.map(formatValue).join(' ');
@@ -69,7 +69,7 @@ export function sortKeys(value: unknown): unknown {
 }
 
 /** Returns all values that a path matches, or an error such as an out-of-bounds index. */
-export function walk(path: Path, data: unknown): unknown[] | PathError {
+export function walkPath(path: Path, data: unknown): unknown[] | PathError {
   let values: unknown[] = [data];
   for (const step of path) {
     const next: unknown[] = [];
@@ -77,7 +77,7 @@ export function walk(path: Path, data: unknown): unknown[] | PathError {
     const members = step.kind === 'union' ? step.paths : [undefined];
     for (const member of members)
       for (const value of values) {
-        const found = member ? walk(member, value) : take(step, value);
+        const found = member ? walkPath(member, value) : take(step, value);
         if (isPathError(found)) return found;
         charge((1 + found.length) / 4);
         for (const one of found) limitCount(next.push(one), 'values');
@@ -157,7 +157,7 @@ const comparisons: Readonly<Record<string, (left: Scalar, right: Scalar) => bool
 
 function passes({ left, operator, right }: Filter, item: unknown): boolean {
   const [one, other] = [left, right].map((path) => {
-    const found = walk(path, item);
+    const found = walkPath(path, item);
     return isPathError(found) ? undefined : found[0];
   });
   if (one === undefined || other === undefined) return false;

@@ -14,7 +14,7 @@
  * Source: sigs.k8s.io/yaml, go.yaml.in/yaml/v2, apimachinery pkg/util/yaml/decoder.go
  */
 import { charge } from '../../kernel/index.ts';
-import { END, scanJson, skipSpace } from '../../api/json-syntax.ts';
+import { JSON_EOF, scanJson, skipSpace } from '../../api/json-syntax.ts';
 import type { Json } from '../../api/json.ts';
 import { YamlError } from './cursor.ts';
 import { parseDocument } from './parser.ts';
@@ -47,7 +47,8 @@ export function parseDocuments(file: string): Documents {
   while (at < text.length) {
     const end = scanJson(text, at);
     if (typeof end !== 'number') {
-      const why = end.text === END ? 'unexpected EOF' : `json: offset ${end.offset}: ${end.text}`;
+      const why =
+        end.text === JSON_EOF ? 'unexpected EOF' : `json: offset ${end.offset}: ${end.text}`;
       const rest = values.length > 1 ? undefined : parseYaml(text.slice(at), values);
       const isYaml = rest && (rest.fault === undefined || rest.values.length > values.length);
       return isYaml ? rest : { values, fault: why };

@@ -4,8 +4,14 @@ import type { AlarmStore } from './alarm.ts';
 import { checkRequest, type AuthInfo, type AuthRequest, type AuthStore } from '../auth/index.ts';
 import type { EtcdLog } from '../log.ts';
 import type { Membership } from '../membership/membership.ts';
-import { applyDeleteRange, applyPut, applyTxn, type Body, type Store } from '../mvcc/index.ts';
-import { costOf, sizesOf, type Quota } from './quota.ts';
+import {
+  applyDeleteRange,
+  applyPut,
+  applyTxn,
+  type HeaderlessBody,
+  type Store,
+} from '../mvcc/index.ts';
+import { costOf, dbSizeFields, type Quota } from './quota.ts';
 import type { Authenticate, InternalRequest } from './requests.ts';
 
 /** The state that committed requests are applied to. */
@@ -32,7 +38,7 @@ export function applyRequest(
   request: InternalRequest,
   who: AuthInfo | undefined,
   index: number,
-): Body | RpcError {
+): HeaderlessBody | RpcError {
   const denied = checkRequest(applied.auth, applied.store, who, request);
   if (denied) return etcdError(denied);
   if (applied.alarms.has('NOSPACE') && costOf(request) > 0) return etcdError('noSpace');
@@ -45,7 +51,7 @@ function dispatchRequest(
   applied: AppliedState,
   request: InternalRequest,
   index: number,
-): Body | RpcError {
+): HeaderlessBody | RpcError {
   const { store, membership, alarms, auth, log } = applied;
   if ('put' in request) return orError(applyPut(store, request.put));
   if ('delete_range' in request) return applyDeleteRange(store, request.delete_range);
@@ -59,7 +65,7 @@ function dispatchRequest(
     log.info('mvcc/kvstore_compaction.go:72', 'finished scheduled compaction', {
       'compact-revision': revision,
       took: '0s',
-      ...sizesOf(store),
+      ...dbSizeFields(store),
     });
     return {};
   }
@@ -82,7 +88,7 @@ function dispatchRequest(
   return orError(auth.apply(request satisfies AuthRequest));
 }
 
-function applyLeaseGrant(store: Store, { ID, TTL }: LeaseGrantRequest): Body | RpcError {
+function applyLeaseGrant(store: Store, { ID, TTL }: LeaseGrantRequest): HeaderlessBody | RpcError {
   const lease = store.leases.grant(ID, TTL);
   return typeof lease === 'string' ? etcdError(lease) : { ID, TTL: lease.ttlSeconds };
 }
@@ -95,7 +101,7 @@ function authenticate(
   auth: AuthStore,
   { name, simpleToken }: Authenticate,
   index: number,
-): Body | RpcError {
+): HeaderlessBody | RpcError {
   if (!auth.isEnabled) return etcdError('authNotEnabled');
   const user = auth.user(name);
   if (user === undefined || user.noPassword) return etcdError('authFailed');
@@ -104,7 +110,7 @@ function authenticate(
   return { token };
 }
 
-function orError(result: Body | string): Body | RpcError {
+function orError(result: HeaderlessBody | string): HeaderlessBody | RpcError {
   return typeof result === 'string' ? etcdError(result as 'compacted') : result;
 }
 

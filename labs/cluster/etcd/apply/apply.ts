@@ -11,7 +11,7 @@ import { withCausesOf } from '../../kernel/index.ts';
 import { RpcError } from '../../net/grpc/grpc.ts';
 import { applyRequest, type AppliedState } from './applier.ts';
 import { applyConfChange, type ConfChangeContext } from '../membership/conf-change.ts';
-import type { Body, Store } from '../mvcc/index.ts';
+import type { HeaderlessBody, Store } from '../mvcc/index.ts';
 import type { Entry } from '../raft/index.ts';
 import type { ConfProposal, Proposal } from './requests.ts';
 
@@ -19,9 +19,9 @@ export interface ApplyContext extends AppliedState, ConfChangeContext {
   /** The last index that was applied to the database before the restart. */
   readonly consistentIndex: number;
   /** Reports the result of a proposal, whichever member proposed it. */
-  done(id: string, result: Body | RpcError): void;
+  done(id: string, result: HeaderlessBody | RpcError): void;
   /** Called after each request is applied, for slow-apply logging. */
-  applied(proposal: Proposal, result: Body | RpcError, tookUs: number): void;
+  applied(proposal: Proposal, result: HeaderlessBody | RpcError, tookUs: number): void;
   /** Called when the empty entry that starts a leader's term is applied. */
   firstInTerm(): void;
 }
@@ -63,7 +63,7 @@ function applyEntry(context: ApplyContext, entry: Entry, waitedUs: number): void
 }
 
 /** Captures the revision now, since more entries may be applied before the response is sent. */
-function withRevision(store: Store, result: Body | RpcError): Body | RpcError {
+function withRevision(store: Store, result: HeaderlessBody | RpcError): HeaderlessBody | RpcError {
   if (result instanceof RpcError) return result;
   return { header: { revision: store.revision }, ...result };
 }

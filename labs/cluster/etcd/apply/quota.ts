@@ -42,7 +42,7 @@ export class Quota {
 type Sizes = Pick<Store, 'size' | 'sizeInUse'>;
 
 /** Log fields for the database size, including the change since `before` if given. */
-export function sizesOf({ size, sizeInUse }: Sizes, before?: Sizes): LogFields {
+export function dbSizeFields({ size, sizeInUse }: Sizes, before?: Sizes): LogFields {
   return {
     ...(before && { 'current-db-size-bytes-diff': size - before.size }),
     'current-db-size-bytes': size,

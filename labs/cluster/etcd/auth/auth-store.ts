@@ -1,6 +1,6 @@
 import type { AuthRequests, EtcdErrorName, Permission } from '../../client/etcd/index.ts';
 import type { EtcdLog, LogFields } from '../log.ts';
-import type { Body } from '../mvcc/index.ts';
+import type { HeaderlessBody } from '../mvcc/index.ts';
 import { isCovered, isValidRange } from './permission.ts';
 import { SimpleTokens } from './tokens.ts';
 
@@ -115,7 +115,7 @@ export class AuthStore {
     return isCovered(permissions ?? [], kind, range) ? undefined : 'permissionDenied';
   }
 
-  apply(request: AuthRequest): Body | AuthError {
+  apply(request: AuthRequest): HeaderlessBody | AuthError {
     const [name, body] = Object.entries(request)[0] as [keyof AuthRequests, never];
     return this.#handlers[name](body);
   }
@@ -131,7 +131,7 @@ export class AuthStore {
   }
 
   readonly #handlers: {
-    readonly [K in keyof AuthRequests]: (request: AuthRequests[K]) => Body | AuthError;
+    readonly [K in keyof AuthRequests]: (request: AuthRequests[K]) => HeaderlessBody | AuthError;
   } = {
     auth_enable: () => this.#enable(),
     auth_disable: () => this.#disable(),
@@ -232,7 +232,7 @@ export class AuthStore {
     },
   };
 
-  #enable(): Body | AuthError {
+  #enable(): HeaderlessBody | AuthError {
     if (this.#isEnabled) return {};
     const root = this.#users.get(ROOT);
     if (root === undefined) return 'rootUserNotExist';
@@ -241,7 +241,7 @@ export class AuthStore {
     return this.#done(259, 'enabled authentication', {});
   }
 
-  #disable(): Body {
+  #disable(): HeaderlessBody {
     if (!this.#isEnabled) return {};
     this.#isEnabled = false;
     this.#revision++;
@@ -259,7 +259,7 @@ export class AuthStore {
     this.#revision++;
   }
 
-  #done(line: number, message: string, fields: LogFields): Body {
+  #done(line: number, message: string, fields: LogFields): HeaderlessBody {
     this.#log?.info(`auth/store.go:${line}`, message, fields);
     return {};
   }

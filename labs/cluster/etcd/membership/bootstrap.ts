@@ -8,7 +8,7 @@ import { clusterIdOf, configuredMembers, initialMembers, type MemberSeed } from 
 import { compareIds, type Entry } from '../raft/index.ts';
 import { formatMember } from './reconfig-check.ts';
 import { compareUrls, type ResolveName } from './peer-urls.ts';
-import { EMPTY_STATE, type Recovered, type Storage } from '../storage/storage.ts';
+import { EMPTY_STATE, type RecoveredState, type Storage } from '../storage/storage.ts';
 
 /** @see etcd server/etcdserver/cluster_util.go `GetClusterFromRemotePeers` */
 const REMOTE_TIMEOUT_US = 10_000_000;
@@ -26,7 +26,7 @@ export function bootstrap(
   storage: Storage,
   config: EtcdConfig,
   log: EtcdLog,
-): Task<Recovered | string> {
+): Task<RecoveredState | string> {
   return config.initialClusterState === 'existing'
     ? joinCluster(process, storage, config, log)
     : bootstrapNewCluster(process, storage, config, log);
@@ -46,7 +46,7 @@ function* bootstrapNewCluster(
   storage: Storage,
   config: EtcdConfig,
   log: EtcdLog,
-): Task<Recovered | string> {
+): Task<RecoveredState | string> {
   const seeds = initialMembers(config, resolverOf(process));
   if (typeof seeds === 'string') return seeds;
   const local = seeds.find(({ name }) => name === config.name)!;
@@ -84,7 +84,7 @@ function* joinCluster(
   storage: Storage,
   config: EtcdConfig,
   log: EtcdLog,
-): Task<Recovered | string> {
+): Task<RecoveredState | string> {
   const seeds = configuredMembers(config);
   const local = seeds.find(({ name }) => name === config.name);
   if (!local) {
@@ -162,7 +162,7 @@ function logStarting(log: EtcdLog, memberId: string, clusterId: string): void {
 }
 
 /** Logs the state recovered from disk. See etcdserver/raft.go `restartNode`. */
-export function logRestart(recovered: Recovered, isForcedNew: boolean, log: EtcdLog): void {
+export function logRestart(recovered: RecoveredState, isForcedNew: boolean, log: EtcdLog): void {
   const { clusterId, memberId, hardState, snapshot } = recovered;
   if (snapshot) {
     log.info('etcdserver/server.go:513', 'recovered v2 store from snapshot', {

@@ -2,7 +2,7 @@ import { etcdError, type EtcdErrorName } from '../../client/etcd/index.ts';
 import type { RpcError } from '../../net/grpc/grpc.ts';
 import type { EtcdLog } from '../log.ts';
 import type { Membership, MemberSeed } from './membership.ts';
-import type { Body } from '../mvcc/index.ts';
+import type { HeaderlessBody } from '../mvcc/index.ts';
 import type { PeerTransport } from '../peer/peer-transport.ts';
 import type { Raft } from '../raft/index.ts';
 
@@ -56,7 +56,7 @@ export interface ConfChangeContext {
 }
 
 /** The ID of the member that a change affects. */
-export function nodeOf(change: ConfChange): string {
+export function changedMemberId(change: ConfChange): string {
   if ('member' in change) return change.member.ID;
   return 'promote' in change ? change.promote : change.ID;
 }
@@ -72,7 +72,7 @@ export function applyConfChange(
   context: ConfChangeContext,
   change: ConfChange,
   isNew: boolean,
-): Body | RpcError {
+): HeaderlessBody | RpcError {
   const { membership, log, raft } = context;
   const refusal = validate(membership, change);
   if (refusal) {
@@ -90,7 +90,7 @@ export function applyConfChange(
 
 /** @see api/membership/cluster.go `ValidateConfigurationChange` */
 function validate(membership: Membership, change: ConfChange): Refusal | undefined {
-  const id = nodeOf(change);
+  const id = changedMemberId(change);
   const known = membership.get(id);
   if (membership.isRemoved(id)) return 'idRemoved';
   if (!('member' in change)) {
@@ -114,7 +114,7 @@ function isTaken(membership: Membership, urls: readonly string[], except: string
 
 function executeChange(context: ConfChangeContext, change: ConfChange): void {
   const { membership, raft, transport } = context;
-  const id = nodeOf(change);
+  const id = changedMemberId(change);
   const isLocal = id === membership.localId;
   const before = membership.get(id);
   if ('member' in change) membership.add(change.member);

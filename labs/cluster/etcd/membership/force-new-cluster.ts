@@ -1,9 +1,9 @@
 import type { Task } from '../../kernel/index.ts';
-import { nodeOf, type ConfChange } from './conf-change.ts';
+import { changedMemberId, type ConfChange } from './conf-change.ts';
 import type { EtcdLog } from '../log.ts';
 import { compareIds, peersOf, type Entry } from '../raft/index.ts';
 import type { ConfProposal } from '../apply/requests.ts';
-import type { Recovered, Storage } from '../storage/storage.ts';
+import type { RecoveredState, Storage } from '../storage/storage.ts';
 
 /**
  * Implements `--force-new-cluster`, for recovering from permanent quorum loss. Drops uncommitted
@@ -14,9 +14,9 @@ import type { Recovered, Storage } from '../storage/storage.ts';
  */
 export function* forceNewCluster(
   storage: Storage,
-  recovered: Recovered,
+  recovered: RecoveredState,
   log: EtcdLog,
-): Task<Recovered | string> {
+): Task<RecoveredState | string> {
   const { memberId, clusterId, hardState } = recovered;
   const kept = recovered.entries.filter(({ index }) => index <= hardState.commit);
   const dropped = recovered.entries.length - kept.length;
@@ -45,13 +45,13 @@ export function* forceNewCluster(
 }
 
 /** The member IDs as of the end of the log. See etcd's `getIDs`. */
-function idsIn({ snapshot }: Recovered, entries: readonly Entry[]): readonly string[] {
+function idsIn({ snapshot }: RecoveredState, entries: readonly Entry[]): readonly string[] {
   const ids = new Set(snapshot && peersOf(snapshot.configuration));
   for (const { kind, data } of entries) {
     if (kind !== 'EntryConfChange') continue;
     const { change } = JSON.parse(data) as ConfProposal;
     if (change.type === 'ConfChangeRemoveNode') ids.delete(change.ID);
-    else if (change.type !== 'ConfChangeUpdateNode') ids.add(nodeOf(change));
+    else if (change.type !== 'ConfChangeUpdateNode') ids.add(changedMemberId(change));
   }
   return [...ids].sort(compareIds);
 }

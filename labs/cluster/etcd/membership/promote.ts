@@ -3,7 +3,7 @@ import { etcdError, type EtcdErrorName } from '../../client/etcd/index.ts';
 import { RpcError } from '../../net/grpc/grpc.ts';
 import { respond, type HttpStream } from '../../net/http/http.ts';
 import { formatMembers, parseMembers } from './members-http.ts';
-import type { Body } from '../mvcc/index.ts';
+import type { HeaderlessBody } from '../mvcc/index.ts';
 import { dialPeer } from '../peer/peer-dial.ts';
 import { mayPromoteMember } from './reconfig-check.ts';
 import type { EtcdServer } from '../server.ts';
@@ -31,7 +31,7 @@ const finalErrors: readonly (readonly [EtcdErrorName, number])[] = [
  * @see etcd server/etcdserver/server.go `PromoteMember`; cluster_util.go `promoteMemberHTTP`;
  * api/etcdhttp/peer.go
  */
-export function* promoteMember(server: EtcdServer, id: string): Task<Body | RpcError> {
+export function* promoteMember(server: EtcdServer, id: string): Task<HeaderlessBody | RpcError> {
   const { process } = server;
   const endUs = process.nowUs + server.requestTimeoutUs;
   if (server.isLeader) return yield* promoteAsLeader(server, id);
@@ -66,7 +66,7 @@ export function* servePromoteRequest(server: EtcdServer, stream: HttpStream): Ta
   respond(stream, verdict?.[1] ?? 500, headers, `${result.message}\n`);
 }
 
-function* promoteAsLeader(server: EtcdServer, id: string): Task<Body | RpcError> {
+function* promoteAsLeader(server: EtcdServer, id: string): Task<HeaderlessBody | RpcError> {
   const error = mayPromoteMember(server, id);
   return error ?? (yield* server.configure({ type: 'ConfChangeAddNode', promote: id }));
 }
@@ -79,7 +79,7 @@ function* askLeader(
   server: EtcdServer,
   id: string,
   endUs: number,
-): Task<Body | RpcError | undefined> {
+): Task<HeaderlessBody | RpcError | undefined> {
   const { process, membership, node } = server;
   const url = membership.get(node.lead)?.peerURLs[0];
   if (url === undefined) return undefined;

@@ -6,7 +6,7 @@ import type { Counters } from './counters.ts';
 import { diskBoundsUs, Histogram } from './histogram.ts';
 import type { EtcdLog } from '../log.ts';
 import { encodedSize, formatProposal, sizeOfResponse } from './loggable-request.ts';
-import type { Body } from '../mvcc/index.ts';
+import type { HeaderlessBody } from '../mvcc/index.ts';
 import type { Id, Message } from '../raft/index.ts';
 import type { Proposal } from '../apply/requests.ts';
 
@@ -79,7 +79,7 @@ export class LatencyMonitor {
   /** Call after applying a request; warns if it failed or waited too long for the backend. */
   noteApply(
     proposal: Proposal,
-    result: Body | RpcError,
+    result: HeaderlessBody | RpcError,
     header: ResponseHeader,
     tookUs: number,
   ): void {

@@ -6,7 +6,7 @@ import type {
   TxnRequest,
 } from '../../client/etcd/index.ts';
 import { utf8 } from '../../encoding/utf8.ts';
-import { encodeKeyValue, type Body } from '../mvcc/index.ts';
+import { encodeKeyValue, type HeaderlessBody } from '../mvcc/index.ts';
 import { bytesField, idField, lengthPrefix, numberField } from '../protobuf.ts';
 import type { InternalRequest, Proposal } from '../apply/requests.ts';
 
@@ -98,7 +98,7 @@ function longId(id: string): string {
 /** The response's protobuf size, counting only the fields that are set at apply time. */
 export function sizeOfResponse(
   { request }: Proposal,
-  result: Body,
+  result: HeaderlessBody,
   header: ResponseHeader,
 ): number {
   const { cluster_id, member_id, revision, raft_term } = header;
@@ -125,7 +125,7 @@ export function encodedSize(result: object, revision: number): number {
     readonly more?: boolean;
     readonly count?: number;
     readonly succeeded?: boolean;
-    readonly responses?: readonly Body[];
+    readonly responses?: readonly HeaderlessBody[];
   };
   let size = [
     ...bytesField(1, numberField(3, revision)),
@@ -138,7 +138,9 @@ export function encodedSize(result: object, revision: number): number {
     size += fieldSize(encodeKeyValue(kv).length);
   }
   for (const response of responses ?? []) {
-    size += fieldSize(fieldSize(encodedSize(Object.values(response)[0] as Body, revision)));
+    size += fieldSize(
+      fieldSize(encodedSize(Object.values(response)[0] as HeaderlessBody, revision)),
+    );
   }
   return size;
 }

@@ -28,5 +28,5 @@ export type { StoreImage } from './image.ts';
 export { hashStore } from './hash.ts';
 export type { Version } from './key-index.ts';
 export { encodeKeyValue, encodeRevision, encodeVersion } from './record.ts';
-export { applyDeleteRange, applyPut, applyRange, applyTxn, type Body } from './txn.ts';
+export { applyDeleteRange, applyPut, applyRange, applyTxn, type HeaderlessBody } from './txn.ts';
 export type { Watcher, WatcherRequest } from './watch.ts';

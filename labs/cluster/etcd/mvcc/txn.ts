@@ -9,20 +9,20 @@ import type {
 import type { Store, StoreError } from './store.ts';
 
 /** A response without its header, which the server adds later. */
-export type Body = Readonly<Record<string, unknown>>;
+export type HeaderlessBody = Readonly<Record<string, unknown>>;
 
-export function applyRange(store: Store, request: RangeRequest): Body | StoreError {
+export function applyRange(store: Store, request: RangeRequest): HeaderlessBody | StoreError {
   const result = store.range(request);
   return typeof result === 'string' ? result : { ...result };
 }
 
-export function applyPut(store: Store, request: PutRequest): Body | StoreError {
+export function applyPut(store: Store, request: PutRequest): HeaderlessBody | StoreError {
   const result = store.transact(() => store.put(request));
   if (typeof result === 'string') return result;
   return request.prev_kv && result.previous ? { prev_kv: result.previous } : {};
 }
 
-export function applyDeleteRange(store: Store, request: DeleteRangeRequest): Body {
+export function applyDeleteRange(store: Store, request: DeleteRangeRequest): HeaderlessBody {
   const deleted = store.transact(() => store.deleteRange(request));
   return { deleted: deleted.length, prev_kvs: request.prev_kv ? deleted : [] };
 }
@@ -35,7 +35,7 @@ export function applyDeleteRange(store: Store, request: DeleteRangeRequest): Bod
  *
  * @see etcd server/etcdserver/apply.go `applyTxn`
  */
-export function applyTxn(store: Store, request: TxnRequest): Body | StoreError {
+export function applyTxn(store: Store, request: TxnRequest): HeaderlessBody | StoreError {
   const path = choosePath(store, request);
   const error = checkPath(store, path);
   if (error) return error;
@@ -72,7 +72,7 @@ function checkOperation(store: Store, op: RequestOp): StoreError | undefined {
   return 'put' in op ? store.checkPut(op.put) : undefined;
 }
 
-function runTxn(store: Store, path: Path): Body {
+function runTxn(store: Store, path: Path): HeaderlessBody {
   const responses = path.operations.map(({ op, inner }) => {
     if (inner) return { txn: runTxn(store, inner) };
     if ('range' in op) return { range: applyRange(store, op.range) };

@@ -3,7 +3,7 @@ import { machineOf } from '../../machine/machine.ts';
 import { HttpLink } from '../../net/http/http.ts';
 import { describeDialError, dialTls } from '../../net/tls/tls.ts';
 import { parseUrl, type EtcdConfig } from '../flags.ts';
-import { isSecure, readTls } from '../tls.ts';
+import { isHttpsUrl, readTls } from '../tls.ts';
 
 export interface PeerDialer {
   readonly process: Process;
@@ -19,7 +19,7 @@ export function* dialPeer(
   const { host, port } = parseUrl(url) ?? { host: '', port: 0 };
   const address = machineOf(process).resolveName(host);
   if (address === undefined) return `dial tcp: lookup ${host}: no such host`;
-  if (!isSecure(url)) {
+  if (!isHttpsUrl(url)) {
     const connection = yield* process.kernel.network.dial(process, address, port, timeoutUs);
     if (typeof connection !== 'string') return new HttpLink(connection);
     return describeDialError(address, port, connection);

@@ -8,7 +8,7 @@ import type { Id, Message } from '../raft/index.ts';
 export const MEMBER_REMOVED = 'the member has been permanently removed from the cluster';
 
 /** The error a member gets from a peer in a different cluster. */
-export const MISMATCH = 'cluster ID mismatch';
+export const CLUSTER_MISMATCH = 'cluster ID mismatch';
 
 /** How long Go's TCP keep-alive takes to detect that a silent peer is gone. */
 const KEEP_ALIVE_US = 30 * SECOND;

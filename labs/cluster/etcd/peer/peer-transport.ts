@@ -1,7 +1,7 @@
 import { wait, type Task } from '../../kernel/index.ts';
 import { formatBytes } from '../../encoding/bytes.ts';
 import { respond, type HttpStream } from '../../net/http/http.ts';
-import { MISMATCH } from './peer-post.ts';
+import { CLUSTER_MISMATCH } from './peer-post.ts';
 import { PeerStatus } from './peer-status.ts';
 import { Peer, type PeerContext } from './peer.ts';
 import type { Histogram } from '../metrics/histogram.ts';
@@ -238,7 +238,7 @@ export class PeerTransport {
       'remote-peer-server-minimum-cluster-version': OLDEST_VERSION,
       'remote-peer-cluster-id': headers['X-Etcd-Cluster-Id'] ?? '',
     });
-    respond(stream, 412, { 'X-Etcd-Cluster-Id': clusterId }, MISMATCH);
+    respond(stream, 412, { 'X-Etcd-Cluster-Id': clusterId }, CLUSTER_MISMATCH);
   }
 
   #log(line: number, message: string, fields: Record<string, string | readonly string[]>): void {

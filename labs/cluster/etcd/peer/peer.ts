@@ -12,7 +12,7 @@ import { isStreamEnd, type Frame, type HttpLink, type HttpStream } from '../../n
 import type { EtcdLog, LogFields } from '../log.ts';
 import { dialPeer, type PeerDialer } from './peer-dial.ts';
 import { PeerStatus } from './peer-status.ts';
-import { MEMBER_REMOVED, MISMATCH, peerHeaders } from './peer-post.ts';
+import { MEMBER_REMOVED, CLUSTER_MISMATCH, peerHeaders } from './peer-post.ts';
 import { Pipeline } from './pipeline.ts';
 import { Prober } from './prober.ts';
 import type { Id, Message, MessageOf } from '../raft/index.ts';
@@ -195,7 +195,8 @@ export class Peer {
       return MEMBER_REMOVED;
     }
     if (status === 404) return `peer ${this.id} failed to find local node ${localId}`;
-    if (first.data === MISMATCH) this.#logMismatch(first.response?.headers['X-Etcd-Cluster-Id']);
+    if (first.data === CLUSTER_MISMATCH)
+      this.#logMismatch(first.response?.headers['X-Etcd-Cluster-Id']);
     return String(first.data ?? `unhandled http status ${status}`);
   }
 
@@ -208,7 +209,7 @@ export class Peer {
       'remote-peer-cluster-id': theirs,
       'local-member-id': localId,
       'local-member-cluster-id': clusterId,
-      error: MISMATCH,
+      error: CLUSTER_MISMATCH,
     });
   }
 

@@ -44,7 +44,7 @@ export function campaign(core: Core, type: CampaignType): void {
   else becomeCandidate(core);
   const response = isPreVote ? 'MsgPreVoteResp' : 'MsgVoteResp';
   if (poll(core, core.id, response, true).result === 'VoteWon') {
-    winVote(core);
+    handleVoteWon(core);
     return;
   }
   for (const voter of core.configuration.voters) {
@@ -56,7 +56,7 @@ export function campaign(core: Core, type: CampaignType): void {
  * Handles winning a majority: a pre-candidate starts the real election, and a candidate becomes the
  * leader.
  */
-export function winVote(core: Core): void {
+export function handleVoteWon(core: Core): void {
   if (core.role === 'pre-candidate') {
     if (core.election?.mayStand() !== false) campaign(core, 'campaignElection');
     return;

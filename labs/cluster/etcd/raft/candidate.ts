@@ -1,5 +1,5 @@
 import { becomeFollower } from './become.ts';
-import { poll, winVote } from './campaign.ts';
+import { poll, handleVoteWon } from './campaign.ts';
 import type { Core } from './core.ts';
 import { handleAppend, handleHeartbeat, handleSnapshot } from './follower.ts';
 import { NONE } from './id.ts';
@@ -52,7 +52,7 @@ function handleVoteResponse(
     'info',
     `${core.id} has received ${granted} ${type} votes and ${rejected} vote rejections`,
   );
-  if (result === 'VoteWon') winVote(core);
+  if (result === 'VoteWon') handleVoteWon(core);
   // Keep our own term. A pre-vote response may carry the next term, which hasn't started yet.
   if (result === 'VoteLost') becomeFollower(core, core.term, NONE);
 }

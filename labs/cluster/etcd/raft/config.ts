@@ -12,7 +12,7 @@ export interface RaftRandom {
 export type RaftLogger = (level: 'debug' | 'info' | 'warn', message: string) => void;
 
 /** The Raft state recovered from disk. */
-export interface Persisted {
+export interface PersistedState {
   readonly hardState: HardState;
   /** The entries after the snapshot, with no gaps. */
   readonly entries: readonly Entry[];
@@ -36,7 +36,7 @@ export interface RaftConfig {
   readonly configuration: Configuration;
   readonly random: RaftRandom;
   readonly election?: ElectionHooks;
-  readonly persisted?: Persisted;
+  readonly persisted?: PersistedState;
   /** The last index already applied to the state machine. At least the snapshot's index. */
   readonly applied?: number;
   /** Ticks without a leader before an election. The actual timeout is random in [n, 2n - 1]. */

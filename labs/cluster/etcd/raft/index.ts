@@ -1,6 +1,6 @@
 export { Raft } from './raft.ts';
 export type { Status } from './raft.ts';
-export type { Persisted, RaftConfig, RaftLogger, RaftRandom } from './config.ts';
+export type { PersistedState, RaftConfig, RaftLogger, RaftRandom } from './config.ts';
 export type { Bug } from './bug.ts';
 export { formatConfiguration, peersOf, withPeers } from './configuration.ts';
 export type { Configuration } from './configuration.ts';

@@ -12,7 +12,7 @@ import {
 } from '../../client/etcd/index.ts';
 import { RpcError } from '../../net/grpc/grpc.ts';
 import { checkRequest, type AuthInfo } from '../auth/index.ts';
-import { applyRange, applyTxn, type Body } from '../mvcc/index.ts';
+import { applyRange, applyTxn, type HeaderlessBody } from '../mvcc/index.ts';
 import type { InternalRequest } from '../apply/requests.ts';
 import type { EtcdServer } from '../server.ts';
 import { checkLabLimit } from './lab-limit.ts';
@@ -98,22 +98,22 @@ export function* checkQuota(
 }
 
 /** Adds the response header, including to a transaction's nested responses. */
-function answer(server: EtcdServer, result: Body | RpcError | string): unknown {
+function answer(server: EtcdServer, result: HeaderlessBody | RpcError | string): unknown {
   if (result instanceof RpcError) return result;
   if (typeof result === 'string') return etcdError(result as 'compacted');
   return withHeader(result, server.header());
 }
 
 /** Adds the `common` header to a response. If the response already has a revision, that is kept. */
-function withHeader(body: Body, common: ResponseHeader): unknown {
+function withHeader(body: HeaderlessBody, common: ResponseHeader): unknown {
   const { header: own, responses, ...rest } = body;
   const header = { ...common, ...(own as Partial<ResponseHeader> | undefined) };
   if (responses === undefined) return { header, ...rest };
   // Inside a transaction, etcd fills in only the revision.
   const bare = { cluster_id: '0', member_id: '0', revision: header.revision, raft_term: 0 };
-  const inner = (responses as readonly Body[]).map((response) => {
+  const inner = (responses as readonly HeaderlessBody[]).map((response) => {
     const [kind, of] = Object.entries(response)[0]!;
-    return { [kind]: withHeader(of as Body, bare) };
+    return { [kind]: withHeader(of as HeaderlessBody, bare) };
   });
   return { header, ...rest, responses: inner };
 }

@@ -3,7 +3,7 @@ import { listenTcp } from '../../net/http/listen.ts';
 import type { Listener, Process } from '../../kernel/index.ts';
 import { parseUrl, type EtcdConfig } from '../flags.ts';
 import { MAIN_STACK, type EtcdLog } from '../log.ts';
-import { formatTls, makeTlsHandshake, hasTls, isSecure, readTls, type TlsFlags } from '../tls.ts';
+import { formatTls, makeTlsHandshake, hasTls, isHttpsUrl, readTls, type TlsFlags } from '../tls.ts';
 
 /** A listening port and its TLS handshake, which is undefined for plain HTTP. */
 export interface Port {
@@ -46,7 +46,7 @@ export function openPorts(process: Process, config: EtcdConfig, log: EtcdLog): P
   log.info('embed/etcd.go:148', 'configuring client listeners', {
     'listen-client-urls': listenClientUrls,
   });
-  const bare = hasTls(clientTls) ? undefined : listenClientUrls.find(isSecure);
+  const bare = hasTls(clientTls) ? undefined : listenClientUrls.find(isHttpsUrl);
   if (bare !== undefined) {
     const what = 'TLS key/cert (--cert-file, --key-file) must be provided for client url';
     return `${what} ${bare} with HTTPS scheme`;
@@ -70,7 +70,7 @@ function warnUnusedTls(
     who === 'peer'
       ? (['HTTP', '--peer-client-cert-auth', 557] as const)
       : (['http or unix', '--client-cert-auth', 661] as const);
-  for (const url of urls.filter((one) => !isSecure(one))) {
+  for (const url of urls.filter((one) => !isHttpsUrl(one))) {
     const fields = { [`${who}-url`]: url };
     const files = 'key and cert files are present; ignoring key and cert files';
     const asked = `${flag} is enabled; ignoring client cert auth for this URL`;
@@ -86,7 +86,7 @@ function warnUnusedTls(
  * because etcd loads the client-facing certificate much later in its startup.
  */
 function checkPeerTls(process: Process, config: EtcdConfig): string | undefined {
-  const url = config.listenPeerUrls.find(isSecure);
+  const url = config.listenPeerUrls.find(isHttpsUrl);
   if (url === undefined) return undefined;
   if (!hasTls(config.peerTls)) {
     return `cannot listen on TLS for ${hostPort(url)}: KeyFile and CertFile are not presented`;
@@ -114,7 +114,7 @@ function openAll(
       .map(({ host }) => host);
     const listener = listenTcp(process, hosts, port);
     if (typeof listener === 'string') return listener;
-    ports.set(port, { listener, handshake: isSecure(url) ? handshake : undefined });
+    ports.set(port, { listener, handshake: isHttpsUrl(url) ? handshake : undefined });
   }
   return [...ports.values()];
 }

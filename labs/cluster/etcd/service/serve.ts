@@ -13,7 +13,7 @@ import { logServing, type EtcdLog } from '../log.ts';
 import { isMembersRequest, serveMembers } from '../membership/members-http.ts';
 import { isPromoteRequest, servePromoteRequest } from '../membership/promote.ts';
 import { ETCD_VERSION, type EtcdServer } from '../server.ts';
-import { formatTls, hasTls, isSecure } from '../tls.ts';
+import { formatTls, hasTls, isHttpsUrl } from '../tls.ts';
 import { hostPort, type Port, type Ports } from './ports.ts';
 import { makeService } from './service.ts';
 
@@ -119,7 +119,7 @@ export function serveClients(server: EtcdServer, ports: Ports, log: EtcdLog): Ht
   for (const url of server.config.listenClientUrls) {
     const fields = { traffic: 'grpc+http', address: hostPort(url) };
     logServing(log);
-    if (isSecure(url)) log.info('embed/serve.go:276', 'serving client traffic securely', fields);
+    if (isHttpsUrl(url)) log.info('embed/serve.go:276', 'serving client traffic securely', fields);
     else log.info('embed/serve.go:211', insecurely, fields);
   }
   return servers;

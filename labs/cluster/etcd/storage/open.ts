@@ -3,7 +3,7 @@ import { ETCD_VERSION } from '../server.ts';
 import { databaseOf } from './database.ts';
 import { formatDatabase } from './database-file.ts';
 import { restoreSnapshot } from './snapshot.ts';
-import type { Recovered } from './storage.ts';
+import type { RecoveredState } from './storage.ts';
 
 /** The directory and suffix of each kind of file that etcd purges periodically. */
 const purged = [
@@ -17,7 +17,7 @@ const purged = [
  *
  * @see etcd server/etcdserver/server.go `NewServer`, `start`, `purgeFile`
  */
-export function openMember(server: EtcdServer, recovered: Recovered): void {
+export function openMember(server: EtcdServer, recovered: RecoveredState): void {
   const { log, membership, transport, config } = server;
   const { snapshot, founders = [], remotes, consistentIndex: index } = recovered;
   log.info('etcdserver/server.go:628', 'restore consistentIndex', { index });

@@ -29,7 +29,7 @@ type WalRecord =
   | { readonly entry: Entry };
 
 /** The state that a member starts from, either read from disk or newly bootstrapped. */
-export interface Recovered extends Metadata {
+export interface RecoveredState extends Metadata {
   readonly hardState: HardState;
   /** The latest snapshot, which covers all log entries before `entries`. */
   readonly snapshot?: Snapshot;
@@ -182,7 +182,7 @@ export class Storage {
   }
 
   /** Reads the newest usable WAL. Returns undefined if none has its metadata and snapshot. */
-  recover(): Recovered | undefined {
+  recover(): RecoveredState | undefined {
     for (const name of this.#listLogs().toReversed()) {
       this.#read(`${this.#walFolder}/${name}`);
       this.#walName = name;

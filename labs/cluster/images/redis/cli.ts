@@ -1,7 +1,7 @@
 import type { Connection, Process, Program, Task } from '../../kernel/index.ts';
 import { lookUpHost } from '../../net/dns/index.ts';
 import type { Reply } from './commands.ts';
-import { COMMAND } from './server.ts';
+import { COMMAND_MESSAGE } from './server.ts';
 import { DEFAULT_PORT, splitWords } from './settings.ts';
 
 const VALUE_OPTIONS = ['-h', '-p', '-a'];
@@ -80,7 +80,7 @@ function* connect(process: Process, host: string, port: number): Task<Connection
 }
 
 function* ask(connection: Connection, body: readonly string[]): Task<Reply | undefined> {
-  connection.send({ kind: COMMAND, body });
+  connection.send({ kind: COMMAND_MESSAGE, body });
   const answer = yield* connection.receive();
   return typeof answer !== 'string' && answer.kind === 'redis/reply'
     ? (answer.body as Reply)

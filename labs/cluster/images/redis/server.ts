@@ -13,7 +13,7 @@ import { httpDate } from '../../net/http/date.ts';
 import { isWrite, OK, runCommand, type Database, type Reply } from './commands.ts';
 import { parseSettings, type Settings } from './settings.ts';
 
-export const COMMAND = 'redis/command';
+export const COMMAND_MESSAGE = 'redis/command';
 const SNAPSHOT = 'dump.rdb';
 const APPEND_ONLY = 'appendonlydir/appendonly.aof.1.incr.aof';
 
@@ -112,7 +112,7 @@ function* serveClient(server: Server, connection: Connection): Task<void> {
   let isAllowed = password === '';
   for (;;) {
     const message = yield* connection.receive();
-    if (typeof message === 'string' || message.kind !== COMMAND) return connection.close();
+    if (typeof message === 'string' || message.kind !== COMMAND_MESSAGE) return connection.close();
     const words = message.body as readonly string[];
     let reply: Reply = { error: 'NOAUTH Authentication required.' };
     if (words[0]?.toLowerCase() === 'auth') {

@@ -19,7 +19,7 @@ import { wallSeconds } from '../../net/tls/tls.ts';
 import { ApiAccess, currentPemPath, type CredentialContext } from '../api-access.ts';
 import { requestCertificate } from './request.ts';
 import { runCertificateRotation } from './rotation.ts';
-import { readStored, store } from './store.ts';
+import { readStoredCert, storeCert } from './store.ts';
 
 export { runCertificateRotation };
 
@@ -86,14 +86,14 @@ function checkExpiry(own: Certificate | undefined, path: string, now: number): s
 function* manage(context: CredentialContext, config: RestConfig): Task<ApiAccess | string> {
   const { process, settings } = context;
   const { files } = machineOf(process);
-  const stored = readStored(files, settings.certDir);
+  const stored = readStoredCert(files, settings.certDir);
   if (typeof stored === 'string')
     return `failed to initialize client certificate manager: ${stored}`;
   const isValid = stored !== undefined && wallSeconds(process) < stored.notAfter;
   const { token: _token, certificate: given, ...anonymous } = config;
   if (!isValid && given) {
     const pem = encodeCertificate(given) + encodeKey({ keyId: given.keyId });
-    yield* store(files, settings.certDir, pem, process.wallUs);
+    yield* storeCert(files, settings.certDir, pem, process.wallUs);
   }
   const certificate = isValid ? stored : given;
   const access = new ApiAccess(process, { ...anonymous, ...(certificate && { certificate }) });

@@ -15,7 +15,7 @@ import { RestClient, RestError, type RestConfig } from '../../client/rest/rest.t
 import { after, Condition, MINUTE, select, type Task } from '../../kernel/index.ts';
 import { machineOf } from '../../machine/index.ts';
 import type { CredentialContext } from '../api-access.ts';
-import { store } from './store.ts';
+import { storeCert } from './store.ts';
 
 const WAIT_US = 15 * MINUTE;
 
@@ -59,7 +59,7 @@ export function* requestCertificate(
   const pem = decodeBase64(outcome?.status?.certificate ?? '');
   const { files } = machineOf(process);
   const error =
-    pem && (yield* store(files, settings.certDir, pem + encodeKey(key), process.wallUs));
+    pem && (yield* storeCert(files, settings.certDir, pem + encodeKey(key), process.wallUs));
   if (pem && !error) return undefined;
   const message = pem
     ? `Unable to store the new cert/key pair: ${error}`

@@ -6,7 +6,7 @@ import { machineOf } from '../../machine/index.ts';
 import { wallSeconds } from '../../net/tls/tls.ts';
 import { rotationDeadline, type ApiAccess, type CredentialContext } from '../api-access.ts';
 import { requestCertificate } from './request.ts';
-import { readStored } from './store.ts';
+import { readStoredCert } from './store.ts';
 
 const BACKOFF_MIN_US = 2 * SECOND;
 const BACKOFF_MAX_US = 32 * SECOND;
@@ -63,7 +63,7 @@ function* rotate(context: CredentialContext, access: ApiAccess, config: RestConf
 }
 
 function adoptStored({ log, process, settings }: CredentialContext, access: ApiAccess): void {
-  const stored = readStored(machineOf(process).files, settings.certDir);
+  const stored = readStoredCert(machineOf(process).files, settings.certDir);
   if (typeof stored !== 'object' || stored.serial === certificateOf(access)?.serial) return;
   const what = 'shutting down client connections to start using new credentials';
   log.info('transport.go:147', `Certificate rotation detected, ${what}`);

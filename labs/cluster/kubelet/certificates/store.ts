@@ -10,7 +10,7 @@ type Files = Machine['files'];
  * Reads the kubelet's current client certificate. Returns undefined if there is none, or an error
  * message if it can't be used.
  */
-export function readStored(files: Files, certDir: string): Certificate | string | undefined {
+export function readStoredCert(files: Files, certDir: string): Certificate | string | undefined {
   const path = currentPemPath(certDir);
   const text = files.read(path);
   if (text === undefined) return undefined;
@@ -27,7 +27,7 @@ export function datedPemPath(certDir: string, wallUs: number): string {
 }
 
 /** Saves a certificate and its key in a dated file, and points the `current` link to it. */
-export function* store(
+export function* storeCert(
   files: Files,
   certDir: string,
   pem: string,

@@ -17,9 +17,9 @@ import {
   decodeFields,
   fields,
   isIgnored,
-  nest,
-  type Field,
-  type Values,
+  nestFields,
+  type KubeletField,
+  type KubeletValues,
 } from '../../flags/kubelet-fields.ts';
 import * as validate from './validate.ts';
 
@@ -29,7 +29,7 @@ type Log = Pick<Klog, 'info' | 'plain'>;
 /**
  * The error that makes the kubelet exit. `during` replaces the usual "command failed" log message.
  */
-export interface Failure {
+export interface ConfigFailure {
   readonly problem: string;
   readonly during?: string;
 }
@@ -53,24 +53,29 @@ export function loadConfiguration(
   files: Reader,
   flags: DaemonFlags,
   log: Log,
-): KubeletConfiguration | Failure {
+): KubeletConfiguration | ConfigFailure {
   const labels = validate.checkNodeLabels(Object.keys(flags.pairs('node-labels')));
   if (labels) return { problem: `failed to validate kubelet flags: ${labels}` };
   const path = flags.text('config');
-  const values: Values = new Map(path === '' ? legacyDefaults : []);
+  const values: KubeletValues = new Map(path === '' ? legacyDefaults : []);
   const problem =
     (path === '' ? undefined : readMainFile(files, path, values, log)) ??
     readDropIns(files, flags.text('config-dir'), values, log) ??
     applyFlags(flags, values);
   if (problem !== undefined) return { problem };
-  const config = nest(values) as KubeletConfiguration;
+  const config = nestFields(values) as KubeletConfiguration;
   const failure = check(values, config);
   if (failure !== undefined) return failure;
   warnOfIgnored(values, config, flags, log);
   return config;
 }
 
-function readMainFile(files: Reader, path: string, values: Values, log: Log): string | undefined {
+function readMainFile(
+  files: Reader,
+  path: string,
+  values: KubeletValues,
+  log: Log,
+): string | undefined {
   const error = readFile(files, path, values, log);
   for (const name of ['staticPodPath', 'authentication.x509.clientCAFile', 'resolvConf']) {
     const value = values.get(name);
@@ -82,7 +87,12 @@ function readMainFile(files: Reader, path: string, values: Values, log: Log): st
   return `failed to load kubelet config file, path: ${path}, error: ${inner}`;
 }
 
-function readDropIns(files: Reader, folder: string, values: Values, log: Log): string | undefined {
+function readDropIns(
+  files: Reader,
+  folder: string,
+  values: KubeletValues,
+  log: Log,
+): string | undefined {
   if (folder === '') return undefined;
   const failed = 'failed to merge kubelet configs: failed to walk through kubelet dropin directory';
   const names = files.list(resolvePath('/', folder));
@@ -110,7 +120,12 @@ function readDropIns(files: Reader, folder: string, values: Values, log: Log): s
  *
  * Source: kubeletconfig/util/codec/codec.go
  */
-function readFile(files: Reader, path: string, values: Values, log: Log): string | undefined {
+function readFile(
+  files: Reader,
+  path: string,
+  values: KubeletValues,
+  log: Log,
+): string | undefined {
   const text = files.read(resolvePath('/', path));
   if (text === undefined) {
     const why = `open ${path}: no such file or directory`;
@@ -140,7 +155,7 @@ function readFile(files: Reader, path: string, values: Values, log: Log): string
   return undefined;
 }
 
-function applyFlags(flags: DaemonFlags, values: Values): string | undefined {
+function applyFlags(flags: DaemonFlags, values: KubeletValues): string | undefined {
   for (const [path, field] of fields) {
     const { flag } = field;
     if (flag === undefined || !flags.isGiven(flag)) continue;
@@ -177,7 +192,7 @@ function separatorOf(flag: string): string {
   return flag === 'eviction-hard' || flag === 'eviction-soft' ? '<' : '=';
 }
 
-function flagValue(flags: DaemonFlags, flag: string, { type }: Field): Json {
+function flagValue(flags: DaemonFlags, flag: string, { type }: KubeletField): Json {
   if (type === 'bool') return flags.is(flag);
   if (type.startsWith('int')) return flags.number(flag);
   if (type === '[]string') return [...flags.list(flag)];
@@ -192,7 +207,7 @@ function flagValue(flags: DaemonFlags, flag: string, { type }: Field): Json {
   return Object.fromEntries(flags.list(flag).map(split)) as Json;
 }
 
-function check(values: Values, config: KubeletConfiguration): Failure | undefined {
+function check(values: KubeletValues, config: KubeletConfiguration): ConfigFailure | undefined {
   const errors = [...validate.checkValues(values), ...validate.checkTaints(config)];
   if (errors.length > 0) {
     const error = errors.length === 1 ? errors[0] : `[${errors.join(', ')}]`;
@@ -208,7 +223,12 @@ function check(values: Values, config: KubeletConfiguration): Failure | undefine
   return problem ? { problem, during: 'Failed to start ContainerManager' } : undefined;
 }
 
-function warnOfIgnored(values: Values, config: KubeletConfiguration, flags: DaemonFlags, log: Log) {
+function warnOfIgnored(
+  values: KubeletValues,
+  config: KubeletConfiguration,
+  flags: DaemonFlags,
+  log: Log,
+) {
   const ignored = [...values].filter(([path, value]) => isIgnored(fields.get(path)!, value));
   const signals = Object.keys({ ...config.evictionHard, ...config.evictionSoft })
     .filter((signal) => !(signal in signalResources))

@@ -2,7 +2,7 @@ import { isLabelValue, isQualifiedName, parseQuantity } from '../../api/index.ts
 import { checkDuration, parseDuration } from '../../flags/index.ts';
 import { hardware, reservationOf } from '../node-resources.ts';
 import type { KubeletConfiguration } from './configuration.ts';
-import { fields, type Values } from '../../flags/kubelet-fields.ts';
+import { fields, type KubeletValues } from '../../flags/kubelet-fields.ts';
 
 const nonNegative = [
   ...['eventBurst', 'eventRecordQPS', 'kubeAPIBurst', 'kubeAPIQPS', 'maxOpenFiles', 'maxPods'],
@@ -19,7 +19,7 @@ const ranges: readonly (readonly [path: string, least: number, most: number])[] 
 ];
 
 /** Source: pkg/kubelet/apis/config/validation/validation.go */
-export function checkValues(values: Values): string[] {
+export function checkValues(values: KubeletValues): string[] {
   const number = (path: string, fallback = 0): number => Number(values.get(path) ?? fallback);
   const named = (path: string, fallback = 0): string =>
     `${path} (--${fields.get(path)!.flag}) ${number(path, fallback)}`;

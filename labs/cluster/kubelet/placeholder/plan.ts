@@ -1,7 +1,7 @@
 import type { Container, Pod, Probe } from '../../api/index.ts';
 import { isSidecar, longRunningContainers, portOf } from '../probes/index.ts';
 
-export interface Plan {
+export interface PlaceholderPlan {
   readonly image: string;
   /** The TCP ports to listen on, and whether each serves TLS. */
   readonly ports: ReadonlyMap<number, boolean>;
@@ -10,7 +10,7 @@ export interface Plan {
   readonly hasCommand: boolean;
 }
 
-export function planPlaceholder(pod: Pod, container: Container): Plan {
+export function planPlaceholder(pod: Pod, container: Container): PlaceholderPlan {
   const { args = [], command = [], image = '' } = container;
   const ports = portsOf(container);
   // A probe can target a port of another container in the pod. Leave such ports free for it.

@@ -4,11 +4,11 @@ import { isGrpc, ServerCall } from '../../net/grpc/server.ts';
 import { respond, serveHttp, type HttpHandler } from '../../net/http/http.ts';
 import { selfSigned } from '../../net/tls/self-signed.ts';
 import { serveHttps } from '../../net/tls/server.ts';
-import type { Plan } from './plan.ts';
+import type { PlaceholderPlan } from './plan.ts';
 
 const WORK_US = SECOND;
 
-export function makeProgram({ completes, hasCommand, image, ports }: Plan): Program {
+export function makeProgram({ completes, hasCommand, image, ports }: PlaceholderPlan): Program {
   return function* (process) {
     const log = (text: string) => process.print(`[placeholder] ${text}\n`);
     process.onSignal('SIGTERM', () => process.end({ code: 0 }));

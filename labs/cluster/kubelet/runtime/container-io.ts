@@ -6,7 +6,7 @@ import { CriLogStream } from './cri-log-stream.ts';
 const FIRST_SIZE = { columns: 80, rows: 24 };
 
 /** Receives a container's output as it's written. */
-export type Follower = (text: string, name: 'stdout' | 'stderr') => void;
+export type OutputListener = (text: string, name: 'stdout' | 'stderr') => void;
 
 export interface ContainerIoOptions {
   readonly machine: Machine;
@@ -28,10 +28,10 @@ export class ContainerIo {
   readonly input: Stream | undefined;
   readonly terminal: Tty | undefined;
   readonly #logs: readonly [stdout: CriLogStream, stderr: CriLogStream];
-  readonly #followers = new Set<Follower>();
+  readonly #followers = new Set<OutputListener>();
 
   constructor({ hasInput, hasTerminal, logPath, machine }: ContainerIoOptions) {
-    const follow: Follower = (text, name) => {
+    const follow: OutputListener = (text, name) => {
       for (const follower of this.#followers) follower(text, name);
     };
     this.#logs = [
@@ -51,7 +51,7 @@ export class ContainerIo {
   }
 
   /** Subscribes to future output. Returns a function that unsubscribes. */
-  follow(follower: Follower): () => void {
+  follow(follower: OutputListener): () => void {
     this.#followers.add(follower);
     return () => this.#followers.delete(follower);
   }

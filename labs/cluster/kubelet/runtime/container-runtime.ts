@@ -39,7 +39,7 @@ import {
 import { ContainerIo } from './container-io.ts';
 import type { ContainerStore } from './container-store.ts';
 import type { ImageStore } from './image-store.ts';
-import { Output } from './output.ts';
+import { ExecSyncOutput } from './output.ts';
 
 /** containerd's default socket. */
 export const SOCKET_PATH = '/run/containerd/containerd.sock';
@@ -219,7 +219,7 @@ export class ContainerRuntime {
     command: readonly string[],
     timeoutUs: number,
   ): Task<{ readonly code: number; readonly output: string } | string | undefined> {
-    const output = new Output();
+    const output = new ExecSyncOutput();
     const child = this.exec(container, command, [new NullStream(), output, output]);
     if (typeof child === 'string') return child;
     const first = yield* select({ exited: child.exited, late: after(timeoutUs) });

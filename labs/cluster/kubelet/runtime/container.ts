@@ -1,5 +1,5 @@
 import type { Environment, Mount, NetworkNamespace, Process } from '../../kernel/index.ts';
-import type { ContainerRoot, Image, Pids } from '../../machine/index.ts';
+import type { ContainerRoot, Image, PidTable } from '../../machine/index.ts';
 import type { ContainerIo } from './container-io.ts';
 import type { PortMapping } from './pod-network.ts';
 
@@ -33,7 +33,7 @@ export interface Sandbox extends SandboxSpec {
   readonly pause: Process;
   readonly netns: NetworkNamespace;
   /** The shared PID namespace, or undefined if each container has its own. */
-  readonly pids: Pids | undefined;
+  readonly pids: PidTable | undefined;
 }
 
 export interface ContainerSpec {

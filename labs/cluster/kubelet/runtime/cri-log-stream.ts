@@ -8,7 +8,7 @@ import {
   type Task,
 } from '../../kernel/index.ts';
 import { parentPath, type Machine } from '../../machine/index.ts';
-import type { Follower } from './container-io.ts';
+import type { OutputListener } from './container-io.ts';
 
 /** The kubelet's `containerLogMaxSize`, in characters. */
 export const LOG_MAX = 10 * 1_024 * 1_024;
@@ -27,10 +27,10 @@ export class CriLogStream extends Stream {
   readonly #machine: Machine;
   readonly #path: string;
   readonly #name: 'stdout' | 'stderr';
-  readonly #follow: Follower;
+  readonly #follow: OutputListener;
   #partial = '';
 
-  constructor(machine: Machine, path: string, name: 'stdout' | 'stderr', follow: Follower) {
+  constructor(machine: Machine, path: string, name: 'stdout' | 'stderr', follow: OutputListener) {
     super();
     this.#machine = machine;
     this.#path = path;

@@ -4,7 +4,7 @@ import {
   type AddressRange,
   type Destination,
   type NetworkNamespace,
-  type Translation,
+  type DnatRule,
 } from '../../kernel/index.ts';
 import type { Machine } from '../../machine/index.ts';
 import { HostLocal } from './host-local.ts';
@@ -39,7 +39,7 @@ export class PodNetwork {
   readonly #machine: Machine;
   readonly #addresses: HostLocal;
   /** Host port DNAT rules, by sandbox ID. */
-  readonly #rules = new Map<string, Translation>();
+  readonly #rules = new Map<string, DnatRule>();
   #range: AddressRange | undefined;
 
   constructor(machine: Machine) {
@@ -117,7 +117,7 @@ export class PodNetwork {
   }
 
   /** The `portmap` plugin's DNAT rule. Without `hostIp`, it matches every IP of the node. */
-  #portMapRule(mappings: readonly PortMapping[], pod: NetworkNamespace): Translation {
+  #portMapRule(mappings: readonly PortMapping[], pod: NetworkNamespace): DnatRule {
     const { netns, podRange } = this.#machine;
     const isOurs = ({ address }: Destination, from: NetworkNamespace): boolean =>
       netns.holds(address) ||

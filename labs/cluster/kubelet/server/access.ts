@@ -55,7 +55,7 @@ const subresources: readonly (readonly [path: RegExp, names: readonly string[]])
  *
  * Source: pkg/kubelet/server/auth.go, server.go `InstallAuthFilter`; cmd/kubelet/app/auth.go
  */
-export class Access {
+export class RequestAuth {
   readonly #context: KubeletContext;
   readonly #client: RestClient;
   readonly #answers = new Map<string, { readonly value: unknown; readonly untilUs: number }>();

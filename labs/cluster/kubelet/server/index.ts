@@ -29,7 +29,7 @@ import { Listener, loadModule } from '../../kernel/index.ts';
 import type { KubeletContext } from '../kubelet-context.ts';
 import type { PodWorker } from '../pod-worker.ts';
 import type { PodWorkers } from '../pod-workers.ts';
-import { Access } from './access.ts';
+import { RequestAuth } from './access.ts';
 import type * as streams from './streams.ts';
 
 /** An authorized request. */
@@ -61,7 +61,7 @@ export function serveNode(
   const listener = Listener.open(process, port, ['::']);
   if (listener === 'EADDRINUSE') return `listen tcp 0.0.0.0:${port}: bind: address already in use`;
   const certificate = selfSigned(process, nodeName, process.random.fork('server certificate'));
-  const access = new Access(context, client);
+  const access = new RequestAuth(context, client);
   const find = (namespace: string, name: string): PodWorker | undefined => {
     const named = workers.all.filter(({ pod: { metadata } }) => {
       return metadata.namespace === namespace && metadata.name === name;

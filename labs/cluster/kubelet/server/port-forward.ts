@@ -1,4 +1,4 @@
-import { forward, type ForwardedPiece } from '../../net/http/forwarding.ts';
+import { forward, type PortForwardFrame } from '../../net/http/forwarding.ts';
 import { isStreamEnd, type HttpStream } from '../../net/http/http.ts';
 import { describeDialError } from '../../net/tls/tls.ts';
 import { Channel, wait, type Process, type Task } from '../../kernel/index.ts';
@@ -55,11 +55,11 @@ function* demultiplex(
   sandbox: Sandbox,
   checkPod: () => string | undefined,
 ): Task<number> {
-  const open = new Map<number, Channel<ForwardedPiece>>();
+  const open = new Map<number, Channel<PortForwardFrame>>();
   for (;;) {
     const frame = yield* stream.receive();
     if (isStreamEnd(frame) || frame.isEnd) return 0;
-    const piece = frame.data as ForwardedPiece | undefined;
+    const piece = frame.data as PortForwardFrame | undefined;
     // The first frame has only the HTTP request, and no data.
     if (piece === undefined) continue;
     const known = open.get(piece.connection);
@@ -67,7 +67,7 @@ function* demultiplex(
       known.offer(piece);
       continue;
     }
-    const pieces = new Channel<ForwardedPiece>(PIECES_MAX);
+    const pieces = new Channel<PortForwardFrame>(PIECES_MAX);
     open.set(piece.connection, pieces);
     process.go(connect(process, stream, sandbox, piece, pieces, checkPod()));
   }
@@ -77,14 +77,14 @@ function* connect(
   process: Process,
   stream: HttpStream,
   { hasHostNetwork, id }: Sandbox,
-  { connection: number, port }: ForwardedPiece,
-  pieces: Channel<ForwardedPiece>,
+  { connection: number, port }: PortForwardFrame,
+  pieces: Channel<PortForwardFrame>,
   gone: string | undefined,
 ): Task<void> {
   const head = { connection: number, port };
   const fail = (why: string): void => {
     const error = `error forwarding port ${port} to pod ${id}, uid : ${why}`;
-    stream.send('http/DATA', { data: { ...head, error } satisfies ForwardedPiece });
+    stream.send('http/DATA', { data: { ...head, error } satisfies PortForwardFrame });
   };
   if (gone !== undefined) return fail(gone);
   const dialled = yield* process.kernel.network.dial(process, '127.0.0.1', port);

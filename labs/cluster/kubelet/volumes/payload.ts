@@ -29,12 +29,12 @@ interface FieldFile {
 }
 
 /** The volume sources whose files come from the API. */
-export interface Source {
+export interface PayloadSource {
   readonly configMap?: DataSource;
   readonly secret?: DataSource;
   readonly downwardAPI?: { readonly items?: readonly FieldFile[] };
   readonly serviceAccountToken?: TokenSource;
-  readonly projected?: { readonly sources?: readonly Source[] };
+  readonly projected?: { readonly sources?: readonly PayloadSource[] };
 }
 
 /**
@@ -44,7 +44,11 @@ export interface Source {
  *
  * @returns the files, or the error message for the event
  */
-export function* payloadOf(objects: ApiObjects, pod: Pod, source: Source): Task<Payload | string> {
+export function* payloadOf(
+  objects: ApiObjects,
+  pod: Pod,
+  source: PayloadSource,
+): Task<Payload | string> {
   if (source.configMap) return yield* filesOf(objects, pod, 'configmap', source.configMap);
   if (source.secret) return yield* filesOf(objects, pod, 'secret', source.secret);
   if (source.downwardAPI) return fieldsOf(pod, source.downwardAPI.items ?? []);

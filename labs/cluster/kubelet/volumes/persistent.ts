@@ -19,7 +19,7 @@ import { failureText, isFailure, ResourceClient } from '../../client/rest/resour
 import type { RestClient } from '../../client/rest/rest.ts';
 import { SECOND, type Task } from '../../kernel/index.ts';
 import { canReach, isBelow, Machine, resolvePath } from '../../machine/index.ts';
-import { podFolder, setUp, type VolumeLocation } from './volumes.ts';
+import { podFolder, setUpVolume, type VolumeLocation } from './volumes.ts';
 
 const TIMEOUT_US = 10 * SECOND;
 
@@ -96,7 +96,7 @@ function mountVolume(
     return failSetUp(name, `${sourcesOf(volume.spec)[0]?.[0]} volumes are not part of this lab`);
   }
   const from = resolvePath('/', hostPath.path);
-  const why = setUp(machine, pod, { name, hostPath: { ...hostPath, path: from } });
+  const why = setUpVolume(machine, pod, { name, hostPath: { ...hostPath, path: from } });
   return why === undefined ? { from } : failSetUp(name, why);
 }
 

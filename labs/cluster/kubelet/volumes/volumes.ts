@@ -19,7 +19,7 @@ import type { Container as ContainerSpec, Pod, Volume } from '../../api/index.ts
 import type { Mount, Task } from '../../kernel/index.ts';
 import { filesOfMount, parentPath, resolvePath, type Machine } from '../../machine/index.ts';
 import type { ApiObjects } from '../api-objects.ts';
-import { payloadOf, type Source } from './payload.ts';
+import { payloadOf, type PayloadSource } from './payload.ts';
 
 export type VolumeLocation = Omit<Mount, 'at'>;
 
@@ -45,7 +45,7 @@ export function* setUpVolumes(
     }
     const why = isApiBacked(volume)
       ? yield* fill(machine, objects, pod, volume)
-      : setUp(machine, pod, volume);
+      : setUpVolume(machine, pod, volume);
     if (why !== undefined) return `MountVolume.SetUp failed for volume "${volume.name}" : ${why}`;
   }
   return undefined;
@@ -66,7 +66,7 @@ function* fill(
   pod: Pod,
   volume: Volume,
 ): Task<string | undefined> {
-  const payload = yield* payloadOf(objects, pod, volume as Source);
+  const payload = yield* payloadOf(objects, pod, volume as PayloadSource);
   if (typeof payload === 'string') return payload;
   const root = pathOf(pod, volume)!;
   files.makeDirectory(root, true);
@@ -83,7 +83,11 @@ function* fill(
   return undefined;
 }
 
-export function setUp({ files, sockets }: Machine, pod: Pod, volume: Volume): string | undefined {
+export function setUpVolume(
+  { files, sockets }: Machine,
+  pod: Pod,
+  volume: Volume,
+): string | undefined {
   const path = pathOf(pod, volume);
   if (path === undefined) {
     const kind = Object.keys(volume).find((key) => key !== 'name') ?? 'emptyDir';

@@ -1,5 +1,5 @@
 import type { Process, Task } from '../../kernel/index.ts';
-import { readerOf } from '../../machine/index.ts';
+import { fileReaderOf } from '../../machine/index.ts';
 import { queryServer } from './query-server.ts';
 import type { DnsQuestion, DnsResponse } from './dns-message.ts';
 import { candidatesFor, readResolverConfig, type ResolverConfig } from './resolver-file.ts';
@@ -40,7 +40,7 @@ export function* lookUpHost(
 
 function readHosts(process: Process, name: string): string[] {
   if (name === 'localhost') return ['127.0.0.1'];
-  const text = readerOf(process).files.read('/etc/hosts') ?? '';
+  const text = fileReaderOf(process).files.read('/etc/hosts') ?? '';
   return text.split('\n').flatMap((line) => {
     const [address, ...names] = line.replace(/#.*/, '').trim().split(/\s+/);
     return address && names.includes(name) ? [address] : [];

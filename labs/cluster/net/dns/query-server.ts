@@ -17,7 +17,7 @@ import {
 
 export type QueryError = 'ECONNREFUSED' | 'ETIMEDOUT';
 
-export interface AskOptions {
+export interface DnsQueryOptions {
   readonly port?: number;
   /** In seconds. */
   readonly timeout: number;
@@ -33,7 +33,7 @@ export function* queryServer(
   process: Process,
   address: string,
   questions: readonly DnsQuestion[],
-  { port = DNS_PORT, timeout, random = process.random }: AskOptions,
+  { port = DNS_PORT, timeout, random = process.random }: DnsQueryOptions,
 ): Task<readonly DnsResponse[] | QueryError> {
   const socket = DatagramSocket.open(process);
   if (typeof socket === 'string') return 'ECONNREFUSED';

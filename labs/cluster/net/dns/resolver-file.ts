@@ -1,4 +1,4 @@
-import { readerOf } from '../../machine/index.ts';
+import { fileReaderOf } from '../../machine/index.ts';
 import type { Process } from '../../kernel/index.ts';
 
 /** Source: glibc resolv.h `MAXNS`, `RES_MAXNDOTS`, `RES_TIMEOUT`, `RES_DFLRETRY` */
@@ -27,7 +27,7 @@ export function readResolverConfig(
   process: Process,
   path = '/etc/resolv.conf',
 ): ResolverConfig | undefined {
-  const text = readerOf(process).files.read(path);
+  const text = fileReaderOf(process).files.read(path);
   return text === undefined ? undefined : parseResolverConfig(text);
 }
 

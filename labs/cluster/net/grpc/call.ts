@@ -1,6 +1,6 @@
 import { after, never, select, type Task, type Wait } from '../../kernel/index.ts';
 import { isStreamEnd, type Frame, type HttpStream, type StreamEnd } from '../http/stream.ts';
-import { isCode, RpcError } from './status.ts';
+import { isGrpcCode, RpcError } from './status.ts';
 import { statusTexts } from '../http/status.ts';
 import { traceNames } from './trace-names.ts';
 
@@ -71,7 +71,7 @@ export function* finishUnary(stream: HttpStream, deadlineUs: number | undefined)
 
 function statusOf(trailers: Readonly<Record<string, string>>): RpcError {
   const code = trailers['grpc-status'] ?? 'OK';
-  return new RpcError(isCode(code) ? code : 'Unknown', trailers['grpc-message'] ?? '');
+  return new RpcError(isGrpcCode(code) ? code : 'Unknown', trailers['grpc-message'] ?? '');
 }
 
 /**

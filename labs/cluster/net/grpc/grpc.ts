@@ -23,4 +23,4 @@ export {
   type StreamHandler,
   type UnaryHandler,
 } from './server.ts';
-export { RpcError, type Code } from './status.ts';
+export { RpcError, type GrpcCode } from './status.ts';

@@ -19,18 +19,18 @@ const codes = [
   'Unauthenticated',
 ] as const;
 
-export type Code = (typeof codes)[number];
+export type GrpcCode = (typeof codes)[number];
 
-export function isCode(text: string): text is Code {
+export function isGrpcCode(text: string): text is GrpcCode {
   return (codes as readonly string[]).includes(text);
 }
 
 /** A gRPC status. It is returned in place of the reply, never thrown. */
 export class RpcError {
-  readonly code: Code;
+  readonly code: GrpcCode;
   readonly message: string;
 
-  constructor(code: Code, message: string) {
+  constructor(code: GrpcCode, message: string) {
     this.code = code;
     this.message = message;
   }

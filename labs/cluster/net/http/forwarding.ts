@@ -7,7 +7,7 @@ import type { HttpStream } from './http.ts';
  *
  * Source: the kubelet's `portforward.k8s.io` protocol, which uses two streams per connection
  */
-export interface ForwardedPiece {
+export interface PortForwardFrame {
   readonly connection: number;
   readonly port: number;
   readonly message?: Message;
@@ -20,12 +20,12 @@ export interface ForwardedPiece {
 export function* forward(
   connection: Connection,
   stream: HttpStream,
-  head: Pick<ForwardedPiece, 'connection' | 'port'>,
+  head: Pick<PortForwardFrame, 'connection' | 'port'>,
 ): Task<void> {
   for (;;) {
     const message = yield* connection.receive();
     const isEnd = typeof message === 'string';
-    const piece: ForwardedPiece = isEnd ? { ...head, isEnd } : { ...head, message };
+    const piece: PortForwardFrame = isEnd ? { ...head, isEnd } : { ...head, message };
     const kind = isEnd ? 'http/DATA' : message.kind;
     if (!stream.send(kind, { data: piece }) || isEnd) return;
   }

@@ -72,7 +72,7 @@ const DIAL_TIMEOUT_US = 30 * SECOND;
 export const HANDSHAKE_TIMEOUT_US = 10 * SECOND;
 
 /** Go's error when the peer's first message isn't TLS. */
-export const NO_TLS = 'tls: first record does not look like a TLS handshake';
+export const NOT_TLS_ERROR = 'tls: first record does not look like a TLS handshake';
 
 export const INCOMPATIBLE_USAGE = 'x509: certificate specifies an incompatible key usage';
 
@@ -129,7 +129,7 @@ export function* clientHandshake(
   }
   if (answer === undefined) return { cause: 'EOF', error: 'EOF' };
   if (answer.kind !== 'tls/ServerHello') {
-    return { cause: 'not TLS', error: NO_TLS };
+    return { cause: 'not TLS', error: NOT_TLS_ERROR };
   }
   const { certificate: peer, alert } = answer.body as ServerHello;
   const fault = isInsecure
@@ -191,7 +191,7 @@ export function* acceptTls(
   const first = yield* receiveWithin(connection, HANDSHAKE_TIMEOUT_US);
   if (first === 'timeout') return { refused: 'i/o timeout' };
   if (first === undefined) return { refused: 'EOF' };
-  if (first.kind !== 'tls/ClientHello') return { refused: NO_TLS, instead: first };
+  if (first.kind !== 'tls/ClientHello') return { refused: NOT_TLS_ERROR, instead: first };
   const { certificate: peer } = first.body as ClientHello;
   const fault = clients && checkClient(peer, clients, connection.process);
   const hello: ServerHello = { certificate, ...(fault && { alert: fault.alert }) };

@@ -29,7 +29,7 @@ import {
   classNameOf,
   findMatchingVolume,
   isReachableFrom,
-  reserve,
+  reserveVolume,
   SELECTED_NODE,
   withAnnotations,
 } from '../../api/volume-binding.ts';
@@ -161,7 +161,7 @@ class VolumeBinder implements Volumes {
       const { namespace } = claim.metadata;
       const claims = new ResourceClient(this.#client, persistentVolumeClaimKind, namespace);
       const result = volume
-        ? yield* volumes.update(reserve(volume, claim))
+        ? yield* volumes.update(reserveVolume(volume, claim))
         : yield* claims.update(withAnnotations(claim, { [SELECTED_NODE]: node }));
       if (isFailure<KubeObject>(result)) return failureText(result);
     }

@@ -141,7 +141,7 @@ export const command: Builtin = function* (shell, argv) {
   return builtin ? yield* builtin(shell, words, []) : yield* runExternal(shell, words);
 };
 
-export const builtinBuiltin: Builtin = function* (shell, argv) {
+export const runNamedBuiltin: Builtin = function* (shell, argv) {
   const words = argv.slice(1);
   const [name] = words;
   if (name === undefined) return 0;

@@ -27,7 +27,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   ['alias', alias],
   ['bg', bg],
   ['break', flow.breakBuiltin],
-  ['builtin', flow.builtinBuiltin],
+  ['builtin', flow.runNamedBuiltin],
   ['cd', cd],
   ['command', flow.command],
   ['continue', flow.continueBuiltin],

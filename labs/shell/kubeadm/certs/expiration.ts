@@ -5,7 +5,7 @@ import { KubeadmError, type Context } from '../cli/command.ts';
 import type { ClusterConfiguration } from '../config/types.ts';
 import type { AuthorityName } from '../generate/certificates.ts';
 import { isExternallyManaged } from './external-ca.ts';
-import { managedCertificates, pathOf, readCertificate } from './managed.ts';
+import { managedCertificates, certPathOf, readCertificate } from './managed.ts';
 
 /** One row of `kubeadm certs check-expiration`. The field names match its `-o json` output. */
 interface Expiration {
@@ -56,7 +56,7 @@ function readExpiration(
   name: string,
   authority: AuthorityName,
 ): Expiration | KubeadmError {
-  if (!context.machine.files.isFile(pathOf(cluster, name))) {
+  if (!context.machine.files.isFile(certPathOf(cluster, name))) {
     return { name, expirationDate: null, residualTime: 0, externallyManaged: false, missing: true };
   }
   const externallyManaged = isExternallyManaged(context, cluster, authority);

@@ -2,7 +2,7 @@ import { certificateErrorOf } from '../../../cluster/net/tls/tls.ts';
 import { KubeadmError, type Context } from '../cli/command.ts';
 import type { ClusterConfiguration } from '../config/types.ts';
 import { baseNameOf, type AuthorityName } from '../generate/certificates.ts';
-import { pathOf, readCertificate } from './managed.ts';
+import { certPathOf, readCertificate } from './managed.ts';
 
 /**
  * Maps each CA to its name in error messages and to the certificates that it must have signed. Each
@@ -43,7 +43,7 @@ export function isExternallyManaged(
   if (authority instanceof KubeadmError) {
     return authority.wrap(`${checking}: failure loading certificate for ${title}`);
   }
-  if (machine.files.isFile(pathOf(cluster, name, 'key'))) return false;
+  if (machine.files.isFile(certPathOf(cluster, name, 'key'))) return false;
   for (const [leafName, leafTitle] of Object.entries(leaves)) {
     const leaf = readCertificate(context, cluster, leafName);
     if (leaf instanceof KubeadmError) {

@@ -46,17 +46,17 @@ export function managedCertificates({ etcd }: ClusterConfiguration): ManagedCert
   return allCertificates.filter(({ authority }) => !etcd.external || authority !== 'etcd-ca');
 }
 
-export function isEmbedded(name: string): boolean {
+export function isInKubeconfig(name: string): boolean {
   return name.endsWith('.conf');
 }
 
 /** The path of a managed certificate or CA, or of its private key. */
-export function pathOf(cluster: ClusterConfiguration, name: string, extension = 'crt'): string {
-  if (isEmbedded(name)) return `${KUBERNETES_DIR}/${name}`;
-  return `${baseOf(cluster, name)}.${extension}`;
+export function certPathOf(cluster: ClusterConfiguration, name: string, extension = 'crt'): string {
+  if (isInKubeconfig(name)) return `${KUBERNETES_DIR}/${name}`;
+  return `${certBaseOf(cluster, name)}.${extension}`;
 }
 
-export function baseOf({ certificatesDir }: ClusterConfiguration, name: string): string {
+export function certBaseOf({ certificatesDir }: ClusterConfiguration, name: string): string {
   return `${certificatesDir}/${baseNameOf(name)}`;
 }
 
@@ -65,8 +65,8 @@ export function readCertificate(
   cluster: ClusterConfiguration,
   name: string,
 ): Certificate | KubeadmError {
-  if (!isEmbedded(name)) return loadCertificate(context, baseOf(cluster, name));
-  const embedding = readKubeconfig(context.machine, pathOf(cluster, name));
+  if (!isInKubeconfig(name)) return loadCertificate(context, certBaseOf(cluster, name));
+  const embedding = readKubeconfig(context.machine, certPathOf(cluster, name));
   return embedding instanceof KubeadmError ? embedding : embedding.certificate;
 }
 

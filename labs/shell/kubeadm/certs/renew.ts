@@ -12,10 +12,10 @@ import {
 import { signingInputsOf, loadAuthority } from '../phases/certs.ts';
 import { isExternallyManaged } from './external-ca.ts';
 import {
-  baseOf,
-  isEmbedded,
+  certBaseOf,
+  isInKubeconfig,
   managedCertificates,
-  pathOf,
+  certPathOf,
   readCertificate,
   readKubeconfig,
 } from './managed.ts';
@@ -32,20 +32,20 @@ export function renewCertificate(
   name: string,
 ): 'renewed' | 'missing' | 'external' | KubeadmError {
   const managed = managedCertificates(cluster).find((one) => one.name === name);
-  if (!managed || !context.machine.files.isFile(pathOf(cluster, name))) return 'missing';
+  if (!managed || !context.machine.files.isFile(certPathOf(cluster, name))) return 'missing';
   const isExternal = isExternallyManaged(context, cluster, managed.authority);
   if (isExternal !== false) return isExternal === true ? 'external' : isExternal;
   const old = readCertificate(context, cluster, name);
   if (old instanceof KubeadmError) return old;
-  const authority = loadAuthority(context, baseOf(cluster, managed.authority));
+  const authority = loadAuthority(context, certBaseOf(cluster, managed.authority));
   if (authority instanceof KubeadmError) {
     return authority.wrap(`failure loading ${baseNameOf(managed.authority)} certificate authority`);
   }
   const pair = issueCertificate(old, authority, cluster, signingInputsOf(context));
-  const path = pathOf(cluster, name);
-  const error = isEmbedded(name)
+  const path = certPathOf(cluster, name);
+  const error = isInKubeconfig(name)
     ? embed(context, path, pair, authority)
-    : (writeFile(context, pathOf(cluster, name, 'key'), pair.key) ??
+    : (writeFile(context, certPathOf(cluster, name, 'key'), pair.key) ??
       writeFile(context, path, pair.certificate, fileModeOf(path)));
   return error ?? 'renewed';
 }

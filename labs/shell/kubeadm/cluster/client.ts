@@ -51,7 +51,7 @@ export function hasReason(result: unknown, reason: string): boolean {
   return isStatus(result) && result.reason === reason;
 }
 
-export function toError(failed: Status | RestError): KubeadmError {
+export function toKubeadmError(failed: Status | RestError): KubeadmError {
   return new KubeadmError(failureText(failed));
 }
 
@@ -65,7 +65,7 @@ export function* withRetry<T>(
   for (;;) {
     const result = yield* call();
     if (!isFailure(result)) return result as T;
-    if (client.process.nowUs >= deadlineUs) return toError(result);
+    if (client.process.nowUs >= deadlineUs) return toKubeadmError(result);
     yield* sleep(RETRY_INTERVAL_US);
   }
 }

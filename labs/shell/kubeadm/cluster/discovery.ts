@@ -13,7 +13,7 @@ import { parseOneYaml } from '../../../cluster/encoding/yaml/yaml.ts';
 import { SECOND, sleep, type Process, type Task } from '../../../cluster/kernel/index.ts';
 import { JWS_KEY_PREFIX, signDetached } from '../../../cluster/net/tls/jws.ts';
 import { KubeadmError } from '../cli/command.ts';
-import { resource, toError, USER_AGENT } from './client.ts';
+import { resource, toKubeadmError, USER_AGENT } from './client.ts';
 
 export interface TokenDiscovery {
   /** For example, `lb:6443`. */
@@ -105,7 +105,7 @@ function* fetchClusterInfo(
     yield* sleep(Math.max(0, Math.min(RETRY_INTERVAL_US, deadlineUs - client.process.nowUs)));
     if (client.process.nowUs < deadlineUs) continue;
     if (isFailure(found))
-      return toError(found).wrap('failed to request the cluster-info ConfigMap');
+      return toKubeadmError(found).wrap('failed to request the cluster-info ConfigMap');
     const where = `the cluster-info ConfigMap for token ID "${id}"`;
     return new KubeadmError(`could not find a JWS signature in ${where}`);
   }

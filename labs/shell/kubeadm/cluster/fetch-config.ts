@@ -15,7 +15,7 @@ import { defaultNodeConfiguration, KUBERNETES_DIR, MANIFESTS_DIR } from '../conf
 import { completeCluster } from '../config/init.ts';
 import { decodeDocuments } from '../config/load.ts';
 import type { ApiEndpoint, ClusterConfiguration, NodeConfiguration } from '../config/types.ts';
-import { resource, toError, USER_AGENT, withRetry } from './client.ts';
+import { resource, toKubeadmError, USER_AGENT, withRetry } from './client.ts';
 
 const ENDPOINT_ANNOTATION = 'kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint';
 const NODE_USER_PREFIX = 'system:node:';
@@ -59,7 +59,9 @@ export function* fetchNodeConfiguration(
   const name = nodeNameOf(context);
   const node = yield* resource(client, nodeKind).get(name);
   if (isFailure(node)) {
-    return toError(node).wrap('failed to get node registration: failed to get corresponding node');
+    return toKubeadmError(node).wrap(
+      'failed to get node registration: failed to get corresponding node',
+    );
   }
   const defaults = defaultNodeConfiguration(cluster, name, context.machine.addresses[0]!);
   const nodeRegistration = { ...defaults.nodeRegistration, taints: node.spec?.taints ?? [] };

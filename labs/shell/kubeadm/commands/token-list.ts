@@ -12,7 +12,7 @@ import { EPOCH_SECONDS, SECOND, type Task } from '../../../cluster/kernel/index.
 import { formatYaml } from '../../kubectl/printers/yaml.ts';
 import { alignTabs } from '../../tab-writer.ts';
 import { KubeadmError, type Context } from '../cli/command.ts';
-import { resource, toError } from '../cluster/client.ts';
+import { resource, toKubeadmError } from '../cluster/client.ts';
 
 interface ListedToken {
   readonly token: string;
@@ -35,7 +35,7 @@ export function* listTokens(
   }
   const query = { fieldSelector: `type=${BOOTSTRAP_SECRET_TYPE}` };
   const secrets = yield* resource(client, secretKind, 'kube-system').list(query);
-  if (isFailure(secrets)) return toError(secrets).wrap('failed to list bootstrap tokens');
+  if (isFailure(secrets)) return toKubeadmError(secrets).wrap('failed to list bootstrap tokens');
   const nowSeconds = EPOCH_SECONDS + process.wallUs / SECOND;
   const head = { kind: 'BootstrapToken', apiVersion: 'output.kubeadm.k8s.io/v1alpha3' };
   for (const [at, secret] of secrets.items.entries()) {

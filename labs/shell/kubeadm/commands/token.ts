@@ -13,7 +13,7 @@ import type { Task } from '../../../cluster/kernel/index.ts';
 import { resolvePath } from '../../../cluster/machine/index.ts';
 import { KubeadmError, type Command, type Context } from '../cli/command.ts';
 import { kubeconfigFlag } from '../cli/flag-table.ts';
-import { createOrUpdate, openClient, resource, toError } from '../cluster/client.ts';
+import { createOrUpdate, openClient, resource, toKubeadmError } from '../cluster/client.ts';
 import { checkToken, generateToken, TOKEN_USAGES, tokenSecret } from '../cluster/tokens.ts';
 import type { BootstrapToken } from '../cluster/tokens.ts';
 import { NODE_TOKEN_GROUP } from '../config/defaults.ts';
@@ -193,7 +193,8 @@ function* remove({ process, flags }: Context, client: RestClient): Task<KubeadmE
     }
     const secrets = resource(client, secretKind, 'kube-system');
     const result = yield* secrets.delete(BOOTSTRAP_SECRET_PREFIX + id);
-    if (isFailure(result)) return toError(result).wrap(`failed to delete bootstrap token "${id}"`);
+    if (isFailure(result))
+      return toKubeadmError(result).wrap(`failed to delete bootstrap token "${id}"`);
     yield* process.print(`bootstrap token "${id}" deleted\n`);
   }
   return undefined;

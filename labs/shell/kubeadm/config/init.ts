@@ -11,7 +11,7 @@ import { checkMixedFlags, givenFlag, listFlag } from '../cli/flags.ts';
 import { kubeletConfiguration } from '../generate/kubelet.ts';
 import { defaultClusterConfiguration, defaultNodeConfiguration } from './defaults.ts';
 import { defaultTimeouts, loadDocuments } from './load.ts';
-import type { ClusterDocument, Documents, Timeouts, TokenDocument } from './load.ts';
+import type { ClusterDocument, ConfigDocuments, Timeouts, TokenDocument } from './load.ts';
 import type { ClusterConfiguration, NodeConfiguration } from './types.ts';
 import { validateInit } from './validate.ts';
 
@@ -43,7 +43,7 @@ export function* loadInitConfiguration(context: Context): Task<InitConfiguration
 
 export function completeInit(
   context: Context,
-  documents: Documents,
+  documents: ConfigDocuments,
 ): InitConfiguration | KubeadmError {
   const { machine } = context;
   const init = documents.InitConfiguration ?? {};
@@ -127,7 +127,7 @@ function resolveVersion(label: string, own: string): string | KubeadmError {
   );
 }
 
-function documentsFromFlags(context: Context): Documents {
+function documentsFromFlags(context: Context): ConfigDocuments {
   const text = (name: string): string | undefined => givenFlag(context, name);
   const documents = {
     InitConfiguration: {
@@ -153,5 +153,5 @@ function documentsFromFlags(context: Context): Documents {
     },
   };
   // The JSON round trip drops undefined fields, which would otherwise overwrite the defaults.
-  return JSON.parse(JSON.stringify(documents)) as Documents;
+  return JSON.parse(JSON.stringify(documents)) as ConfigDocuments;
 }

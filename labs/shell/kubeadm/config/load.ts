@@ -13,7 +13,7 @@ import { KubeadmError, type Context } from '../cli/command.ts';
 import { notSimulated } from '../cli/flags.ts';
 import { describeFileError } from '../files.ts';
 import { API_VERSION } from './defaults.ts';
-import { decodeDocument, hasSchema, type Decoded } from './schema.ts';
+import { decodeDocument, hasSchema, type DecodedDocument } from './schema.ts';
 import type { ApiEndpoint, ClusterConfiguration, NodeRegistration } from './types.ts';
 
 /** Go durations, such as `4m0s`. */
@@ -77,7 +77,7 @@ export interface ClusterDocument extends Partial<
 }
 
 /** The documents in a `--config` file by kind, before defaults are applied. */
-export interface Documents {
+export interface ConfigDocuments {
   readonly InitConfiguration?: InitDocument;
   readonly ClusterConfiguration?: ClusterDocument;
   readonly JoinConfiguration?: JoinDocument;
@@ -92,7 +92,7 @@ export function* loadDocuments(
   context: Context,
   path: string,
   isStrict = false,
-): Task<Documents | KubeadmError> {
+): Task<ConfigDocuments | KubeadmError> {
   const { machine, process } = context;
   const file = resolvePath(process.cwd, path);
   const missing = machine.files.check(file, 'file');
@@ -107,7 +107,7 @@ export function* decodeDocuments(
   { process }: Context,
   text: string,
   isStrict = false,
-): Task<Documents | KubeadmError> {
+): Task<ConfigDocuments | KubeadmError> {
   const warn = (caller: string, message: string): Task<void> =>
     process.warn(formatKlogLine(process, 'W', caller, message));
   const { values, fault } = parseDocuments(text);
@@ -178,7 +178,7 @@ function decodeKind(
   kind: string,
   apiVersion: string,
   document: JsonFields,
-): Decoded | string | undefined {
+): DecodedDocument | string | undefined {
   if (apiVersion === API_VERSION && hasSchema(kind)) return decodeDocument(kind, document);
   if (UNSIMULATED_KINDS.includes(kind)) return { fields: {}, unknown: [], unsimulated: [kind] };
   if (apiVersion !== KUBELET_API_VERSION || kind !== 'KubeletConfiguration') return undefined;

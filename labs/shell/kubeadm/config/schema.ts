@@ -125,7 +125,7 @@ const schemas: Readonly<Record<string, Readonly<Record<string, Shape>>>> = {
   },
 };
 
-export interface Decoded {
+export interface DecodedDocument {
   /** The document's known fields, except `apiVersion`, `kind` and any that are null. */
   readonly fields: JsonFields;
   readonly unknown: readonly string[];
@@ -137,7 +137,7 @@ export function hasSchema(kind: string): boolean {
 }
 
 /** @returns Go's error message if a value has the wrong type */
-export function decodeDocument(kind: string, document: JsonFields): Decoded | string {
+export function decodeDocument(kind: string, document: JsonFields): DecodedDocument | string {
   const unknown: string[] = [];
   const unsimulated: string[] = [];
   const errors: string[] = [];

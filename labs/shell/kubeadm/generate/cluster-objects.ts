@@ -3,10 +3,16 @@ import { encodeBase64 } from '../../../cluster/api/index.ts';
 import { formatYaml } from '../../kubectl/printers/yaml.ts';
 import { ADMINS_GROUP, NODE_TOKEN_GROUP } from '../config/defaults.ts';
 import type { ClusterConfiguration } from '../config/types.ts';
-import { clusterRole, clusterRoleBinding, group, joinDocuments, readAccess } from './rbac.ts';
+import {
+  clusterRole,
+  clusterRoleBinding,
+  groupSubject,
+  joinDocuments,
+  readAccessManifest,
+} from './rbac.ts';
 
-const joiningNodes = group(NODE_TOKEN_GROUP);
-const nodes = group('system:nodes');
+const joiningNodes = groupSubject(NODE_TOKEN_GROUP);
+const nodes = groupSubject('system:nodes');
 const CSR_ROLE = 'system:certificates.k8s.io:certificatesigningrequests';
 
 function configMap(name: string, namespace: string, data: Record<string, string>): string {
@@ -15,14 +21,14 @@ function configMap(name: string, namespace: string, data: Record<string, string>
 
 /** Binds the `cluster-admin` role to the group that admin.conf's user belongs to. */
 export function adminBindingManifest(): string {
-  return clusterRoleBinding(ADMINS_GROUP, 'cluster-admin', group(ADMINS_GROUP));
+  return clusterRoleBinding(ADMINS_GROUP, 'cluster-admin', groupSubject(ADMINS_GROUP));
 }
 
 export function kubeadmConfigManifest(cluster: ClusterConfiguration): string {
   const object = 'configmaps/kubeadm-config';
   return joinDocuments(
     configMap('kubeadm-config', 'kube-system', { ClusterConfiguration: formatYaml(cluster) }),
-    readAccess('kubeadm:nodes-kubeadm-config', 'kube-system', object, joiningNodes, nodes),
+    readAccessManifest('kubeadm:nodes-kubeadm-config', 'kube-system', object, joiningNodes, nodes),
   );
 }
 
@@ -31,7 +37,7 @@ export function kubeletConfigManifest(kubelet: string): string {
   const object = 'configmaps/kubelet-config';
   return joinDocuments(
     configMap('kubelet-config', 'kube-system', { kubelet }),
-    readAccess('kubeadm:kubelet-config', 'kube-system', object, nodes, joiningNodes),
+    readAccessManifest('kubeadm:kubelet-config', 'kube-system', object, nodes, joiningNodes),
   );
 }
 
@@ -77,6 +83,6 @@ export function clusterInfoManifest(server: string, authority: string): string {
   const name = 'kubeadm:bootstrap-signer-clusterinfo';
   return joinDocuments(
     configMap('cluster-info', 'kube-public', { kubeconfig }),
-    readAccess(name, 'kube-public', 'configmaps/cluster-info', anonymous),
+    readAccessManifest(name, 'kube-public', 'configmaps/cluster-info', anonymous),
   );
 }

@@ -8,7 +8,7 @@ interface RoleSubject {
   readonly namespace?: string;
 }
 
-export function group(name: string): RoleSubject {
+export function groupSubject(name: string): RoleSubject {
   return { kind: 'Group', name };
 }
 
@@ -31,7 +31,7 @@ export function clusterRoleBinding(name: string, role: string, subject: RoleSubj
 }
 
 /** A Role and a RoleBinding that let `subjects` get one object, such as `configmaps/kube-proxy`. */
-export function readAccess(
+export function readAccessManifest(
   name: string,
   namespace: string,
   object: string,

@@ -9,12 +9,18 @@ import type { RestClient } from '../../../cluster/client/rest/rest.ts';
 import { HOUR, type Process, type Task } from '../../../cluster/kernel/index.ts';
 import { parentPath } from '../../../cluster/machine/index.ts';
 import { KubeadmError, type Context } from '../cli/command.ts';
-import { applyManifest, createOrUpdate, hasReason, resource, toError } from '../cluster/client.ts';
+import {
+  applyManifest,
+  createOrUpdate,
+  hasReason,
+  resource,
+  toKubeadmError,
+} from '../cluster/client.ts';
 import { generateToken, tokenSecret } from '../cluster/tokens.ts';
 import { NODE_TOKEN_GROUP } from '../config/defaults.ts';
 import type { ClusterConfiguration } from '../config/types.ts';
 import { fileModeOf } from '../generate/certificates.ts';
-import { group, readAccess } from '../generate/rbac.ts';
+import { groupSubject, readAccessManifest } from '../generate/rbac.ts';
 import { decrypt, encrypt } from './cipher.ts';
 
 const SECRET = 'kubeadm-certs';
@@ -70,8 +76,13 @@ export function* uploadCerts(
     metadata: { name: SECRET, namespace: 'kube-system', ownerReferences },
     data: Object.fromEntries(data),
   });
-  const readers = group(NODE_TOKEN_GROUP);
-  const access = readAccess(`kubeadm:${SECRET}`, 'kube-system', `secrets/${SECRET}`, readers);
+  const readers = groupSubject(NODE_TOKEN_GROUP);
+  const access = readAccessManifest(
+    `kubeadm:${SECRET}`,
+    'kube-system',
+    `secrets/${SECRET}`,
+    readers,
+  );
   const error = stored instanceof KubeadmError ? stored : yield* applyManifest(client, access);
   if (error) return error.wrap('error uploading certs');
   if (flags.values.get('skip-certificate-key-print') !== 'true') {
@@ -95,7 +106,7 @@ export function* downloadCerts(
         '--upload-certs` on a control plane to generate a new one',
     );
   }
-  if (isFailure(secret)) return toError(secret).wrap('error downloading the secret');
+  if (isFailure(secret)) return toKubeadmError(secret).wrap('error downloading the secret');
   const texts = new Map(
     Object.entries(secret.data ?? {}).map(([name, value]) => [name, value && decrypt(value, key)]),
   );

@@ -18,7 +18,7 @@ export function findParent(commands: readonly Command[], words: string): string 
 }
 
 /** True for a real top-level kubectl command, whether or not the lab implements it. */
-export function isKnown(name: string): boolean {
+export function isRealCommand(name: string): boolean {
   return commandGroups.some(([, group]) => name in group);
 }
 

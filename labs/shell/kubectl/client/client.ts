@@ -35,7 +35,7 @@ export interface Call {
 }
 
 /** The value of `--request-timeout`. `text` is the form sent to the server, such as `5s`. */
-export interface Limit {
+export interface TimeoutFlag {
   readonly text: string;
   readonly us: number;
 }
@@ -47,11 +47,11 @@ export type NextEvent = () => Task<WatchEvent | undefined>;
 export class Client {
   readonly #rest: RestClient;
   readonly #verbosity: number;
-  readonly #limit: Limit | undefined;
+  readonly #limit: TimeoutFlag | undefined;
   /** Server warnings already printed, so that each appears only once. */
   readonly #warned = new Set<string>();
 
-  constructor(rest: RestClient, verbosity: number, limit: Limit | undefined) {
+  constructor(rest: RestClient, verbosity: number, limit: TimeoutFlag | undefined) {
     this.#rest = rest;
     this.#verbosity = verbosity;
     this.#limit = limit;

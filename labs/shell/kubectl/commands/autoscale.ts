@@ -12,7 +12,7 @@ import { Failure } from '../cli/failure.ts';
 import { dryRunFlag, fileFlags, make, managerFlag, printFlags, type Flag } from '../cli/flags.ts';
 import { fetchObjects } from './get/get.ts';
 import { readManifests } from '../objects/manifest.ts';
-import { recordFlag, withCause } from '../objects/record.ts';
+import { recordFlag, withChangeCause } from '../objects/record.ts';
 import type { Session } from '../client/session.ts';
 import { readTargets, type Target } from '../objects/target.ts';
 
@@ -63,7 +63,7 @@ export function* autoscale(session: Session): Task<number | Failure> {
         );
       }
       const { name = '', namespace = '' } = metadata;
-      const object = withCause(
+      const object = withChangeCause(
         session,
         makeAutoscaler(session, target, name, { min, max, metrics }),
       );

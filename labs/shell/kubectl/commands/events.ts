@@ -2,8 +2,8 @@ import { isStatus, type Event, type KubeList } from '../../../cluster/api/index.
 import type { Task } from '../../../cluster/kernel/index.ts';
 import { alignTabs, tableStyle } from '../../tab-writer.ts';
 import type { Client } from '../client/client.ts';
-import { formatInterval, byTime } from './describe/events.ts';
-import { Page } from './describe/page.ts';
+import { formatInterval, byEventTime } from './describe/events.ts';
+import { DescribePage } from './describe/page.ts';
 import { groupVersion } from '../client/discovery.ts';
 import { Failure } from '../cli/failure.ts';
 import { make, printFlags, type Flag } from '../cli/flags.ts';
@@ -85,7 +85,7 @@ function* list(session: Session, client: Client, asked: EventQuery): Task<number
     yield* session.process.warn(`No events found${where}.\n`);
     return 0;
   }
-  items.sort(byTime);
+  items.sort(byEventTime);
   const text = isTableOutput(session)
     ? alignTabs(heading(session) + formatRows(session, items), tableStyle)
     : formatOutput(session, eventList(items));
@@ -133,7 +133,7 @@ function heading(session: Session): string {
 
 /** Source: event_printer.go `printOneEvent` */
 function formatRows(session: Session, items: readonly Event[]): string {
-  const page = new Page(session.process.wallUs);
+  const page = new DescribePage(session.process.wallUs);
   return items
     .map((event) => {
       const { involvedObject: about, message = '', metadata, reason = '', type = '' } = event;

@@ -7,7 +7,7 @@ import { fileFlags, make, type Flag } from '../cli/flags.ts';
 import { fetchObjects } from './get/get.ts';
 import { overrideFlags, withOverrides } from '../objects/local-patch.ts';
 import { readManifests } from '../objects/manifest.ts';
-import { recordFlag, withCause } from '../objects/record.ts';
+import { recordFlag, withChangeCause } from '../objects/record.ts';
 import type { Session } from '../client/session.ts';
 import { readTargets } from '../objects/target.ts';
 
@@ -61,7 +61,7 @@ export function* expose(session: Session): Task<number | Failure> {
     for (const object of found) {
       const plain = serviceFor(session, object);
       if (plain instanceof Failure) return plain;
-      const service = withOverrides(session, withCause(session, plain));
+      const service = withOverrides(session, withChangeCause(session, plain));
       if (service instanceof Failure) return service;
       if (dryRun === 'client') {
         yield* printChange(session, service, 'exposed', dryRun);

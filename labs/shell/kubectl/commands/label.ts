@@ -13,7 +13,12 @@ import {
   type Flag,
 } from '../cli/flags.ts';
 import { findObjects } from '../objects/find-objects.ts';
-import { checkPairs, readPairs, type MetadataField, type Pairs } from '../objects/label-pairs.ts';
+import {
+  checkPairs,
+  readPairs,
+  type MetadataField,
+  type MetadataPairs,
+} from '../objects/label-pairs.ts';
 import { maybeRecord, recordFlag } from '../objects/record.ts';
 import type { Session } from '../client/session.ts';
 import { targetPath, type Target } from '../objects/target.ts';
@@ -71,7 +76,7 @@ function* markOne(
   client: Client,
   target: Target,
   object: KubeObject,
-  pairs: Pairs,
+  pairs: MetadataPairs,
   marks: MetadataField,
 ): Task<number | Failure> {
   const { process } = session;

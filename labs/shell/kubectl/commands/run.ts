@@ -8,7 +8,7 @@ import { make, type Flag } from '../cli/flags.ts';
 import { readPairs } from '../objects/label-pairs.ts';
 import { overrideFlags, withOverrides } from '../objects/local-patch.ts';
 import { runAttached } from './pods/run-attached.ts';
-import { recordFlag, withCause } from '../objects/record.ts';
+import { recordFlag, withChangeCause } from '../objects/record.ts';
 import type { Session } from '../client/session.ts';
 
 export const runFlags: readonly Flag[] = [
@@ -65,7 +65,7 @@ export function* run(session: Session): Task<number | Failure> {
   }
   const plain = podOf(session, name, image, words);
   if (plain instanceof Failure) return plain;
-  const pod = withOverrides(session, withCause(session, plain));
+  const pod = withOverrides(session, withChangeCause(session, plain));
   if (pod instanceof Failure) return pod;
   const path = `/api/v1/namespaces/${session.namespace}/pods`;
   if (session.isOn('expose')) {

@@ -2,7 +2,7 @@ import { Failure } from '../cli/failure.ts';
 
 export type MetadataField = 'labels' | 'annotations';
 
-export interface Pairs {
+export interface MetadataPairs {
   readonly set: ReadonlyMap<string, string>;
   readonly removed: readonly string[];
 }
@@ -15,7 +15,7 @@ export interface Pairs {
 export function readPairs(
   args: readonly string[],
   marks: MetadataField,
-): { readonly resources: readonly string[]; readonly pairs: Pairs } | Failure {
+): { readonly resources: readonly string[]; readonly pairs: MetadataPairs } | Failure {
   const one = marks === 'labels' ? 'label' : 'annotation';
   const resources: string[] = [];
   const set = new Map<string, string>();
@@ -66,7 +66,7 @@ function checkLabelValue(spec: string, value: string): Failure | undefined {
 /** Fails if a key already has a different value. `--overwrite` skips this check. */
 export function checkPairs(
   present: Readonly<Record<string, string>>,
-  { set }: Pairs,
+  { set }: MetadataPairs,
   marks: MetadataField,
 ): Failure | undefined {
   const taken = [...set].filter(([key, value]) => key in present && present[key] !== value);

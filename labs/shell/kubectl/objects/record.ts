@@ -17,14 +17,14 @@ export const recordFlag: Flag = make.bool('record');
  *
  * Source: cli-runtime genericclioptions/record_flags.go
  */
-export function withCause(session: Session, object: KubeObject): KubeObject {
+export function withChangeCause(session: Session, object: KubeObject): KubeObject {
   if (!session.isOn('record')) return object;
   const annotations = { ...object.metadata?.annotations, [CHANGE_CAUSE]: session.line };
   return { ...object, metadata: { ...object.metadata, annotations } };
 }
 
 /**
- * Like `withCause`, but sends a separate patch after the change. A failure of that patch is
+ * Like `withChangeCause`, but sends a separate patch after the change. A failure of that patch is
  * ignored.
  */
 export function* maybeRecord(
@@ -33,7 +33,7 @@ export function* maybeRecord(
   object: KubeObject,
   dryRun: DryRun,
 ): Task<KubeObject> {
-  if (!session.isOn('record') || dryRun !== 'none') return withCause(session, object);
+  if (!session.isOn('record') || dryRun !== 'none') return withChangeCause(session, object);
   const client = yield* session.client();
   if (client instanceof Failure) return object;
   const noted = yield* client.call<KubeObject>('PATCH', targetPath(target), {

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../cluster/api/index.ts';
 import { Failure } from '../cli/failure.ts';
-import { sortKeys, walk } from '../../../cluster/encoding/jsonpath/jsonpath.ts';
+import { sortKeys, walkPath } from '../../../cluster/encoding/jsonpath/jsonpath.ts';
 import { isPathError, parseRelaxed, type Path } from '../../../cluster/encoding/jsonpath/syntax.ts';
 import { alignTabs, tableStyle } from '../../tab-writer.ts';
 
@@ -33,7 +33,7 @@ export function formatColumns(
 }
 
 function formatFound(path: Path, item: KubeObject): string {
-  const found = walk(path, item);
+  const found = walkPath(path, item);
   if (isPathError(found) || found.length === 0) return '<none>';
   return found.map(formatGo).join(',');
 }

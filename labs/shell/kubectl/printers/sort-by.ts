@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../cluster/api/index.ts';
 import { Failure } from '../cli/failure.ts';
-import { walk } from '../../../cluster/encoding/jsonpath/jsonpath.ts';
+import { walkPath } from '../../../cluster/encoding/jsonpath/jsonpath.ts';
 import { isPathError, parseRelaxed } from '../../../cluster/encoding/jsonpath/syntax.ts';
 
 /**
@@ -16,7 +16,7 @@ export function sortBy<T>(
   const path = parseRelaxed(expression);
   if (isPathError(path)) return new Failure(path.error);
   const keyed = things.map((thing) => {
-    const found = walk(path, objectOf(thing));
+    const found = walkPath(path, objectOf(thing));
     return { thing, key: isPathError(found) ? undefined : found[0] };
   });
   if (keyed.length > 0 && keyed.every(({ key }) => key === undefined)) {

@@ -1,10 +1,10 @@
 import type { ComponentState, Scene } from '../../../../labs/host/protocol/protocol.ts';
 import { onHost } from '../actions/action.ts';
 import { runModeOf } from '../actions/component-actions.ts';
-import type { Feed } from './details.ts';
+import type { LogFeed } from './details.ts';
 
 /** The commands avoid `kubectl logs`, which fails just when a component's logs matter most. */
-export function componentLogs(scene: Scene, component: ComponentState): Feed | undefined {
+export function componentLogs(scene: Scene, component: ComponentState): LogFeed | undefined {
   const { host, name } = component;
   const mode = runModeOf(scene, component);
   if (mode === 'systemd service') {

@@ -10,7 +10,7 @@ import { powerAction } from '../actions/host-actions.ts';
 import { partitionActions } from '../actions/network-actions.ts';
 import { componentLogs } from './component-logs.ts';
 import { connectionFacts } from './connection.ts';
-import { bad, componentStatus, fact, hostLink, type Details, type Fact } from './details.ts';
+import { badValue, componentStatus, fact, hostLink, type Details, type Fact } from './details.ts';
 import { COMPONENT_SUMMARIES } from './summary-table.ts';
 
 export function componentDetails(scene: Scene, end: ConnectionEnd): Details | undefined {
@@ -19,7 +19,7 @@ export function componentDetails(scene: Scene, end: ConnectionEnd): Details | un
   const summary = COMPONENT_SUMMARIES[end.name];
   if (end.name === 'kubectl') {
     return {
-      status: machine.isOn ? { text: 'client' } : bad('powered off'),
+      status: machine.isOn ? { text: 'client' } : badValue('powered off'),
       summary,
       facts: [fact('Host', hostLink(end.host)), ...connectionFacts(scene, end)],
       command: 'kubectl cluster-info',
@@ -58,11 +58,11 @@ function stateFacts(scene: Scene, component: ComponentState): Fact[] {
   const always = [
     fact(
       'Manifest',
-      supervisor === 'kubelet' && !isWanted && bad('missing from /etc/kubernetes/manifests'),
+      supervisor === 'kubelet' && !isWanted && badValue('missing from /etc/kubernetes/manifests'),
       supervisor === 'kubelet' &&
         isWanted &&
         component.status === 'stopped' &&
-        bad('present, but the kubelet isn’t running it: check the kubelet’s log'),
+        badValue('present, but the kubelet isn’t running it: check the kubelet’s log'),
     ),
     fact(
       'Quorum',
@@ -88,7 +88,7 @@ function stateFacts(scene: Scene, component: ComponentState): Fact[] {
           `term ${etcd.term}, commit index ${etcd.commitIndex}`,
     ),
     fact('Revision', etcd && String(etcd.revision)),
-    fact('Alarm', etcd?.hasNoSpace && bad('NOSPACE')),
+    fact('Alarm', etcd?.hasNoSpace && badValue('NOSPACE')),
     fact('Watches', apiserver && String(apiserver.watches)),
     fact(
       'Lease',

@@ -16,13 +16,13 @@ import { componentActions } from '../actions/component-actions.ts';
 import { kubeletPortActions, linkActions } from '../actions/network-actions.ts';
 import { componentLogs } from './component-logs.ts';
 import {
-  bad,
+  badValue,
   componentLink,
   fact,
   hostLink,
   type Details,
   type Fact,
-  type Value,
+  type FactValue,
 } from './details.ts';
 import { CONNECTION_SUMMARIES } from './summary-table.ts';
 
@@ -39,10 +39,10 @@ export function connectionDetails(
   const client = findComponent(scene, from);
   const port = portOf(from, to);
   const faults = linksBetween(scene, from.host, to.host).map((link) =>
-    bad(`${link.from} → ${link.to} ${LINK_FAULTS[link.state]}`),
+    badValue(`${link.from} → ${link.to} ${LINK_FAULTS[link.state]}`),
   );
   if (port && server.closedPorts?.includes(port))
-    faults.push(bad(`${to.host} drops packets to port ${port}`));
+    faults.push(badValue(`${to.host} drops packets to port ${port}`));
   const healthy = from.host === to.host ? 'within one host' : 'no packet loss or added delay';
   const probe = to.name === 'containerd' ? 'crictl version' : `ping -c 3 ${to.host}`;
   return {
@@ -68,7 +68,7 @@ export function connectionFacts(scene: Scene, end: ConnectionEnd): Fact[] {
   const all = connectionsOf(scene).filter(
     ({ from, to }) => isSameEnd(from, end) || isSameEnd(to, end),
   );
-  const link = ({ from, to, status }: ConnectionState): Value => {
+  const link = ({ from, to, status }: ConnectionState): FactValue => {
     const { host, name } = isSameEnd(from, end) ? to : from;
     const remote = name === end.name ? host : `${name} on ${host}`;
     return {
@@ -86,7 +86,7 @@ export function connectionFacts(scene: Scene, end: ConnectionEnd): Fact[] {
   ];
 }
 
-function endLink(scene: Scene, end: ConnectionEnd): Value {
+function endLink(scene: Scene, end: ConnectionEnd): FactValue {
   const component = findComponent(scene, end);
   return component
     ? { ...componentLink(component), text: `${end.name} on ${end.host}` }

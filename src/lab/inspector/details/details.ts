@@ -5,18 +5,18 @@ import { kubectl, type Action } from '../actions/action.ts';
 
 /** Everything that the inspector shows about a target. */
 export interface Details {
-  readonly status: Value;
+  readonly status: FactValue;
   /** One sentence on what it does. Backticks mark code. */
   readonly summary: string;
   readonly facts: readonly Fact[];
   /** A command that shows the same state in the terminal. */
   readonly command: string;
-  readonly logs?: Feed | undefined;
-  readonly events?: Feed | undefined;
+  readonly logs?: LogFeed | undefined;
+  readonly events?: LogFeed | undefined;
   readonly actions: readonly Action[];
 }
 
-export interface Feed {
+export interface LogFeed {
   readonly source: LogSource;
   readonly command: string;
 }
@@ -24,10 +24,10 @@ export interface Feed {
 /** A row of the State tab. Rows without values are hidden. */
 export interface Fact {
   readonly label: string;
-  readonly values: readonly Value[];
+  readonly values: readonly FactValue[];
 }
 
-export interface Value {
+export interface FactValue {
   readonly text: string;
   /** Makes the text a link. */
   readonly target?: Target;
@@ -41,9 +41,9 @@ const VALUES_MAX = 24;
 /** Builds a row, skipping absent values. A long list is cut short, keeping the unhealthy ones. */
 export function fact(
   label: string,
-  ...items: readonly (Value | string | false | undefined)[]
+  ...items: readonly (FactValue | string | false | undefined)[]
 ): Fact {
-  const values = items.flatMap((item): Value[] =>
+  const values = items.flatMap((item): FactValue[] =>
     item ? [typeof item === 'string' ? { text: item } : item] : [],
   );
   if (values.length <= VALUES_MAX) return { label, values };
@@ -54,24 +54,24 @@ export function fact(
   };
 }
 
-export function bad(text: string): Value {
+export function badValue(text: string): FactValue {
   return { text, isBad: true };
 }
 
-export function hostLink(host: string): Value {
+export function hostLink(host: string): FactValue {
   return { text: host, target: { type: 'host', host } };
 }
 
-export function componentStatus({ name, status, role, problem }: ComponentState): Value {
-  if (status === 'absent') return problem ? bad(problem) : { text: 'not set up' };
-  if (status === 'crashing' && problem) return bad(problem);
-  if (status !== 'running') return bad(status === 'off' ? 'powered off' : status);
-  if (problem) return bad(problem);
+export function componentStatus({ name, status, role, problem }: ComponentState): FactValue {
+  if (status === 'absent') return problem ? badValue(problem) : { text: 'not set up' };
+  if (status === 'crashing' && problem) return badValue(problem);
+  if (status !== 'running') return badValue(status === 'off' ? 'powered off' : status);
+  if (problem) return badValue(problem);
   const isBalancer = name === 'haproxy' || name === 'keepalived';
   return { text: isBalancer && role === 'leader' ? 'active' : (role ?? status) };
 }
 
-export function componentLink(component: ComponentState): Value {
+export function componentLink(component: ComponentState): FactValue {
   const { host, name } = component;
   const status = componentStatus(component);
   const isNotable = component.role === 'leader' || component.status === 'absent';
@@ -79,23 +79,23 @@ export function componentLink(component: ComponentState): Value {
   return { ...status, text: name, note, target: { type: 'component', host, name } };
 }
 
-export function podStatus(pod: PodState): Value {
+export function podStatus(pod: PodState): FactValue {
   const { status, isFinished, isReady, isRunning, isOrphan, restarts } = pod;
-  if (isOrphan) return bad('not in the API');
-  if (status === 'Completed' && !isFinished && restarts > 0) return bad('keeps restarting');
+  if (isOrphan) return badValue('not in the API');
+  if (status === 'Completed' && !isFinished && restarts > 0) return badValue('keeps restarting');
   if (status !== 'Running') return { text: status, isBad: status !== 'Completed' };
-  if (!isRunning) return bad('not running');
-  return isReady ? { text: status } : bad('not ready');
+  if (!isRunning) return badValue('not running');
+  return isReady ? { text: status } : badValue('not ready');
 }
 
-export function podLink(pod: PodState): Value {
+export function podLink(pod: PodState): FactValue {
   const { name, namespace } = pod;
   const status = podStatus(pod);
   const note = status.text === 'Running' ? undefined : status.text;
   return { ...status, text: name, note, target: { type: 'pod', namespace, name } };
 }
 
-export function eventFeed(kind: string, name: string, namespace = 'default'): Feed {
+export function eventFeed(kind: string, name: string, namespace = 'default'): LogFeed {
   return {
     source: { type: 'events', kind, namespace, name },
     command: kubectl(`events --for ${kind.toLowerCase()}/${name}`, namespace),

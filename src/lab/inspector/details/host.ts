@@ -11,14 +11,14 @@ import {
 import { partitionActions } from '../actions/network-actions.ts';
 import { componentDetails } from './component.ts';
 import {
-  bad,
+  badValue,
   componentLink,
   eventFeed,
   fact,
   hostLink,
   type Details,
   type Fact,
-  type Value,
+  type FactValue,
 } from './details.ts';
 import { HOST_SUMMARIES } from './summary-table.ts';
 
@@ -94,8 +94,8 @@ export function zoneDetails(scene: Scene, zone: string): Details | undefined {
   };
 }
 
-function hostStatus({ isEmpty, isOn }: MachineSnapshot, node: NodeState | undefined): Value {
-  if (!isOn) return bad('powered off');
+function hostStatus({ isEmpty, isOn }: MachineSnapshot, node: NodeState | undefined): FactValue {
+  if (!isOn) return badValue('powered off');
   if (isEmpty) return { text: 'empty' };
   if (!node) return { text: 'powered on' };
   const text = `${node.isReady ? 'Ready' : 'NotReady'}${node.isCordoned ? ', cordoned' : ''}`;
@@ -106,33 +106,33 @@ function apiMismatch(
   scene: Scene,
   { name: host, isEmpty, isOn }: MachineSnapshot,
   node: NodeState | undefined,
-): Value | undefined {
-  if (isEmpty) return node && bad('its Node object remains until you delete it');
-  if (!node) return bad('no Node object');
-  if (!isOn) return bad(node.isReady ? 'still Ready, although the host is off' : 'NotReady');
+): FactValue | undefined {
+  if (isEmpty) return node && badValue('its Node object remains until you delete it');
+  if (!node) return badValue('no Node object');
+  if (!isOn) return badValue(node.isReady ? 'still Ready, although the host is off' : 'NotReady');
   const kubelet = componentsOf(scene).find((one) => one.host === host && one.name === 'kubelet');
   if (!node.isReady || !kubelet || kubelet.status === 'running') return undefined;
-  return bad(`still Ready, although the kubelet is ${kubelet.status}`);
+  return badValue(`still Ready, although the kubelet is ${kubelet.status}`);
 }
 
 function faultFacts(scene: Scene, machine: MachineSnapshot): Fact[] {
   const { disk, closedPorts = [], hasLostPodNetwork } = machine;
   const links = scene.machines.map(({ name }) => {
     const faults = linksBetween(scene, machine.name, name);
-    if (faults.some(({ state }) => state === 'cut')) return bad(`partitioned from ${name}`);
-    return faults[0] && bad(`${faults[0].state} link to ${name}`);
+    if (faults.some(({ state }) => state === 'cut')) return badValue(`partitioned from ${name}`);
+    return faults[0] && badValue(`${faults[0].state} link to ${name}`);
   });
   return [
     fact(
       'Disk',
-      disk?.isFull && bad('full'),
-      disk && disk.syncMs >= NOTABLE_SYNC_MS && bad(`fsync takes ${disk.syncMs} ms`),
+      disk?.isFull && badValue('full'),
+      disk && disk.syncMs >= NOTABLE_SYNC_MS && badValue(`fsync takes ${disk.syncMs} ms`),
     ),
     fact(
       'Network',
       ...links,
-      ...closedPorts.map((port) => bad(`port ${port} blocked`)),
-      hasLostPodNetwork && bad('no CNI configuration'),
+      ...closedPorts.map((port) => badValue(`port ${port} blocked`)),
+      hasLostPodNetwork && badValue('no CNI configuration'),
     ),
   ];
 }
@@ -144,7 +144,7 @@ function nodeFacts(
   const pods = scene.cluster?.pods.filter(({ node }) => node === name) ?? [];
   const mebibytes = (bytes: number): string => `${Math.round(bytes / MEBIBYTE)}Mi`;
   return [
-    fact('Conditions', ...conditions.map(bad)),
+    fact('Conditions', ...conditions.map(badValue)),
     fact('Pods', { text: `${pods.length} on this node`, target: { type: 'pods', node: name } }),
     fact(
       'Requested',

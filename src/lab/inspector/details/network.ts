@@ -13,13 +13,13 @@ import { componentActions } from '../actions/component-actions.ts';
 import { scaleActions } from '../actions/workload-actions.ts';
 import { componentLogs } from './component-logs.ts';
 import {
-  bad,
+  badValue,
   componentLink,
   eventFeed,
   fact,
   podLink,
   type Details,
-  type Value,
+  type FactValue,
 } from './details.ts';
 
 const REQUESTS_MAX = 12;
@@ -27,7 +27,7 @@ const REQUESTS_MAX = 12;
 export function serviceDetails(cluster: ClusterState, service: ServiceState): Details {
   const { namespace, name, clusterIP, portMappings, selector, type } = service;
   const status = type === 'ExternalName' ? { text: type } : endpointStatus(service);
-  const rules = (clusterIP ? cluster.nodes : []).map(({ name: node }): Value => ({
+  const rules = (clusterIP ? cluster.nodes : []).map(({ name: node }): FactValue => ({
     text: node,
     target: { type: 'rules', node, namespace, name },
     ...(compareRules(service, node).problem && { note: 'differs', isBad: true }),
@@ -94,14 +94,17 @@ export function rulesDetails(
   const { targets, stale, missing, problem } = compareRules(service, node);
   const proxy = findComponent(scene, { host: node, name: 'kube-proxy' });
   const link = addressLinker(cluster, service);
-  const status = problem ? bad('differs from the API') : { text: 'in sync' };
+  const status = problem ? badValue('differs from the API') : { text: 'in sync' };
   return {
-    status: proxy?.status === 'off' ? bad('powered off') : status,
+    status: proxy?.status === 'off' ? badValue('powered off') : status,
     summary:
       'The kernel uses these rules to send each new connection to one of the Service’s pods.',
     facts: [
-      fact('Stale', ...stale.map((ip) => ({ ...bad(ip), note: 'not a ready endpoint' }))),
-      fact('Missing', ...missing.map((ip) => ({ ...bad(ip), note: 'ready, but has no rule' }))),
+      fact('Stale', ...stale.map((ip) => ({ ...badValue(ip), note: 'not a ready endpoint' }))),
+      fact(
+        'Missing',
+        ...missing.map((ip) => ({ ...badValue(ip), note: 'ready, but has no rule' })),
+      ),
       fact('DNAT to', ...targets.map(link), targets.length === 0 && 'nothing'),
       fact('Written by', proxy && componentLink(proxy)),
       fact('Source', {
@@ -150,8 +153,8 @@ function repeatCommand({ services }: ClusterState, request: RequestState | undef
   return service ? `nc -zv -w 2 ${address} ${service.ports[0] ?? 80}` : `ping -c 3 ${address}`;
 }
 
-function endpointStatus({ endpoints }: ServiceState): Value {
-  if (endpoints.length === 0) return bad('no endpoints');
+function endpointStatus({ endpoints }: ServiceState): FactValue {
+  if (endpoints.length === 0) return badValue('no endpoints');
   const ready = endpoints.filter(({ isReady }) => isReady).length;
   return { text: `${ready} of ${endpoints.length} ready`, isBad: ready < endpoints.length };
 }
@@ -169,7 +172,7 @@ function podsByIP(
   return found;
 }
 
-function addressLinker(cluster: ClusterState, service: ServiceState): (ip: string) => Value {
+function addressLinker(cluster: ClusterState, service: ServiceState): (ip: string) => FactValue {
   const pods = podsByIP(cluster, service);
   return (ip) => {
     const pod = pods.get(ip);

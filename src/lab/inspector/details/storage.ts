@@ -8,8 +8,8 @@ import { claimTarget, volumeTarget } from '../../../diagram/appearance/storage.t
 import type { Target } from '../../../diagram/target.ts';
 import { findHost } from '../../scene/scene-queries.ts';
 import { kubectl } from '../actions/action.ts';
-import { bad, eventFeed, fact, hostLink, podLink } from './details.ts';
-import type { Details, Fact, Value } from './details.ts';
+import { badValue, eventFeed, fact, hostLink, podLink } from './details.ts';
+import type { Details, Fact, FactValue } from './details.ts';
 
 export function storageDetails(
   scene: Scene,
@@ -62,18 +62,18 @@ export function storageDetails(
 function locationFact(scene: Scene, { node, volume }: StorageState): Fact {
   if (!volume) return fact('Selected node', node && hostLink(node));
   const isOff = findHost(scene, node)?.isOn === false;
-  return fact('Data', node && hostLink(node), volume.source, isOff && bad('the node is down'));
+  return fact('Data', node && hostLink(node), volume.source, isOff && badValue('the node is down'));
 }
 
-function statusOf(status: string): Value {
+function statusOf(status: string): FactValue {
   return { text: status, isBad: !['Bound', 'Available', 'Released'].includes(status) };
 }
 
-export function claimLink(claim: ClaimState): Value {
+export function claimLink(claim: ClaimState): FactValue {
   const note = claim.status === 'Bound' ? undefined : claim.status;
   return { ...statusOf(claim.status), text: claim.name, note, target: claimTarget(claim) };
 }
 
-function volumeLink(volume: VolumeState): Value {
+function volumeLink(volume: VolumeState): FactValue {
   return { text: volume.name, target: volumeTarget(volume) };
 }

@@ -13,7 +13,7 @@ import { kubectl, onHost } from '../actions/action.ts';
 import { nodeActions } from '../actions/host-actions.ts';
 import { podActions, workloadActions } from '../actions/workload-actions.ts';
 import {
-  bad,
+  badValue,
   componentLink,
   eventFeed,
   fact,
@@ -22,8 +22,8 @@ import {
   podStatus,
   type Details,
   type Fact,
-  type Feed,
-  type Value,
+  type LogFeed,
+  type FactValue,
 } from './details.ts';
 import { claimLink } from './storage.ts';
 import { WORKLOAD_SUMMARIES } from './summary-table.ts';
@@ -42,17 +42,17 @@ export function podDetails(scene: Scene, namespace: string, name: string): Detai
       : 'A pod is one or more containers that run together on a node and share an IP address.',
     facts: [
       ...mismatchFacts(scene, pod),
-      fact('Old pod', twin && bad(`still running on ${twin.node}`)),
+      fact('Old pod', twin && badValue(`still running on ${twin.node}`)),
       fact(
         'Placeholder',
         pod.placeholders &&
           `stands in for ${pod.placeholders.join(', ')} and runs none of its code`,
       ),
-      ...Object.entries(pod.rejections ?? {}).map(([host, reason]) => fact(host, bad(reason))),
+      ...Object.entries(pod.rejections ?? {}).map(([host, reason]) => fact(host, badValue(reason))),
       fact('Reason', !pod.rejections && pod.message),
       fact(
         'Eviction',
-        evictionUs !== undefined && bad(`due at ${formatClock(evictionUs).slice(0, -2)}`),
+        evictionUs !== undefined && badValue(`due at ${formatClock(evictionUs).slice(0, -2)}`),
       ),
       fact('Node', node ? hostLink(node) : 'not scheduled'),
       fact(
@@ -76,7 +76,7 @@ export function podDetails(scene: Scene, namespace: string, name: string): Detai
   };
 }
 
-function podLogs({ node, namespace, name, isOrphan }: PodState): Feed | undefined {
+function podLogs({ node, namespace, name, isOrphan }: PodState): LogFeed | undefined {
   if (node === undefined) return undefined;
   const command = isOrphan
     ? onHost(node, `tail -n 20 /var/log/pods/${namespace}_${name}_*/*/*.log`)
@@ -90,7 +90,7 @@ function mismatchFacts(
 ): Fact[] {
   const compare = (api: string, actual: string): Fact[] => [
     fact('In the API', api),
-    fact('On the node', bad(actual)),
+    fact('On the node', badValue(actual)),
   ];
   const listed = `${status}, ${isReady ? 'ready' : 'not ready'}`;
   if (isOrphan) return compare('no such pod', 'still running');
@@ -156,7 +156,7 @@ export function workloadDetails(
     status: { text: details[0]![0]!, isBad: tone !== 'normal' },
     summary: WORKLOAD_SUMMARIES[kind] ?? 'Owns a group of pods.',
     facts: [
-      fact('On the nodes', dead > 0 && bad(`${dead} listed as ready but not running`)),
+      fact('On the nodes', dead > 0 && badValue(`${dead} listed as ready but not running`)),
       fact('Owner', owner && workloadLink(owner.kind, owner.namespace, owner.name)),
       fact(
         'ReplicaSets',
@@ -202,7 +202,7 @@ function customDetails(
   };
 }
 
-function claimLinks({ storage = [] }: ClusterState, pods: readonly PodState[]): Value[] {
+function claimLinks({ storage = [] }: ClusterState, pods: readonly PodState[]): FactValue[] {
   return storage.flatMap(({ claim }) =>
     claim &&
     pods.some(({ name, namespace }) => namespace === claim.namespace && claim.pods.includes(name))
@@ -211,6 +211,6 @@ function claimLinks({ storage = [] }: ClusterState, pods: readonly PodState[]): 
   );
 }
 
-function workloadLink(kind: string, namespace: string, name: string): Value {
+function workloadLink(kind: string, namespace: string, name: string): FactValue {
   return { text: `${kind} ${name}`, target: { type: 'workload', kind, namespace, name } };
 }

@@ -14,7 +14,7 @@ import {
   violation,
   type Control,
   type SecurityContext,
-  type Subject,
+  type PodSubject,
   type Violation,
 } from './control.ts';
 
@@ -67,7 +67,7 @@ export const appArmor: Control = (subject) => {
 };
 
 /** Describes the added capabilities that aren't allowed, or returns '' if there are none. */
-export function describeAddedCapabilities(subject: Subject, allowed: readonly string[]): string {
+export function describeAddedCapabilities(subject: PodSubject, allowed: readonly string[]): string {
   const { who, values } = findForbidden(subject, ({ capabilities }) =>
     (capabilities?.add ?? []).filter((name) => !allowed.includes(name)),
   );
@@ -158,7 +158,7 @@ export const seccomp: Control = (subject) => {
   return violation('seccompProfile', who, what);
 };
 
-function checkSeccompAnnotations({ annotations, containers }: Subject): Violation | undefined {
+function checkSeccompAnnotations({ annotations, containers }: PodSubject): Violation | undefined {
   const domain = 'seccomp.security.alpha.kubernetes.io';
   const keys = [`${domain}/pod`, ...containers.map(({ name }) => `container.${domain}/${name}`)];
   const found = formatAnnotations(

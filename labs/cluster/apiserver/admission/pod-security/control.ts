@@ -16,7 +16,7 @@ export interface SecurityContext {
 }
 
 /** A pod or pod template under review. */
-export interface Subject {
+export interface PodSubject {
   readonly annotations: Readonly<Record<string, string>>;
   readonly spec: Pod['spec'] & { hostUsers?: boolean; os?: { name?: string } };
   /** Init, regular and ephemeral containers, in that order. */
@@ -31,7 +31,7 @@ export interface Violation {
 }
 
 /** One control of the Pod Security Standards. */
-export type Control = (subject: Subject) => Violation | undefined;
+export type Control = (subject: PodSubject) => Violation | undefined;
 
 /** Lists the forbidden values in a security context. */
 type FindValues = (context: SecurityContext) => readonly string[];
@@ -47,7 +47,7 @@ export function violation(reason: string, who: string, what: string): Violation 
 
 /** Names the containers whose context matches: `containers "a", "b"`, or '' for none. */
 export function containersWhere(
-  { containers }: Subject,
+  { containers }: PodSubject,
   matches: (context: SecurityContext) => boolean,
 ): string {
   const names = containers.filter((one) => matches(contextOf(one))).map(({ name }) => name);
@@ -56,7 +56,7 @@ export function containersWhere(
 
 /** Like `containersWhere`, but includes the pod's own context: `pod and container "a"`. */
 export function describeMatchingContexts(
-  subject: Subject,
+  subject: PodSubject,
   matches: (context: SecurityContext) => boolean,
 ): string {
   return joinSetters(
@@ -73,7 +73,7 @@ export function joinSetters(...setters: string[]): string {
  * Collects the forbidden values in all security contexts, and names the pod or containers at fault.
  */
 export function findForbidden(
-  subject: Subject,
+  subject: PodSubject,
   find: FindValues,
 ): { who: string; values: string[] } {
   const contexts = [subject.spec, ...subject.containers].map(contextOf);
@@ -103,6 +103,6 @@ export function useOrUses(subjects: readonly unknown[]): string {
 }
 
 /** From v1.35, some controls don't apply to a pod with its own user namespace. */
-export function hasUserNamespace({ minor, spec }: Subject): boolean {
+export function hasUserNamespace({ minor, spec }: PodSubject): boolean {
   return minor >= 35 && spec.hostUsers === false;
 }

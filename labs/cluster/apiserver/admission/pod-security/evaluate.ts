@@ -1,6 +1,6 @@
 import type { Container, Pod, PodTemplate } from '../../../api/index.ts';
 import * as baseline from './baseline.ts';
-import { hasUserNamespace, type Control, type Subject, type Violation } from './control.ts';
+import { hasUserNamespace, type Control, type PodSubject, type Violation } from './control.ts';
 import type { Standard } from './policy.ts';
 import * as restricted from './restricted.ts';
 
@@ -9,7 +9,7 @@ export function findViolations({ level, minor }: Standard, pod: PodTemplate): Vi
   if (level === 'privileged') return [];
   const { metadata, spec } = pod;
   const annotations = metadata?.annotations ?? {};
-  const subject: Subject = { annotations, spec, containers: containersOf(spec), minor };
+  const subject: PodSubject = { annotations, spec, containers: containersOf(spec), minor };
   return controlsFor(subject, level === 'restricted').flatMap((control) => control(subject) ?? []);
 }
 
@@ -21,7 +21,7 @@ export function containersOf(spec: Pod['spec']): Container[] {
  * Selects the controls to run. At the restricted level, some baseline controls are replaced by
  * stricter ones, starting with the version that introduced each replacement.
  */
-function controlsFor(subject: Subject, isRestricted: boolean): Control[] {
+function controlsFor(subject: PodSubject, isRestricted: boolean): Control[] {
   const isRestrictedSince = (minor: number): boolean => isRestricted && subject.minor >= minor;
   const controls = [
     baseline.appArmor,

@@ -11,7 +11,7 @@ import {
   useOrUses,
   violation,
   type Control,
-  type Subject,
+  type PodSubject,
 } from './control.ts';
 
 const allowedVolumeTypes = [
@@ -20,7 +20,7 @@ const allowedVolumeTypes = [
 ];
 
 /** From v1.25, controls for Linux-only fields don't apply to Windows pods. */
-function isWindows({ minor, spec }: Subject): boolean {
+function isWindows({ minor, spec }: PodSubject): boolean {
   return minor >= 25 && spec.os?.name === 'windows';
 }
 

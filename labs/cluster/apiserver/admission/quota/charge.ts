@@ -8,7 +8,7 @@ import {
 } from '../../../api/index.ts';
 import {
   addAmounts,
-  canonical,
+  canonicalAmount,
   computeUsage,
   isInScope,
   isUsedBy,
@@ -96,7 +96,7 @@ function withUsage(
     const exceeded = names.filter((name) => valueOf(total[name]) > valueOf(hard[name]));
     if (exceeded.length > 0) {
       const show = (amounts: Amounts): string =>
-        exceeded.map((name) => `${name}=${canonical(amounts[name]!)}`).join(',');
+        exceeded.map((name) => `${name}=${canonicalAmount(amounts[name]!)}`).join(',');
       const figures = `requested: ${show(requested)}, used: ${show(used)}, limited: ${show(hard)}`;
       return `exceeded quota: ${quota.metadata.name}, ${figures}`;
     }

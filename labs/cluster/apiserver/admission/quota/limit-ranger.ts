@@ -8,7 +8,7 @@ import {
   type Status,
 } from '../../../api/index.ts';
 import {
-  canonical,
+  canonicalAmount,
   totalOf,
   valueOf,
   type Amounts,
@@ -100,7 +100,7 @@ function checkItem(item: LimitRangeItem, { limits = {}, requests = {} }: Resourc
     if (values[sides[0]] === undefined) return [`${rule}.  No ${sides[0]} is specified`];
     const sign = word === 'maximum' ? 1n : -1n;
     const side = sides.find((one) => (valueOf(values[one] ?? bound) - valueOf(bound)) * sign > 0n);
-    return side ? [`${rule}, but ${side} is ${canonical(values[side]!)}`] : [];
+    return side ? [`${rule}, but ${side} is ${canonicalAmount(values[side]!)}`] : [];
   };
   const checkRatio = ([name, bound]: [string, string]): string[] => {
     const rule = `${name} max limit to request ratio per ${type} is ${bound}, but`;

@@ -4,7 +4,7 @@ import { isFailure } from '../../../../cluster/client/rest/resource.ts';
 import { parseDuration } from '../../../../cluster/flags/index.ts';
 import { SECOND, sleep, type Task } from '../../../../cluster/kernel/index.ts';
 import { KubeadmError } from '../../cli/command.ts';
-import { hasReason, openClient, resource, toError } from '../../cluster/client.ts';
+import { hasReason, openClient, resource, toKubeadmError } from '../../cluster/client.ts';
 import { KUBERNETES_DIR, localEndpoint } from '../../config/defaults.ts';
 import type { NodeRegistration } from '../../config/types.ts';
 import { writeFile } from '../../files.ts';
@@ -63,7 +63,7 @@ function* checkNameIsFree({ client, join: { nodeRegistration } }: JoinState): Re
   const { name } = nodeRegistration;
   const node = yield* resource(client, nodeKind).get(name);
   if (hasReason(node, 'NotFound')) return undefined;
-  if (isFailure(node)) return toError(node).wrap(`cannot get Node "${name}"`);
+  if (isFailure(node)) return toKubeadmError(node).wrap(`cannot get Node "${name}"`);
   const ready = node.status?.conditions?.find(({ type }) => type === 'Ready');
   if (ready?.status !== 'True') return undefined;
   return new KubeadmError(

@@ -21,7 +21,7 @@ import {
   upgradeControlPlane,
 } from './phases.ts';
 import { checkSkew } from './policy.ts';
-import { TIMEOUT } from './static-pods.ts';
+import { POD_WAIT_TEXT } from './static-pods.ts';
 import { fetchKubeletVersions, fetchServerVersion } from './versions.ts';
 
 type Result = Task<KubeadmError | undefined>;
@@ -148,7 +148,7 @@ function* enforceSkewPolicy(upgrade: Upgrade): Result {
 }
 
 function* controlPlane(upgrade: Upgrade): Result {
-  const version = `"${upgrade.config.cluster.kubernetesVersion}" (timeout: ${TIMEOUT})`;
+  const version = `"${upgrade.config.cluster.kubernetesVersion}" (timeout: ${POD_WAIT_TEXT})`;
   const text = `Upgrading your static Pod-hosted control plane to version ${version}...`;
   yield* printPhase(upgrade, 'control-plane', text);
   return yield* upgradeControlPlane(upgrade);

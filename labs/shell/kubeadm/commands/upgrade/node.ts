@@ -11,7 +11,7 @@ import {
   addonPhase,
   kubeconfigPhase,
   kubeletConfigPhase,
-  NOT_CONTROL_PLANE,
+  WORKER_SKIP_MESSAGE,
   postUpgradePhase,
   printPhase,
   upgradeControlPlane,
@@ -65,12 +65,12 @@ function* preflight(upgrade: Upgrade): Task<KubeadmError | undefined> {
   yield* printPhase(upgrade, 'preflight', 'Running pre-flight checks');
   return yield* isControlPlaneNode(upgrade.context)
     ? pullImages(upgrade.context, upgrade.config, 'upgrade/preflight')
-    : printPhase(upgrade, 'preflight', `Skipping prepull. ${NOT_CONTROL_PLANE}`);
+    : printPhase(upgrade, 'preflight', `Skipping prepull. ${WORKER_SKIP_MESSAGE}`);
 }
 
 function* controlPlane(upgrade: Upgrade): Task<KubeadmError | undefined> {
   if (!isControlPlaneNode(upgrade.context)) {
-    return yield* printPhase(upgrade, 'control-plane', `Skipping phase. ${NOT_CONTROL_PLANE}`);
+    return yield* printPhase(upgrade, 'control-plane', `Skipping phase. ${WORKER_SKIP_MESSAGE}`);
   }
   const version = upgrade.config.cluster.kubernetesVersion;
   const text = `Upgrading your Static Pod-hosted control plane instance to version "${version}"...`;

@@ -15,7 +15,7 @@ import { fetchComponentVersions } from './versions.ts';
 
 type Result = Task<KubeadmError | undefined>;
 
-export const NOT_CONTROL_PLANE = 'Not a control plane node.';
+export const WORKER_SKIP_MESSAGE = 'Not a control plane node.';
 
 export function* printPhase({ context }: Upgrade, phase: string, text: string): Task<undefined> {
   yield* context.process.print(`[upgrade/${phase}] ${text}\n`);
@@ -40,7 +40,7 @@ export const kubeconfigPhase: Phase<Upgrade> = {
       'kubeconfig',
       isControlPlaneNode(upgrade.context)
         ? 'The kubeconfig files for this node were successfully upgraded!'
-        : `Skipping phase. ${NOT_CONTROL_PLANE}`,
+        : `Skipping phase. ${WORKER_SKIP_MESSAGE}`,
     ),
 };
 
@@ -95,7 +95,7 @@ function addon(name: string, title: string, apply: (upgrade: Upgrade) => Result)
       return yield* printPhase(
         upgrade,
         'addon',
-        `Skipping the addon/${name} phase. ${NOT_CONTROL_PLANE}`,
+        `Skipping the addon/${name} phase. ${WORKER_SKIP_MESSAGE}`,
       );
     }
     const servers = yield* fetchComponentVersions(upgrade.client, 'kube-apiserver');

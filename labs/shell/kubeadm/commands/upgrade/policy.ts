@@ -4,7 +4,7 @@ import { isOlder } from './versions.ts';
 
 const KUBELET_SKEW_MAX = 3;
 
-export interface Versions {
+export interface UpgradeVersions {
   readonly target: string;
   readonly cluster: string;
   readonly kubeadm: string;
@@ -17,7 +17,7 @@ export interface SkewErrors {
   readonly skippable: readonly string[];
 }
 
-export function checkSkew({ target, cluster, kubeadm, kubelets }: Versions): SkewErrors {
+export function checkSkew({ target, cluster, kubeadm, kubelets }: UpgradeVersions): SkewErrors {
   const [wanted, current, own] = [minorOf(target), minorOf(cluster), minorOf(kubeadm)];
   const to = `Specified version to upgrade to "${target}"`;
   const tooOld = kubelets.filter((version) => wanted > minorOf(version) + KUBELET_SKEW_MAX);

@@ -26,7 +26,7 @@ type Result = Task<KubeadmError | undefined>;
 type Failure = Status | RestError;
 
 const TIMEOUT_US = 5 * MINUTE;
-export const TIMEOUT = '5m0s';
+export const POD_WAIT_TEXT = '5m0s';
 const HASH = 'kubernetes.io/config.hash';
 
 const CERTIFICATES: Readonly<Record<Component, readonly string[]>> = {
@@ -149,7 +149,7 @@ export class StaticPodUpgrade {
       this.#move(path, backup) ?? this.#move(manifestPath(component, this.#staged), path);
     if (unmoved) return new KubeadmError(unmoved);
     yield* this.#report('Waiting for the kubelet to restart the component');
-    yield* this.#report(`This can take up to ${TIMEOUT}`);
+    yield* this.#report(`This can take up to ${POD_WAIT_TEXT}`);
     const error =
       (isSame ? undefined : yield* this.#waitForNewHash(component, oldHash)) ??
       (yield* this.#waitForPods(component));
@@ -186,7 +186,7 @@ export class StaticPodUpgrade {
     const unreadable = this.#describeHashFailure(component);
     const unchanged =
       `static Pod hash for component ${component} on Node ${this.#config.nodeRegistration.name} ` +
-      `did not change after ${TIMEOUT}: context deadline exceeded`;
+      `did not change after ${POD_WAIT_TEXT}: context deadline exceeded`;
     return poll(this.#context.process, TIMEOUT_US, function* () {
       const hash = yield* fetchHash();
       if (typeof hash !== 'string') return `${unreadable}: ${failureText(hash)}`;

@@ -4,7 +4,7 @@ import { decodeResponse, isFailure } from '../../../../cluster/client/rest/resou
 import { RestError, type RestClient } from '../../../../cluster/client/rest/rest.ts';
 import { SECOND, type Task } from '../../../../cluster/kernel/index.ts';
 import { KubeadmError } from '../../cli/command.ts';
-import { resource, toError } from '../../cluster/client.ts';
+import { resource, toKubeadmError } from '../../cluster/client.ts';
 
 export interface NodeVersion {
   readonly node: string;
@@ -33,7 +33,7 @@ export function* fetchServerVersion(client: RestClient): Task<string | KubeadmEr
   const info =
     response instanceof RestError ? response : decodeResponse<{ gitVersion: string }>(response);
   if (!isFailure(info)) return info.gitVersion;
-  return toError(info).wrap("Couldn't fetch cluster version from the API Server");
+  return toKubeadmError(info).wrap("Couldn't fetch cluster version from the API Server");
 }
 
 export function* fetchKubeletVersions(client: RestClient): Task<NodeVersion[] | KubeadmError> {
@@ -52,6 +52,6 @@ export function* fetchComponentVersions(
 ): Task<NodeVersion[] | KubeadmError> {
   const labelSelector = `component=${component},tier=control-plane`;
   const pods = yield* resource(client, podKind, 'kube-system').list({ labelSelector });
-  if (isFailure(pods)) return toError(pods).wrap("couldn't list pods in cluster");
+  if (isFailure(pods)) return toKubeadmError(pods).wrap("couldn't list pods in cluster");
   return pods.items.map(({ spec }) => ({ node: spec.nodeName ?? '', version: imageTagOf(spec) }));
 }

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { machineOf, resolvePath } from '../../../../cluster/machine/index.ts';
-import { applyToObject, type Applied } from './object.ts';
+import { applyToObject, type ApplyOutcome } from './object.ts';
 import { applyOnServer } from './server-side.ts';
 import { printChange, readDryRun, usageFailure, type DryRun } from '../../objects/change.ts';
 import { createFlags } from '../create/create.ts';
@@ -9,7 +9,7 @@ import { Failure, joinWithFiles } from '../../cli/failure.ts';
 import { make, managerFlag, type Flag } from '../../cli/flags.ts';
 import { readEachManifest } from '../../objects/manifest.ts';
 import { formatOutput, listOf } from '../../printers/output.ts';
-import { withCause } from '../../objects/record.ts';
+import { withChangeCause } from '../../objects/record.ts';
 import type { Session } from '../../client/session.ts';
 import type { Target } from '../../objects/target.ts';
 
@@ -44,7 +44,7 @@ export function* apply(session: Session): Task<number | Failure> {
   const failures: Failure[] = [];
   const objects: KubeObject[] = [];
   for (const target of targets) {
-    const object = withCause(session, target.object!);
+    const object = withChangeCause(session, target.object!);
     const applied = yield* applyOne(session, { ...target, object }, dryRun);
     if (applied instanceof Failure) {
       failures.push(applied);
@@ -67,7 +67,7 @@ export function* apply(session: Session): Task<number | Failure> {
   return 0;
 }
 
-function applyOne(session: Session, target: Target, dryRun: DryRun): Task<Applied | Failure> {
+function applyOne(session: Session, target: Target, dryRun: DryRun): Task<ApplyOutcome | Failure> {
   const isOnServer = session.isOn('server-side');
   return isOnServer
     ? applyOnServer(session, target, dryRun)

@@ -16,7 +16,7 @@ import type { Session } from '../../client/session.ts';
 import { targetPath, type Target } from '../../objects/target.ts';
 import { waitDeleted } from '../wait/deleted.ts';
 
-export interface Applied {
+export interface ApplyOutcome {
   readonly object: KubeObject;
   readonly operation: 'created' | 'configured' | 'unchanged' | 'serverside-applied';
 }
@@ -36,7 +36,7 @@ export function* applyToObject(
   session: Session,
   target: Target,
   dryRun: DryRun,
-): Task<Applied | Failure> {
+): Task<ApplyOutcome | Failure> {
   const client = yield* session.client();
   if (client instanceof Failure) return client;
   const source = target.source ?? '';
@@ -66,7 +66,7 @@ function* change(
   wanted: KubeObject,
   found: KubeObject,
   dryRun: DryRun,
-): Task<Applied | Failure> {
+): Task<ApplyOutcome | Failure> {
   const { type, contentType } = patchTypeOf(target.resource);
   let current = found;
   for (let retry = 0; ; retry++) {
@@ -108,7 +108,7 @@ function* deleteAndRecreate(
   client: Client,
   target: Target,
   wanted: KubeObject,
-): Task<Applied | Failure> {
+): Task<ApplyOutcome | Failure> {
   const body = { kind: 'DeleteOptions', apiVersion: 'v1', propagationPolicy: 'Background' };
   const gone = yield* client.call('DELETE', targetPath(target), { body });
   if (gone instanceof Failure) return gone;

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
-import type { Applied } from './object.ts';
+import type { ApplyOutcome } from './object.ts';
 import { writeQuery, type DryRun } from '../../objects/change.ts';
 import { Failure } from '../../cli/failure.ts';
 import { migrateManagers } from './migrate-managers.ts';
@@ -17,7 +17,7 @@ export function* applyOnServer(
   session: Session,
   target: Target,
   dryRun: DryRun,
-): Task<Applied | Failure> {
+): Task<ApplyOutcome | Failure> {
   const client = yield* session.client();
   if (client instanceof Failure) return client;
   if (target.name === undefined) {

@@ -1,6 +1,6 @@
 import { RBAC_GROUP, type RbacSubject, type RoleBinding } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
-import { failedTo, metaOf, readName, sendObject } from './object.ts';
+import { createErrorFor, metaOf, readName, sendObject } from './object.ts';
 import { generatorFlags } from './create.ts';
 import { Failure } from '../../cli/failure.ts';
 import { make, type Flag } from '../../cli/flags.ts';
@@ -35,7 +35,7 @@ export function* createRoleBinding(session: Session): Task<number | Failure> {
     ...(subjects.length > 0 && { subjects }),
   };
   const path = `/apis/${RBAC_GROUP}/v1/namespaces/${session.namespace}/rolebindings`;
-  return yield* sendObject(session, path, binding, failedTo('rolebinding:'));
+  return yield* sendObject(session, path, binding, createErrorFor('rolebinding:'));
 }
 
 /** Source: kubectl pkg/cmd/create/create_clusterrolebinding.go */
@@ -53,7 +53,7 @@ export function* createClusterRoleBinding(session: Session): Task<number | Failu
     ...(subjects.length > 0 && { subjects }),
   };
   const path = `/apis/${RBAC_GROUP}/v1/clusterrolebindings`;
-  return yield* sendObject(session, path, binding, failedTo('clusterrolebinding:'));
+  return yield* sendObject(session, path, binding, createErrorFor('clusterrolebinding:'));
 }
 
 function readSubjects(session: Session): RbacSubject[] | Failure {

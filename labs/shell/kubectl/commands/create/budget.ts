@@ -4,7 +4,7 @@ import {
   type PodDisruptionBudget,
 } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
-import { failedTo, metaOf, readName, sendObject } from './object.ts';
+import { createErrorFor, metaOf, readName, sendObject } from './object.ts';
 import { generatorFlags } from './create.ts';
 import { Failure } from '../../cli/failure.ts';
 import { make, type Flag } from '../../cli/flags.ts';
@@ -33,7 +33,7 @@ export function* createBudget(session: Session): Task<number | Failure> {
     spec: { ...numbers, selector },
   };
   const path = `/apis/policy/v1/namespaces/${session.namespace}/poddisruptionbudgets`;
-  return yield* sendObject(session, path, budget, failedTo('poddisruptionbudgets:'));
+  return yield* sendObject(session, path, budget, createErrorFor('poddisruptionbudgets:'));
 }
 
 function readNumbers(session: Session): PodDisruptionBudget['spec'] | Failure {

@@ -1,7 +1,7 @@
 import type { ConfigMap, KubeObject } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { dataFlags, readData, type CheckKey } from './data.ts';
-import { failedTo, metaOf, readName, sendObject } from './object.ts';
+import { createErrorFor, metaOf, readName, sendObject } from './object.ts';
 import { generatorFlags } from './create.ts';
 import { Failure } from '../../cli/failure.ts';
 import type { Flag } from '../../cli/flags.ts';
@@ -27,7 +27,7 @@ export function* createConfigMap(session: Session): Task<number | Failure> {
     ...(hasData && { data }),
   };
   const path = `/api/v1/namespaces/${session.namespace}/configmaps`;
-  return yield* sendObject(session, path, object, failedTo('configmap:'));
+  return yield* sendObject(session, path, object, createErrorFor('configmap:'));
 }
 
 /** Source: kubectl pkg/cmd/create/create_namespace.go */

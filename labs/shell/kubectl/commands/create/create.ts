@@ -14,7 +14,7 @@ import {
   type Flag,
 } from '../../cli/flags.ts';
 import { readEachManifest, readSources } from '../../objects/manifest.ts';
-import { recordFlag, withCause } from '../../objects/record.ts';
+import { recordFlag, withChangeCause } from '../../objects/record.ts';
 import type { Session } from '../../client/session.ts';
 import type { Target } from '../../objects/target.ts';
 
@@ -52,7 +52,7 @@ export function* create(session: Session): Task<number | Failure> {
   const { targets } = read;
   const failures: Failure[] = [];
   for (const target of targets) {
-    const object = withCause(session, withLastApplied(session, target.object!));
+    const object = withChangeCause(session, withLastApplied(session, target.object!));
     const made =
       dryRun === 'client'
         ? object

@@ -1,7 +1,7 @@
 import type { Container, Deployment } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { usageFailure } from '../../objects/change.ts';
-import { failedTo, metaOf, sendObject } from './object.ts';
+import { createErrorFor, metaOf, sendObject } from './object.ts';
 import { generatorFlags } from './create.ts';
 import { Failure } from '../../cli/failure.ts';
 import { make, type Flag } from '../../cli/flags.ts';
@@ -51,7 +51,7 @@ export function* createDeployment(session: Session): Task<number | Failure> {
     status: {},
   };
   const path = `/apis/apps/v1/namespaces/${session.namespace}/deployments`;
-  return yield* sendObject(session, path, deployment, failedTo('deployment:'));
+  return yield* sendObject(session, path, deployment, createErrorFor('deployment:'));
 }
 
 /** Derives the name from the image: `registry.k8s.io/nginx:1.27` → `nginx`. */

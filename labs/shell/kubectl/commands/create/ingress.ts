@@ -4,7 +4,7 @@ import { Failure } from '../../cli/failure.ts';
 import { make, type Flag } from '../../cli/flags.ts';
 import type { Session } from '../../client/session.ts';
 import { generatorFlags } from './create.ts';
-import { failedTo, metaOf, readName, sendObject } from './object.ts';
+import { createErrorFor, metaOf, readName, sendObject } from './object.ts';
 
 export interface Ingress extends KubeObject {
   spec: {
@@ -55,7 +55,7 @@ export function* createIngress(session: Session): Task<number | Failure> {
     status: { loadBalancer: {} },
   };
   const path = `/apis/networking.k8s.io/v1/namespaces/${session.namespace}/ingresses`;
-  return yield* sendObject(session, path, ingress, failedTo('ingress:'));
+  return yield* sendObject(session, path, ingress, createErrorFor('ingress:'));
 }
 
 function readSpec(session: Session): Ingress['spec'] | Failure {

@@ -1,7 +1,7 @@
 import type { CronJob, Job, JobSpec, ObjectMeta, PodSpec } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { usageFailure } from '../../objects/change.ts';
-import { failedTo, metaOf, sendObject } from './object.ts';
+import { createErrorFor, metaOf, sendObject } from './object.ts';
 import { generatorFlags } from './create.ts';
 import { Failure } from '../../cli/failure.ts';
 import { make, type Flag } from '../../cli/flags.ts';
@@ -34,7 +34,7 @@ export function* createJob(session: Session): Task<number | Failure> {
     status: {},
   };
   const path = `/apis/batch/v1/namespaces/${session.namespace}/jobs`;
-  return yield* sendObject(session, path, job, failedTo('job:'));
+  return yield* sendObject(session, path, job, createErrorFor('job:'));
 }
 
 /** A Job without its name and namespace. */
@@ -104,5 +104,5 @@ export function* createCronJob(session: Session): Task<number | Failure> {
     status: {},
   };
   const path = `/apis/batch/v1/namespaces/${session.namespace}/cronjobs`;
-  return yield* sendObject(session, path, cronJob, failedTo('cronjob:'));
+  return yield* sendObject(session, path, cronJob, createErrorFor('cronjob:'));
 }

@@ -38,6 +38,6 @@ export function* sendObject(
 }
 
 /** Wraps an error as, for example, `failed to create rolebinding: …`. */
-export function failedTo(create: string): (failed: Failure) => Failure {
+export function createErrorFor(create: string): (failed: Failure) => Failure {
   return ({ text }) => new Failure(`failed to create ${create} ${text}`);
 }

@@ -1,6 +1,6 @@
 import type { PriorityClass } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
-import { failedTo, readName, sendObject } from './object.ts';
+import { createErrorFor, readName, sendObject } from './object.ts';
 import { generatorFlags } from './create.ts';
 import { Failure } from '../../cli/failure.ts';
 import { make, type Flag } from '../../cli/flags.ts';
@@ -29,5 +29,5 @@ export function* createPriorityClass(session: Session): Task<number | Failure> {
     preemptionPolicy: session.text('preemption-policy'),
   };
   const path = '/apis/scheduling.k8s.io/v1/priorityclasses';
-  return yield* sendObject(session, path, priorityClass, failedTo('priorityclass:'));
+  return yield* sendObject(session, path, priorityClass, createErrorFor('priorityclass:'));
 }

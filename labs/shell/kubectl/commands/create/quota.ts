@@ -3,13 +3,13 @@ import {
   parseQuantity,
   type ResourceQuota,
 } from '../../../../cluster/api/index.ts';
-import { canonical } from '../../../../cluster/api/quota/amounts.ts';
+import { canonicalAmount } from '../../../../cluster/api/quota/amounts.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import { make, type Flag } from '../../cli/flags.ts';
 import type { Session } from '../../client/session.ts';
 import { generatorFlags } from './create.ts';
-import { failedTo, metaOf, readName, sendObject } from './object.ts';
+import { createErrorFor, metaOf, readName, sendObject } from './object.ts';
 
 export const quotaFlags: readonly Flag[] = [
   ...generatorFlags,
@@ -29,7 +29,7 @@ export function* createQuota(session: Session): Task<number | Failure> {
       return new Failure(`Invalid argument syntax ${pair}, expected <resource>=<value>`);
     }
     if (parseQuantity(quantity) === undefined) return new Failure(INVALID_QUANTITY);
-    spec.hard = { ...spec.hard, [resource]: canonical(quantity) };
+    spec.hard = { ...spec.hard, [resource]: canonicalAmount(quantity) };
   }
   if (scopes !== '') spec.scopes = scopes.split(',');
   if (spec.scopes?.includes('')) return new Failure('invalid resource quota scope ""');
@@ -41,5 +41,5 @@ export function* createQuota(session: Session): Task<number | Failure> {
     status: {},
   };
   const path = `/api/v1/namespaces/${session.namespace}/resourcequotas`;
-  return yield* sendObject(session, path, quota, failedTo('quota:'));
+  return yield* sendObject(session, path, quota, createErrorFor('quota:'));
 }

@@ -7,7 +7,7 @@ import {
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { machineOf, resolvePath } from '../../../../cluster/machine/index.ts';
 import { dataFlags, readData, type CheckKey } from './data.ts';
-import { failedTo, metaOf, readName, sendObject } from './object.ts';
+import { createErrorFor, metaOf, readName, sendObject } from './object.ts';
 import { generatorFlags } from './create.ts';
 import { Failure } from '../../cli/failure.ts';
 import { make, type Flag } from '../../cli/flags.ts';
@@ -92,5 +92,5 @@ function* send(
     ...(type !== '' && { type }),
   };
   const path = `/api/v1/namespaces/${session.namespace}/secrets`;
-  return yield* sendObject(session, path, secret, failedTo('secret'));
+  return yield* sendObject(session, path, secret, createErrorFor('secret'));
 }

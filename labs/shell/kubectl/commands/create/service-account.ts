@@ -1,6 +1,6 @@
 import type { ServiceAccount, TokenRequest } from '../../../../cluster/api/index.ts';
 import { SECOND, type Task } from '../../../../cluster/kernel/index.ts';
-import { failedTo, metaOf, readName, sendObject } from './object.ts';
+import { createErrorFor, metaOf, readName, sendObject } from './object.ts';
 import { Failure } from '../../cli/failure.ts';
 import { make, parseDuration, printFlags, type Flag } from '../../cli/flags.ts';
 import { formatOutput } from '../../printers/output.ts';
@@ -13,7 +13,7 @@ export function* createServiceAccount(session: Session): Task<number | Failure> 
   const metadata = metaOf(session, name);
   const account: ServiceAccount = { apiVersion: 'v1', kind: 'ServiceAccount', metadata };
   const path = `/api/v1/namespaces/${session.namespace}/serviceaccounts`;
-  return yield* sendObject(session, path, account, failedTo('serviceaccount:'));
+  return yield* sendObject(session, path, account, createErrorFor('serviceaccount:'));
 }
 
 export const tokenFlags: readonly Flag[] = [
@@ -39,7 +39,7 @@ export function* createToken(session: Session): Task<number | Failure> {
   const [apiVersion, kind] = ['authentication.k8s.io/v1', 'TokenRequest'];
   const body: TokenRequest = { apiVersion, kind, metadata: {}, spec };
   const answer = yield* client.call<TokenRequest>('POST', path, { body });
-  if (answer instanceof Failure) return failedTo('token:')(answer);
+  if (answer instanceof Failure) return createErrorFor('token:')(answer);
   const shown = formatOutput(session, answer);
   if (shown instanceof Failure) return shown;
   const { process } = session;

@@ -3,7 +3,7 @@ import type { Service, ServicePort } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { usageFailure } from '../../objects/change.ts';
 import type { Command } from '../../cli/command.ts';
-import { failedTo, metaOf, sendObject } from './object.ts';
+import { createErrorFor, metaOf, sendObject } from './object.ts';
 import { generatorFlags } from './create.ts';
 import { Failure } from '../../cli/failure.ts';
 import { make, type Flag } from '../../cli/flags.ts';
@@ -77,5 +77,5 @@ function* createService(session: Session, type: ServiceType): Task<number | Fail
     status: { loadBalancer: {} },
   };
   const path = `/api/v1/namespaces/${session.namespace}/services`;
-  return yield* sendObject(session, path, service, failedTo(`${type} service:`));
+  return yield* sendObject(session, path, service, createErrorFor(`${type} service:`));
 }

@@ -5,7 +5,7 @@ import type { Session } from '../../client/session.ts';
 import type { Debugger } from './index.ts';
 import { chooseName } from './ephemeral-container.ts';
 import { withProfile } from './profile.ts';
-import { newContainer, type Options } from './options.ts';
+import { newContainer, type DebugOptions } from './options.ts';
 
 /**
  * `--copy-to`: creates a copy of a pod, with a debug container added or an existing container
@@ -14,7 +14,11 @@ import { newContainer, type Options } from './options.ts';
  *
  * Source: debug.go `debugByCopy`, `generatePodCopyWithDebugContainer`
  */
-export function* debugCopy(session: Session, pod: Pod, options: Options): Task<Debugger | Failure> {
+export function* debugCopy(
+  session: Session,
+  pod: Pod,
+  options: DebugOptions,
+): Task<Debugger | Failure> {
   const copy = copyOf(session, pod, options);
   const given = session.text('container');
   const isThere = copy.spec.containers.some(({ name }) => name === given);
@@ -39,7 +43,7 @@ export function* debugCopy(session: Session, pod: Pod, options: Options): Task<D
 }
 
 /** Copies the pod and applies `--set-image`. Clears `nodeName` unless `--same-node` is set. */
-function copyOf(session: Session, { metadata, spec }: Pod, { images }: Options): Pod {
+function copyOf(session: Session, { metadata, spec }: Pod, { images }: DebugOptions): Pod {
   const { annotations, labels, namespace } = metadata;
   const { ephemeralContainers: _added, nodeName, ...rest } = spec;
   const containers = spec.containers.map((one) => {
@@ -66,7 +70,12 @@ function copyOf(session: Session, { metadata, spec }: Pod, { images }: Options):
 }
 
 /** Adds or updates the debug container and applies the profile. Source: profiles.go `Apply` */
-function change(session: Session, { metadata, spec }: Pod, name: string, options: Options): void {
+function change(
+  session: Session,
+  { metadata, spec }: Pod,
+  name: string,
+  options: DebugOptions,
+): void {
   const isLegacy = session.text('profile') === 'legacy';
   const before = spec.containers.find((one) => one.name === name);
   const changed = withProfile(
@@ -88,7 +97,7 @@ function change(session: Session, { metadata, spec }: Pod, name: string, options
 /** A new command replaces both the old command and its arguments. */
 function updateContainer(
   { args, stdin: _stdin, tty: _tty, ...rest }: Container,
-  options: Options,
+  options: DebugOptions,
 ): Container {
   return { ...rest, ...(args && !options.container.command && { args }), ...options.container };
 }

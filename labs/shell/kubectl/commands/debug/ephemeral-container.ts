@@ -10,7 +10,7 @@ import { Failure } from '../../cli/failure.ts';
 import type { Session } from '../../client/session.ts';
 import type { Debugger } from './index.ts';
 import { withProfile } from './profile.ts';
-import { newContainer, type Options } from './options.ts';
+import { newContainer, type DebugOptions } from './options.ts';
 
 /**
  * Adds an ephemeral container to a running pod. It shares the pod's network and is never removed
@@ -18,7 +18,11 @@ import { newContainer, type Options } from './options.ts';
  *
  * Source: debug.go `debugByEphemeralContainer`
  */
-export function* debugPod(session: Session, pod: Pod, options: Options): Task<Debugger | Failure> {
+export function* debugPod(
+  session: Session,
+  pod: Pod,
+  options: DebugOptions,
+): Task<Debugger | Failure> {
   const name = yield* chooseName(session, pod, options);
   const added: EphemeralContainer = {
     ...withProfile(options.profile, newContainer(name, options)),
@@ -38,7 +42,11 @@ export function* debugPod(session: Session, pod: Pod, options: Options): Task<De
 }
 
 /** The `--container` name, or else a generated one that is unique in the pod. */
-export function* chooseName(session: Session, { spec }: Pod, { isQuiet }: Options): Task<string> {
+export function* chooseName(
+  session: Session,
+  { spec }: Pod,
+  { isQuiet }: DebugOptions,
+): Task<string> {
   const given = session.text('container');
   if (given !== '') return given;
   const { containers, ephemeralContainers = [], initContainers = [] } = spec;

@@ -24,7 +24,7 @@ import { attachDebugger } from './attach-debugger.ts';
 import { debugCopy } from './copy-pod.ts';
 import { debugPod } from './ephemeral-container.ts';
 import { debugNode } from './node.ts';
-import { readOptions, type Options } from './options.ts';
+import { readOptions, type DebugOptions } from './options.ts';
 
 const keeps = ['labels', 'annotations', 'liveness', 'readiness', 'startup'];
 
@@ -80,7 +80,11 @@ export interface Debugger {
   readonly container: string;
 }
 
-function* start(session: Session, object: KubeObject, options: Options): Task<Debugger | Failure> {
+function* start(
+  session: Session,
+  object: KubeObject,
+  options: DebugOptions,
+): Task<Debugger | Failure> {
   if (object.kind === 'Pod') {
     const debugIt = session.text('copy-to') === '' ? debugPod : debugCopy;
     return yield* debugIt(session, object as Pod, options);

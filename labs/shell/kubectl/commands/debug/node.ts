@@ -4,7 +4,7 @@ import { Failure } from '../../cli/failure.ts';
 import type { Session } from '../../client/session.ts';
 import type { Debugger } from './index.ts';
 import { makeSuffix } from './ephemeral-container.ts';
-import { newContainer, type Options } from './options.ts';
+import { newContainer, type DebugOptions } from './options.ts';
 
 /**
  * Creates a debug pod on a node, bypassing the scheduler and tolerating all taints. The pod isn't
@@ -15,7 +15,7 @@ import { newContainer, type Options } from './options.ts';
 export function* debugNode(
   session: Session,
   node: Node,
-  options: Options,
+  options: DebugOptions,
 ): Task<Debugger | Failure> {
   const { process } = session;
   const container = session.text('container') || 'debugger';
@@ -33,7 +33,7 @@ export function* debugNode(
   return pod instanceof Failure ? pod : { pod, container };
 }
 
-function podOf(name: string, nodeName: string, container: string, options: Options): Pod {
+function podOf(name: string, nodeName: string, container: string, options: DebugOptions): Pod {
   const { hasFiles, joinsNode, onNode: securityContext } = options.profile;
   const volume = 'host-root';
   return {

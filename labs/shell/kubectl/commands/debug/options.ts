@@ -3,7 +3,7 @@ import { Failure } from '../../cli/failure.ts';
 import type { Session } from '../../client/session.ts';
 import { profiles, type Profile } from './profile.ts';
 
-export interface Options {
+export interface DebugOptions {
   /** The debug container's fields, from the flags. */
   readonly container: Omit<Container, 'name'>;
   /** `--set-image`: replacement images by container name. `*` matches all containers. */
@@ -18,7 +18,7 @@ export interface Options {
 const policies = ['Always', 'IfNotPresent', 'Never', ''];
 
 /** Source: debug.go `Complete`, `Validate` */
-export function readOptions(session: Session): Options | Failure {
+export function readOptions(session: Session): DebugOptions | Failure {
   const env = readPairs(session, 'env');
   if (env instanceof Failure) return env;
   const images = readPairs(session, 'set-image');
@@ -29,7 +29,7 @@ export function readOptions(session: Session): Options | Failure {
   if (why !== undefined) return new Failure(why);
   const policy = session.text('image-pull-policy') as NonNullable<Container['imagePullPolicy']>;
   const words = [...session.command];
-  const container: Options['container'] = {
+  const container: DebugOptions['container'] = {
     ...(session.text('image') !== '' && { image: session.text('image') }),
     ...(words.length > 0 && { [session.isOn('arguments-only') ? 'args' : 'command']: words }),
     ...(env.length > 0 && { env: env.map(([name, value]) => ({ name, value })) }),
@@ -42,7 +42,7 @@ export function readOptions(session: Session): Options | Failure {
   return { container, images: new Map(images), profile, target, isAttached, isQuiet };
 }
 
-export function newContainer(name: string, { container }: Options): Container {
+export function newContainer(name: string, { container }: DebugOptions): Container {
   return { name, ...container, resources: {}, terminationMessagePolicy: 'File' };
 }
 

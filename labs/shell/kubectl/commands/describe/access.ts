@@ -9,7 +9,7 @@ import {
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { formatRules } from '../../printers/policy-rules.ts';
 import { describeEvents, fetchEvents } from './events.ts';
-import { Page } from './page.ts';
+import { DescribePage } from './page.ts';
 import type { DescribeContext } from './view.ts';
 
 const TOKEN_TYPE = 'kubernetes.io/service-account-token';
@@ -20,7 +20,7 @@ const TOKEN_TYPE = 'kubernetes.io/service-account-token';
  * Source: describe.go `describeSecret`
  */
 export function describeSecret({ data = {}, metadata, type }: Secret, wallUs: number): string {
-  const page = new Page(wallUs);
+  const page = new DescribePage(wallUs);
   page.line(0, 'Name:', metadata.name);
   page.line(0, 'Namespace:', metadata.namespace);
   page.labels('Labels', metadata.labels);
@@ -41,7 +41,7 @@ export function* describeServiceAccount(
 ): Task<string> {
   const { annotations, labels, name = '', namespace = '', uid = '' } = metadata;
   const events = yield* fetchEvents(view, { kind: 'ServiceAccount', name, namespace, uid });
-  const page = new Page(view.wallUs);
+  const page = new DescribePage(view.wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Namespace:', namespace);
   page.labels('Labels', labels);
@@ -56,7 +56,7 @@ export function* describeServiceAccount(
 
 /** A Role or a ClusterRole. Source: describe.go `RoleDescriber` */
 export function describeRole({ metadata, rules = [] }: Role, wallUs: number): string {
-  const page = new Page(wallUs);
+  const page = new DescribePage(wallUs);
   page.line(0, 'Name:', metadata.name);
   page.labels('Labels', metadata.labels);
   page.annotations(metadata.annotations);
@@ -70,7 +70,7 @@ export function describeRole({ metadata, rules = [] }: Role, wallUs: number): st
 /** A RoleBinding or a ClusterRoleBinding. Source: describe.go `RoleBindingDescriber` */
 export function describeBinding(binding: RoleBinding, wallUs: number): string {
   const { metadata, roleRef, subjects = [] } = binding;
-  const page = new Page(wallUs);
+  const page = new DescribePage(wallUs);
   page.line(0, 'Name:', metadata.name);
   page.labels('Labels', metadata.labels);
   page.annotations(metadata.annotations);

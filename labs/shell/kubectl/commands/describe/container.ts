@@ -6,11 +6,11 @@ import type {
   Probe,
 } from '../../../../cluster/api/index.ts';
 import { describeEnvironment } from './environment.ts';
-import type { Page } from './page.ts';
+import type { DescribePage } from './page.ts';
 
 /** Source: kubectl pkg/describe/describe.go `describeContainers` and what it calls */
 export function describeContainers(
-  page: Page,
+  page: DescribePage,
   title: string,
   containers: readonly Container[],
   statuses: readonly ContainerStatus[] = [],
@@ -32,7 +32,7 @@ export function describeContainers(
   }
 }
 
-function describeBasics(page: Page, container: Container, status?: ContainerStatus): void {
+function describeBasics(page: DescribePage, container: Container, status?: ContainerStatus): void {
   const { image, ports = [] } = container;
   if (status) page.line(2, 'Container ID:', status.containerID);
   page.line(2, 'Image:', image);
@@ -65,20 +65,20 @@ function formatPorts(
   return texts.join(', ') || '<none>';
 }
 
-function describeWords(page: Page, title: string, words: readonly string[] = []): void {
+function describeWords(page: DescribePage, title: string, words: readonly string[] = []): void {
   if (words.length === 0) return;
   page.line(2, `${title}:`);
   for (const word of words) for (const line of word.split('\n')) page.line(3, line);
 }
 
-function describeStatus(page: Page, status: ContainerStatus): void {
+function describeStatus(page: DescribePage, status: ContainerStatus): void {
   describeState(page, 'State', status.state ?? {});
   if (status.lastState?.terminated) describeState(page, 'Last State', status.lastState);
   page.line(2, 'Ready:', status.ready ? 'True' : 'False');
   page.line(2, 'Restart Count:', status.restartCount);
 }
 
-function describeState(page: Page, title: string, state: ContainerState): void {
+function describeState(page: DescribePage, title: string, state: ContainerState): void {
   const { running, terminated, waiting } = state;
   if (running) {
     page.line(2, `${title}:`, 'Running');
@@ -98,7 +98,7 @@ function describeState(page: Page, title: string, state: ContainerState): void {
 }
 
 function describeAmounts(
-  page: Page,
+  page: DescribePage,
   title: string,
   amounts: Readonly<Record<string, string>> = {},
 ): void {
@@ -107,7 +107,7 @@ function describeAmounts(
   for (const name of names) page.line(3, `${name}:`, amounts[name]);
 }
 
-function describeProbes(page: Page, container: Container): void {
+function describeProbes(page: DescribePage, container: Container): void {
   const { livenessProbe, readinessProbe, startupProbe } = container;
   if (livenessProbe) page.line(2, 'Liveness:', formatProbe(livenessProbe));
   if (readinessProbe) page.line(2, 'Readiness:', formatProbe(readinessProbe));
@@ -130,7 +130,7 @@ function formatProbe(probe: Probe): string {
   return `unknown ${rest}`;
 }
 
-function describeMounts(page: Page, { volumeMounts = [] }: Container): void {
+function describeMounts(page: DescribePage, { volumeMounts = [] }: Container): void {
   if (volumeMounts.length === 0) page.line(2, 'Mounts:', '<none>');
   else page.line(2, 'Mounts:');
   const sorted = [...volumeMounts].sort((a, b) => (a.mountPath < b.mountPath ? -1 : 1));

@@ -8,7 +8,7 @@ import {
 } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { describeEvents, fetchEvents } from './events.ts';
-import { Page } from './page.ts';
+import { DescribePage } from './page.ts';
 import type { DescribeContext } from './view.ts';
 
 /** Source: kubectl pkg/describe/describe.go `describeCertificateSigningRequest` */
@@ -16,7 +16,7 @@ export function* describeCsr(view: DescribeContext, csr: CertificateSigningReque
   const { metadata, spec = {} } = csr;
   const { name = '', uid = '' } = metadata;
   const events = yield* fetchEvents(view, { kind: csrKind.kind, name, namespace: '', uid });
-  const page = new Page(view.wallUs);
+  const page = new DescribePage(view.wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Labels:', formatPairs(metadata.labels));
   page.line(0, 'Annotations:', formatPairs(metadata.annotations));

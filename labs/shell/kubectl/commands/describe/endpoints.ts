@@ -8,7 +8,7 @@ import type {
 } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { describeEvents, fetchEvents } from './events.ts';
-import { Page } from './page.ts';
+import { DescribePage } from './page.ts';
 import type { DescribeContext } from './view.ts';
 
 const UNSET = '<unset>';
@@ -38,7 +38,7 @@ export function describeEndpointSlice(view: DescribeContext, slice: EndpointSlic
   return endPage(view, slice, page);
 }
 
-function describeEndpoint(page: Page, endpoint: Endpoint): void {
+function describeEndpoint(page: DescribePage, endpoint: Endpoint): void {
   const { addresses, conditions, hostname, nodeName, targetRef, zone } = endpoint;
   page.line(1, '- Addresses:', addresses?.join(', ') || '<none>');
   page.line(2, 'Conditions:');
@@ -49,7 +49,7 @@ function describeEndpoint(page: Page, endpoint: Endpoint): void {
   page.line(2, 'Zone:', zone ?? UNSET);
 }
 
-function describePorts(page: Page, level: number, ports: readonly EndpointPort[]): void {
+function describePorts(page: DescribePage, level: number, ports: readonly EndpointPort[]): void {
   page.line(level, 'Ports:');
   page.line(level + 1, 'Name', 'Port', 'Protocol');
   page.line(level + 1, '----', '----', '--------');
@@ -62,8 +62,8 @@ function formatAddresses(addresses: readonly EndpointAddress[] = []): string {
   return addresses.map(({ ip }) => ip).join(',') || '<none>';
 }
 
-function beginPage({ wallUs }: DescribeContext, { metadata }: KubeObject): Page {
-  const page = new Page(wallUs);
+function beginPage({ wallUs }: DescribeContext, { metadata }: KubeObject): DescribePage {
+  const page = new DescribePage(wallUs);
   page.line(0, 'Name:', metadata.name);
   page.line(0, 'Namespace:', metadata.namespace);
   page.labels('Labels', metadata.labels);
@@ -71,7 +71,11 @@ function beginPage({ wallUs }: DescribeContext, { metadata }: KubeObject): Page 
   return page;
 }
 
-function* endPage(view: DescribeContext, { kind, metadata }: KubeObject, page: Page): Task<string> {
+function* endPage(
+  view: DescribeContext,
+  { kind, metadata }: KubeObject,
+  page: DescribePage,
+): Task<string> {
   const { name = '', namespace = '', uid = '' } = metadata;
   describeEvents(page, yield* fetchEvents(view, { kind, name, namespace, uid }));
   return page.finish();

@@ -1,10 +1,13 @@
 /* A container's environment variables. Source: kubectl pkg/describe/describe.go */
 import type { Container } from '../../../../cluster/api/index.ts';
-import type { Page } from './page.ts';
+import type { DescribePage } from './page.ts';
 
 type Variable = NonNullable<Container['env']>[number];
 
-export function describeEnvironment(page: Page, { env = [], envFrom = [] }: Container): void {
+export function describeEnvironment(
+  page: DescribePage,
+  { env = [], envFrom = [] }: Container,
+): void {
   if (envFrom.length > 0) page.line(2, 'Environment Variables from:');
   for (const { configMapRef, prefix, secretRef } of envFrom) {
     const { name, optional = false } = configMapRef ?? secretRef ?? {};
@@ -16,7 +19,10 @@ export function describeEnvironment(page: Page, { env = [], envFrom = [] }: Cont
   for (const variable of env) describeVariable(page, variable);
 }
 
-function describeVariable(page: Page, { name, value = '', valueFrom = {} }: Variable): void {
+function describeVariable(
+  page: DescribePage,
+  { name, value = '', valueFrom = {} }: Variable,
+): void {
   const { configMapKeyRef, fieldRef, secretKeyRef } = valueFrom;
   const reference = configMapKeyRef ?? secretKeyRef;
   if (reference) {

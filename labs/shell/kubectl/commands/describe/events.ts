@@ -1,11 +1,11 @@
 import type { Event, KubeList } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { Failure } from '../../cli/failure.ts';
-import type { Page } from './page.ts';
+import type { DescribePage } from './page.ts';
 import type { DescribeContext } from './view.ts';
 
 /** The `involvedObject` to fetch events for. */
-export interface Subject {
+export interface EventSubject {
   readonly kind: string;
   readonly name: string;
   readonly namespace: string;
@@ -16,7 +16,10 @@ export interface Subject {
  * Returns undefined if events are turned off or can't be fetched. `describeEvents` then omits the
  * Events section.
  */
-export function* fetchEvents(view: DescribeContext, subject: Subject): Task<Event[] | undefined> {
+export function* fetchEvents(
+  view: DescribeContext,
+  subject: EventSubject,
+): Task<Event[] | undefined> {
   if (!view.hasEvents) return undefined;
   const { kind, name, namespace, uid } = subject;
   const inside = namespace === '' ? '' : `/namespaces/${namespace}`;
@@ -36,7 +39,7 @@ export function* fetchEvents(view: DescribeContext, subject: Subject): Task<Even
 }
 
 /** Source: kubectl pkg/describe/describe.go `DescribeEvents` */
-export function describeEvents(page: Page, events: readonly Event[] | undefined): void {
+export function describeEvents(page: DescribePage, events: readonly Event[] | undefined): void {
   if (events === undefined) return;
   if (events.length === 0) {
     page.line(0, 'Events:', '<none>');
@@ -46,7 +49,7 @@ export function describeEvents(page: Page, events: readonly Event[] | undefined)
   page.line(0, 'Events:');
   page.line(1, 'Type', 'Reason', 'Age', 'From', 'Message');
   page.line(1, '----', '------', '----', '----', '-------');
-  for (const event of [...events].sort(byTime)) {
+  for (const event of [...events].sort(byEventTime)) {
     const { involvedObject, message = '', reason, source, type } = event;
     const from = source?.component || event.reportingComponent;
     const field = involvedObject.fieldPath ? `${involvedObject.fieldPath}: ` : '';
@@ -55,14 +58,14 @@ export function describeEvents(page: Page, events: readonly Event[] | undefined)
 }
 
 /** Events from the same second compare equal, so they keep the server's chronological order. */
-export function byTime(a: Event, b: Event): number {
+export function byEventTime(a: Event, b: Event): number {
   const latest = ({ eventTime, lastTimestamp, series }: Event): string =>
     series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? '';
   return Number(latest(a) > latest(b)) - Number(latest(b) > latest(a));
 }
 
 /** For example, `3s`, or `3s (x2 over 5s)` for a repeated event. */
-export function formatInterval(page: Page, event: Event): string {
+export function formatInterval(page: DescribePage, event: Event): string {
   const { count = 0, eventTime, firstTimestamp, lastTimestamp, series } = event;
   const first = page.since(eventTime ?? firstTimestamp);
   if (series) return `${page.since(series.lastObservedTime)} (x${series.count} over ${first})`;

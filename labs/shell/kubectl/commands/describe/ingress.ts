@@ -9,7 +9,7 @@ import type { Task } from '../../../../cluster/kernel/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import type { Ingress, IngressBackend } from '../create/ingress.ts';
 import { describeEvents, fetchEvents } from './events.ts';
-import { Page } from './page.ts';
+import { DescribePage } from './page.ts';
 import { formatEndpoints } from './service.ts';
 import type { DescribeContext } from './view.ts';
 
@@ -21,7 +21,7 @@ export function* describeIngress(view: DescribeContext, object: KubeObject): Tas
   const fallback = spec.defaultBackend
     ? yield* formatBackend(view, namespace, spec.defaultBackend)
     : '<default>';
-  const page = new Page(view.wallUs);
+  const page = new DescribePage(view.wallUs);
   page.line(0, 'Name:', name);
   page.labels('Labels', metadata.labels);
   page.line(0, 'Namespace:', namespace);

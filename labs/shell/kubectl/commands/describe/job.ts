@@ -7,7 +7,7 @@ import {
 } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { describeEvents, fetchEvents } from './events.ts';
-import { Page } from './page.ts';
+import { DescribePage } from './page.ts';
 import { describeTemplate } from './template.ts';
 import type { DescribeContext } from './view.ts';
 
@@ -21,7 +21,7 @@ export function* describeJob(
 ): Task<string> {
   const { name = '', namespace = '', uid = '' } = metadata;
   const events = yield* fetchEvents(view, { kind: 'Job', name, namespace, uid });
-  const page = new Page(view.wallUs);
+  const page = new DescribePage(view.wallUs);
   const given = (title: string, value: unknown): void => {
     if (value !== undefined) page.line(0, title, String(value));
   };
@@ -72,7 +72,7 @@ export function* describeCronJob(
 ): Task<string> {
   const { name = '', namespace = '', uid = '' } = metadata;
   const events = yield* fetchEvents(view, { kind: 'CronJob', name, namespace, uid });
-  const page = new Page(view.wallUs);
+  const page = new DescribePage(view.wallUs);
   const { startingDeadlineSeconds: deadline } = spec;
   const { activeDeadlineSeconds, completions, parallelism, selector, template } =
     spec.jobTemplate.spec;

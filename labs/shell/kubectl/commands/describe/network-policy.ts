@@ -3,7 +3,7 @@ import {
   type KubeObject,
   type MetaSelector,
 } from '../../../../cluster/api/index.ts';
-import { Page } from './page.ts';
+import { DescribePage } from './page.ts';
 
 interface Peer {
   podSelector?: MetaSelector;
@@ -34,7 +34,7 @@ const ALL_PODS = '<none> (Allowing the specific traffic to all pods in this name
 /** Source: kubectl pkg/describe/describe.go `describeNetworkPolicy` */
 export function describeNetworkPolicy({ metadata, spec }: KubeObject, wallUs: number): string {
   const policy = spec as PolicySpec;
-  const page = new Page(wallUs);
+  const page = new DescribePage(wallUs);
   page.line(0, 'Name:', metadata.name);
   page.line(0, 'Namespace:', metadata.namespace);
   page.line(0, 'Created on:', metadata.creationTimestamp?.replace(/T(.*)Z/, ' $1 +0000 UTC'));
@@ -61,7 +61,11 @@ export function describeNetworkPolicy({ metadata, spec }: KubeObject, wallUs: nu
   return page.finish();
 }
 
-function describeRule(page: Page, rule: Rule, direction: (typeof directions)[number]): void {
+function describeRule(
+  page: DescribePage,
+  rule: Rule,
+  direction: (typeof directions)[number],
+): void {
   const { title, end } = direction;
   const { ports = [], [direction.peers]: peers = [] } = rule;
   if (ports.length === 0) page.line(2, 'To Port: <any> (traffic allowed to all ports)');

@@ -1,5 +1,5 @@
 import { parseQuantity, type Node, type Pod } from '../../../../cluster/api/index.ts';
-import type { Page } from './page.ts';
+import type { DescribePage } from './page.ts';
 
 type Amounts = Readonly<Record<string, string>> | undefined;
 type Side = 'requests' | 'limits';
@@ -7,7 +7,7 @@ type Side = 'requests' | 'limits';
 const shownResources = ['cpu', 'memory', 'ephemeral-storage'] as const;
 
 /** Source: kubectl pkg/describe/describe.go `describeNodeResource` */
-export function describeNodeResources(page: Page, node: Node, pods: readonly Pod[]): void {
+export function describeNodeResources(page: DescribePage, node: Node, pods: readonly Pod[]): void {
   const capacityOfNode = node.status?.allocatable ?? node.status?.capacity;
   page.line(0, 'Non-terminated Pods:', `(${pods.length} in total)`);
   const columns = ['CPU Requests', 'CPU Limits', 'Memory Requests', 'Memory Limits', 'Age'];

@@ -3,7 +3,7 @@ import type { Task } from '../../../../cluster/kernel/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import { describeEvents, fetchEvents } from './events.ts';
 import { describeNodeResources } from './node-resources.ts';
-import { Page } from './page.ts';
+import { DescribePage } from './page.ts';
 import type { DescribeContext } from './view.ts';
 
 /** Source: kubectl pkg/describe/describe.go `NodeDescriber`, `describeNode` */
@@ -20,7 +20,7 @@ export function* describeNode(view: DescribeContext, node: Node): Task<string | 
   const lease = yield* client.get<Lease>(
     `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${name}`,
   );
-  const page = new Page(wallUs);
+  const page = new DescribePage(wallUs);
   describeIdentity(page, node);
   describeLease(page, lease);
   describeConditions(page, node);
@@ -37,7 +37,7 @@ export function* describeNode(view: DescribeContext, node: Node): Task<string | 
 
 const ROLE = 'node-role.kubernetes.io/';
 
-function describeIdentity(page: Page, { metadata, spec = {} }: Node): void {
+function describeIdentity(page: DescribePage, { metadata, spec = {} }: Node): void {
   const { annotations, creationTimestamp, labels = {}, name } = metadata;
   const roles = Object.entries(labels).flatMap(([key, value]) => {
     if (key.startsWith(ROLE)) return key === ROLE ? [] : [key.slice(ROLE.length)];
@@ -58,7 +58,7 @@ function describeIdentity(page: Page, { metadata, spec = {} }: Node): void {
   page.line(0, 'Unschedulable:', spec.unschedulable ?? false);
 }
 
-function describeLease(page: Page, lease: Lease | Failure): void {
+function describeLease(page: DescribePage, lease: Lease | Failure): void {
   if (lease instanceof Failure) {
     page.line(0, 'Lease:', `Failed to get lease: ${lease.text}`);
     return;
@@ -70,7 +70,7 @@ function describeLease(page: Page, lease: Lease | Failure): void {
   page.line(1, 'RenewTime:', renewTime ? page.time(renewTime) : '<unset>');
 }
 
-function describeConditions(page: Page, { status }: Node): void {
+function describeConditions(page: DescribePage, { status }: Node): void {
   const conditions = status?.conditions ?? [];
   if (conditions.length === 0) return;
   const times = ['LastHeartbeatTime', 'LastTransitionTime'];
@@ -99,7 +99,7 @@ function describeConditions(page: Page, { status }: Node): void {
 }
 
 function describeAmounts(
-  page: Page,
+  page: DescribePage,
   title: string,
   amounts: Readonly<Record<string, string>> = {},
 ): void {
@@ -109,7 +109,7 @@ function describeAmounts(
   for (const name of names) page.line(1, `${name}:`, amounts[name]);
 }
 
-function describeSystem(page: Page, { spec = {}, status }: Node): void {
+function describeSystem(page: DescribePage, { spec = {}, status }: Node): void {
   const info = status?.nodeInfo;
   page.line(0, 'System Info:');
   page.line(1, 'Machine ID:', info?.machineID);

@@ -10,7 +10,7 @@ import type {
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import { describeEvents, fetchEvents } from './events.ts';
-import { Page } from './page.ts';
+import { DescribePage } from './page.ts';
 import { describeLimitRanges, describeQuotas } from './quota.ts';
 import type { DescribeContext } from './view.ts';
 
@@ -24,7 +24,7 @@ export function* describeNamespace(
   if (quotas instanceof Failure) return quotas;
   const ranges = yield* client.get<KubeList<LimitRange>>(`${path}/limitranges`);
   if (ranges instanceof Failure) return ranges;
-  const page = new Page(wallUs);
+  const page = new DescribePage(wallUs);
   page.line(0, 'Name:', metadata.name);
   page.labels('Labels', metadata.labels);
   page.annotations(metadata.annotations);
@@ -36,7 +36,7 @@ export function* describeNamespace(
 }
 
 /** The conditions explain why a namespace is stuck in Terminating. */
-function describeConditions(page: Page, conditions: readonly NamespaceCondition[]): void {
+function describeConditions(page: DescribePage, conditions: readonly NamespaceCondition[]): void {
   if (conditions.length === 0) return;
   const columns = ['Type', 'Status', 'LastTransitionTime', 'Reason', 'Message'];
   page.line(0, 'Conditions:');
@@ -51,7 +51,7 @@ function describeConditions(page: Page, conditions: readonly NamespaceCondition[
 export function* describeConfigMap(view: DescribeContext, object: ConfigMap): Task<string> {
   const { annotations, labels, name = '', namespace = '', uid = '' } = object.metadata;
   const events = yield* fetchEvents(view, { kind: 'ConfigMap', name, namespace, uid });
-  const page = new Page(view.wallUs);
+  const page = new DescribePage(view.wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Namespace:', namespace);
   page.labels('Labels', labels);
@@ -69,7 +69,7 @@ export function* describeConfigMap(view: DescribeContext, object: ConfigMap): Ta
 export function* describeOther(view: DescribeContext, object: KubeObject): Task<string> {
   const { annotations, labels, name = '', namespace = '', uid = '' } = object.metadata;
   const events = yield* fetchEvents(view, { kind: object.kind, name, namespace, uid });
-  const page = new Page(view.wallUs);
+  const page = new DescribePage(view.wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Namespace:', namespace);
   page.labels('Labels', labels);
@@ -86,7 +86,7 @@ const alreadyPrinted = [
   '.metadata.annotations',
 ];
 
-function describeFields(page: Page, level: number, fields: object, path: string): void {
+function describeFields(page: DescribePage, level: number, fields: object, path: string): void {
   for (const [field, value] of Object.entries(fields).sort(([a], [b]) => (a < b ? -1 : 1))) {
     const here = `${path}.${field}`;
     if (alreadyPrinted.includes(here) || here === '.metadata.managedFields') continue;

@@ -10,7 +10,7 @@ type StringMap = Readonly<Record<string, string>> | undefined;
  *
  * Source: kubectl pkg/describe/describe.go `PrefixWriter`, `printLabelsMultiline` …
  */
-export class Page {
+export class DescribePage {
   readonly nowSeconds: number;
   #done = '';
   #text = '';

@@ -1,7 +1,7 @@
 import { formatTarget, type HorizontalPodAutoscaler } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { describeEvents, fetchEvents } from './events.ts';
-import { Page } from './page.ts';
+import { DescribePage } from './page.ts';
 import type { DescribeContext } from './view.ts';
 
 /**
@@ -15,7 +15,7 @@ export function* describePodAutoscaler(
 ): Task<string> {
   const { name = '', namespace = '', uid = '' } = metadata;
   const events = yield* fetchEvents(view, { kind, name, namespace, uid });
-  const page = new Page(view.wallUs);
+  const page = new DescribePage(view.wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Namespace:', namespace);
   page.labels('Labels', metadata.labels);

@@ -2,7 +2,7 @@ import type { Pod, Toleration } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { describeContainers } from './container.ts';
 import { describeEvents, fetchEvents } from './events.ts';
-import { Page } from './page.ts';
+import { DescribePage } from './page.ts';
 import type { DescribeContext } from './view.ts';
 import { describeVolumes } from './volumes.ts';
 
@@ -13,7 +13,7 @@ export function* describePod(view: DescribeContext, pod: Pod): Task<string> {
   const { annotations = {}, name = '', namespace = '', uid = '' } = pod.metadata;
   const subject = { kind: '', name, namespace, uid: annotations[MIRROR] ?? uid };
   const events = yield* fetchEvents(view, subject);
-  const page = new Page(view.wallUs);
+  const page = new DescribePage(view.wallUs);
   const { spec, status = {} } = pod;
   describeIdentity(page, pod);
   describeState(page, pod);
@@ -38,7 +38,7 @@ export function* describePod(view: DescribeContext, pod: Pod): Task<string> {
   return page.finish();
 }
 
-function describeIdentity(page: Page, { metadata, spec, status }: Pod): void {
+function describeIdentity(page: DescribePage, { metadata, spec, status }: Pod): void {
   const { annotations, labels, name, namespace } = metadata;
   page.line(0, 'Name:', name);
   page.line(0, 'Namespace:', namespace);
@@ -52,7 +52,7 @@ function describeIdentity(page: Page, { metadata, spec, status }: Pod): void {
   page.annotations(annotations);
 }
 
-function describeState(page: Page, { metadata, spec, status = {} }: Pod): void {
+function describeState(page: DescribePage, { metadata, spec, status = {} }: Pod): void {
   const isOver = status.phase === 'Failed' || status.phase === 'Succeeded';
   if (metadata.deletionTimestamp !== undefined && !isOver) {
     const lasts = page.since(metadata.deletionTimestamp);
@@ -75,7 +75,7 @@ function describeState(page: Page, { metadata, spec, status = {} }: Pod): void {
   if (status.nominatedNodeName) page.line(0, 'NominatedNodeName:', status.nominatedNodeName);
 }
 
-function describeConditions(page: Page, { spec, status }: Pod): void {
+function describeConditions(page: DescribePage, { spec, status }: Pod): void {
   const conditions = status?.conditions ?? [];
   const gates = spec.readinessGates ?? [];
   if (gates.length > 0) {

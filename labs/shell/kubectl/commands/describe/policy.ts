@@ -5,7 +5,7 @@ import {
 } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { describeEvents, fetchEvents } from './events.ts';
-import { Page } from './page.ts';
+import { DescribePage } from './page.ts';
 import type { DescribeContext } from './view.ts';
 
 /** Source: kubectl pkg/describe/describe.go `describePodDisruptionBudgetV1` */
@@ -15,7 +15,7 @@ export function* describeBudget(
 ): Task<string> {
   const { name = '', namespace = '', uid = '' } = metadata;
   const events = yield* fetchEvents(view, { kind: 'PodDisruptionBudget', name, namespace, uid });
-  const page = new Page(view.wallUs);
+  const page = new DescribePage(view.wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Namespace:', namespace);
   const { maxUnavailable, minAvailable, selector } = spec;
@@ -36,7 +36,7 @@ export function* describeBudget(
 export function* describePriorityClass(view: DescribeContext, object: PriorityClass): Task<string> {
   const { annotations = {}, name = '', uid = '' } = object.metadata;
   const events = yield* fetchEvents(view, { kind: 'PriorityClass', name, namespace: '', uid });
-  const page = new Page(view.wallUs);
+  const page = new DescribePage(view.wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Value:', object.value ?? 0);
   page.line(0, 'GlobalDefault:', object.globalDefault ?? false);

@@ -1,7 +1,7 @@
 // Source: kubectl pkg/describe/describe.go `describeQuota`, `describeLimitRange`
 import type { LimitRange, ResourceQuota } from '../../../../cluster/api/index.ts';
 import { formatQuantity, valueOf } from '../../../../cluster/api/quota/amounts.ts';
-import { Page } from './page.ts';
+import { DescribePage } from './page.ts';
 
 const scopeHelp: Readonly<Record<string, string>> = {
   Terminating:
@@ -19,7 +19,7 @@ const scopeHelp: Readonly<Record<string, string>> = {
 };
 
 export function describeQuota(quota: ResourceQuota, wallUs: number): string {
-  const page = new Page(wallUs);
+  const page = new DescribePage(wallUs);
   page.line(0, 'Name:', quota.metadata.name);
   page.line(0, 'Namespace:', quota.metadata.namespace);
   describeUsage(page, quota, 0);
@@ -27,7 +27,7 @@ export function describeQuota(quota: ResourceQuota, wallUs: number): string {
 }
 
 /** The quota section of `kubectl describe namespace`. */
-export function describeQuotas(page: Page, quotas: readonly ResourceQuota[]): void {
+export function describeQuotas(page: DescribePage, quotas: readonly ResourceQuota[]): void {
   page.line(0, quotas.length > 0 ? '\nResource Quotas' : '\nNo resource quota.');
   for (const quota of quotas) {
     page.line(1, 'Name:', quota.metadata.name);
@@ -35,7 +35,7 @@ export function describeQuotas(page: Page, quotas: readonly ResourceQuota[]): vo
   }
 }
 
-function describeUsage(page: Page, { spec, status }: ResourceQuota, level: 0 | 1): void {
+function describeUsage(page: DescribePage, { spec, status }: ResourceQuota, level: 0 | 1): void {
   const { hard = {}, used = {} } = status ?? {};
   const scopes = (spec.scopes ?? []).toSorted();
   const [bullet, rule] = level === 0 ? [' *', '----'] : ['*', '---'];
@@ -51,7 +51,7 @@ function describeUsage(page: Page, { spec, status }: ResourceQuota, level: 0 | 1
 }
 
 export function describeLimitRange(range: LimitRange, wallUs: number): string {
-  const page = new Page(wallUs);
+  const page = new DescribePage(wallUs);
   page.line(0, 'Name:', range.metadata.name);
   page.line(0, 'Namespace:', range.metadata.namespace);
   describeLimits(page, [range], '');
@@ -59,12 +59,12 @@ export function describeLimitRange(range: LimitRange, wallUs: number): string {
 }
 
 /** The LimitRange section of `kubectl describe namespace`. */
-export function describeLimitRanges(page: Page, ranges: readonly LimitRange[]): void {
+export function describeLimitRanges(page: DescribePage, ranges: readonly LimitRange[]): void {
   page.line(0, ranges.length > 0 ? '\nResource Limits' : '\nNo LimitRange resource.');
   if (ranges.length > 0) describeLimits(page, ranges, ' ');
 }
 
-function describeLimits(page: Page, ranges: readonly LimitRange[], indent: string): void {
+function describeLimits(page: DescribePage, ranges: readonly LimitRange[], indent: string): void {
   const titles = [
     'Resource',
     'Min',

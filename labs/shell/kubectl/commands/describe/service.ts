@@ -7,7 +7,7 @@ import {
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import { describeEvents, fetchEvents } from './events.ts';
-import { Page } from './page.ts';
+import { DescribePage } from './page.ts';
 import type { DescribeContext } from './view.ts';
 
 const SHOWN_MAX = 3;
@@ -21,7 +21,7 @@ export function* describeService(view: DescribeContext, service: Service): Task<
   const path = `/apis/discovery.k8s.io/v1/namespaces/${namespace}/endpointslices`;
   const slices = yield* client.get<KubeList<EndpointSlice>>(path, query);
   const events = yield* fetchEvents(view, { kind: 'Service', name, namespace, uid });
-  const page = new Page(wallUs);
+  const page = new DescribePage(wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Namespace:', namespace);
   page.labels('Labels', metadata.labels);

@@ -8,7 +8,7 @@ import {
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import { describeEvents, fetchEvents } from './events.ts';
-import { Page } from './page.ts';
+import { DescribePage } from './page.ts';
 import { describeTemplate } from './template.ts';
 import type { DescribeContext } from './view.ts';
 import { describePhases } from './workload.ts';
@@ -19,7 +19,7 @@ export function* describeStatefulSet(view: DescribeContext, set: StatefulSet): T
   const { name = '', namespace = '', uid = '' } = metadata;
   const pods = yield* view.client.get<KubeList<Pod>>(`/api/v1/namespaces/${namespace}/pods`);
   const events = yield* fetchEvents(view, { kind: 'StatefulSet', name, namespace, uid });
-  const page = new Page(view.wallUs);
+  const page = new DescribePage(view.wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Namespace:', namespace);
   page.line(0, 'CreationTimestamp:', page.time(metadata.creationTimestamp));
@@ -38,7 +38,10 @@ export function* describeStatefulSet(view: DescribeContext, set: StatefulSet): T
   return page.finish();
 }
 
-function describeClaimTemplates(page: Page, templates: readonly PersistentVolumeClaim[]): void {
+function describeClaimTemplates(
+  page: DescribePage,
+  templates: readonly PersistentVolumeClaim[],
+): void {
   if (templates.length === 0) page.line(0, 'Volume Claims:', '<none>');
   else page.line(0, 'Volume Claims:');
   for (const { metadata, spec } of templates) {

@@ -17,7 +17,7 @@ import {
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import { describeEvents, fetchEvents } from './events.ts';
-import { Page } from './page.ts';
+import { DescribePage } from './page.ts';
 import type { DescribeContext } from './view.ts';
 import { describeStorage } from './volumes.ts';
 
@@ -26,7 +26,7 @@ export function* describePersistentVolume(
   volume: PersistentVolume,
 ): Task<string> {
   const { metadata, spec, status } = volume;
-  const page = new Page(view.wallUs);
+  const page = new DescribePage(view.wallUs);
   page.line(0, 'Name:', metadata.name);
   describeMetadata(page, volume);
   page.line(0, 'StorageClass:', classNameOf(volume));
@@ -58,7 +58,7 @@ export function* describeClaim(
     { limit: '500' },
   );
   if (pods instanceof Failure) return pods;
-  const page = new Page(view.wallUs);
+  const page = new DescribePage(view.wallUs);
   page.line(0, 'Name:', metadata.name);
   page.line(0, 'Namespace:', metadata.namespace);
   page.line(0, 'StorageClass:', classNameOf(claim));
@@ -78,7 +78,7 @@ export function* describeClaim(
 
 export function* describeStorageClass(view: DescribeContext, object: StorageClass): Task<string> {
   const { allowedTopologies = [], allowVolumeExpansion, metadata, mountOptions = [] } = object;
-  const page = new Page(view.wallUs);
+  const page = new DescribePage(view.wallUs);
   page.line(0, 'Name:', metadata.name);
   page.line(0, 'IsDefaultClass:', isDefaultClass(object) ? 'Yes' : 'No');
   page.line(0, 'Annotations:', formatPairs(metadata.annotations));
@@ -103,13 +103,16 @@ export function* describeStorageClass(view: DescribeContext, object: StorageClas
   return yield* finish(view, page, object);
 }
 
-function describeMetadata(page: Page, { metadata }: KubeObject): void {
+function describeMetadata(page: DescribePage, { metadata }: KubeObject): void {
   page.labels('Labels', metadata.labels);
   page.annotations(metadata.annotations);
   page.line(0, 'Finalizers:', `[${(metadata.finalizers ?? []).join(' ')}]`);
 }
 
-function describeStatus(page: Page, object: PersistentVolume | PersistentVolumeClaim): void {
+function describeStatus(
+  page: DescribePage,
+  object: PersistentVolume | PersistentVolumeClaim,
+): void {
   const { deletionTimestamp: since } = object.metadata;
   page.line(
     0,
@@ -118,7 +121,7 @@ function describeStatus(page: Page, object: PersistentVolume | PersistentVolumeC
   );
 }
 
-function describeTerm(page: Page, level: number, at: number, all: NodeRequirement[]): void {
+function describeTerm(page: DescribePage, level: number, at: number, all: NodeRequirement[]): void {
   const title = `Term ${at}:`;
   if (all.length === 0) page.line(level, title, '<none>');
   for (const [index, { key, operator, values = [] }] of all.entries()) {
@@ -132,7 +135,11 @@ function formatPairs(pairs: Readonly<Record<string, string>> = {}): string {
   return texts.sort().join(',') || '<none>';
 }
 
-function* finish(view: DescribeContext, page: Page, { kind, metadata }: KubeObject): Task<string> {
+function* finish(
+  view: DescribeContext,
+  page: DescribePage,
+  { kind, metadata }: KubeObject,
+): Task<string> {
   const { name = '', namespace = '', uid = '' } = metadata;
   describeEvents(page, yield* fetchEvents(view, { kind, name, namespace, uid }));
   return page.finish();

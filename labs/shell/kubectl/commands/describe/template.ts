@@ -1,11 +1,11 @@
 import type { PodTemplate, Volume } from '../../../../cluster/api/index.ts';
 import { describeContainers } from './container.ts';
-import type { Page } from './page.ts';
+import type { DescribePage } from './page.ts';
 import { formatToleration } from './pod.ts';
 import { describeVolumes } from './volumes.ts';
 
 /** Source: kubectl pkg/describe/describe.go `DescribePodTemplate` */
-export function describeTemplate(page: Page, { metadata = {}, spec }: PodTemplate): void {
+export function describeTemplate(page: DescribePage, { metadata = {}, spec }: PodTemplate): void {
   page.line(0, 'Pod Template:');
   page.labels('  Labels', metadata.labels);
   if (Object.keys(metadata.annotations ?? {}).length > 0) {

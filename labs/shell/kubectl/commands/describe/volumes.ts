@@ -1,5 +1,5 @@
 import type { PersistentVolume, Volume } from '../../../../cluster/api/index.ts';
-import type { Page } from './page.ts';
+import type { DescribePage } from './page.ts';
 
 /** The volume source fields that `describe` prints. */
 interface Source {
@@ -25,7 +25,11 @@ interface FieldFile {
  *
  * Source: kubectl pkg/describe/describe.go `describeVolumes`
  */
-export function describeVolumes(page: Page, volumes: readonly Volume[], isTemplate = false): void {
+export function describeVolumes(
+  page: DescribePage,
+  volumes: readonly Volume[],
+  isTemplate = false,
+): void {
   const level = isTemplate ? 1 : 0;
   if (volumes.length === 0) {
     page.line(level, 'Volumes:', '<none>');
@@ -40,7 +44,7 @@ export function describeVolumes(page: Page, volumes: readonly Volume[], isTempla
 
 /** Describes a CSI, hostPath, local or NFS volume source. Returns false for any other source. */
 export function describeStorage(
-  page: Page,
+  page: DescribePage,
   { csi, hostPath, local, nfs }: PersistentVolume['spec'],
 ): boolean {
   if (hostPath) {
@@ -65,7 +69,7 @@ export function describeStorage(
   return true;
 }
 
-function describeVolume(page: Page, volume: Volume): void {
+function describeVolume(page: DescribePage, volume: Volume): void {
   if (describeStorage(page, volume)) return;
   const { configMap, downwardAPI, emptyDir, projected, secret } = volume as Source;
   const { persistentVolumeClaim: claim } = volume;
@@ -99,7 +103,7 @@ function describeVolume(page: Page, volume: Volume): void {
   } else page.line(1, '<unknown>');
 }
 
-function describeProjected(page: Page, source: Source): void {
+function describeProjected(page: DescribePage, source: Source): void {
   const { configMap, downwardAPI, secret, serviceAccountToken } = source;
   if (secret) {
     page.line(2, 'SecretName:', secret.name ?? '');

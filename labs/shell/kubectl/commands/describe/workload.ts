@@ -14,7 +14,7 @@ import type { Task } from '../../../../cluster/kernel/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import { findReplicaSets, revisionOf } from '../rollout/versions.ts';
 import { describeEvents, fetchEvents } from './events.ts';
-import { Page } from './page.ts';
+import { DescribePage } from './page.ts';
 import { describeTemplate } from './template.ts';
 import type { DescribeContext } from './view.ts';
 
@@ -25,7 +25,7 @@ export function* describeDeployment(view: DescribeContext, deployment: Deploymen
   const { name = '', namespace = '', uid = '' } = metadata;
   const versions = yield* findReplicaSets(client, deployment);
   const events = yield* fetchEvents(view, { kind: 'Deployment', name, namespace, uid });
-  const page = new Page(wallUs);
+  const page = new DescribePage(wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Namespace:', namespace);
   page.line(0, 'CreationTimestamp:', page.time(metadata.creationTimestamp));
@@ -75,7 +75,7 @@ export function* describeReplicaSet(view: DescribeContext, set: ReplicaSet): Tas
   const { name = '', namespace = '', uid = '' } = metadata;
   const pods = yield* client.get<KubeList<Pod>>(`/api/v1/namespaces/${namespace}/pods`);
   const events = yield* fetchEvents(view, { kind: set.kind, name, namespace, uid });
-  const page = new Page(wallUs);
+  const page = new DescribePage(wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Namespace:', namespace);
   page.line(0, 'Selector:', formatSelector(selectorOf(set)));
@@ -102,7 +102,7 @@ export function* describeDaemonSet(view: DescribeContext, set: DaemonSet): Task<
   const { name = '', namespace = '', uid = '' } = metadata;
   const pods = yield* view.client.get<KubeList<Pod>>(`/api/v1/namespaces/${namespace}/pods`);
   const events = yield* fetchEvents(view, { kind: 'DaemonSet', name, namespace, uid });
-  const page = new Page(view.wallUs);
+  const page = new DescribePage(view.wallUs);
   page.line(0, 'Name:', name);
   page.line(0, 'Namespace:', namespace);
   page.line(0, 'Selector:', formatSelector(spec.selector ?? {}));
@@ -125,7 +125,7 @@ export function* describeDaemonSet(view: DescribeContext, set: DaemonSet): Task<
 }
 
 export function describePhases(
-  page: Page,
+  page: DescribePage,
   set: DaemonSet | ReplicaSet | StatefulSet,
   pods: readonly Pod[],
 ): void {

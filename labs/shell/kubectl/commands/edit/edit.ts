@@ -30,7 +30,7 @@ import {
 import { isMap } from '../../objects/json-map.ts';
 import { launchEditor } from './launch-editor.ts';
 import { listOf, withoutManagedFields } from '../../printers/output.ts';
-import { recordFlag, withCause } from '../../objects/record.ts';
+import { recordFlag, withChangeCause } from '../../objects/record.ts';
 import { patchTypeOf } from '../../objects/patch-type.ts';
 import type { Session } from '../../client/session.ts';
 import { targetPath } from '../../objects/target.ts';
@@ -146,7 +146,7 @@ function* patchOne(
   edited: KubeObject,
   results: EditResults,
 ): Task<Failure | undefined> {
-  const after = withCause(session, withLastApplied(session, edited));
+  const after = withChangeCause(session, withLastApplied(session, edited));
   if (isSame(before, after)) {
     const code = yield* printChange(session, before, 'skipped', 'none');
     return code instanceof Failure ? code : undefined;

@@ -1,5 +1,5 @@
 import type { KubeObject, Pod, Service } from '../../../../cluster/api/index.ts';
-import { forward, type ForwardedPiece } from '../../../../cluster/net/http/forwarding.ts';
+import { forward, type PortForwardFrame } from '../../../../cluster/net/http/forwarding.ts';
 import { isStreamEnd, type HttpStream } from '../../../../cluster/net/http/http.ts';
 import { formatKlogLine } from '../../../../cluster/logging/klog.ts';
 import {
@@ -132,7 +132,7 @@ class Forwarder {
     for (;;) {
       const frame = yield* this.#stream.receive();
       if (isStreamEnd(frame) || frame.isEnd) break;
-      const { connection: number, error, isEnd, message, port } = frame.data as ForwardedPiece;
+      const { connection: number, error, isEnd, message, port } = frame.data as PortForwardFrame;
       const connection = this.#open.get(number);
       if (message) connection?.send(message);
       if (isEnd || error !== undefined) connection?.close();
@@ -172,7 +172,7 @@ class Forwarder {
       yield* this.#process.print(`Handling connection for ${local}\n`);
       const head = { connection: this.#count++, port };
       this.#open.set(head.connection, connection);
-      this.#stream.send('http/DATA', { data: head satisfies ForwardedPiece });
+      this.#stream.send('http/DATA', { data: head satisfies PortForwardFrame });
       this.#process.go(forward(connection, this.#stream, head));
     }
   }

@@ -1,13 +1,13 @@
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { alignTabs, textStyle } from '../../../tab-writer.ts';
-import { Page } from '../describe/page.ts';
+import { DescribePage } from '../describe/page.ts';
 import { describeTemplate } from '../describe/template.ts';
 import { Failure } from '../../cli/failure.ts';
 import { objectName } from '../../printers/output.ts';
 import { CHANGE_CAUSE } from '../../objects/record.ts';
 import type { Session } from '../../client/session.ts';
 import { findRollouts } from './find-rollouts.ts';
-import { findVersions, type Version } from './versions.ts';
+import { findRevisions, type RolloutRevision } from './versions.ts';
 
 /** Source: rollout_history.go; polymorphichelpers/history.go */
 export function* history(session: Session): Task<number | Failure> {
@@ -18,7 +18,7 @@ export function* history(session: Session): Task<number | Failure> {
   if (found instanceof Failure) return found;
   const wanted = Number(session.text('revision'));
   for (const { object } of found) {
-    const versions = yield* findVersions(client, object);
+    const versions = yield* findRevisions(client, object);
     if (versions instanceof Failure) return versions;
     const name = objectName(object);
     if (wanted === 0) {
@@ -30,14 +30,14 @@ export function* history(session: Session): Task<number | Failure> {
     const { metadata, spec } = version.template;
     const cause = object.kind === 'Deployment' && version.metadata.annotations?.[CHANGE_CAUSE];
     const shown = cause ? { annotations: { ...metadata?.annotations, [CHANGE_CAUSE]: cause } } : {};
-    const page = new Page(process.wallUs);
+    const page = new DescribePage(process.wallUs);
     describeTemplate(page, { metadata: { ...metadata, ...shown }, spec });
     yield* process.print(`${name} with revision #${wanted}\n${page.finish()}\n`);
   }
   return 0;
 }
 
-function formatVersions(versions: ReadonlyMap<number, Version>): string {
+function formatVersions(versions: ReadonlyMap<number, RolloutRevision>): string {
   if (versions.size === 0) return 'No rollout history found.';
   const rows = [...versions].map(([number, { metadata }]) => {
     return `${number}\t${metadata.annotations?.[CHANGE_CAUSE] || '<none>'}\n`;

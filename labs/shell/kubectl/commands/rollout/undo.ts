@@ -1,12 +1,12 @@
 import { isSame, type KubeObject, type PodTemplate } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { printChange, readDryRun } from '../../objects/change.ts';
-import { Page } from '../describe/page.ts';
+import { DescribePage } from '../describe/page.ts';
 import { describeTemplate } from '../describe/template.ts';
 import { Failure } from '../../cli/failure.ts';
 import type { Session } from '../../client/session.ts';
 import { findRollouts, isDeployment, type Rollout } from './find-rollouts.ts';
-import { findVersions, type Version } from './versions.ts';
+import { findRevisions, type RolloutRevision } from './versions.ts';
 
 const HASH = 'pod-template-hash';
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
@@ -29,7 +29,7 @@ export function* undo(session: Session): Task<number | Failure> {
     if (object.metadata.annotations?.[LAST_APPLIED] !== undefined) {
       yield* process.warn(warnOfApply(object));
     }
-    const versions = yield* findVersions(client, object);
+    const versions = yield* findRevisions(client, object);
     if (versions instanceof Failure) return versions;
     const version = chooseVersion(versions, object, wanted);
     if (version instanceof Failure) return version;
@@ -64,13 +64,16 @@ function warnOfApply({ kind, metadata }: Rollout): string {
 }
 
 /** `--dry-run=client` prints this pod template instead of "rolled back". */
-function describeVersion({ kind }: Rollout, { template }: Version, wallUs: number): string {
-  const page = new Page(wallUs);
+function describeVersion({ kind }: Rollout, { template }: RolloutRevision, wallUs: number): string {
+  const page = new DescribePage(wallUs);
   describeTemplate(page, template);
   return (kind === 'Deployment' ? '' : 'will roll back to ') + page.finish();
 }
 
-function patchTo(rollout: Rollout, version: Version): { body: object; contentType: string } {
+function patchTo(
+  rollout: Rollout,
+  version: RolloutRevision,
+): { body: object; contentType: string } {
   const { template } = version;
   if (!isDeployment(rollout)) {
     const body = { spec: { template: { ...template, $patch: 'replace' } } };
@@ -110,10 +113,10 @@ const kept = new Set([
 
 /** Finds a revision by number. 0 means the previous revision. */
 function chooseVersion(
-  versions: ReadonlyMap<number, Version>,
+  versions: ReadonlyMap<number, RolloutRevision>,
   { kind, metadata }: Rollout,
   wanted: number,
-): Version | Failure {
+): RolloutRevision | Failure {
   if (wanted !== 0) {
     const none = `unable to find specified revision ${wanted} in history`;
     return versions.get(wanted) ?? new Failure(none);

@@ -14,16 +14,16 @@ import { Failure } from '../../cli/failure.ts';
 import { isDeployment, type Rollout } from './find-rollouts.ts';
 
 /** One revision of a workload, from its ReplicaSet or ControllerRevision. */
-export interface Version {
+export interface RolloutRevision {
   readonly metadata: KubeObject['metadata'];
   readonly template: PodTemplate;
 }
 
 /** A workload's pod templates, by revision number. */
-export function* findVersions(
+export function* findRevisions(
   client: Client,
   rollout: Rollout,
-): Task<ReadonlyMap<number, Version> | Failure> {
+): Task<ReadonlyMap<number, RolloutRevision> | Failure> {
   if (isDeployment(rollout)) {
     const sets = yield* findReplicaSets(client, rollout);
     if (sets instanceof Failure) return sets;

@@ -20,7 +20,7 @@ import {
   printFlags,
   type Flag,
 } from '../../cli/flags.ts';
-import { withCause } from '../../objects/record.ts';
+import { withChangeCause } from '../../objects/record.ts';
 import type { Session } from '../../client/session.ts';
 import { targetPath } from '../../objects/target.ts';
 import { matchesPattern } from '../../../bash/pattern-match.ts';
@@ -37,7 +37,7 @@ export const commonFlags: readonly Flag[] = [
 export const containersFlag: Flag = make.text('containers', '*', 'c');
 
 /** An object and a mutable copy of it. Commands edit `containers`, which belong to the copy. */
-export interface Draft extends FoundObject {
+export interface ObjectDraft extends FoundObject {
   readonly copy: KubeObject;
   readonly containers: readonly Container[];
 }
@@ -49,7 +49,7 @@ export interface Draft extends FoundObject {
 export function* findDrafts(
   session: Session,
   named: readonly string[],
-): Task<readonly Draft[] | Failure> {
+): Task<readonly ObjectDraft[] | Failure> {
   if (named.length + session.list('filename').length === 0) {
     return new Failure(
       'one or more resources must be specified as <resource> <name> or <resource>/<name>',
@@ -60,7 +60,7 @@ export function* findDrafts(
   const chosen = yield* findObjects(session, client, named);
   if (chosen instanceof Failure) return chosen;
   const { failures, found } = chosen;
-  const drafts: Draft[] = [];
+  const drafts: ObjectDraft[] = [];
   for (const one of found) {
     const copy = copyOf(one.object);
     const containers = containersOf(copy);
@@ -83,7 +83,7 @@ export function objectFailure({ target }: FoundObject, why: string): Failure {
  */
 export function* sendDrafts(
   session: Session,
-  drafts: readonly Draft[],
+  drafts: readonly ObjectDraft[],
   done: string,
   { sendsUnchanged = false } = {},
 ): Task<number | Failure> {
@@ -93,7 +93,7 @@ export function* sendDrafts(
   if (client instanceof Failure) return client;
   const failures: Failure[] = [];
   for (const { copy, object, target } of drafts) {
-    const wanted = withCause(session, copy);
+    const wanted = withChangeCause(session, copy);
     if (!sendsUnchanged && isSame(object, wanted)) continue;
     const [before, after] = [object, wanted] as unknown[] as JsonFields[];
     const call = {
@@ -130,7 +130,7 @@ function containersOf(object: KubeObject): Container[] {
 }
 
 /** The containers that match `-c`, in which `*` is a wildcard. */
-export function chooseContainers(session: Session, { containers }: Draft): Container[] {
+export function chooseContainers(session: Session, { containers }: ObjectDraft): Container[] {
   const pattern = session.text('containers').replace(/[^\w*]/g, '\\$&');
   return containers.filter(({ name }) => matchesPattern(name, pattern));
 }

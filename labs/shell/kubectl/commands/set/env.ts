@@ -11,7 +11,7 @@ import {
   objectFailure,
   sendDrafts,
 } from './containers.ts';
-import { readVariables, type Variables } from './variables.ts';
+import { readVariables, type EnvVarChanges } from './variables.ts';
 
 export const envFlags: readonly Flag[] = [
   ...commonFlags,
@@ -67,13 +67,13 @@ function checkWords(session: Session, named: readonly string[]): Failure | undef
   return undefined;
 }
 
-function checkFree({ env = [] }: Container, { set }: Variables): string | undefined {
+function checkFree({ env = [] }: Container, { set }: EnvVarChanges): string | undefined {
   const old = env.find(({ name, value }) => set.has(name) && set.get(name)!.value !== value);
   return old && `'${old.name}' already has a value (${old.value ?? ''}), and --overwrite is false`;
 }
 
 /** Preserves the order of the variables, since a value may refer to earlier ones. */
-function changeEnv(container: Container, { removed, set }: Variables): void {
+function changeEnv(container: Container, { removed, set }: EnvVarChanges): void {
   const old = (container.env ?? []).map((one) => [one.name, one] as const);
   const env = [...new Map([...old, ...set]).values()].filter(({ name }) => !removed.has(name));
   if (env.length > 0) container.env = env;

@@ -5,7 +5,7 @@ import { Failure, joinFailures } from '../../cli/failure.ts';
 import { findObjects } from '../../objects/find-objects.ts';
 import type { Session } from '../../client/session.ts';
 
-export interface Variables {
+export interface EnvVarChanges {
   readonly set: ReadonlyMap<string, EnvVar>;
   readonly removed: ReadonlySet<string>;
 }
@@ -23,7 +23,7 @@ const NAME_RULE =
 export function* readVariables(
   session: Session,
   words: readonly string[],
-): Task<Variables | Failure> {
+): Task<EnvVarChanges | Failure> {
   const changes: string[] = [];
   for (const word of [...session.list('env'), ...words]) {
     changes.push(...(word === '-' ? yield* readInput(session) : [word]));

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../../cluster/api/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import { isPathError, parseRelaxed } from '../../../../cluster/encoding/jsonpath/syntax.ts';
-import { walk } from '../../../../cluster/encoding/jsonpath/jsonpath.ts';
+import { walkPath } from '../../../../cluster/encoding/jsonpath/jsonpath.ts';
 
 /** What `kubectl wait` waits for: creation, deletion, or a predicate on the object. */
 export type WaitCondition = 'create' | 'delete' | ((object: KubeObject) => boolean | Failure);
@@ -58,7 +58,7 @@ function readJsonPathCondition(text: string): WaitCondition | Failure {
     return new Failure(`jsonpath wait has to have a value after equal sign, like ${EXAMPLE}`);
   }
   return (object) => {
-    const found = walk(path, object);
+    const found = walkPath(path, object);
     if (isPathError(found) || found.length === 0) return false;
     if (found.length > 1) {
       return new Failure('given jsonpath expression matches more than one value');

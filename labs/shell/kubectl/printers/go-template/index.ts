@@ -14,7 +14,7 @@ import {
   parseTemplate,
   TemplateError,
   type Call,
-  type Part,
+  type TemplatePart,
   type Pipeline,
   type Term,
 } from './syntax.ts';
@@ -44,7 +44,7 @@ class TemplateRenderer {
     this.#variables = new Map([['$', value]]);
   }
 
-  fill(parts: readonly Part[], dot: unknown): string {
+  fill(parts: readonly TemplatePart[], dot: unknown): string {
     const text = joinLimited(
       parts.map((part) => this.#show(part, dot)),
       '',
@@ -53,7 +53,7 @@ class TemplateRenderer {
     return text;
   }
 
-  #show(part: Part, dot: unknown): string {
+  #show(part: TemplatePart, dot: unknown): string {
     if (part.kind === 'text') return part.text;
     const value = this.#run(part.pipeline, dot);
     const { names } = part.pipeline;
@@ -76,7 +76,7 @@ class TemplateRenderer {
   }
 
   #repeat(
-    { body, otherwise, pipeline }: Extract<Part, { pipeline: Pipeline; body: unknown }>,
+    { body, otherwise, pipeline }: Extract<TemplatePart, { pipeline: Pipeline; body: unknown }>,
     value: unknown,
     dot: unknown,
   ): string {

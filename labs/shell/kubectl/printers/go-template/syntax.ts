@@ -15,14 +15,14 @@ export interface Pipeline {
   readonly calls: readonly Call[];
 }
 
-export type Part =
+export type TemplatePart =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'print'; readonly pipeline: Pipeline }
   | {
       readonly kind: 'if' | 'range' | 'with';
       readonly pipeline: Pipeline;
-      readonly body: readonly Part[];
-      readonly otherwise: readonly Part[];
+      readonly body: readonly TemplatePart[];
+      readonly otherwise: readonly TemplatePart[];
     };
 
 /** A template parse or execution error. */
@@ -33,7 +33,7 @@ const TERM =
   /^\s*(?:("(?:[^"\\]|\\.)*"|`[^`]*`)|(-?\d+(?:\.\d+)?)|([A-Za-z]\w*)|(\$\w*)?((?:\.[\w-]+)+|\.)?)/;
 
 /** @throws TemplateError on a syntax error */
-export function parseTemplate(source: string): readonly Part[] {
+export function parseTemplate(source: string): readonly TemplatePart[] {
   const actions = cut(source);
   const parts = readParts(actions, []);
   if (actions.length > 0) throw new TemplateError(`unexpected {{${actions[0]!.text}}}`);
@@ -64,8 +64,8 @@ function cut(source: string): Piece[] {
 }
 
 /** Parses up to the next `end` or `else` action, without consuming it. */
-function readParts(pieces: Piece[], ends: readonly string[]): Part[] {
-  const parts: Part[] = [];
+function readParts(pieces: Piece[], ends: readonly string[]): TemplatePart[] {
+  const parts: TemplatePart[] = [];
   for (;;) {
     const piece = pieces[0];
     if (piece === undefined) {
@@ -82,7 +82,7 @@ function readParts(pieces: Piece[], ends: readonly string[]): Part[] {
   }
 }
 
-function readBlock(kind: 'if' | 'range' | 'with', head: string, pieces: Piece[]): Part {
+function readBlock(kind: 'if' | 'range' | 'with', head: string, pieces: Piece[]): TemplatePart {
   const pipeline = parsePipeline(head);
   const body = readParts(pieces, ['end', 'else']);
   const end = pieces.shift()!.text;
