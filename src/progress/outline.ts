@@ -4,8 +4,9 @@
 
 export interface LabOutline {
   readonly id: string;
-  /** Step ids. A lab is complete without its unguided steps, which are shown as *Your turn*. */
+  /** The ids of the steps that the reader must pass to complete the lab. */
   readonly guided: readonly string[];
+  /** The ids of the optional steps, which are shown as *Your turn*. */
   readonly unguided: readonly string[];
   /** The edition that added each step, by id. Steps of the first edition aren't listed. */
   readonly editions?: Readonly<Record<string, number>>;

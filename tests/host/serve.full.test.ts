@@ -131,7 +131,7 @@ describe('the API schema', () => {
     expect(describeApi('/openapi/v3/apis/frob/v1')).toBeUndefined();
   });
 
-  it('isn’t used to decode JSON or truncated protobuf', () => {
+  it('makes the protobuf decoder reject JSON and truncated input', () => {
     expect(decodeProtobuf(Buffer.from('{"kind":"Pod"}'))).toBeUndefined();
     expect(decodeProtobuf(Buffer.from(deployment, 'base64').subarray(0, 90))).toBeUndefined();
   });

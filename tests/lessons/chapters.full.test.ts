@@ -14,9 +14,9 @@ const diagramSteps: Readonly<Record<string, readonly string[]>> = { leases: ['ho
  * commands. It must also pass every step except the unguided task, which only its own solution may
  * pass.
  */
-const isDeep = process.env['DEEP'] === '1';
+const triesBoth = process.env['DEEP'] === '1' || process.env['QUORATE_LAB'] !== undefined;
 const chapters = readChapters()
-  .map((chapter, at) => ({ ...chapter, pauses: isDeep ? [0, 20] : [(at % 2) * 20] }))
+  .map((chapter, at) => ({ ...chapter, pauses: triesBoth ? [0, 20] : [(at % 2) * 20] }))
   .filter(({ lab }) => isSelected(lab));
 
 describe.each(chapters)('the chapter $name', ({ name, lab, actions, pauses }) => {

@@ -19,7 +19,6 @@ export type BootstrapTokenField =
   | 'usage-bootstrap-authentication'
   | 'usage-bootstrap-signing';
 
-/** Returns a field's decoded value, or '' if the Secret doesn't have it. */
 export function readTokenField({ data }: Secret, field: BootstrapTokenField): string {
   return decodeBase64(data?.[field] ?? '') ?? '';
 }

@@ -75,7 +75,6 @@ export class Health {
     );
   }
 
-  /** Whether the most recent etcd probes succeeded. */
   get isEtcdOk(): boolean {
     return [...this.#probes.values()].every(({ wasOk }) => wasOk);
   }

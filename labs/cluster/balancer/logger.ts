@@ -26,7 +26,6 @@ export class LineWriter {
     this.#lines.offer({ descriptor, text });
   }
 
-  /** Closes the queue and flushes the remaining lines. */
   *drain(): Task<void> {
     this.#lines.close();
     for (let line = this.#lines.poll(); line; line = this.#lines.poll()) {

@@ -22,8 +22,8 @@ const CONFIG_MAPS = '/registry/configmaps/default/';
 const smallQuota = fileContains('cp-1', MANIFEST, '--quota-backend-bytes=16000000', limit);
 
 /**
- * A database that has hit its quota, with the large object that filled it. If the reader deleted
- * that object too early, space has to be freed before it can be created again.
+ * The starting state in which a large object has filled etcd to its quota. If the reader has already
+ * deleted that object, the repair frees some space and then creates it again.
  */
 const full: readonly Start[] = [
   smallQuota,

@@ -1,7 +1,7 @@
 /**
  * The external etcd lab. The reader fails two control-plane nodes, then one etcd member, then two.
- * Checks count what was down at the end of each command, so any two of three will do. In the
- * stacked lab, the same two node failures also cost etcd its quorum.
+ * The checks only count how many were down when a command ended, so the reader may choose which. In
+ * the stacked lab, the same two node failures also cost etcd its quorum.
  */
 import type { Scene } from '../../observers/scene-shape.ts';
 import { externalTopology } from '../../topology/spec.ts';

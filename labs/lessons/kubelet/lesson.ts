@@ -27,7 +27,8 @@ import { checkYourTurn } from './your-turn.ts';
 const EVICTION_US = 350 * 1_000_000;
 
 /**
- * Heartbeats are 10 s apart, so a node can be `NotReady` as early as 40 s after its kubelet stops.
+ * A node turns `NotReady` 50 s after its last heartbeat. That heartbeat can be 10 s old when the
+ * kubelet stops, so the earliest is 40 s after the stop.
  */
 const NOT_READY_US = 40 * 1_000_000;
 

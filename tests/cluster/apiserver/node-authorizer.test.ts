@@ -113,7 +113,7 @@ test.each([
   ['n2', true, false],
   ['n1', false, false],
 ])(
-  'a kubelet listing pods by spec.nodeName %s (equality selector: %s) is allowed: %s',
+  'a kubelet may list only its own pods (selected node: %s, with `=`: %s, allowed: %s)',
   (value, isEqual, isAllowed) => {
     const fields = [{ path: 'spec.nodeName', value, isEqual }];
     const request = { ...parseRequest(kubelet, 'list pods'), fields };

@@ -121,7 +121,7 @@ it.each([
   [9, []],
   [10, ['old']],
 ])(
-  'with minReadySeconds 10, once a new daemon pod is ready for %i s, the update replaces %j',
+  'a rolling update waits for minReadySeconds of 10: after %i s, it replaces the pods %j',
   (ready, expected) => {
     const onNode = ['new', 'old'].map((name) => {
       const metadata = { labels: { 'controller-revision-hash': name } };

@@ -206,7 +206,7 @@ describe('the READY, STATUS and RESTARTS columns, when each container has restar
   it.each([
     ['Running', 'Terminating'],
     ['Succeeded', 'Completed'],
-  ] as const)('for a deleted pod in phase %s show %s', (phase, expected) => {
+  ] as const)('show a deleted pod in phase %s as %s', (phase, expected) => {
     const pod = podWith({ a: 'exited 0' }) as Pod;
     pod.metadata.deletionTimestamp = formatRfc3339(0);
     pod.status!.phase = phase;

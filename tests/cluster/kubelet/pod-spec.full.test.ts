@@ -228,7 +228,7 @@ describe('container configuration', () => {
     expect(logLinesOf('files', 'c')).toEqual(['port=80', 'app="files"', 'port=81']);
   });
 
-  test('from a missing ConfigMap is reported in the pod’s events or status', () => {
+  test('can’t come from a missing ConfigMap, and the pod’s events or status say so', () => {
     const volumes = [{ name: 'config', configMap: { name: 'nosuch' } }];
     run('without', [task('c', 'say:up')], { volumes });
     run('unset', [task('c', 'say:up', { envFrom: [{ configMapRef: { name: 'nosuch' } }] })]);

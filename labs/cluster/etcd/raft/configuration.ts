@@ -17,7 +17,6 @@ export function withPeers(voters: readonly Id[], learners: readonly Id[] = []): 
   return { voters: [...voters].sort(compareIds), learners: [...learners].sort(compareIds) };
 }
 
-/** The voters followed by the learners. */
 export function peersOf(configuration: Configuration): readonly Id[] {
   return [...configuration.voters, ...configuration.learners];
 }
