@@ -1,6 +1,6 @@
 import { chargeValue } from './cost.ts';
 import { limitLength } from '../../cluster/kernel/index.ts';
-import { allocated, failed, one, type FilterOutcome } from './outcome.ts';
+import { oneAllocated, failed, one, type FilterOutcome } from './outcome.ts';
 import { compare, describe, isObject, type Json, type JsonObject } from './value.ts';
 
 /** Applies a binary operator. Incompatible operands produce jq's error message. */
@@ -37,8 +37,8 @@ export function add(a: Json, b: Json): FilterOutcome {
     limitLength(a.length + b.length);
     return one(a + b);
   }
-  if (Array.isArray(a) && Array.isArray(b)) return allocated(a.concat(b));
-  if (isObject(a) && isObject(b)) return allocated({ ...a, ...b });
+  if (Array.isArray(a) && Array.isArray(b)) return oneAllocated(a.concat(b));
+  if (isObject(a) && isObject(b)) return oneAllocated({ ...a, ...b });
   return failed(`${describe(a)} and ${describe(b)} cannot be added`);
 }
 
@@ -54,7 +54,7 @@ function multiply(a: Json, b: Json): FilterOutcome {
   if (typeof a === 'number' && typeof b === 'number') return one(a * b);
   if (typeof a === 'string' && typeof b === 'number') {
     limitLength(Math.max(1, a.length) * b);
-    return allocated(b > 0 ? a.repeat(Math.ceil(b)) : null);
+    return oneAllocated(b > 0 ? a.repeat(Math.ceil(b)) : null);
   }
   if (isObject(a) && isObject(b)) return one(merge(a, b));
   return failed(`${describe(a)} and ${describe(b)} cannot be multiplied`);
@@ -73,7 +73,8 @@ function merge(a: JsonObject, b: JsonObject): JsonObject {
 }
 
 function divide(sign: string, a: Json, b: Json): FilterOutcome {
-  if (typeof a === 'string' && typeof b === 'string' && sign === '/') return allocated(a.split(b));
+  if (typeof a === 'string' && typeof b === 'string' && sign === '/')
+    return oneAllocated(a.split(b));
   if (typeof a !== 'number' || typeof b !== 'number') {
     return failed(`${describe(a)} and ${describe(b)} cannot be divided`);
   }

@@ -18,7 +18,7 @@ export function one(value: Json): FilterOutcome {
 }
 
 /** Like `one`, but also charges the CPU cost of allocating the value. */
-export function allocated(value: Json): FilterOutcome {
+export function oneAllocated(value: Json): FilterOutcome {
   chargeValue(value);
   return one(value);
 }

@@ -1,6 +1,6 @@
 import { joinLimited } from '../../cluster/kernel/index.ts';
 import { compileRegex, type Match, type Regex } from '../regex/index.ts';
-import { asText, allocated, each, failed, iterate, one, type FilterOutcome } from './outcome.ts';
+import { asText, oneAllocated, each, failed, iterate, one, type FilterOutcome } from './outcome.ts';
 import type { Argument, JqFunction } from './outcome.ts';
 import { describe, type Json } from './value.ts';
 
@@ -62,7 +62,7 @@ function join(input: Json, separator: Json): FilterOutcome {
     const before = describe(asText(separator));
     return failed(`${before} and ${describe(wrong)} cannot be added`);
   }
-  return allocated(
+  return oneAllocated(
     joinLimited(
       input.map((item) => (item === null ? '' : asText(item))),
       asText(separator),
@@ -118,7 +118,7 @@ export const textFunctions: Readonly<Record<string, JqFunction>> = {
   'split/1': (input, separator) =>
     each(separator!(input), (value) =>
       typeof input === 'string' && typeof value === 'string'
-        ? allocated(input === '' ? [] : input.split(value))
+        ? oneAllocated(input === '' ? [] : input.split(value))
         : failed('split input and separator must be strings'),
     ),
   'startswith/1': (input, part) =>

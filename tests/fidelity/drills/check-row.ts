@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SECOND } from '../../../labs/cluster/kernel/index.ts';
 import { compare, compareKinds } from './comparison.ts';
 import { drill } from './drill.ts';
-import { measures, summarize, type Summaries } from './measures.ts';
+import { measures, summarize, type SummariesByProbe } from './measures.ts';
 import { reasonFor } from './misses.ts';
 import { recordingsOf, type Recording } from './recorded.ts';
 import { findRows, type Row } from './rows.ts';
@@ -45,12 +45,12 @@ export function testDrillRow(name: string, facts: DrillFacts): void {
   });
 }
 
-function drillAll(row: Row, windowUs: number): Summaries[] {
+function drillAll(row: Row, windowUs: number): SummariesByProbe[] {
   return Array.from({ length: SEEDS }, (_, at) => summarize(drill(row, windowUs, `${at + 1}`)));
 }
 
 function checkFacts(
-  summaries: Summaries,
+  summaries: SummariesByProbe,
   facts: DrillFacts,
   recordings: readonly Recording[],
 ): void {
@@ -70,11 +70,11 @@ function checkFacts(
   expect(isQuiet).toBe(facts.worksAfterwards);
 }
 
-function servesAgainAfterS(summaries: Summaries): number {
+function servesAgainAfterS(summaries: SummariesByProbe): number {
   return measureOf('balancer serves again', summaries) ?? 0;
 }
 
-function measureOf(name: string, summaries: Summaries): number | undefined {
+function measureOf(name: string, summaries: SummariesByProbe): number | undefined {
   return measures.find((known) => known.name.startsWith(name))!.of(summaries);
 }
 
@@ -82,7 +82,7 @@ function measureOf(name: string, summaries: Summaries): number | undefined {
 function unexplained(
   row: Row,
   recordings: readonly Recording[],
-  drills: readonly Summaries[],
+  drills: readonly SummariesByProbe[],
 ): string[] {
   const missed = compare(recordings, drills)
     .filter(({ recorded }) => !recorded.every(({ isHit }) => isHit))

@@ -1,4 +1,4 @@
-import { measures, type Measure, type Summaries } from './measures.ts';
+import { measures, type Measure, type SummariesByProbe } from './measures.ts';
 import type { Recording } from './recorded.ts';
 
 /** One measure's recorded values and its simulated distribution. */
@@ -24,7 +24,7 @@ export interface Spread {
 
 export function compare(
   recordings: readonly Recording[],
-  drills: readonly Summaries[],
+  drills: readonly SummariesByProbe[],
 ): Comparison[] {
   return measures
     .map((measure) => compareMeasure(measure, recordings, drills))
@@ -34,7 +34,7 @@ export function compare(
 function compareMeasure(
   { name, of, resolution }: Measure,
   recordings: readonly Recording[],
-  drills: readonly Summaries[],
+  drills: readonly SummariesByProbe[],
 ): Comparison {
   const values = drills.map(of).filter((value) => value !== undefined);
   const simulated = values.length > 0 ? spreadOf(values) : undefined;
@@ -75,7 +75,7 @@ const RARE_SHARE = 0.05;
  */
 export function compareKinds(
   recordings: readonly Recording[],
-  drills: readonly Summaries[],
+  drills: readonly SummariesByProbe[],
 ): KindComparison[] {
   const seen = drills.map(kindsOf);
   const known = recordings.map(({ name, summaries }) => ({ name, kinds: kindsOf(summaries) }));
@@ -88,7 +88,7 @@ export function compareKinds(
   });
 }
 
-function kindsOf(summaries: Summaries): Set<string> {
+function kindsOf(summaries: SummariesByProbe): Set<string> {
   const named = (part: string, verb: string): string[] =>
     [...summaries]
       .filter(([name]) => name.includes(part))

@@ -1,7 +1,7 @@
 /* A worker thread for run.ts. Runs the drills it receives and posts back their summaries. */
 import { parentPort } from 'node:worker_threads';
 import { drill } from './drill.ts';
-import { summarize, type Summaries } from './measures.ts';
+import { summarize, type SummariesByProbe } from './measures.ts';
 import { rows } from './rows.ts';
 
 export interface Job {
@@ -11,7 +11,7 @@ export interface Job {
 }
 
 export interface DrillResult extends Job {
-  readonly summaries: Summaries;
+  readonly summaries: SummariesByProbe;
 }
 
 parentPort!.on('message', (job: Job) => {

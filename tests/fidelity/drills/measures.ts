@@ -18,7 +18,7 @@ export interface ProbeSummary {
 }
 
 /** By probe name, such as `lb.get` or `a0.readyz`. */
-export type Summaries = ReadonlyMap<string, ProbeSummary>;
+export type SummariesByProbe = ReadonlyMap<string, ProbeSummary>;
 
 /** A metric for comparing a simulated drill with a recording. */
 export interface Measure {
@@ -29,7 +29,7 @@ export interface Measure {
    */
   readonly resolution: number;
   /** Returns undefined if the drill produced no value. */
-  readonly of: (summaries: Summaries) => number | undefined;
+  readonly of: (summaries: SummariesByProbe) => number | undefined;
 }
 
 /** The recorder's timing error on a busy machine: its 15 s timeout fired at 15.02 to 15.06 s. */
@@ -80,7 +80,7 @@ export const measures: readonly Measure[] = [
   },
 ];
 
-export function summarize({ samples, windowUs }: Observation): Summaries {
+export function summarize({ samples, windowUs }: Observation): SummariesByProbe {
   return new Map([...samples].map(([name, taken]) => [name, summarizeProbe(taken, windowUs)]));
 }
 
@@ -107,7 +107,7 @@ function duration({ startUs, endUs }: Sample): number {
 }
 
 /** Counts the API servers whose /readyz never failed during the window. */
-function countReady(all: Summaries): number {
+function countReady(all: SummariesByProbe): number {
   return [0, 1, 2].filter((at) => all.get(`a${at}.readyz`)?.rate === 100).length;
 }
 

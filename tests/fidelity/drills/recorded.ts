@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { SECOND } from '../../../labs/cluster/kernel/index.ts';
-import type { ProbeSummary, Summaries } from './measures.ts';
+import type { ProbeSummary, SummariesByProbe } from './measures.ts';
 import type { Row } from './rows.ts';
 
 /** One run of the recorder with real binaries. */
@@ -8,7 +8,7 @@ export interface Recording {
   /** For example, `stacked run1`. */
   readonly name: string;
   readonly windowUs: number;
-  readonly summaries: Summaries;
+  readonly summaries: SummariesByProbe;
 }
 
 interface WrittenProbe extends Omit<ProbeSummary, 'kinds'> {

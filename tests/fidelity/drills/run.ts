@@ -9,7 +9,7 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { Worker } from 'node:worker_threads';
-import type { Summaries } from './measures.ts';
+import type { SummariesByProbe } from './measures.ts';
 import type { DrillResult, Job } from './drill-worker.ts';
 import { recordingsOf } from './recorded.ts';
 import { findRows } from './rows.ts';
@@ -43,7 +43,9 @@ process.stdout.write(`${jobs.length} drills in ${seconds.toFixed(0)} s\n`);
 process.exitCode = isMissed ? 1 : 0;
 
 /** Runs the jobs on one worker thread per CPU. */
-async function runAll(all: readonly Job[]): Promise<{ row: string; summaries: Summaries }[]> {
+async function runAll(
+  all: readonly Job[],
+): Promise<{ row: string; summaries: SummariesByProbe }[]> {
   const waiting = [...all];
   const done: DrillResult[] = [];
   const work = (): Promise<void> =>

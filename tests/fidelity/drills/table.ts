@@ -1,5 +1,5 @@
 import { compare, compareKinds, type Comparison, type KindComparison } from './comparison.ts';
-import type { Summaries } from './measures.ts';
+import type { SummariesByProbe } from './measures.ts';
 import { reasonFor } from './misses.ts';
 import type { Recording } from './recorded.ts';
 import type { Row } from './rows.ts';
@@ -13,7 +13,7 @@ export interface FormattedRow {
 export function formatRow(
   row: Row,
   recordings: readonly Recording[],
-  drills: readonly Summaries[],
+  drills: readonly SummariesByProbe[],
 ): FormattedRow {
   const names = recordings.map(({ name }) => name).join(', ');
   const lines = [`${row.name} (${drills.length} drills; recorded: ${names})`, heading];

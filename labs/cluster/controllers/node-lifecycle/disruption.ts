@@ -21,7 +21,7 @@ export function zoneOf({ metadata: { labels = {} } }: Node): string {
   return region === '' && zone === '' ? '' : `${region}:\u0000:${zone}`;
 }
 
-export function isExcluded({ metadata }: Node): boolean {
+export function isExcludedFromDisruption({ metadata }: Node): boolean {
   return metadata.labels?.[EXCLUDED] !== undefined;
 }
 

@@ -3,7 +3,7 @@ import type { ControllerContext } from '../../client/controller/index.ts';
 import type { Lister } from '../../client/informer/lister.ts';
 import { failureText, isFailure, ResourceClient } from '../../client/rest/resource.ts';
 import { MILLISECOND, sleep, wait, type Task } from '../../kernel/index.ts';
-import { isExcluded, zoneOf } from './disruption.ts';
+import { isExcludedFromDisruption, zoneOf } from './disruption.ts';
 import {
   observeHealth,
   readyCondition,
@@ -155,7 +155,7 @@ export class NodeMonitor {
  * Adds the node's Ready condition to its zone's list, unless it's excluded from disruption checks.
  */
 function addTo(conditions: Map<string, (NodeCondition | undefined)[]>, node: Node): void {
-  if (isExcluded(node)) return;
+  if (isExcludedFromDisruption(node)) return;
   const zone = zoneOf(node);
   conditions.set(zone, [...(conditions.get(zone) ?? []), readyCondition(node)]);
 }
