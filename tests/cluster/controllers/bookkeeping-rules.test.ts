@@ -33,7 +33,7 @@ import {
 } from '../../../labs/cluster/controllers/job/indexes.ts';
 import { RangeSet } from '../../../labs/cluster/controllers/node-ipam/range-set.ts';
 import {
-  isExcluded,
+  isExcludedFromDisruption,
   nextStep,
   zoneOf,
   type ZoneState,
@@ -282,7 +282,9 @@ describe('nodes', () => {
 
   it('the exclude-disruption label counts even when empty', () => {
     expect(
-      [{ 'node.kubernetes.io/exclude-disruption': '' }, {}].map(labeled).map(isExcluded),
+      [{ 'node.kubernetes.io/exclude-disruption': '' }, {}]
+        .map(labeled)
+        .map(isExcludedFromDisruption),
     ).toEqual([true, false]);
   });
 
