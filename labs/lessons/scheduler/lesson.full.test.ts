@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import {
   createDeployment,
-  DEPLOY_SHOP,
   patchPodSpec,
   stopComponent,
   TYPO_ADVICE,
@@ -117,17 +116,27 @@ testNearMisses(lesson, [
   },
 ]);
 
-test('after a cordon, the advice is to create pods before uncordoning', async () => {
+test('steps "stays" and "full" name each thing that their task still needs', async () => {
   const { run } = await openLab(lesson);
-  expect(run('stays', 'kubectl cordon worker-1')).toContain('Create some pods');
-  expect(run('stays', DEPLOY_SHOP)).toContain('Now run `kubectl uncordon worker-1`');
+  expect(run('stays', 'kubectl cordon worker-1')).toContain('Create the Deployment `small`');
+  const uncordon = 'kubectl uncordon worker-1';
+  const one = run('stays', createDeployment('small'), uncordon, 'kubectl get pods -o wide');
+  expect(one).toContain('needs four replicas, and has 1. Cordon `worker-1`, then');
+  const scale = 'kubectl scale deployment small --replicas=4';
+  expect(run('stays', scale, 'kubectl get pods -o wide')).toContain('wasn’t cordoned');
+  const again = ['kubectl cordon worker-1', 'kubectl rollout restart deployment small'];
+  expect(run('stays', ...again)).toContain('Now run `kubectl uncordon worker-1`');
+  expect(run('stays', uncordon, 'kubectl get pods')).toContain('Add `-o wide`');
+  expect(run('stays', 'kubectl describe pods -l app=small')).toBe('passed');
+  const request = 'kubectl set resources deployment small --requests=cpu=1; kubectl get pods';
+  expect(run('full', request)).toContain('no Deployment `big`');
 });
 
 test('step "stays" passes only once both workers are uncordoned', async () => {
   const { run } = await openLab(lesson);
   expect(run('stays', 'kubectl cordon worker-1 worker-2')).toContain('Both workers are cordoned');
-  run('stays', DEPLOY_SHOP);
-  const reopen = (node: string) => run('stays', `kubectl uncordon ${node}; kubectl get pods`);
+  run('stays', createDeployment('small', 4));
+  const reopen = (node: string) => run('stays', `kubectl uncordon ${node}; kubectl get po -owide`);
   expect(reopen('worker-1')).toContain('still cordoned. Now run `kubectl uncordon worker-2`');
   expect(reopen('worker-2')).toBe('passed');
 });

@@ -10,6 +10,7 @@ import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec, podSpec } from '../specs.ts';
 import { keyExists, ensure, manifestMoved } from '../starts.ts';
+import { checkStays, isCordoned } from './cordon.ts';
 import { words } from './steps.ts';
 import { checkYourTurn, yourTurnStarts } from './your-turn.ts';
 
@@ -46,9 +47,7 @@ export const lesson: Lesson = {
   },
 };
 
-const WORKERS = ['worker-1', 'worker-2'];
 const CREATE = /kubectl\b.*\b(run\b|apply\b|create\s+(deploy|-f|--filename))/;
-const GROW = /kubectl\b.*\b(run|apply|create|scale|rollout)\b/;
 const FROM_FILE = /kubectl\b.*\s(-f|--filename)\b/;
 /** Matches a request for one CPU or more, such as `cpu=1` or `"cpu": "1000m"`. */
 const PROCESSOR = /\bcpu\W+([1-9]\d*(?![\dm])|[1-9]\d{3,}m)/;
@@ -146,42 +145,13 @@ function checkFull(view: LabView): string | undefined {
     return isAsking(command) && names(PROCESSOR, commands, at);
   });
   if (filled === -1) return 'No replicas request a whole CPU yet.';
+  // The chapter deletes `big` after this step, so it's enough that it has existed.
+  if (view.history?.('/registry/deployments/default/big').length === 0) {
+    return 'There is no Deployment `big`. Create it with five replicas.';
+  }
   if ((desiredReplicas(view, 'big') ?? 5) < 5) {
     return 'This step needs five replicas. Run `kubectl scale deployment big --replicas=5`.';
   }
   const isSeen = commands.slice(filled).some((command) => succeeded(command, GET_PODS));
   return isSeen ? undefined : 'The CPU requests are set. List the pods.';
-}
-
-function isCordoned(view: LabView, node: string): boolean {
-  return findObject(view, `/registry/minions/${node}`)?.spec?.['unschedulable'] === true;
-}
-
-function checkStays(view: LabView): string | undefined {
-  const { commands } = view;
-  const isGrowing = (command: CommandRecord): boolean => succeeded(command, GROW);
-  const closed = commands.findIndex((command) => succeeded(command, /kubectl\b.*\bcordon\b/));
-  if (closed === -1) return 'No node has been cordoned yet. Use `kubectl cordon`.';
-  const opened = commands.findLastIndex((command) => succeeded(command, /kubectl\b.*\buncordon\b/));
-  const cordoned = commands.findLastIndex((command) => succeeded(command, /kubectl\b.*\bcordon\b/));
-  const nodes = WORKERS.filter((name) => isCordoned(view, name));
-  const advice = `Now run \`kubectl uncordon ${nodes.join(' ')}\`.`;
-  if (opened < cordoned && !commands.slice(closed, opened + 1).some(isGrowing)) {
-    if (nodes.length === WORKERS.length) {
-      return 'Both workers are cordoned, so new pods can’t run. Run `kubectl uncordon worker-2`.';
-    }
-    if (nodes.length === 0) return 'No worker is cordoned. Run `kubectl cordon worker-1`.';
-    return commands.slice(cordoned).some(isGrowing)
-      ? `The node is cordoned. ${advice}`
-      : 'The node is cordoned. Create some pods before you uncordon it.';
-  }
-  if (!commands.slice(closed, opened + 1).some(isGrowing)) {
-    return nodes.length > 0
-      ? 'The node is cordoned. Create some pods before you uncordon it.'
-      : 'No pod was created while the node was cordoned. Cordon it again and create some.';
-  }
-  // Seeing that pods don't move proves nothing while a worker is still cordoned.
-  if (nodes.length > 0) return `A worker is still cordoned. ${advice}`;
-  const isSeen = commands.slice(opened).some((command) => succeeded(command, GET_PODS));
-  return isSeen ? undefined : 'The node is uncordoned. Check where the pods are.';
 }
