@@ -1,5 +1,6 @@
 // These tests share one lab and run in step order. Each tries faulty operators, then a correct one.
 import { beforeAll, expect, test } from 'vitest';
+import { readChapters } from '../../../tests/lessons/chapter-text.ts';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
 import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
 import { openSession } from '../../host/open-session.ts';
@@ -128,5 +129,24 @@ testAttempts(lesson, [
     needsCleanup: true,
   },
 ]);
+
+test('your turn: catching up works in a new lab, and a save can’t replace the watch', async () => {
+  session = await openSession({ lesson });
+  const run = (...lines: string[]) => attempt(session, 'your-turn', lines) ?? 'passed';
+  const { taskSetup } = readChapters().find(({ name }) => name === 'write-operator')!;
+  const catchUp = taskSetup.flatMap((action) => ('run' in action ? action.run.command : []));
+  expect(run(...catchUp)).toBe('There is no Service `hello` yet.');
+  expect(session.isDone('create')).toBe(true);
+
+  const save = (script: string) => `sed '${script}' solutions/operator-service.ts > operator.ts`;
+  expect(run(save(WATCH_SERVICES))).toContain('Now delete it');
+  const comment = 'echo // edited >> operator.ts';
+  expect(run(DELETE, comment)).toContain('a save restarted your operator');
+  expect(run(`${DELETE}; echo // >> queue.ts; sleep 5`)).toContain('a save restarted');
+  expect(run(`${DELETE}; pkill node; node operator.ts &`)).toContain('leave the operator running');
+
+  expect(run(...catchUp, 'sleep 2', save(''))).toContain('Now delete it');
+  expect(run(DELETE)).toBe('passed');
+});
 
 testKeyMoment(lesson, { step: 'create', cause: /Website/, effect: /2 desired, 2 ready/ });

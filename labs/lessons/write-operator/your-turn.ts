@@ -7,15 +7,17 @@ import { checkOwner, findHello, isFromProgram, predatesEdit, versionsOf } from '
 const SERVICE = '/registry/services/specs/default/hello';
 const ECHO_PORT = 5678;
 const VERSIONS_READ = 20;
-/**
- * How long the operator has to recreate a deleted Service, the same limit as in drill.sh. If it
- * takes longer, the cause was probably not a watch but the reader saving a file, which restarts the
- * operator.
- */
+/** How long the operator has to recreate a deleted Service, the same limit as in drill.sh. */
 const PROMPT_SECONDS = 15;
+/** How long `node --watch` may take after a save to restart the operator and reconcile. */
+const RESTART_SECONDS = 2;
+/** Saving any of these restarts `node --watch operator.ts`. */
+const SOURCES = ['operator.ts', 'kube.ts', 'queue.ts', 'website.ts'];
 const DELETE = /kubectl\b.*\sdelete\b.*\b(svc|services?)\b/;
+const DELETE_IT = 'The Service works. Now delete it, and leave the operator running.';
 const RESTART = '`pkill node; node --watch operator.ts &`';
-export const START_OPERATOR = /\bnode\s+(--watch\s+)?\S+\.ts\b/;
+export const START_OPERATOR = /\bnode\s+(-\S+\s+)*\S+\.ts\b/;
+const DELETE_THEN_START = new RegExp(`${DELETE.source}.*${START_OPERATOR.source}`);
 
 export function checkYourTurn(view: LabView): string | undefined {
   const site = findHello(view);
@@ -41,15 +43,22 @@ export function checkYourTurn(view: LabView): string | undefined {
       ' It’s older than your last edit: delete it to see what your code creates now.';
     return problem + (predatesEdit(view, service) ? leftover : '');
   }
-  // The deletion must come after the operator's last start. A restart reconciles every Website, so
-  // it would recreate the Service even if the operator didn't watch Services.
-  const last = view.commands.findLast(({ line }) => DELETE.test(line) || START_OPERATOR.test(line));
   const isRestored = made.some(({ metadata }) => metadata.uid !== service.metadata.uid);
-  const createdS = parseTimestamp(service.metadata.creationTimestamp) ?? 0;
-  const isPrompt =
-    !last || (DELETE.test(last.line) && createdS < wallSecondsOf(last.scene) + PROMPT_SECONDS);
-  if (isRestored && isPrompt) return undefined;
-  return 'The Service works. Now delete it, and leave the operator running.';
+  return isRestored ? checkRestoredByOperator(view, service) : DELETE_IT;
+}
+
+/** A restart reconciles every Website, so it recreates the Service even without a watch. */
+function checkRestoredByOperator(view: LabView, { metadata }: Service): string | undefined {
+  const last = view.commands.findLast(({ line }) => DELETE.test(line) || START_OPERATOR.test(line));
+  if (last && (!DELETE.test(last.line) || DELETE_THEN_START.test(last.line))) return DELETE_IT;
+  const createdS = parseTimestamp(metadata.creationTimestamp) ?? 0;
+  const deletedS = last ? wallSecondsOf(last.scene) : createdS;
+  const saves = SOURCES.map((file) => view.modifiedAt?.('workstation', `/root/${file}`) ?? 0);
+  // A command's time is when its line ended, which may be well after the deletion.
+  if (Math.max(...saves) > Math.min(deletedS, createdS - RESTART_SECONDS)) {
+    return 'The Service is back, but a save restarted your operator. Delete the Service again.';
+  }
+  return createdS < deletedS + PROMPT_SECONDS ? undefined : DELETE_IT;
 }
 
 function checkRouting(view: LabView, service: Service): string | undefined {

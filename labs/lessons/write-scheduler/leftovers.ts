@@ -11,6 +11,7 @@ import { listNodes, type Finding } from './placement.ts';
 
 const CHANGE_NODES = /kubectl\b.*\s(cordon|uncordon|drain|taint)\b/;
 const CHANGE_PODS = /kubectl\b.*\s(apply|create|delete|replace|run|scale)\b/;
+const START_IN_BACKGROUND = /\bnode\s[^;&]*\.ts\b[^;]*&\s*$/;
 
 /** Formats the message for a wrong placement. `retry` is the command that recreates the pods. */
 export function explain(view: LabView, finding: Finding, retry: string): string {
@@ -25,6 +26,15 @@ export function explain(view: LabView, finding: Finding, retry: string): string 
 export function wasEditedSince(view: LabView, pods: readonly Pod[]): boolean {
   const savedAt = view.modifiedAt?.('workstation', '/root/scheduler.ts') ?? 0;
   return Math.floor(savedAt) > firstBindingOf(pods);
+}
+
+/** True if the reader started a scheduler between the first binding of `pods` and the last. */
+export function wasRestartedDuring(view: LabView, pods: readonly Pod[]): boolean {
+  const [first, last] = [firstBindingOf(pods), Math.max(...pods.map(bindingTimeOf))];
+  return view.commands.some(({ line, scene }) => {
+    const seconds = Math.floor(wallSecondsOf(scene));
+    return START_IN_BACKGROUND.test(line) && seconds > first && seconds <= last;
+  });
 }
 
 function firstBindingOf(pods: readonly Pod[]): number {

@@ -2,9 +2,12 @@
 import { expect, test } from 'vitest';
 import { drawView } from '../../../src/diagram/index.ts';
 import { sceneAfter } from '../../../src/figures/scenes.ts';
+import { followText } from '../../../tests/lessons/chapter-reader.ts';
+import { readChapters } from '../../../tests/lessons/chapter-text.ts';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
 import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
 import { SIZES } from '../../../tests/site/diagram/sizes.ts';
+import { SECOND } from '../../cluster/kernel/index.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { exerciseFiles } from './exercise.ts';
@@ -67,6 +70,28 @@ test('each step explains typical mistakes, and passes once they are fixed', asyn
 });
 
 const RUN_JOB = 'kubectl replace --force -f scheduler-tests/batch.yaml; sleep 20';
+const RESTART = 'pkill node; node scheduler.ts &';
+
+test('your turn: catching up restores the workers, and working code is never blamed', async () => {
+  const session = await openSession({ lesson });
+  const run = (...lines: string[]) => attempt(session, 'your-turn', lines);
+  const { taskSetup } = readChapters().find(({ name }) => name === 'write-scheduler')!;
+  const [catchUp, runJob] = taskSetup.flatMap((one) => ('run' in one ? one.run.command : []));
+  run('kubectl cordon worker-1; ssh worker-2 systemctl stop kubelet; sleep 40');
+  run(catchUp!);
+  expect(run(runJob!)).toContain('OutOfcpu');
+
+  run('cp solutions/scheduler.ts .');
+  expect(followText(session, [{ run: { command: `${runJob}; sleep 1` } }], 0)).toEqual([]);
+  const messages = new Set<string | undefined>();
+  for (let second = 0; second < 60 && !session.isDone('your-turn'); second++) {
+    messages.add(session.checkSteps().at(-1)!.why);
+    session.advance(session.nowUs + SECOND, Number.MAX_SAFE_INTEGER);
+  }
+  expect(session.isDone('your-turn')).toBe(true);
+  expect(messages).toContain('0 of 12 pods have completed. Your scheduler has bound 6 so far.');
+  expect([...messages].join(' ')).not.toMatch(/has no node|another try/);
+});
 
 testAttempts(lesson, [
   {
@@ -102,6 +127,11 @@ testAttempts(lesson, [
       'sleep 20',
     ],
     refusal: 'a save restarted your scheduler partway',
+  },
+  {
+    what: 'restarting it by hand instead of retrying',
+    lines: [...start('scheduler', ['!isGone && ', '']), RUN_JOB, 'sleep 10', RESTART, 'sleep 10'],
+    refusal: 'you restarted your scheduler partway',
   },
   {
     what: 'handing the Job to kube-scheduler',

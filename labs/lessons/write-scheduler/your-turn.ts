@@ -5,7 +5,7 @@
 import type { Job, Pod } from '../../cluster/api/index.ts';
 import { livePods, readObject } from '../api-objects.ts';
 import type { LabView } from '../lesson.ts';
-import { explain, wasEditedSince } from './leftovers.ts';
+import { explain, wasEditedSince, wasRestartedDuring } from './leftovers.ts';
 import { findMisplaced, findUnscheduled, type Finding } from './placement.ts';
 
 const PODS = 12;
@@ -26,15 +26,28 @@ export function checkYourTurn(view: LabView): string | undefined {
   const failure = hasFailed ? { pods, problem: 'One of the Job’s pods failed.' } : undefined;
   const finding = findRejected(pods) ?? findMisplaced(view, pods) ?? failure;
   if (finding) return explain(view, finding, RETRY);
-  const succeeded = job.status?.succeeded ?? 0;
-  const progress = `${succeeded} of ${PODS} pods have completed.`;
-  if (succeeded > 0 && pods.some(({ spec }) => !spec.nodeName)) {
-    return `${progress} Pods that didn’t fit at first need another try when there’s room.`;
-  }
-  const unfinished = findUnscheduled(view, pods) ?? (succeeded < PODS ? progress : undefined);
-  if (unfinished !== undefined || !wasEditedSince(view, pods)) return unfinished;
+  const unfinished = describeProgress(view, pods, job.status?.succeeded ?? 0);
+  if (unfinished !== undefined) return unfinished;
   // A restarted scheduler lists the pending pods again, which would hide a missing retry.
-  return `The Job finished, but a save restarted your scheduler partway. Run \`${RETRY}\`.`;
+  const cause = wasEditedSince(view, pods) ? 'a save' : wasRestartedDuring(view, pods) && 'you';
+  if (!cause) return undefined;
+  return `The Job finished, but ${cause} restarted your scheduler partway. Run \`${RETRY}\`.`;
+}
+
+/** Half the pods have to wait, so a pod without a node is a fault only while none is active. */
+function describeProgress(
+  view: LabView,
+  pods: readonly Pod[],
+  succeeded: number,
+): string | undefined {
+  const bound = pods.filter(({ spec }) => spec.nodeName);
+  const problem = findUnscheduled(view, bound.length > 0 ? bound : pods);
+  if (problem !== undefined || succeeded >= PODS) return problem;
+  const progress = `${succeeded} of ${PODS} pods have completed.`;
+  if (bound.length === pods.length) return progress;
+  return bound.some(({ status }) => status?.phase !== 'Succeeded')
+    ? `${progress} Your scheduler has bound ${bound.length} so far.`
+    : `${progress} Pods that didn’t fit at first need another try when there’s room.`;
 }
 
 function findRejected(pods: readonly Pod[]): Finding | undefined {
