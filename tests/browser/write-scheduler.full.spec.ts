@@ -57,7 +57,9 @@ test('a scheduler saved in the editor passes, and survives a reload and a rewind
 
 test('node runs TypeScript that calls the API @firefox', async ({ page }) => {
   const lab = new LabPage(page);
-  await lab.open('/write-scheduler/');
+  // A link to a heading selects that heading's step.
+  await lab.open('/write-scheduler/#your-turn');
+  await expect(lab.steps).toContainText('Run a batch Job', { timeout: 60_000 });
   await page.getByRole('button', { name: 'Run node --watch scheduler.ts &' }).click();
   await page.getByRole('button', { name: 'Run kubectl apply -f scheduler-tests/bind' }).click();
   await expect(lab.screen).toContainText('needs one of 4 nodes', { timeout: 60_000 });

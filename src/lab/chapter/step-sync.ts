@@ -1,6 +1,6 @@
 import type { LabSession } from '../session/lab-session.ts';
 import type { TextScroll } from '../session/lab-state.ts';
-import { isBefore, stepMarkers } from './step-markers.ts';
+import { isBefore, stepContaining, stepMarkers } from './step-markers.ts';
 
 /** A step counts as being read once its marker is above this fraction of the window's height. */
 const READING_LINE = 0.4;
@@ -18,7 +18,8 @@ export function syncSteps(session: LabSession): void {
   const ids = new Set(session.words.steps.map(({ id }) => id));
   const markers = stepMarkers().filter(({ dataset }) => ids.has(dataset['step'] ?? ''));
   if (markers.length === 0) return;
-  let section = sectionInView(markers);
+  // The jump to an anchor comes before the lab starts, so treat it as a pending scroll.
+  let section = isAnchorInStep() ? undefined : sectionInView(markers);
   /** The marker or block that the card has just scrolled to. */
   let followed: HTMLElement | undefined;
   /** The position that the text is scrolling to, and when to stop waiting for it. */
@@ -78,6 +79,12 @@ export function syncSteps(session: LabSession): void {
     document.documentElement,
     { attributeFilter: COVERS },
   );
+}
+
+/** Whether the URL names an anchor in a step's section, other than a step link. */
+function isAnchorInStep(): boolean {
+  const anchor = document.getElementById(location.hash.slice(1));
+  return anchor !== null && !anchor.dataset['step'] && stepContaining(anchor) !== undefined;
 }
 
 function sectionInView(markers: readonly HTMLElement[]): HTMLElement {
