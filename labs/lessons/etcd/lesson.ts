@@ -22,8 +22,8 @@ const CONFIG_MAPS = '/registry/configmaps/default/';
 const smallQuota = fileContains('cp-1', MANIFEST, '--quota-backend-bytes=16000000', limit);
 
 /**
- * The starting state in which a large object has filled etcd to its quota. If the reader has already
- * deleted that object, the repair frees some space and then creates it again.
+ * The starting state in which a large object has filled etcd to its quota. If the reader has
+ * already deleted that object, the repair frees some space and then creates it again.
  */
 const full: readonly Start[] = [
   smallQuota,
