@@ -3,6 +3,7 @@ import type { Fault, SolverProgress } from '../protocol/protocol.ts';
 import type { Session } from '../session.ts';
 import { findRepairActions, WAIT_COMMAND, type RepairAction } from '../repair/index.ts';
 import { withRemainingJumps } from '../repair/starts.ts';
+import { exitKeysOf } from './exit-keys.ts';
 
 /** The polling interval while waiting for a prompt, in virtual time. */
 const POLL_US = 250 * MILLISECOND;
@@ -12,15 +13,6 @@ const TRIES = 3;
 const WAITS = 24;
 /** The most retries if the step still fails its check after the solution has run. */
 const RETRIES_MAX = 12;
-
-/** The keys that exit each program. Ctrl-C and then Ctrl-\ are the fallback. */
-const EXITS: Readonly<Record<string, readonly string[]>> = {
-  ssh: ['\r~.'],
-  nano: ['\u0018', 'y', '\r'],
-  man: ['q'],
-  less: ['q'],
-  top: ['q'],
-};
 
 /**
  * Solves a step: repairs the cluster to the step's starting state, then types the solution into the
@@ -220,10 +212,7 @@ export class Solver {
     }
     if (session.cluster.machine(terminal).systemd.isBooted !== true) return false;
     const program = session.foreground(terminal) ?? 'bash';
-    const name = program.split(' ')[0]!.replace(/^.*\//, '');
-    const tries = this.#count(`${terminal}: ${program}`);
-    const exits = [...(EXITS[name] ?? []), '\u0003', '\u001c'];
-    this.#type(terminal, exits[(tries - 1) % exits.length]!);
+    this.#type(terminal, exitKeysOf(program, this.#count(`${terminal}: ${program}`)));
     return false;
   }
 
