@@ -48,10 +48,19 @@ const INSTALL_COMMAND_TIMEOUT_US = 10 * SECOND;
 /** The timeout for a lesson's setup commands. It's long because they may wait for pods. */
 const SETUP_COMMAND_TIMEOUT_US = 120 * SECOND;
 
+const CAPTURED_LENGTH_MAX = 20_000;
+
+interface HiddenCommand {
+  /** Undefined if the machine is off or has no shell. */
+  readonly process: Process | undefined;
+  readonly output: { readonly text: string };
+}
+
+/** Keeps the end of a command's output. */
 class CapturedOutput extends Stream {
   text = '';
   override *write(text: string): Task<undefined> {
-    this.text += text;
+    this.text = (this.text + text).slice(-CAPTURED_LENGTH_MAX);
     return undefined;
   }
 }
@@ -139,7 +148,7 @@ export class Cluster {
   *#install(between?: () => void): HostTask {
     for (const { machine: name, line } of this.#profile.lastLines?.(this.topology) ?? []) {
       const process = this.runLine(this.machine(name), line);
-      if (process) yield* this.#await(process, INSTALL_COMMAND_TIMEOUT_US, between);
+      if (process) yield* this.awaitExit(process, INSTALL_COMMAND_TIMEOUT_US, between);
     }
     yield* this.#settle(between);
   }
@@ -154,15 +163,19 @@ export class Cluster {
     timeoutUs = SETUP_COMMAND_TIMEOUT_US,
     between?: () => void,
   ): HostTask {
-    const workstation = this.machine(this.#workstation.name);
-    const captured = new CapturedOutput();
-    // Use a login shell, as if someone had typed the command.
-    const argv = [...LOGIN_ARGV, '-c', `cd\n${line}`];
-    const process = this.#spawn(workstation, argv, loginEnvironment(workstation, 'dumb'), captured);
-    if (process) yield* this.#await(process, timeoutUs, between);
+    const { process, output } = this.startHidden(this.machine(this.#workstation.name), line);
+    if (process) yield* this.awaitExit(process, timeoutUs, between);
     if (process?.exit?.code === 0) return;
     const what = process?.exit ? `exited with code ${process.exit.code}` : 'timed out';
-    throw new Error(`The setup command \`${line}\` ${what}. Output: ${captured.text.trim()}`);
+    throw new Error(`The setup command \`${line}\` ${what}. Output: ${output.text.trim()}`);
+  }
+
+  /** Starts a command in a login shell, as if it had been typed, but without a terminal. */
+  startHidden(machine: Machine, line: string): HiddenCommand {
+    const output = new CapturedOutput();
+    const argv = [...LOGIN_ARGV, '-c', `cd\n${line}`];
+    const env = loginEnvironment(machine, 'dumb');
+    return { process: machine.isOn ? this.#spawn(machine, argv, env, output) : undefined, output };
   }
 
   /**
@@ -189,7 +202,8 @@ export class Cluster {
     return machinesOf(this.topology, 'workstation')[0]!;
   }
 
-  *#await(process: Process, limitUs: number, between?: () => void): HostTask {
+  /** Runs the cluster until the process exits, or for `limitUs`. */
+  *awaitExit(process: Process, limitUs: number, between?: () => void): HostTask {
     const endUs = this.kernel.nowUs + limitUs;
     while (process.state !== 'exited' && this.kernel.nowUs < endUs) {
       yield* this.kernel.runTask(this.kernel.nowUs + 10 * MILLISECOND);

@@ -9,6 +9,8 @@ export interface MachineSpec {
   readonly role: MachineRole;
   /** Its availability zone, if any. See zones.ts. */
   readonly zone?: string;
+  /** True if Kubernetes isn't installed on it, although the rest of the cluster runs. */
+  readonly isSpare?: true;
 }
 
 /** Selects the preinstalled software (see profiles/). A page loads only that profile. */
@@ -124,19 +126,28 @@ export function virtualTopology(controlPlanes: number, workers: number): Topolog
  * cloud load balancer is regional and survives a zone outage.
  */
 export function zonedTopology(zones: 2 | 3, workers = 2): TopologySpec {
-  const { profile, machines } = stackedTopology(3, workers);
-  const zoneOf = (machine: MachineSpec): string => {
-    const alike = machines.filter(({ role }) => role === machine.role);
-    return zoneNames[Math.floor((alike.indexOf(machine) * zones) / alike.length)]!;
-  };
-  return {
-    name: `stacked-${zones}-zones`,
-    profile,
-    machines: machines.map((machine) => {
-      const isNode = machine.role === 'control-plane' || machine.role === 'worker';
-      return isNode ? { ...machine, zone: zoneOf(machine) } : machine;
-    }),
-  };
+  return { ...withZones(stackedTopology(3, workers), zones), name: `stacked-${zones}-zones` };
+}
+
+/** Spreads the nodes and etcd hosts over one to three zones, each role as evenly as it can. */
+export function withZones(topology: TopologySpec, zones: number): TopologySpec {
+  const machines = topology.machines.map((machine) => {
+    if (machine.role === 'workstation' || machine.role === 'balancer') return machine;
+    if (machine.isSpare) return machine;
+    const alike = machinesOf(topology, machine.role).filter(({ isSpare }) => !isSpare);
+    const zone = zoneNames[Math.floor((alike.indexOf(machine) * zones) / alike.length)]!;
+    return { ...machine, zone };
+  });
+  return { ...topology, machines };
+}
+
+/** Adds hosts that have only a container runtime, for `kubeadm join`. */
+export function withSpareHosts(topology: TopologySpec, count: number): TopologySpec {
+  const spares = numbered(count, 'spare', 'worker', 51).map((machine): MachineSpec => ({
+    ...machine,
+    isSpare: true,
+  }));
+  return { ...topology, machines: [...topology.machines, ...spares] };
 }
 
 /** The same cluster with CoreDNS. */

@@ -11,10 +11,11 @@ import type { MachineSpec, TopologySpec } from '../spec.ts';
 const APT_KEYRING = '/etc/apt/keyrings/kubernetes-apt-keyring.gpg';
 
 /** The kubeadm, kubelet and kubectl binaries. An empty host lacks them until apt installs them. */
-export function binariesOf({ role }: MachineSpec, topology: TopologySpec): Binaries {
+export function binariesOf({ isSpare, role }: MachineSpec, topology: TopologySpec): Binaries {
   const isNode = role === 'control-plane' || role === 'worker';
   if (topology.isEmpty ? role === 'workstation' : !isNode) return {};
-  const text = topology.isEmpty ? undefined : packagedBinary(topology.version ?? LATEST_VERSION);
+  const isEmpty = topology.isEmpty || isSpare;
+  const text = isEmpty ? undefined : packagedBinary(topology.version ?? LATEST_VERSION);
   return Object.fromEntries(KUBERNETES_PACKAGES.map((name) => [`/usr/bin/${name}`, text]));
 }
 

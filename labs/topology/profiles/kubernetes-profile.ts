@@ -167,7 +167,7 @@ function startApplication(topology: TopologySpec): InstallCommand[] {
 }
 
 function filesOf(machine: MachineSpec, topology: TopologySpec, isFormat1 = false): MachineFiles {
-  if (topology.isEmpty) return emptyHostFiles(machine, topology);
+  if (topology.isEmpty || machine.isSpare) return emptyHostFiles(machine, topology);
   switch (machine.role) {
     case 'control-plane':
       return controlPlaneFiles(machine, topology, isFormat1);
