@@ -113,13 +113,13 @@ export function unknownCommand(word: string, path: string, names: readonly strin
 function suggest(word: string, names: readonly string[]): string {
   const near = [...names]
     .sort()
-    .filter((other) => distance(word, other) <= 2 || other.startsWith(word.toLowerCase()));
+    .filter((other) => editDistance(word, other) <= 2 || other.startsWith(word.toLowerCase()));
   if (near.length === 0) return '';
   return `\n\nDid you mean this?\n${near.map((other) => `\t${other}\n`).join('')}`;
 }
 
 /** Levenshtein distance. */
-function distance(a: string, b: string): number {
+export function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, at) => at);
   for (let i = 1; i <= a.length; i++) {
     const next = [i];

@@ -2,7 +2,7 @@
  * The layers of the code, lowest first:
  *
  *   kernel, api → encoding, logging → machine, flags → net → client → components → shell
- *     → topology → observers → lessons → incidents → host → src → content
+ *     → topology → observers → lessons → incidents → markdown → host → src → content
  *
  * A file may import only from lower layers. Components never import each other, and only the wiring
  * in labs/topology imports a component's code. Everything else reaches it over the simulated
@@ -41,7 +41,7 @@ const libraries = [
 const components = libraries.length;
 const layerNames = [
   ...libraries.map(([first]) => first),
-  ...['components', 'shell', 'topology', 'observers', 'lessons', 'incidents', 'host'],
+  ...['components', 'shell', 'topology', 'observers', 'lessons', 'incidents', 'markdown', 'host'],
   ...['src', 'content'],
 ];
 const componentNames = [
@@ -85,6 +85,7 @@ const packages: [folder: RegExp, name: RegExp][] = [
   [/^labs\/(?:lessons\/team|incidents\/index|host\/incident\/download-lab)\.ts$/, /^#team\//],
   [/^labs\/shell\/node\//, /^sucrase$/],
   [/^labs\/host\/records\/releases\//, /^(?:unbash|re2js|sucrase|@jitl\/quickjs-.*)$/],
+  [/^labs\/markdown\//, /^(?:mdast-util-from-markdown|yaml)$/],
   [/^labs\/host\/quickjs\//, /^@jitl\/quickjs-/],
   [/^labs\/host\/(?:node|webcontainer)\//, /^node:/],
   [/^labs\/host\/runner\//, /^(?:node:.*|sucrase)$/],
@@ -182,7 +183,7 @@ function locate(path: string): Location | undefined {
   if (top === 'src' || top === 'content') return { layer: layerNames.indexOf(top), unit: top };
   if (top !== 'labs') return undefined;
   if (second !== 'cluster') {
-    const layers = ['shell', 'topology', 'observers', 'lessons', 'incidents', 'host'];
+    const layers = ['shell', 'topology', 'observers', 'lessons', 'incidents', 'markdown', 'host'];
     const above = layers.indexOf(second);
     return above < 0 ? undefined : { layer: above + components + 1, unit: second };
   }

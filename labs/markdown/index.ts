@@ -1,0 +1,158 @@
+/**
+ * Reads a Markdown file as a lab or an incident. docs/markdown-labs.md describes the format.
+ *
+ * The frontmatter chooses the cluster and its setup. The body is parsed as CommonMark, and its code
+ * blocks become commands, files, checks and solutions. The result is plain data, which
+ * labs/host/markdown/ runs. Every mistake is thrown as a `LabFileError` with a line number.
+ */
+import { findElements, type LineRange } from './elements.ts';
+import { readFrontmatter } from './frontmatter.ts';
+import { LabFileError, type MarkdownLab, type MarkdownStep } from './markdown-lab.ts';
+import { readSections, type Section } from './sections.ts';
+import { decodeLabFile, normalizeText, straightenShell } from './text.ts';
+
+export { LabFileError } from './markdown-lab.ts';
+export type * from './markdown-lab.ts';
+export { FILE_BYTES_MAX } from './text.ts';
+
+/** The parser's time grows with the square of the number of lists and quotes. */
+const LINES_MAX = 2_000;
+
+/** The Markdown that the reader sees of some consecutive sections. */
+type TextOf = (sections: readonly Section[], omitted?: readonly LineRange[]) => string;
+type Outline = Pick<MarkdownLab, 'opening' | 'steps' | 'closing' | 'closingBlocks'>;
+
+/** @param name the title to use if the file has none */
+export function readLabFile(bytes: Uint8Array, name: string): MarkdownLab {
+  const lines = normalizeText(decodeLabFile(bytes)).split('\n');
+  if (lines.length > LINES_MAX) {
+    throw new LabFileError(1, `The file has over ${LINES_MAX} lines. Split it into labs.`);
+  }
+  const { isIncident, lineCount, setup, topology, ...frontmatter } = readFrontmatter(lines);
+  const elements = findElements(lines.slice(lineCount), lineCount + 1);
+  const sections = readSections(elements, topology);
+  const heading = elements.find((element) => element.kind === 'heading');
+  const titleHeading = heading?.depth === 1 ? [heading] : [];
+  const title = frontmatter.title ?? titleHeading[0]?.text ?? name;
+
+  const shown = withCorrectedCommands(lines, sections);
+  const textOf: TextOf = (some, omitted = []) => {
+    if (some.length === 0) return '';
+    const from = some[0]!.heading?.line ?? lineCount + 1;
+    const to = sections[sections.indexOf(some.at(-1)!) + 1]?.heading?.line ?? lines.length + 1;
+    const hidden = [...titleHeading, ...omitted, ...some.flatMap((section) => section.hidden)];
+    return joinVisible(shown.slice(from - 1, to - 1), from, hidden);
+  };
+  const outline = isIncident
+    ? outlineIncident(sections, textOf)
+    : outlineLab(sections, title, textOf);
+  const warnings = sections.flatMap((section) => section.warnings);
+  const files = collectFiles(sections);
+  return { title, isIncident, topology, files, setup, warnings, ...outline };
+}
+
+/** Readers copy commands from the text, so it must show them with their straight quotes. */
+function withCorrectedCommands(lines: readonly string[], sections: readonly Section[]): string[] {
+  const corrected = [...lines];
+  const commands = sections.flatMap(({ blocks }) => blocks).flatMap((block) => block.commands);
+  for (const { line, text } of commands) {
+    for (const [offset, entered] of text.split('\n').entries()) {
+      const index = line - 1 + offset;
+      const straight = straightenShell(lines[index]!).trimEnd();
+      if (straight.endsWith(entered.trim())) corrected[index] = straight;
+    }
+  }
+  return corrected;
+}
+
+function outlineLab(sections: readonly Section[], title: string, textOf: TextOf): Outline {
+  const steps: MarkdownStep[] = [];
+  const ids = new Set<string>();
+  let opening: string | undefined;
+  let pending: Section[] = [];
+  for (const section of sections) {
+    pending.push(section);
+    if (section.checks.length === 0) continue;
+    const { heading } = section;
+    // What precedes the first step is the introduction. Other text is shown with the next step.
+    const shown = opening === undefined ? [section] : pending;
+    opening ??= textOf(pending.slice(0, -1));
+    const text = textOf(shown, heading && shown.length === 1 ? [heading] : []);
+    const stepTitle = heading?.text ?? title;
+    steps.push(makeStep(makeId(stepTitle, ids), stepTitle, text, pending));
+    pending = [];
+  }
+  const rest = textOf(pending);
+  const closingBlocks = pending.flatMap(({ blocks }) => blocks);
+  return { opening: opening ?? rest, steps, closing: steps.length > 0 ? rest : '', closingBlocks };
+}
+
+/** An incident is one step, so that the checks don't give away the order of the fix. */
+function outlineIncident(sections: readonly Section[], textOf: TextOf): Outline {
+  const found = sections.findIndex(({ heading }) => heading?.text.match(/^\W*debrief\b/i));
+  const ticket = found === -1 ? sections : sections.slice(0, found);
+  const debrief = sections.slice(ticket.length);
+  const [late] = debrief.flatMap(({ checks }) => checks);
+  if (late) throw new LabFileError(late.line, 'Move this check above `## Debrief`.');
+  const step = makeStep('fix', 'Find the cause and fix it', '', ticket);
+  if (step.checks.length === 0) {
+    throw new LabFileError(1, 'An incident needs a ```sh check block that tells when it’s fixed.');
+  }
+  const files = ticket.flatMap((section) => section.files);
+  // A heading with nothing visible below it, such as `## Fix`, only holds hidden blocks.
+  const bareHeadings = ticket.flatMap((section) => {
+    const { heading } = section;
+    return heading && textOf([section], [heading, ...files]) === '' ? [heading] : [];
+  });
+  const opening = textOf(ticket, [...files, ...bareHeadings]);
+  return { opening, steps: [step], closing: textOf(debrief), closingBlocks: [] };
+}
+
+function makeStep(id: string, title: string, text: string, from: readonly Section[]): MarkdownStep {
+  return {
+    id,
+    title,
+    text,
+    hints: from.flatMap(({ hints }) => hints.map((hint) => hint.text)),
+    blocks: from.flatMap(({ blocks }) => blocks),
+    checks: from.flatMap(({ checks }) => checks),
+  };
+}
+
+/** Returns a slug that isn't in `taken`, and adds it. */
+function makeId(title: string, taken: Set<string>): string {
+  const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? ['step'];
+  let id = words.join('-');
+  for (let number = 2; taken.has(id); number++) id = [...words, number].join('-');
+  taken.add(id);
+  return id;
+}
+
+function joinVisible(
+  lines: readonly string[],
+  first: number,
+  hidden: readonly LineRange[],
+): string {
+  const visible = [...lines];
+  for (const { line, endLine } of hidden) {
+    visible.fill('', Math.max(0, line - first), Math.max(0, endLine - first + 1));
+  }
+  return visible
+    .join('\n')
+    .replaceAll(/\n{3,}/g, '\n\n')
+    .replace(/^\n+/, '')
+    .trimEnd();
+}
+
+function collectFiles(sections: readonly Section[]): Record<string, string> {
+  const files = new Map<string, Section['files'][number]>();
+  for (const file of sections.flatMap((section) => section.files)) {
+    const earlier = files.get(file.path) ?? file;
+    if (earlier.text !== file.text) {
+      const message = `Line ${earlier.line} already defines ${file.path}. Rename one of them.`;
+      throw new LabFileError(file.line, message);
+    }
+    files.set(file.path, earlier);
+  }
+  return Object.fromEntries([...files].map(([path, { text }]) => [path, text]));
+}

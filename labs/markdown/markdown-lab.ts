@@ -1,0 +1,72 @@
+import type { TopologySpec } from '../topology/spec.ts';
+
+/** A mistake in a lab file. The message is a full sentence for the file's author. */
+export class LabFileError extends Error {
+  /** Counted from 1. */
+  readonly line: number;
+  /** What the failing command printed, if the mistake was found by running one. */
+  readonly output: string;
+
+  constructor(line: number, message: string, output = '') {
+    super(message);
+    this.line = line;
+    this.output = output;
+  }
+}
+
+/** Something that is probably a mistake, but may be intended. It doesn't fail the test. */
+export interface Warning {
+  readonly line: number;
+  readonly message: string;
+}
+
+/** One shell command, which may span several lines. */
+export interface Command {
+  readonly line: number;
+  readonly text: string;
+  /** Set if the block ends before the command does, as with an unclosed quote. */
+  readonly isUnfinished?: true;
+}
+
+export interface CommandBlock {
+  readonly line: number;
+  readonly commands: readonly Command[];
+  /** The commands run on each of these hosts in turn. */
+  readonly hosts: readonly string[];
+  readonly mayFail: boolean;
+}
+
+export interface CheckBlock extends CommandBlock {
+  /** Shown to the reader until the check passes. */
+  readonly message: string;
+}
+
+/** A `##` section that has a check, together with the sections before it that have none. */
+export interface MarkdownStep {
+  readonly id: string;
+  readonly title: string;
+  /** Markdown, without the checks, solutions and hints. */
+  readonly text: string;
+  readonly hints: readonly string[];
+  /** The visible commands and the solutions, in the order of the file. */
+  readonly blocks: readonly CommandBlock[];
+  readonly checks: readonly CheckBlock[];
+}
+
+export interface MarkdownLab {
+  readonly title: string;
+  readonly isIncident: boolean;
+  /** The cluster, before `files` are added to its workstation. */
+  readonly topology: TopologySpec;
+  /** The contents of each file for the workstation, by absolute path. */
+  readonly files: Readonly<Record<string, string>>;
+  readonly setup: readonly Command[];
+  /** The Markdown that is shown first: a lab's introduction, or an incident's ticket. */
+  readonly opening: string;
+  readonly steps: readonly MarkdownStep[];
+  /** The Markdown that is shown after the last step, such as an incident's debrief. */
+  readonly closing: string;
+  /** The commands that follow the last step. In a file without checks, that's all of them. */
+  readonly closingBlocks: readonly CommandBlock[];
+  readonly warnings: readonly Warning[];
+}
