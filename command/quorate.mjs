@@ -2,17 +2,23 @@
 // The package's CLI. It runs on Node 20 or later and has no dependencies.
 import { existsSync, readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { explainBase, explainSite, parseBase, parseOrigin } from './address.mjs';
 import { exportSite } from './export.mjs';
+import { createLabFile } from './new.mjs';
 import { serveSite } from './serve.mjs';
 import { readSettings } from './settings.mjs';
 import { openSite, packed } from './site.mjs';
 
 const usage = `Usage: quorate [serve]          Serve the course
        quorate export DIR       Write the static site to a new or empty directory
-       quorate lab NAME         Open a lab in this terminal
+       quorate new FILE.md      Write a working Markdown lab to start from
+       quorate new incident FILE.md
+                                The same, for an outage that readers diagnose
+       quorate test FILE.md...  Test Markdown labs on a simulated cluster
+       quorate lab FILE.md      Open a Markdown lab in this terminal
+       quorate lab NAME         Open one of the course's labs in this terminal
        quorate lab incident     Get paged for a random incident
        quorate lab list         List the labs and incidents
        quorate run FILE.ts      Run your program against a lab started with --serve
@@ -26,10 +32,13 @@ Options for export:
   --site URL        Origin for canonical links and the sitemap, such as https://learn.example
 
 Options for serve and export:
-  --settings FILE   JSON file with your site name, logo, colours and links (see docs/hosting.md)
+  --settings FILE   JSON file with your site name, logo, colours and links
 
   -h, --help        Show this help
   -v, --version     Show the version
+
+The manual is in ${fileURLToPath(new URL('../docs/', import.meta.url))}
+Start with markdown-labs.md to write a lab, or hosting.md for the settings.
 `;
 
 const options = {
@@ -59,7 +68,9 @@ try {
 }
 
 async function run(args) {
-  // These two parse their own arguments.
+  // These parse their own arguments.
+  if (args[0] === 'test') return runPacked('lab', ['--test', ...args.slice(1)]);
+  if (args[0] === 'new') return createLabFile(args.slice(1));
   if (args[0] === 'lab' || args[0] === 'run') return runPacked(args[0], args.slice(1));
   const { values, positionals } = parse(args);
   if (values.help) return console.log(usage.trimEnd());

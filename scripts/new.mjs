@@ -3,14 +3,17 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { createLabFile } from '../command/new.mjs';
 import { checkCourseName, createCourseLab } from './new/course.ts';
 import { teamFolder } from './team/team.mjs';
 
-const usage = `Usage: npm run new -- chapter NAME    Create a page
+const usage = `Usage: npm run new -- [incident] FILE.md
+                                      Create a Markdown lab or incident
+       npm run new -- chapter NAME    Create a page
        npm run new -- lab NAME        Create a lab and its page
        npm run new -- incident NAME   Create an incident, such as one from a post-mortem
 
-Files are created in ${teamFolder}/, which course updates never change.
+The last three are created in ${teamFolder}/, which course updates never change.
 To add a chapter to the course itself, run: npm run new -- --course lab NAME`;
 
 /** What an editor needs to know the types of \`#course/lab\`. */
@@ -40,6 +43,7 @@ function fill(file, name) {
 }
 
 function main(args) {
+  if (args.at(-1)?.endsWith('.md')) return createLabFile(args);
   const isCourse = args.includes('--course');
   const [kind, name, ...rest] = args.filter((arg) => arg !== '--course');
   if (!(isCourse ? ['lab'] : ['chapter', 'lab', 'incident']).includes(kind)) return complain(usage);

@@ -1,6 +1,8 @@
 // `npm run test:lab -- NAME` tests one lab and its page, or one incident. It needs no build.
+// `npm run test:lab -- FILE.md…` tests Markdown labs, like `quorate test`.
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import { isMarkdownPath } from '../labs/host/node/markdown-files.ts';
 import { allIncidents } from '../labs/incidents/index.ts';
 import { findFault } from '../labs/lessons/faults.ts';
 import { findLesson, labs } from '../labs/lessons/index.ts';
@@ -9,7 +11,7 @@ import { listNodeTests } from './testing/test-sets.mjs';
 
 const report = fileURLToPath(new URL('team/lab-report.mjs', import.meta.url));
 const names = [
-  ...labs.filter(({ words }) => words.steps.length > 0).map(({ words }) => words.id),
+  ...labs.map(({ words }) => words.id),
   ...allIncidents().map(({ id }) => `incident/${id}`),
 ];
 const [given, ...rest] = process.argv.slice(2);
@@ -17,13 +19,18 @@ const name = ['', 'team/', 'incident/team/', 'incident/']
   .map((prefix) => prefix + given)
   .find((id) => names.includes(id));
 
-// The tests import every file in the team's folder, so one that doesn't load would fail them all.
-if (skippedFiles.length > 0) {
+if (process.argv.slice(2).some(isMarkdownPath)) {
+  const args = ['labs/host/node/node.ts', '--test', ...process.argv.slice(2)];
+  process.exitCode = spawnSync(process.execPath, args, { stdio: 'inherit' }).status ?? 1;
+} else if (skippedFiles.length > 0) {
+  // The tests import every file in the team's folder, so one that doesn't load would fail them all.
   console.error(`Fix ${skippedFiles.length === 1 ? 'that file' : 'those files'} first.`);
   process.exitCode = 1;
 } else if (given === undefined || rest.length > 0 || name === undefined) {
   const why = given && rest.length === 0 ? `Unknown lab '${given}'.\n` : '';
-  console.error(`${why}Usage: npm run test:lab -- NAME\nAvailable labs: ${names.join(', ')}`);
+  console.error(
+    `${why}Usage: npm run test:lab -- NAME, or FILE.md...\nAvailable labs: ${names.join(', ')}`,
+  );
   process.exitCode = 2;
 } else if (name.startsWith('incident/')) {
   console.log(`Testing ${name}. This takes about 10 seconds for each cause and host.\n`);
@@ -33,7 +40,8 @@ if (skippedFiles.length > 0) {
   console.error(`✗ The lab ${name} is invalid. ${findFault(findLesson(name))}`);
   process.exitCode = 1;
 } else {
-  const files = ['lessons', 'any-state.full', 'chapters.full'].map(
+  const ofSteps = findLesson(name).words.steps.length > 0 ? ['any-state.full'] : [];
+  const files = ['lessons', ...ofSteps, 'chapters.full'].map(
     (file) => `tests/lessons/${file}.test.ts`,
   );
   const own = [...listNodeTests('quick'), ...listNodeTests('full')].filter((file) =>

@@ -24,6 +24,7 @@ import type { Profile } from '../topology/profiles/profiles.ts';
 import type { Scene, Traffic } from '../observers/scene-shape.ts';
 import { waitForBoot } from './boot.ts';
 import type { IncidentRun } from './incident/incident-run.ts';
+import type { MarkdownRun } from './markdown/markdown-run.ts';
 import type { Controls } from './server/controls.ts';
 import { writeFile } from './server/file-access.ts';
 import type {
@@ -46,6 +47,7 @@ import type { RepairContext } from './repair/repair-context.ts';
 export interface Lab extends Lesson {
   readonly incident?: NamedIncident;
   readonly startIncident?: (cluster: Cluster, between?: () => void) => HostTask<IncidentRun>;
+  readonly startMarkdown?: (session: Session, between?: () => void) => HostTask<MarkdownRun>;
 }
 
 export interface SessionOptions {
@@ -67,6 +69,7 @@ export class Session {
     this.cluster.machines.get(host)?.files.read(path),
   );
   incident: IncidentRun | undefined;
+  markdown: MarkdownRun | undefined;
   /**
    * Called before an input takes effect, so that the page learns of it even if it hangs the lab.
    */
@@ -147,8 +150,9 @@ export class Session {
     this.#controls = new controls(this);
     this.cluster.addToolbox(toolbox);
     yield* this.cluster.finish(between);
-    const { startIncident } = this.lesson;
+    const { startIncident, startMarkdown } = this.lesson;
     if (startIncident) this.incident = yield* startIncident(this.cluster, between);
+    if (startMarkdown) this.markdown = yield* startMarkdown(this, between);
   }
 
   /**
@@ -231,11 +235,11 @@ export class Session {
 
   /** Repairs the cluster to the step's starting state, then types the step's solution. */
   solve(step: string): void {
-    this.#requiredControls.solver.solve(step);
+    (this.markdown ?? this.#requiredControls.solver).solve(step);
   }
 
   get isSolving(): boolean {
-    return this.#requiredControls.solver.isActive;
+    return (this.markdown ?? this.#requiredControls.solver).isActive;
   }
 
   /** The cluster's current state and the step's starting conditions, for a repair. */
@@ -325,7 +329,8 @@ export class Session {
 
   get #view(): LabView {
     const scenesBeforeFaults = this.#scenesBeforeFaults;
-    return { ...viewLab(this.cluster, this.#commands), scenesBeforeFaults };
+    const shellCheck: LabView['shellCheck'] = (step) => this.markdown?.checks.findProblem(step);
+    return { ...viewLab(this.cluster, this.#commands), scenesBeforeFaults, shellCheck };
   }
 
   #apply(input: Input): void {

@@ -53,6 +53,8 @@ export interface LabView {
   readonly file?: (host: string, path: string) => string | undefined;
   /** When a file was last written, in seconds, comparable to the timestamps in API objects. */
   readonly modifiedAt?: (host: string, path: string) => number | undefined;
+  /** In a Markdown lab: the message of a step whose shell check hasn't passed yet. */
+  readonly shellCheck?: (step: string) => string | undefined;
 }
 
 /** How many finished command lines a lab remembers for its checks. */

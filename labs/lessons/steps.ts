@@ -36,7 +36,7 @@ export interface StepText {
   /** What to do and what to watch. Plain text; `code` in backticks. */
   readonly text: string;
   /** In increasing detail: a nudge, the approach, then the command. */
-  readonly hints: readonly [string, string, string];
+  readonly hints: readonly string[];
   /**
    * The solution: command lines that are typed in the first terminal in order, and faults for
    * actions that have no command, such as powering on a host.
@@ -91,6 +91,8 @@ export interface LessonText {
   readonly teachesPullFailure?: true;
   /** The lab applies manifests that are dropped on it, and has an Availability tab. */
   readonly takesManifests?: true;
+  /** Set if the summary and the steps' text are Markdown. `closing` follows the last step. */
+  readonly markdown?: { readonly closing: string };
 }
 
 /** `LessonText` for a team's lab, whose id comes from its folder name. */

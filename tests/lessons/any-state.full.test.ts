@@ -25,7 +25,8 @@ const WRITEBACK_US = 30 * SECOND;
  * *Solve this step* must work whatever the reader did before, both in a fresh cluster (as after a
  * reload) and in a broken one. It must also keep the reader's own objects.
  */
-describe.each(selectedLessons)('the lab $words.id', (lesson) => {
+const withSteps = selectedLessons.filter(({ words }) => words.steps.length > 0);
+describe.each(withSteps)('the lab $words.id', (lesson) => {
   const ids = lesson.words.steps.map(({ id }) => id);
 
   // lessons.test.ts covers the last step, as opened from its link.

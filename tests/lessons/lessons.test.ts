@@ -32,6 +32,10 @@ describe.each(selectedLessons)('the lab $words.id', (lesson) => {
     expect(faults.join('\n')).toBe('');
   });
 
+  test('has three hints for each step', () => {
+    expect(steps.filter(({ hints }) => hints.length !== 3).map(({ id }) => id)).toEqual([]);
+  });
+
   test('has no step title starting with “Your turn”, which the step card adds', () => {
     expect(steps.map(({ title }) => title).filter((one) => /^Your turn/i.test(one))).toEqual([]);
   });

@@ -3,6 +3,7 @@
  *
  *     npm run lab -- list               lists the labs
  *     npm run lab -- quorum             opens one
+ *     npm run lab -- runbook.md         opens a Markdown file
  *     npm run lab -- stacked --serve    also serves its API to a real kubectl
  *     npm run lab -- incident           opens a random incident
  *
@@ -18,13 +19,16 @@ import type { Lesson } from '../../lessons/lesson.ts';
 import { apiEndpointsOf } from '../../observers/api-endpoints.ts';
 import { chooseByShortName, chooseIncident, formatIncidentList } from './incidents.ts';
 import { copyLabFiles, exerciseOf } from './lab-files.ts';
+import { isMarkdownPath, loadMarkdownLab, testMarkdownFiles } from './markdown-files.ts';
 import { runInTerminal } from './terminal.ts';
 
 /** The command to show in help text. The npm package bundles this file as `quorate lab`. */
 const call = process.argv[1]?.endsWith('.ts') ? 'npm run lab --' : 'quorate lab';
+const testCall = call === 'quorate lab' ? 'quorate test' : 'npm run test:lab --';
 const runCall = call === 'quorate lab' ? 'quorate run' : 'npm run program --';
 
 const USAGE = `Usage: ${call} <lesson>            open a lab in this terminal
+       ${call} FILE.md             open a Markdown file as a lab
        ${call} <lesson> --serve    also serve its API to a real kubectl
        ${call} incident            get paged for a random incident
        ${call} incident/<name>     play one incident; add /<code> to repeat an attempt
@@ -55,6 +59,13 @@ into the lab, which keeps running after the input ends.
     kill $!
 `;
 
+const TEST_USAGE = `Usage: ${testCall} FILE.md...
+
+Runs each file on a new simulated cluster: its setup, then its commands in order. It fails if a
+command fails, if a check passes before its step, or if it still fails after the step's commands
+and solution. Mark a block \`fails\` if it's meant to fail, or \`skip\` to leave it out.
+`;
+
 const options = {
   files: { type: 'string' },
   help: { type: 'boolean', short: 'h' },
@@ -68,6 +79,7 @@ const options = {
  * and plain `playground` opens the first playground cluster.
  */
 function findNamed(id: string): Lesson | string | undefined {
+  if (isMarkdownPath(id)) return loadMarkdownLab(id);
   if (/^incidents?(\/|$)/.test(id)) return chooseIncident(id, call);
   const first = labs.find(({ words }) => words.id.startsWith(`${id}/`));
   return findLesson(id) ?? findLesson(`team/${id}`) ?? first ?? chooseByShortName(id, call);
@@ -145,11 +157,22 @@ async function open(
   if (fault) return printError(fault);
   if (folder !== undefined && !copyFiles(lesson, folder)) return;
   const formatHint = (written: string): string => formatRunHint(lesson, folder, written);
-  runInTerminal(words, typeAhead, (ask, print) => new ApiHost(ask, print, file, formatHint));
+  runInTerminal(lesson, typeAhead, (ask, print) => new ApiHost(ask, print, file, formatHint));
+}
+
+/** `quorate test` and `npm run test:lab` start this program with `--test` first. */
+async function test(args: readonly string[]): Promise<void> {
+  const option = args.find((arg) => arg.startsWith('-'));
+  if (option === '--help' || option === '-h') process.stdout.write(TEST_USAGE);
+  else if (option !== undefined) printError(`Unknown option '${option}'.`, `\n${TEST_USAGE}`);
+  else if (args.length === 0) printError(TEST_USAGE.trimEnd());
+  else if (!(await testMarkdownFiles(args))) process.exitCode = 1;
 }
 
 const given = readArguments();
-if (typeof given === 'string') {
+if (process.argv[2] === '--test') {
+  await test(process.argv.slice(3));
+} else if (typeof given === 'string') {
   printError(given, `\n${USAGE}`);
 } else {
   const { positionals, values } = given;
@@ -166,5 +189,5 @@ if (typeof given === 'string') {
   else if (values.serve) await open(lesson, typeAhead, values.kubeconfig, values.files);
   else if (values.kubeconfig !== undefined) printError('--kubeconfig requires --serve.');
   else if (values.files !== undefined) copyFiles(lesson, values.files);
-  else runInTerminal(lesson.words, typeAhead);
+  else runInTerminal(lesson, typeAhead);
 }

@@ -6,6 +6,7 @@ export type PromptCommand =
   | { readonly kind: 'requests'; readonly requests: readonly LabRequest[] }
   | { readonly kind: 'words'; readonly text: string }
   | { readonly kind: 'check' }
+  | { readonly kind: 'hint' }
   | { readonly kind: 'leave' };
 
 export const HELP = `  off HOST, on HOST          power a host off or on
@@ -13,6 +14,7 @@ export const HELP = `  off HOST, on HOST          power a host off or on
   skip SECONDS               skip ahead in simulated time
   jump DAYS                  move the date on every host, without simulating the gap
   check                      say what the current step still needs
+  hint                       show the current step's next hint
   solve                      solve the current step
   quit                       exit the lab
 `;
@@ -53,7 +55,8 @@ export function readPromptCommand(
         : words(problem);
     }
     case 'check':
-      return { kind: 'check' };
+    case 'hint':
+      return { kind: verb };
     case 'solve':
       return step === undefined
         ? words('There is no step left to solve.')

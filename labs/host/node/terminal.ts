@@ -4,6 +4,8 @@ import { LabServer } from '../server/lab-server.ts';
 import { parts } from '../parts.ts';
 import type { LabReply, LabRequest, StepResult } from '../protocol/protocol.ts';
 import type { ApiHost } from '../serve/index.ts';
+import type { Lab } from '../session.ts';
+import { formatHint, formatOpening, formatSolution, formatStep } from './lesson-text.ts';
 import { readPromptCommand, type PromptCommand } from './prompt.ts';
 
 /** Ctrl-], as in telnet. No program in a lab uses it. */
@@ -27,12 +29,8 @@ export type MakeApiHost = (
  * If stdin isn't a TTY, its text is typed into the lab, which then runs for another 20 s. With
  * `--serve`, it runs until the process is signalled.
  */
-export function runInTerminal(
-  words: LessonText,
-  typeAhead: string,
-  makeApiHost?: MakeApiHost,
-): void {
-  new NodeTerminal(words, makeApiHost).run(typeAhead);
+export function runInTerminal(lab: Lab, typeAhead: string, makeApiHost?: MakeApiHost): void {
+  new NodeTerminal(lab, makeApiHost).run(typeAhead);
 }
 
 class NodeTerminal {
@@ -46,12 +44,13 @@ class NodeTerminal {
   #promptLine: string | undefined;
   #machines: readonly string[] = [];
   #step: StepResult | undefined;
+  #hintsShown = 0;
   #skippedUs = 0;
   #isAsleep = false;
   #isShutDown = false;
 
-  constructor(words: LessonText, makeApiHost: MakeApiHost | undefined) {
-    this.#words = words;
+  constructor(lab: Lab, makeApiHost: MakeApiHost | undefined) {
+    this.#words = lab.words;
     this.#api = makeApiHost?.(
       // Closing the ports cancels their open requests. Drop those messages once the lab is down.
       (request) => void (this.#isShutDown || this.#server.receive(request)),
@@ -60,16 +59,14 @@ class NodeTerminal {
     this.#server = new LabServer(
       { now: () => performance.now(), later: (run, ms) => void setTimeout(run, ms) },
       (reply) => this.#show(reply),
-      parts,
+      { ...parts, labs: [lab] },
     );
   }
 
   run(typeAhead: string): void {
     const { stdin, stdout } = process;
-    const { id, title, summary } = this.#words;
-    const way = 'Press Ctrl-] to power hosts on or off, skip time, or quit.';
-    stdout.write(`${title}\n${summary}\n${way}\n\n`.replaceAll('\n', '\r\n'));
-    this.#server.receive({ type: 'open', lesson: id });
+    stdout.write(formatOpening(this.#words).replaceAll('\n', '\r\n'));
+    this.#server.receive({ type: 'open', lesson: this.#words.id });
     this.#server.receive({ type: 'watch', isWatching: false });
     if (this.#api) this.#server.receive({ type: 'watch-entrances' });
     this.#resize();
@@ -143,8 +140,21 @@ class NodeTerminal {
     }
     if (command.kind === 'words') process.stdout.write(command.text.replaceAll('\n', '\r\n'));
     else if (command.kind === 'check') process.stdout.write(`  ${this.#formatCheck()}\r\n`);
-    else for (const request of command.requests) this.#server.receive(request);
+    else if (command.kind === 'hint') this.#printHint();
+    else for (const request of command.requests) this.#send(request);
     process.stdout.write(this.#lastLine);
+  }
+
+  #send(request: LabRequest): void {
+    if (request.type === 'solve') {
+      process.stdout.write(formatSolution(this.#words, request.step).replaceAll('\n', '\r\n'));
+    }
+    this.#server.receive(request);
+  }
+
+  #printHint(): void {
+    const step = this.#words.steps.find(({ id }) => id === this.#step?.id);
+    process.stdout.write(formatHint(step, this.#hintsShown++).replaceAll('\n', '\r\n'));
   }
 
   #formatCheck(): string {
@@ -190,7 +200,7 @@ class NodeTerminal {
     } else if (reply.type === 'entrances') {
       this.#api?.follow(reply.entrances);
     } else if (reply.type === 'crash') {
-      process.stderr.write(`\r\nThe lab stopped: ${reply.message}\r\n`);
+      process.stderr.write(`\nThe lab stopped: ${reply.message}\n`.replaceAll('\n', '\r\n'));
       this.#shutDown(1);
     }
   }
@@ -204,10 +214,8 @@ class NodeTerminal {
     this.#step = steps[at];
     if (id === this.#announced) return;
     this.#announced = id;
-    const text = step
-      ? `Step ${at + 1} of ${steps.length}: ${step.title}. ${step.text}`
-      : 'All steps are done.';
-    this.#printAbovePrompt(`\u001b[7m ${text.replaceAll('`', '')} \u001b[0m\n`);
+    this.#hintsShown = 0;
+    this.#printAbovePrompt(formatStep(this.#words, at));
   }
 
   /** Prints lines above the one that is being typed. */

@@ -1,0 +1,37 @@
+import type { Command } from '../../markdown/index.ts';
+
+/** How a command ended: its exit code, or the reason that it has none. */
+export type Outcome = number | 'timeout' | 'off';
+
+const QUOTED_LENGTH_MAX = 70;
+export const NOT_FOUND = 127;
+
+/** bash's complaint about an unknown program. A pipeline, or `!`, hides its exit code. */
+export function findUnknownProgram(output: string): string | undefined {
+  return /^-?bash: (?:line \d+: )?(\S+): command not found$/m.exec(output)?.[1];
+}
+
+export function quoteCommand({ text }: Command): string {
+  const shown = text.split('\n')[0]!.slice(0, QUOTED_LENGTH_MAX);
+  return `\`${shown}${shown === text ? '' : '…'}\``;
+}
+
+/** Tells a file's author why a command counts as failed. */
+export function explainFailure(command: Command, host: string, outcome: Outcome): string {
+  const subject = quoteCommand(command) + (host === 'workstation' ? '' : ` on ${host}`);
+  if (command.isUnfinished) {
+    return `${subject} is unfinished. Close its quotes, brackets or here-document.`;
+  }
+  if (outcome === 'off') return `${quoteCommand(command)} can’t run: ${host} is powered off.`;
+  if (outcome === 'timeout') {
+    const cause = 'It may be waiting for input, or for Ctrl-C.';
+    return `${subject} was still running after 10 simulated minutes. ${cause}`;
+  }
+  const placeholder = /(?<!<)<[a-z][\w .:/-]*(?<! )>/i.exec(command.text)?.[0];
+  const advice = placeholder
+    ? ` Replace ${placeholder} with a value.`
+    : outcome === NOT_FOUND
+      ? ' The lab doesn’t have that program on this host.'
+      : '';
+  return `${subject} exited with code ${outcome}.${advice}`;
+}

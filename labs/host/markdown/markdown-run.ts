@@ -1,0 +1,93 @@
+import { SECOND, type HostTask } from '../../cluster/kernel/index.ts';
+import {
+  LabFileError,
+  type Command,
+  type CommandBlock,
+  type MarkdownLab,
+} from '../../markdown/index.ts';
+import type { Cluster } from '../../topology/cluster.ts';
+import type { Session } from '../session.ts';
+import { explainFailure } from './failures.ts';
+import { labCommand } from './lab-command.ts';
+import { ShellChecks } from './shell-checks.ts';
+import { COMMAND_TIMEOUT_US, Typist } from './typist.ts';
+
+/** Lets the cluster react to the setup before the reader arrives, as in the course's own labs. */
+const SETTLE_US = 20 * SECOND;
+
+/** The parts of an open Markdown lab that a lesson written in TypeScript doesn't need. */
+export class MarkdownRun {
+  readonly checks: ShellChecks;
+  readonly typist: Typist;
+  readonly #session: Session;
+  readonly #file: MarkdownLab;
+
+  private constructor(session: Session, file: MarkdownLab) {
+    this.#session = session;
+    this.#file = file;
+    this.checks = new ShellChecks(session.cluster, file.steps);
+    this.typist = new Typist(session);
+  }
+
+  /** Throws a `LabFileError` if a setup command fails. */
+  static *start(session: Session, file: MarkdownLab, between?: () => void): HostTask<MarkdownRun> {
+    const { cluster } = session;
+    const programs = new Map([['/usr/local/bin/lab', labCommand(cluster)]]);
+    for (const machine of cluster.machines.values()) machine.addPrograms(programs);
+    for (const command of file.setup) yield* runSetup(cluster, command, between);
+    if (file.setup.length > 0) yield* cluster.kernel.runTask(session.nowUs + SETTLE_US, between);
+    if (file.isIncident) {
+      for (const path of Object.keys(file.files)) cluster.machine('workstation').files.remove(path);
+    }
+    return new MarkdownRun(session, file);
+  }
+
+  get isActive(): boolean {
+    return this.typist.isBusy;
+  }
+
+  /**
+   * Types the step's commands and solutions. Unlike the course's solver, it repairs nothing first,
+   * because it can't tell the reader's damage from the outage that the setup caused.
+   */
+  solve(step: string): void {
+    if (this.isActive) return;
+    const { steps } = this.#file;
+    const index = steps.findIndex(({ id }) => id === step);
+    const blocks = steps[index]?.blocks ?? [];
+    const earlier = steps.slice(0, index).flatMap((one) => one.blocks);
+    for (const host of new Set(blocks.flatMap(({ hosts }) => hosts))) {
+      this.#restoreLogin(host, findOpenLogin(earlier, host));
+    }
+    for (const { commands, hosts } of blocks) {
+      const finished = commands.filter(({ isUnfinished }) => !isUnfinished);
+      for (const host of hosts) for (const { text } of finished) this.typist.enqueue(host, text);
+    }
+  }
+
+  /** The reader may be logged in to another host than the one that the commands are meant for. */
+  #restoreLogin(terminal: string, login: string | undefined): void {
+    const foreground = this.#session.foreground(terminal);
+    if (foreground === login) return;
+    if (foreground?.startsWith('ssh ')) this.typist.disconnect(terminal);
+    if (login !== undefined) this.typist.enqueue(terminal, login);
+  }
+}
+
+/** The `ssh HOST` command that the blocks entered in a terminal without a later `exit`. */
+function findOpenLogin(blocks: readonly CommandBlock[], terminal: string): string | undefined {
+  const last = blocks
+    .flatMap(({ commands, hosts }) => (hosts.includes(terminal) ? commands : []))
+    .findLast(({ text }) => /^(?:ssh \S+|exit|logout)$/.test(text));
+  return last?.text.startsWith('ssh ') ? last.text : undefined;
+}
+
+function* runSetup(cluster: Cluster, command: Command, between?: () => void): HostTask {
+  const hidden = cluster.startHidden(cluster.machine('workstation'), command.text);
+  const { process, output } = hidden;
+  if (process) yield* cluster.awaitExit(process, COMMAND_TIMEOUT_US, between);
+  const code = process?.exit?.code;
+  if (code === 0) return;
+  const message = explainFailure(command, 'workstation', process ? (code ?? 'timeout') : 'off');
+  throw new LabFileError(command.line, `Setup failed. ${message}`, output.text);
+}

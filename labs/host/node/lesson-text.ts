@@ -1,0 +1,39 @@
+/* Formats a lesson's text for a terminal. Markdown is printed as it is, since it's readable. */
+import type { LessonText, StepText } from '../../lessons/steps.ts';
+
+export function formatOpening({ markdown, steps, summary, title }: LessonText): string {
+  const help = steps.length > 0 ? 'get a hint, check or solve a step, ' : '';
+  const controls = `Press Ctrl-] to ${help}power hosts on or off, skip time, or quit.`;
+  const parts = markdown ? [highlight(title), summary, controls] : [title, summary, controls];
+  return `${parts.filter((part) => part !== '').join(markdown ? '\n\n' : '\n')}\n\n`;
+}
+
+/** The step at `index`, or the lesson's ending if there is none. */
+export function formatStep({ markdown, steps }: LessonText, index: number): string {
+  const step = steps[index];
+  const heading = step
+    ? `Step ${index + 1} of ${steps.length}: ${step.title}`
+    : 'All steps are done.';
+  if (!markdown) return `${highlight(step ? `${heading}. ${step.text}` : heading)}\n`;
+  const text = step?.text ?? markdown.closing;
+  return `\n${highlight(heading)}\n\n${text && `${text}\n\n`}`;
+}
+
+/** After the last hint, it starts again from the first. */
+export function formatHint(step: StepText | undefined, shownBefore: number): string {
+  if (step === undefined) return '  There is no step left.\n';
+  const { hints } = step;
+  if (hints.length === 0) return '  This step has no hints.\n';
+  const index = shownBefore % hints.length;
+  return `  Hint ${index + 1} of ${hints.length}: ${hints[index]}\n`;
+}
+
+/** A Markdown lab's solution can run in other hosts' terminals, which the reader can't see. */
+export function formatSolution({ markdown, steps }: LessonText, id: string): string {
+  const solution = (markdown && steps.find((step) => step.id === id)?.solution) ?? [];
+  return solution.map((line) => (typeof line === 'string' ? `  ${line}\n` : '')).join('');
+}
+
+function highlight(text: string): string {
+  return `\u001b[7m ${text.replaceAll('`', '')} \u001b[0m`;
+}

@@ -1,0 +1,91 @@
+// Runs the package's command on the example files, from a folder outside the checkout.
+import { spawn, spawnSync, type SpawnSyncReturns } from 'node:child_process';
+import { once } from 'node:events';
+import * as fs from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { bundleLab } from '../../scripts/site/lab-program.mjs';
+import { fence, frontmatter } from './lab-files.ts';
+
+const TIMEOUT_MS = 300_000;
+const folder = fs.mkdtempSync(join(tmpdir(), 'quorate-markdown-'));
+const options = { cwd: folder, env: { ...process.env, INIT_CWD: folder } };
+const command = join(folder, 'package/command/quorate.mjs');
+
+beforeAll(async () => {
+  fs.cpSync('command', join(folder, 'package/command'), { recursive: true });
+  fs.cpSync('tests/markdown/examples', folder, { recursive: true });
+  fs.mkdirSync(join(folder, 'package/packed'));
+  fs.writeFileSync(join(folder, 'package/packed/lab.mjs'), await bundleLab('node'));
+}, TIMEOUT_MS);
+
+afterAll(() => fs.rmSync(folder, { recursive: true }));
+
+function quorate(...args: string[]): SpawnSyncReturns<string> {
+  return spawnSync(process.execPath, [command, ...args], { ...options, encoding: 'utf8' });
+}
+
+test('the examples, the templates and the manual’s lab pass', { timeout: TIMEOUT_MS }, () => {
+  expect(quorate('new').stdout).toContain('Created lab.md');
+  expect(quorate('new', 'incident', 'outage').stdout).toContain('Created outage.md');
+  const manual = fs.readFileSync('docs/markdown-labs.md', 'utf8');
+  fs.writeFileSync(join(folder, 'manual.md'), /^````markdown\n(.*?)^````/ms.exec(manual)![1]!);
+  const files = fs.readdirSync(folder).filter((name) => name.endsWith('.md'));
+  const { status, stdout } = quorate('test', ...files);
+  expect(stdout).toMatch(/\n7 passed, 0 failed\n$/);
+  expect(status).toBe(0);
+});
+
+test('a failure names the file and line, and the other files are still tested', () => {
+  const text = `${frontmatter('cluster: etcd-1')}\n${fence('sh', 'ls no')}`;
+  fs.writeFileSync(join(folder, 'bad.markdown'), text);
+  const { status, stdout } = quorate('test', 'missing.md', 'bad.markdown');
+  expect(stdout).toContain('\nmissing.md: There is no such file.\n');
+  expect(stdout).toContain('\nbad.markdown:5: `ls no` exited with code 2.\n    ls: cannot access');
+  expect(status).toBe(1);
+  expect(quorate('test').status).toBe(2);
+});
+
+test(
+  'in a clone, test:lab takes Markdown files, and labs without steps',
+  () => {
+    const file = join(folder, 'clone.md');
+    fs.writeFileSync(file, `${frontmatter('cluster: etcd-1')}\n${fence('sh', 'etcdctl put a b')}`);
+    for (const lab of [file, 'playground/etcd-1']) {
+      const { stdout } = spawnSync(process.execPath, ['scripts/test-lab.mjs', lab]);
+      expect(String(stdout)).toMatch(/^[1-9]\d* passed, 0 failed$/m);
+    }
+  },
+  TIMEOUT_MS,
+);
+
+test('quorate new never overwrites a file', () => {
+  const before = fs.readFileSync(join(folder, 'lost-quorum.md'), 'utf8');
+  expect(quorate('new', 'lost-quorum.md')).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('already exists'),
+  });
+  expect(fs.readFileSync(join(folder, 'lost-quorum.md'), 'utf8')).toBe(before);
+});
+
+test('an incident can be played in a terminal', { timeout: TIMEOUT_MS }, async () => {
+  const child = spawn(process.execPath, [command, 'lab', 'checkout-down.md'], options);
+  onTestFinished(() => void child.kill());
+  let screen = '';
+  child.stdout.on('data', (data: Buffer) => (screen += data.toString()));
+  const type = (keys: string, answer: RegExp): Promise<void> => {
+    child.stdin.write(keys);
+    return vi.waitFor(() => expect(screen).toMatch(answer), TIMEOUT_MS);
+  };
+  await type('', /nothing answers on port 30090[^]*Step 1 of 1/);
+  await type('\u001dcheck\n', /Not yet\. Port 30090 still doesn't answer/);
+  expect(screen).not.toMatch(/Which pods|selector/);
+  await type('\u001dhint\n', /Hint 1 of 1: Which pods/);
+  await type(
+    '\u001dsolve\n',
+    /On workstation: kubectl set[^]*All steps are done[^]*The release changed/,
+  );
+  child.stdin.write('\u001dquit\n');
+  expect(await once(child, 'exit')).toEqual([0, null]);
+});
