@@ -16,6 +16,9 @@ import {
   type,
 } from '../../../tests/lessons/step-cases.ts';
 import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { openSession } from '../../host/open-session.ts';
+import { playStep } from '../../host/steps/play-step.ts';
+import { objectAt } from '../../observers/objects.ts';
 import { lesson } from './lesson.ts';
 
 const PINNED_SPEC = 'spec: { nodeName: worker-1, containers: [{ name: p, image: nginx }] }';
@@ -184,4 +187,11 @@ testKeyMoment(lesson, {
   step: 'full',
   cause: /worker-1: Insufficient cpu/,
   effect: /CPU requests 2 of 2/,
+});
+
+test('solving the cordon step first deletes `big`, as the chapter does', async () => {
+  const session = await openSession({ lesson });
+  playStep(session, 'full');
+  playStep(session, 'stays');
+  expect(objectAt(session.cluster, '/registry/deployments/default/big')).toBeUndefined();
 });

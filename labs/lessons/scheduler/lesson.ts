@@ -10,6 +10,7 @@ import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
 import { asSpecified, deploymentSpec, podSpec } from '../specs.ts';
 import { keyExists, ensure, manifestMoved } from '../starts.ts';
+import { withoutDeployment } from '../api-objects.ts';
 import { checkStays, isCordoned } from './cordon.ts';
 import { words } from './steps.ts';
 import { checkYourTurn, yourTurnStarts } from './your-turn.ts';
@@ -40,6 +41,7 @@ export const lesson: Lesson = {
     picky: [asSpecified(pickySpec), lonely, manifestMoved('cp-1', 'kube-scheduler')],
     full: [asSpecified(deploymentSpec('big', 'nginx', 5))],
     stays: [
+      withoutDeployment('big'),
       asSpecified(deploymentSpec('small', 'nginx', 4)),
       ensure((view) => !isCordoned(view, 'worker-2'), 'kubectl uncordon worker-2'),
     ],

@@ -144,9 +144,10 @@ test('your turn: catching up works in a new lab, and a save can’t replace the 
   expect(run(DELETE, comment)).toContain('a save restarted your operator');
   expect(run(`${DELETE}; echo // >> queue.ts; sleep 5`)).toContain('a save restarted');
   expect(run(`${DELETE}; pkill node; node operator.ts &`)).toContain('leave the operator running');
+  expect(run(DELETE, 'kubectl annotate website hello a=b')).toContain('leave the Website alone');
 
   expect(run(...catchUp, 'sleep 2', save(''))).toContain('Now delete it');
-  expect(run(DELETE)).toBe('passed');
+  expect(run('echo // >> operator.ts; sleep 1.5', 'kubectl delete service hello')).toBe('passed');
 });
 
 testKeyMoment(lesson, { step: 'create', cause: /Website/, effect: /2 desired, 2 ready/ });

@@ -10,7 +10,7 @@ const VERSIONS_READ = 20;
 /** How long the operator has to recreate a deleted Service, the same limit as in drill.sh. */
 const PROMPT_SECONDS = 15;
 /** How long `node --watch` may take after a save to restart the operator and reconcile. */
-const RESTART_SECONDS = 2;
+const RESTART_SECONDS = 1;
 /** Saving any of these restarts `node --watch operator.ts`. */
 const SOURCES = ['operator.ts', 'kube.ts', 'queue.ts', 'website.ts'];
 const DELETE = /kubectl\b.*\sdelete\b.*\b(svc|services?)\b/;
@@ -18,6 +18,9 @@ const DELETE_IT = 'The Service works. Now delete it, and leave the operator runn
 const RESTART = '`pkill node; node --watch operator.ts &`';
 export const START_OPERATOR = /\bnode\s+(-\S+\s+)*\S+\.ts\b/;
 const DELETE_THEN_START = new RegExp(`${DELETE.source}.*${START_OPERATOR.source}`);
+/** Changing a Website reconciles it, which also recreates the Service without a watch. */
+const EDIT = /kubectl\b[^;&|]*\s(annotate|edit|label|patch|scale)\b[^;&|]*\bwebsites?\b/;
+const DELETE_THEN_EDIT = new RegExp(`${DELETE.source}.*${EDIT.source}`);
 
 export function checkYourTurn(view: LabView): string | undefined {
   const site = findHello(view);
@@ -53,9 +56,16 @@ function checkRestoredByOperator(view: LabView, { metadata }: Service): string |
   if (last && (!DELETE.test(last.line) || DELETE_THEN_START.test(last.line))) return DELETE_IT;
   const createdS = parseTimestamp(metadata.creationTimestamp) ?? 0;
   const deletedS = last ? wallSecondsOf(last.scene) : createdS;
+  const since = last ? view.commands.slice(view.commands.lastIndexOf(last)) : [];
+  if (DELETE_THEN_EDIT.test(since.map(({ line }) => line).join(' ; '))) {
+    return 'A change to the Website brought it back. Delete it again, and leave the Website alone.';
+  }
   const saves = SOURCES.map((file) => view.modifiedAt?.('workstation', `/root/${file}`) ?? 0);
-  // A command's time is when its line ended, which may be well after the deletion.
-  if (Math.max(...saves) > Math.min(deletedS, createdS - RESTART_SECONDS)) {
+  // A command's time is when its line ended. After a list of commands, that can be long after the
+  // deletion, so the Service's timestamp, which is rounded down to a second, has to do instead.
+  const isExact = last !== undefined && !/[;&]/.test(last.line);
+  const latestS = isExact ? deletedS : Math.min(deletedS, createdS - 1);
+  if (Math.max(...saves) > latestS - RESTART_SECONDS) {
     return 'The Service is back, but a save restarted your operator. Delete the Service again.';
   }
   return createdS < deletedS + PROMPT_SECONDS ? undefined : DELETE_IT;
