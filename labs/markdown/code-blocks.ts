@@ -1,6 +1,6 @@
 /* Decides what a code block is from the text after its opening fence. */
 import { isStacked, machinesOf, type TopologySpec } from '../topology/spec.ts';
-import { looksLikeCommands, looksLikeOutput, splitCommands } from './commands.ts';
+import { looksLikeCommands, looksLikeOutput, refuseLogins, splitCommands } from './commands.ts';
 import type { CodeElement } from './elements.ts';
 import { LabFileError, type CheckBlock, type CommandBlock } from './markdown-lab.ts';
 import { findNearMiss, suggest } from './near-miss.ts';
@@ -17,7 +17,7 @@ export type CodeBlock =
 const TRANSCRIPTS = ['console', 'shell-session', 'sh-session', 'shellsession', 'terminal'];
 const SHELLS = ['sh', 'bash', 'shell', 'zsh', ...TRANSCRIPTS];
 const MARKS = ['check', 'solution', 'fails', 'skip'];
-const FILE_NAME = /^(?:[~\w./-]*\/[\w.-]+|[\w.-]*\.[a-zA-Z]\w*)$/;
+const FILE_NAME = /^(?:[~.]?\/[\w./-]+|[\w./-]*\.[a-zA-Z]\w*)$/;
 
 export function readCodeBlock(element: CodeElement, topology: TopologySpec): CodeBlock {
   const { code, codeLine, line } = element;
@@ -30,6 +30,9 @@ export function readCodeBlock(element: CodeElement, topology: TopologySpec): Cod
     if (isMarked) fail(`${title} is a file for the workstation, so it takes only a \`title\`.`);
     const text = /\.(?:ya?ml|json)$/.test(title) ? straightenYaml(code) : code;
     return { kind: 'file', path: resolvePath(title, fail), text: `${text}\n` };
+  }
+  if (marks.includes('check') && marks.length > 1) {
+    fail(`A block can’t be both \`check\` and \`${marks[1]}\`.`);
   }
   if (marks.includes('skip')) return { kind: 'skipped' };
   if (!SHELLS.includes(language)) {
@@ -47,7 +50,7 @@ export function readCodeBlock(element: CodeElement, topology: TopologySpec): Cod
   if (!marks.includes('check')) {
     return { kind: marks.includes('solution') ? 'solution' : 'commands', block };
   }
-  if (marks.length > 1) fail(`A block can’t be both \`${marks[0]}\` and \`${marks[1]}\`.`);
+  refuseLogins(block.commands, 'Start the block with ```sh check on=HOST instead.');
   if (block.commands.length === 0) fail('This check has no command, so it would always pass.');
   return { kind: 'check', block: { ...block, message: readLeadingComment(code) } };
 }

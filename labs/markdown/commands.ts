@@ -6,7 +6,7 @@ import { dedent, straightenShell, straightenYaml } from './text.ts';
 /** Not counting here-documents. A command is parsed again for each line, which is slow. */
 const COMMAND_LINES_MAX = 100;
 
-const TOOLS = 'kubectl|kubeadm|etcdctl|etcdutl|crictl|systemctl|journalctl|ssh';
+const TOOLS = 'kubectl|kubeadm|etcdctl|etcdutl|crictl|systemctl|journalctl|ssh|apt-get|curl|helm';
 const CLUSTER_TOOL = String.raw`(?:sudo |\w+=\S* )*(?:${TOOLS}) `;
 /** `$ `, or a prompt with a user and host, such as `root@cp-1:~# ` or `[root@cp-1 ~]# `. */
 const PROMPT = /^ *(?:\$|\[?[\w.-]+@[\w.-]+(?:[: ][^\s$#]*)? ?[$#])(?: +|$)/;
@@ -52,6 +52,17 @@ export function splitCommands(code: string, firstLine: number, isTranscript = fa
   }
   const commands = split(lines, firstLine, false);
   return commands.some(({ text }) => PROMPT.test(text)) ? split(lines, firstLine, true) : commands;
+}
+
+/** True for `ssh HOST` without a command, which opens a shell on that host. */
+export function isLogin({ text }: Command): boolean {
+  return /^ssh(?: +-[A-Za-z])* +[\w@.-]+(?: +#.*)?$/.test(text);
+}
+
+/** A hidden shell has no terminal, so the lines after a login would run on the wrong host. */
+export function refuseLogins(commands: readonly Command[], advice: string): void {
+  const login = commands.find(isLogin);
+  if (login) throw new LabFileError(login.line, `\`${login.text}\` can’t log in here. ${advice}`);
 }
 
 /** With prompts, a line that has none and doesn't continue a command is sample output. */

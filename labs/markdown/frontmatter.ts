@@ -1,6 +1,6 @@
 import type { TopologySpec } from '../topology/spec.ts';
 import { CLUSTER_KEYS, readCluster } from './cluster.ts';
-import { splitCommands } from './commands.ts';
+import { refuseLogins, splitCommands } from './commands.ts';
 import { LabFileError, type Command } from './markdown-lab.ts';
 import { findNearMiss } from './near-miss.ts';
 import { Field } from './yaml-fields.ts';
@@ -30,11 +30,16 @@ export function readFrontmatter(lines: readonly string[]): Frontmatter {
     title: fields.get('title')?.text().trim() || undefined,
     isIncident: isIncident(fields.get('type')),
     topology: readCluster(fields.get('cluster')),
-    setup: (fields.get('setup')?.items() ?? []).flatMap((item) =>
-      splitCommands(item.text(), item.textLine),
-    ),
+    setup: readSetup(fields.get('setup')),
     lineCount,
   };
+}
+
+function readSetup(setup: Field | undefined): Command[] {
+  const items = setup?.items() ?? [];
+  const commands = items.flatMap((item) => splitCommands(item.text(), item.textLine));
+  refuseLogins(commands, 'Each setup command has its own shell, so write `ssh HOST COMMAND`.');
+  return commands;
 }
 
 function findFields(lines: readonly string[]): { fields: Map<string, Field>; lineCount: number } {

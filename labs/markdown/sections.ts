@@ -32,6 +32,11 @@ export function readSections(elements: readonly Element[], topology: TopologySpe
     const section = sections.at(-1)!;
     if (element.kind === 'heading') {
       if (element.depth === 2) sections.push(makeSection(element));
+      else if (section.checks.length > 0) {
+        const message =
+          'Only a `##` heading starts a new step. This text is part of the one above.';
+        section.warnings.push({ line: element.line, message });
+      }
     } else if (element.kind === 'code') {
       commandCount += addCode(section, element, topology);
       if (commandCount <= COMMANDS_MAX) continue;

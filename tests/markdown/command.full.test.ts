@@ -74,18 +74,19 @@ test('an incident can be played in a terminal', { timeout: TIMEOUT_MS }, async (
   onTestFinished(() => void child.kill());
   let screen = '';
   child.stdout.on('data', (data: Buffer) => (screen += data.toString()));
-  const type = (keys: string, answer: RegExp): Promise<void> => {
+  const type = (keys: string, answer: RegExp, timeoutMs = TIMEOUT_MS): Promise<void> => {
     child.stdin.write(keys);
-    return vi.waitFor(() => expect(screen).toMatch(answer), TIMEOUT_MS);
+    return vi.waitFor(() => expect(screen).toMatch(answer), timeoutMs);
   };
   await type('', /nothing answers on port 30090[^]*Step 1 of 1/);
   await type('\u001dcheck\n', /Not yet\. Port 30090 still doesn't answer/);
   expect(screen).not.toMatch(/Which pods|selector/);
   await type('\u001dhint\n', /Hint 1 of 1: Which pods/);
-  await type(
-    '\u001dsolve\n',
-    /On workstation: kubectl set[^]*All steps are done[^]*The release changed/,
-  );
+  // The debrief must wait until watch has left the alternate screen, or it would vanish with it.
+  const fix = 'kubectl set selector service checkout app=checkout';
+  await type(`${fix}; watch date\n`, /Every 2\.0s/);
+  await vi.waitFor(() => type('\u001dcheck\n', /no step left/, 1_000), TIMEOUT_MS);
+  await type('\u0003', /\?1049l[^]*All steps are done[^]*The release changed/);
   child.stdin.write('\u001dquit\n');
   expect(await once(child, 'exit')).toEqual([0, null]);
 });

@@ -76,6 +76,7 @@ test.each<[string, string, string[]]>([
   ['no prompt', fence('console', 'A_B=1 a', 'b'), ['A_B=1 a', 'b']],
   ['no language', fence('', 'A=3 etcdctl get a'), ['A=3 etcdctl get a']],
   ['a variable first', fence('', 'export A=1', 'kubectl get a'), ['export A=1', 'kubectl get a']],
+  ['a slash in its caption', fence('sh title="Cordon/drain"', 'a'), ['a']],
   ['host prompts', fence('sh', 'root@cp-1:~# a', 'out', '[me@cp-1 ~]$ b'), ['a', 'b']],
   ['a root prompt', fence('console', '# a comment', '# kubeadm reset', 'out'), ['kubeadm reset']],
   ['a commented-out command', fence('sh', '# kubeadm reset', 'a'), ['a']],
@@ -111,6 +112,11 @@ test.each<[string, string, number[]]>([
   ['continues another', fence('sh', '$ a \\', 'kubectl get a'), []],
 ])('a command that %s (%j) has warnings on the lines %j', (_, file, lines) => {
   expect(read(file).warnings.map(({ line }) => line)).toEqual(lines);
+});
+
+test('a `###` heading after a check is a warning, since it doesn’t start a step', () => {
+  const { warnings } = read('## A', '### B', fence('sh check', 'a'), '### C');
+  expect(warnings.map(({ line }) => line)).toEqual([6]);
 });
 
 test('a ticket leaves out a debrief with a longer heading, and headings over hidden blocks', () => {
@@ -163,6 +169,9 @@ test.each<[string, string | Uint8Array]>([
   ['1: This code block never ends', `\`\`\`yaml\na: b\n\n${fence('sh', 'a')}`],
   ['1: Unknown word `chekc`. Did you mean `check`?', fence('sh chekc', 'a')],
   ['1: Only a shell block can be run', fence('check', 'a')],
+  ['2: `ssh cp-1` can’t log in here', fence('sh check', 'ssh cp-1', 'a', 'exit')],
+  ['2: `ssh cp-1` can’t log in here', frontmatter('setup: [ssh cp-1, a]')],
+  ['1: A block can’t be both `check` and `skip`', fence('sh check skip', 'a')],
   ['1: This check has no command', fence('sh check', '# a')],
   ['no host or role `cp-4`. Use one of: workstation', fence('sh on=cp-4', 'a')],
   ['4: Line 1 already defines', `${fence('x title=a.x', 'a')}\n${fence('x title=a.x', 'b')}`],

@@ -36,7 +36,7 @@ test.each<[string, string[]]>([
 test.each<[RegExp, string[]]>([
   [/^6: `ls no` exited with code 2\.\nls: cannot access/, [fence('sh', 'true', 'ls no', 'true')]],
   [/^6: `false` exited with code 1/, [fence('sh', 'ssh etcd-1', 'false')]],
-  [/^5: `helm` on etcd-1 .* doesn’t have that program/, [fence('sh on=etcd-1', 'helm')]],
+  [/^5: `helm` on etcd-1 .* isn’t installed on this host/, [fence('sh on=etcd-1', 'helm')]],
   [/Replace <node> with a value/, [fence('sh', 'echo <node>')]],
   [/^5: `echo "a` is unfinished/, [fence('sh fails', 'echo "a')]],
   [/^5: `cat` was still running/, [fence('sh', 'cat')]],

@@ -31,7 +31,7 @@ export function explainFailure(command: Command, host: string, outcome: Outcome)
   const advice = placeholder
     ? ` Replace ${placeholder} with a value.`
     : outcome === NOT_FOUND
-      ? ' The lab doesn’t have that program on this host.'
+      ? ' That program isn’t installed on this host.'
       : '';
   return `${subject} exited with code ${outcome}.${advice}`;
 }

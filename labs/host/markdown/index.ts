@@ -46,5 +46,6 @@ export function compileLab(file: MarkdownLab): Lab {
 
 /** Only for display, since `MarkdownRun` types the blocks themselves. */
 function describeCommands({ commands, hosts }: CommandBlock): string[] {
-  return commands.map(({ text }) => `On ${hosts.join(', ')}: ${text}`);
+  const where = hosts.join(', ');
+  return commands.map(({ text }) => (where === 'workstation' ? text : `On ${where}: ${text}`));
 }

@@ -5,6 +5,7 @@ import {
   type CommandBlock,
   type MarkdownLab,
 } from '../../markdown/index.ts';
+import { isLogin } from '../../markdown/commands.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import type { Session } from '../session.ts';
 import { explainFailure } from './failures.ts';
@@ -78,8 +79,8 @@ export class MarkdownRun {
 function findOpenLogin(blocks: readonly CommandBlock[], terminal: string): string | undefined {
   const last = blocks
     .flatMap(({ commands, hosts }) => (hosts.includes(terminal) ? commands : []))
-    .findLast(({ text }) => /^(?:ssh \S+|exit|logout)$/.test(text));
-  return last?.text.startsWith('ssh ') ? last.text : undefined;
+    .findLast((command) => isLogin(command) || /^(?:exit|logout)\b/.test(command.text));
+  return last && isLogin(last) ? last.text : undefined;
 }
 
 function* runSetup(cluster: Cluster, command: Command, between?: () => void): HostTask {

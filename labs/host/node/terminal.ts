@@ -11,6 +11,9 @@ import { readPromptCommand, type PromptCommand } from './prompt.ts';
 /** Ctrl-], as in telnet. No program in a lab uses it. */
 const ESCAPE = '\u001d';
 const PROMPT = 'lab> ';
+/** Programs such as vi and watch draw on the alternate screen, which is lost when they exit. */
+const ENTER_FULL_SCREEN = '\u001b[?1049h';
+const LEAVE_FULL_SCREEN = '\u001b[?1049l';
 
 /** How long the lab keeps running after piped input ends. */
 const LINGER_MS = 20_000;
@@ -44,6 +47,8 @@ class NodeTerminal {
   #promptLine: string | undefined;
   #machines: readonly string[] = [];
   #step: StepResult | undefined;
+  /** Messages that wait for a full-screen program to exit. Undefined if none is running. */
+  #heldMessages: string | undefined;
   #hintsShown = 0;
   #skippedUs = 0;
   #isAsleep = false;
@@ -190,9 +195,7 @@ class NodeTerminal {
       this.#isAsleep = isAsleep;
     }
     if (reply.type === 'output' && reply.terminal === this.#words.firstTerminal) {
-      process.stdout.write(reply.text);
-      const at = reply.text.lastIndexOf('\n');
-      this.#lastLine = at === -1 ? this.#lastLine + reply.text : reply.text.slice(at + 1);
+      this.#printOutput(reply.text);
     } else if (reply.type === 'steps') {
       this.#announce(reply.steps);
     } else if (reply.type === 'http') {
@@ -203,6 +206,22 @@ class NodeTerminal {
       process.stderr.write(`\nThe lab stopped: ${reply.message}\n`.replaceAll('\n', '\r\n'));
       this.#shutDown(1);
     }
+  }
+
+  #printOutput(text: string): void {
+    process.stdout.write(text);
+    const entered = text.lastIndexOf(ENTER_FULL_SCREEN);
+    const left = text.lastIndexOf(LEAVE_FULL_SCREEN);
+    const held = this.#heldMessages;
+    if (entered > left) this.#heldMessages ??= '';
+    else if (left > entered) this.#heldMessages = undefined;
+    if (this.#heldMessages !== undefined) {
+      this.#lastLine = '';
+      return;
+    }
+    const visible = (this.#lastLine + text).split(LEAVE_FULL_SCREEN).at(-1)!;
+    this.#lastLine = visible.slice(visible.lastIndexOf('\n') + 1);
+    if (held) this.#printAbovePrompt(held);
   }
 
   /** Prints each step once, when it becomes the current step. */
@@ -220,6 +239,10 @@ class NodeTerminal {
 
   /** Prints lines above the one that is being typed. */
   #printAbovePrompt(text: string): void {
+    if (this.#heldMessages !== undefined) {
+      this.#heldMessages += text;
+      return;
+    }
     process.stdout.write(`\r\u001b[K${text.replaceAll('\n', '\r\n')}${this.#lastLine}`);
   }
 }
