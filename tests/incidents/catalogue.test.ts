@@ -71,6 +71,6 @@ test('every shortcut is exercised by exactly one wrong fix', () => {
 
 test('every shard of the causes has a test file', () => {
   for (let part = 1; part <= CAUSE_SHARD_COUNT; part++) {
-    expect(linesOf(`causes-${part}.full.test.ts`)).toContain(`proveRest(${part});`);
+    expect(linesOf(`causes-${part}.full.test.ts`)).toContain(`proveCauseShard(${part});`);
   }
 });
