@@ -36,9 +36,15 @@ for (const missing of [[], ['interest'], ['interest', 'anchor-scope']]) {
     await expect(link).toHaveAccessibleDescription(/YAML/);
     await expect(tooltip).toBeHidden();
 
+    // A font that arrives later would move the link from under the pointer.
+    await page.evaluate(() => document.fonts.ready);
     await link.evaluate((element) => element.scrollIntoView({ block: 'center' }));
     await link.hover();
-    await tooltip.hover();
+    await expect(tooltip).toBeVisible();
+    // `tooltip.hover()` scrolls the page when it retries, which takes the pointer off the link.
+    const { x, y, width, height } = (await tooltip.boundingBox())!;
+    await page.mouse.move(x + width / 2, y + height / 2);
+    await expect.poll(() => tooltip.evaluate((element) => element.matches(':hover'))).toBe(true);
     expect(await isWhole(tooltip)).toBe(true);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
     await page.mouse.move(0, 0);
