@@ -1,5 +1,5 @@
 import type { Lesson } from '../lessons/lesson.ts';
-import { playgrounds } from '../lessons/playground/lesson.ts';
+import { findPlayground, playgrounds } from '../lessons/playground/lesson.ts';
 import { teamLessons } from '../lessons/team.ts';
 import { toolbox } from '../shell/kubernetes-programs.ts';
 import type { Profile } from '../topology/profiles/profiles.ts';
@@ -16,6 +16,7 @@ const lessonFiles = import.meta.glob<Lesson>(
 export function kubernetesParts(profile: Profile): Parts {
   return {
     labs: [...playgrounds, ...teamLessons].filter(({ topology }) => topology.profile !== 'etcd'),
+    findPlayground,
     loadLesson: (id) =>
       id.startsWith('incident/')
         ? import('./incident/download-lab.ts').then((module) => module.downloadIncidentLab(id))

@@ -1,5 +1,6 @@
 import { labs } from '../lessons/index.ts';
 import type { Lesson } from '../lessons/lesson.ts';
+import { findPlayground } from '../lessons/playground/lesson.ts';
 import type { Toolbox } from '../shell/programs.ts';
 import type { Cluster } from '../topology/cluster.ts';
 import type { Profile } from '../topology/profiles/profiles.ts';
@@ -12,6 +13,8 @@ import type { Lab } from './session.ts';
 /** The lessons and code loaders that a host provides. A lab loads only what its topology needs. */
 export interface Parts {
   readonly labs: readonly Lesson[];
+  /** Builds a playground of a size that isn't in `labs`. */
+  readonly findPlayground?: (id: string) => Lesson | undefined;
   /** Downloads a lesson that isn't in `labs`. Returns undefined for an unknown id. */
   readonly loadLesson?: (id: string) => Promise<Lab | undefined> | undefined;
   readonly modules: ModuleTable;
@@ -28,6 +31,7 @@ type Observer = (cluster: Cluster) => StateReader;
 /** All lessons and loaders, for Node, where download size doesn't matter. */
 export const parts: Parts = {
   labs,
+  findPlayground,
   loadLesson: async (id) => (await import('./incident/find-lab.ts')).findIncidentLab(id),
   modules: kubernetesModules,
   profile: async (name) => {

@@ -3,7 +3,7 @@ import { compareLabs } from '../../src/chapters.ts';
 import { lesson as landing } from './landing/lesson.ts';
 import type { Lesson } from './lesson.ts';
 import { importFromFolders } from './node-files.ts';
-import { playgrounds } from './playground/lesson.ts';
+import { findPlayground, playgrounds } from './playground/lesson.ts';
 import { teamLessons } from './team.ts';
 
 const found: readonly Lesson[] = Object.values(
@@ -27,5 +27,5 @@ export const lessons: readonly Lesson[] = [...etcdLessons, ...kubernetesLessons]
 export const labs: readonly Lesson[] = [...lessons, ...playgrounds, landing, ...teamLessons];
 
 export function findLesson(id: string): Lesson | undefined {
-  return labs.find(({ words }) => words.id === id);
+  return labs.find(({ words }) => words.id === id) ?? findPlayground(id);
 }

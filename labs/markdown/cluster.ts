@@ -1,11 +1,8 @@
 /* The frontmatter's `cluster`: a playground's name, or the size and layout of a cluster. */
 import { KUBERNETES_VERSIONS } from '../cluster/machine/index.ts';
-import { playgrounds } from '../lessons/playground/lesson.ts';
+import { NAME_RULE, SIZE_LIMITS, type ClusterSize } from '../lessons/playground/cluster-name.ts';
+import { findPlayground, playgrounds, sizedTopology } from '../lessons/playground/lesson.ts';
 import {
-  externalTopology,
-  machinesOf,
-  stackedTopology,
-  virtualTopology,
   withKubeadm,
   withSpareHosts,
   withVersion,
@@ -20,43 +17,53 @@ export const CLUSTER_KEYS = [
   ...['zones', 'loadBalancers', 'spareHosts', 'version'],
 ];
 const DEFAULT_CLUSTER = 'stacked-3-2';
-const ZONES_MAX = 3;
-
-const named = new Map(playgrounds.map(({ topology }) => [topology.name, topology]));
+const [, ZONES_MAX] = SIZE_LIMITS.zones;
 
 export function readCluster(cluster: Field | undefined): TopologySpec {
-  if (cluster === undefined) return named.get(DEFAULT_CLUSTER)!;
+  if (cluster === undefined) return findPlayground(`playground/${DEFAULT_CLUSTER}`)!.topology;
   if (cluster.isEmpty) cluster.fail('`cluster` is empty. Indent its settings below it.');
-  if (cluster.isText) return named.get(cluster.oneOf([...named.keys()]))!;
+  if (cluster.isText) return readName(cluster);
   const fields = cluster.fields();
   for (const [key, field] of fields) {
     if (CLUSTER_KEYS.includes(key)) continue;
     field.fail(`\`cluster\` has no setting \`${key}\`. ${suggest(key, CLUSTER_KEYS)}`);
   }
   const spareHosts = fields.get('spareHosts')?.wholeNumber(0, 3) ?? 0;
-  const hosts = withSpareHosts(readHosts(fields), spareHosts);
+  const hosts = withSpareHosts(sizedTopology(readSize(fields)), spareHosts);
   const topology = readVersion(readZones(hosts, fields.get('zones')), fields.get('version'));
   return { ...withKubeadm(topology), isForManifests: true };
 }
 
-function readHosts(fields: ReadonlyMap<string, Field>): TopologySpec {
+function readName(cluster: Field): TopologySpec {
+  const name = cluster.text();
+  const playground = findPlayground(`playground/${name}`);
+  if (playground) return playground.topology;
+  // The nearest listed name to `stacked-8-2` is a different size, not a correction.
+  const listed = playgrounds.map(({ topology }) => topology.name);
+  const advice = /^(stacked|external)-\d/.test(name) ? '' : `${suggest(name, listed)} `;
+  return cluster.fail(`\`cluster\` can’t be \`${name}\`. ${advice}${NAME_RULE}`);
+}
+
+/** Leaves out the zones, since they may be listed host by host. */
+function readSize(fields: ReadonlyMap<string, Field>): ClusterSize {
+  const read = (key: keyof ClusterSize): number | undefined => {
+    const [min, max] = SIZE_LIMITS[key];
+    return fields.get(key)?.wholeNumber(min, max);
+  };
   const isExternal = fields.get('etcd')?.oneOf(['stacked', 'external']) === 'external';
-  const controlPlanes = fields.get('controlPlanes')?.wholeNumber(1, 7) ?? 3;
-  const workers = fields.get('workers')?.wholeNumber(0, 9) ?? 2;
-  const hasPair = fields.get('loadBalancers')?.wholeNumber(1, 2) === 2;
-  const stacked = (hasPair ? virtualTopology : stackedTopology)(controlPlanes, workers);
-  const etcdMembers = fields.get('etcdMembers');
-  const members = etcdMembers?.wholeNumber(1, 7);
-  if (!isExternal) {
-    if (members === undefined || members === controlPlanes) return stacked;
-    etcdMembers!.fail(
+  const controlPlanes = read('controlPlanes') ?? 3;
+  const workers = read('workers') ?? 2;
+  const loadBalancers = read('loadBalancers') ?? 1;
+  const members = read('etcdMembers');
+  if (!isExternal && members !== undefined && members !== controlPlanes) {
+    const field = fields.get('etcdMembers')!;
+    field.fail(
       'Stacked etcd has one member on each control plane node. Add `etcd: external`, or set ' +
         '`controlPlanes` instead.',
     );
   }
-  const external = externalTopology(members ?? 3, controlPlanes, workers);
-  const machines = [...stacked.machines, ...machinesOf(external, 'etcd')];
-  return { ...stacked, name: external.name + (hasPair ? '-vip' : ''), machines };
+  const etcdMembers = isExternal ? (members ?? 3) : undefined;
+  return { controlPlanes, workers, etcdMembers, loadBalancers, zones: undefined };
 }
 
 function readZones(topology: TopologySpec, zones: Field | undefined): TopologySpec {

@@ -160,6 +160,7 @@ test.each<[string, string | Uint8Array]>([
   ['3: `workers` must be a whole number from 0 to 9', frontmatter('cluster:', '  workers: 10')],
   ['2: Stacked etcd has one member', frontmatter('cluster: { etcdMembers: 5 }')],
   ['2: `cluster` can’t be `prod`. Use one of: stacked-3-2', frontmatter('cluster: prod')],
+  ['`stacked-8-2`. A name is `stacked-C-W`', frontmatter('cluster: stacked-8-2')],
   ['not v1.30', frontmatter('cluster: { version: 1.30 }')],
   ['cp-1 is already in a', frontmatter('cluster: { zones: { a: [cp-1], b: [cp-1] } }')],
   ['4: `setup` needs text here', frontmatter('setup:', '  - a', '  - echo b: c')],

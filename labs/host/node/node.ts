@@ -16,6 +16,7 @@ import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { findLesson, labs } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
+import { NAME_RULE } from '../../lessons/playground/cluster-name.ts';
 import { apiEndpointsOf } from '../../observers/api-endpoints.ts';
 import { chooseByShortName, chooseIncident, formatIncidentList } from './incidents.ts';
 import { copyLabFiles, exerciseOf } from './lab-files.ts';
@@ -82,8 +83,12 @@ function findNamed(id: string): Lesson | string | undefined {
   if (isMarkdownPath(id)) return loadMarkdownLab(id);
   if (/^incidents?(\/|$)/.test(id)) return chooseIncident(id, call);
   const first = labs.find(({ words }) => words.id.startsWith(`${id}/`));
-  return findLesson(id) ?? findLesson(`team/${id}`) ?? first ?? chooseByShortName(id, call);
+  const found = findLesson(id) ?? findLesson(`team/${id}`) ?? first ?? chooseByShortName(id, call);
+  if (found || !id.startsWith('playground/')) return found;
+  return `There is no lab named '${id}'.\n${PLAYGROUND_SIZES}`;
 }
+
+const PLAYGROUND_SIZES = `playground/NAME opens a cluster of any size. ${NAME_RULE}`;
 
 const NO_PLACEHOLDERS = "--placeholders doesn't work in incidents, or in labs that only run etcd.";
 

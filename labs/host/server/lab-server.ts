@@ -63,6 +63,7 @@ export class LabServer {
     const { labs, modules } = this.#parts;
     const lesson =
       labs.find(({ words }) => words.id === asked.lesson) ??
+      this.#parts.findPlayground?.(asked.lesson) ??
       (await this.#parts.loadLesson?.(asked.lesson));
     if (!lesson) {
       const known = labs.map(({ words }) => words.id).join(', ');

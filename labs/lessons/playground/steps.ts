@@ -1,5 +1,6 @@
 import type { ProfileName } from '../../topology/spec.ts';
 import type { LessonText } from '../steps.ts';
+import { parseClusterName, profileOf, type ClusterSize } from './cluster-name.ts';
 
 /** A topology offered in the playground. */
 export interface Choice {
@@ -116,6 +117,31 @@ export const choices: readonly Choice[] = [
     profile: 'etcd',
   },
 ];
+
+/** Finds a listed topology, or else one whose name spells out its size. */
+export function findChoice(id: string): Omit<Choice, 'text'> | undefined {
+  const size = parseClusterName(id);
+  const listed = choices.find((choice) => choice.id === id);
+  return listed ?? (size && { id, title: formatTitle(size), profile: profileOf(size) });
+}
+
+const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+
+function formatTitle(size: ClusterSize): string {
+  const { controlPlanes, etcdMembers, loadBalancers, workers, zones } = size;
+  const count = (number: number, noun: string): string =>
+    `${NUMBERS[number]} ${noun}${number === 1 ? '' : 's'}`;
+  const title = [
+    count(controlPlanes, 'control-plane node'),
+    etcdMembers && count(etcdMembers, 'etcd host'),
+    loadBalancers > 1 && count(loadBalancers, 'load balancer'),
+    count(workers, 'worker'),
+    zones && count(zones, 'zone'),
+  ]
+    .filter(Boolean)
+    .join(', ');
+  return title[0]!.toUpperCase() + title.slice(1);
+}
 
 export const words: LessonText = {
   id: 'playground',

@@ -3,14 +3,21 @@
  * first. The options are links on the page: see Topologies.astro for the playground, and
  * ChangeCluster.astro for a chapter with a second cluster.
  */
+import { parseClusterName, profileOf } from '../../../labs/lessons/playground/cluster-name.ts';
 import { setBarLab } from '../chapter/lab-bar.ts';
 
-/** Sets the playground's topology on the lab's element, and marks its link as current. */
+/** Sets the playground's topology on the lab's element, and marks its link, if it has one. */
 export function chooseTopology(root: HTMLElement): void {
   const links = [...document.querySelectorAll<HTMLElement>('[data-topology]')];
   const query = new URLSearchParams(location.search);
   const asked = chooseProblem(root, query.get('problem')) ?? query.get('topology');
   const found = links.find(({ dataset }) => dataset['topology'] === asked);
+  const size = found ? undefined : parseClusterName(asked ?? '');
+  if (size) {
+    root.dataset['lesson'] = `playground/${asked}`;
+    root.dataset['profile'] = profileOf(size);
+    return;
+  }
   const chosen = found ?? links[0];
   if (chosen === undefined) return;
   const { profile, topology } = chosen.dataset;

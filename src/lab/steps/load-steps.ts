@@ -1,10 +1,10 @@
-import type { Choice } from '../../../labs/lessons/playground/steps.ts';
+import type { findChoice } from '../../../labs/lessons/playground/steps.ts';
 import { withProfile, type LessonText, type TeamLessonText } from '../../../labs/lessons/steps.ts';
 
 interface StepsFile {
   readonly words: LessonText;
-  /** The topologies, for a lab that offers several. */
-  readonly choices?: readonly Choice[];
+  /** For a lab that offers several topologies. */
+  readonly findChoice?: typeof findChoice;
 }
 
 const files = import.meta.glob<StepsFile>('../../../labs/lessons/*/steps.ts');
@@ -19,8 +19,8 @@ export async function loadLessonText(lab: string): Promise<LessonText> {
   if (lesson === 'team') return withProfile<LessonText>({ ...(await loadTeam(chosen)), id: lab });
   const load = files[`../../../labs/lessons/${lesson}/steps.ts`];
   if (load === undefined) throw new Error(`There is no lesson “${lesson}” in labs/lessons`);
-  const { words, choices } = await load();
-  const choice = choices?.find(({ id }) => id === chosen);
+  const { words, findChoice: find } = await load();
+  const choice = find?.(chosen ?? '');
   if (choice === undefined) return words;
   const { profile, takesManifests, title } = choice;
   return { ...words, id: lab, title, profile, ...(takesManifests && { takesManifests }) };
