@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'astro/config';
 import preact from '@astrojs/preact';
 import starlight from '@astrojs/starlight';
@@ -31,6 +32,16 @@ const site = readSite();
 const noSitemap = { name: '@astrojs/sitemap', hooks: {} };
 
 const quickJs = '@jitl/quickjs-singlefile-browser-release-sync';
+
+/** The Markdown parser runs in a worker, but this package's build for browsers needs the DOM. */
+const entityDecoder = 'decode-named-character-reference';
+
+const markdownPackages = [
+  'mdast-util-from-markdown',
+  'mdast-util-gfm',
+  'micromark-extension-gfm',
+  'yaml',
+];
 
 const own = useOwnSettings();
 
@@ -128,10 +139,19 @@ export default defineConfig({
     ...(site ? [] : [noSitemap]),
   ],
   vite: {
-    resolve: { alias: teamAlias },
+    resolve: {
+      alias: { ...teamAlias, [entityDecoder]: fileURLToPath(import.meta.resolve(entityDecoder)) },
+    },
     // Found only once a lab runs, it would have the served page load again.
     optimizeDeps: {
-      include: ['re2js', 'sucrase', 'unbash', `${quickJs}/emscripten-module`, `${quickJs}/ffi`],
+      include: [
+        ...markdownPackages,
+        're2js',
+        'sucrase',
+        'unbash',
+        `${quickJs}/emscripten-module`,
+        `${quickJs}/ffi`,
+      ],
     },
     plugins: [labProgram()],
     worker: {

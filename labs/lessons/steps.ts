@@ -91,6 +91,8 @@ export interface LessonText {
   readonly teachesPullFailure?: true;
   /** The lab applies manifests that are dropped on it, and has an Availability tab. */
   readonly takesManifests?: true;
+  /** The name under which completed steps are stored and reported, if it isn't `id`. */
+  readonly progressId?: string;
   /** Set if the summary and the steps' text are Markdown. `closing` follows the last step. */
   readonly markdown?: { readonly closing: string };
 }

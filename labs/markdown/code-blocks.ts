@@ -55,6 +55,13 @@ export function readCodeBlock(element: CodeElement, topology: TopologySpec): Cod
   return { kind: 'check', block: { ...block, message: readLeadingComment(code) } };
 }
 
+/** The `title` in the text after a block's language. */
+export function readCaption(info: string): string | undefined {
+  const [, ...forms] =
+    /\btitle ?= ?(?:"([^"]*)"|'([^']*)'|([^\s}]+))/.exec(straightenShell(info)) ?? [];
+  return forms.find((form) => form !== undefined);
+}
+
 interface Info {
   readonly language: string;
   readonly marks: readonly string[];

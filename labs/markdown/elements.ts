@@ -94,6 +94,6 @@ function readCode(
 }
 
 /** Removes an explicit anchor, such as `{#restore}`, which site generators allow in a heading. */
-function withoutAnchor(heading: string): string {
+export function withoutAnchor(heading: string): string {
   return heading.replace(/\{#[\w-]+\}$/, '').trim();
 }

@@ -5,6 +5,9 @@
  * blocks become commands, files, checks and solutions. The result is plain data, which
  * labs/host/markdown/ runs. Every mistake is thrown as a `LabFileError` with a line number.
  */
+import { sha256Hex } from '../cluster/encoding/public-key.ts';
+import { KUBERNETES_VERSIONS, LATEST_VERSION } from '../cluster/machine/index.ts';
+import { withVersion, type TopologySpec } from '../topology/spec.ts';
 import { findElements, type LineRange } from './elements.ts';
 import { readFrontmatter } from './frontmatter.ts';
 import { LabFileError, type MarkdownLab, type MarkdownStep } from './markdown-lab.ts';
@@ -20,15 +23,24 @@ const LINES_MAX = 2_000;
 
 /** The Markdown that the reader sees of some consecutive sections. */
 type TextOf = (sections: readonly Section[], omitted?: readonly LineRange[]) => string;
-type Outline = Pick<MarkdownLab, 'opening' | 'steps' | 'closing' | 'closingBlocks'>;
+interface Outline extends Pick<MarkdownLab, 'opening' | 'steps' | 'closing' | 'closingBlocks'> {
+  readonly debriefLine?: number;
+  /** What the text leaves out, besides the checks, solutions and hints. */
+  readonly omitted?: readonly LineRange[];
+}
 
-/** @param name the title to use if the file has none */
-export function readLabFile(bytes: Uint8Array, name: string): MarkdownLab {
-  const lines = normalizeText(decodeLabFile(bytes)).split('\n');
+/**
+ * @param name the title to use if the file has none
+ * @param savedVersion the Kubernetes version that a link or a saved lab has recorded for the file
+ */
+export function readLabFile(bytes: Uint8Array, name: string, savedVersion?: string): MarkdownLab {
+  const text = normalizeText(decodeLabFile(bytes));
+  const lines = text.split('\n');
   if (lines.length > LINES_MAX) {
     throw new LabFileError(1, `The file has over ${LINES_MAX} lines. Split it into labs.`);
   }
-  const { isIncident, lineCount, setup, topology, ...frontmatter } = readFrontmatter(lines);
+  const { isIncident, lineCount, setup, ...frontmatter } = readFrontmatter(lines);
+  const topology = withSavedVersion(frontmatter.topology, savedVersion);
   const elements = findElements(lines.slice(lineCount), lineCount + 1);
   const sections = readSections(elements, topology);
   const heading = elements.find((element) => element.kind === 'heading');
@@ -43,12 +55,26 @@ export function readLabFile(bytes: Uint8Array, name: string): MarkdownLab {
     const hidden = [...titleHeading, ...omitted, ...some.flatMap((section) => section.hidden)];
     return joinVisible(shown.slice(from - 1, to - 1), from, hidden);
   };
-  const outline = isIncident
+  const { omitted = [], ...outline } = isIncident
     ? outlineIncident(sections, textOf)
     : outlineLab(sections, title, textOf);
   const warnings = sections.flatMap((section) => section.warnings);
   const files = collectFiles(sections);
-  return { title, isIncident, topology, files, setup, warnings, ...outline };
+  const hidden = [...titleHeading, ...omitted, ...sections.flatMap((section) => section.hidden)];
+  const visibleText = blankOut(shown, 1, [{ line: 1, endLine: lineCount }, ...hidden]).join('\n');
+  const { version = LATEST_VERSION } = topology;
+  const id = `markdown/${sha256Hex(new TextEncoder().encode(version + text)).slice(0, 16)}`;
+  const cluster = { topology, version, files, setup };
+  return { id, title, isIncident, ...cluster, visibleText, warnings, ...outline };
+}
+
+function withSavedVersion(topology: TopologySpec, saved: string | undefined): TopologySpec {
+  if (saved === undefined || saved === (topology.version ?? LATEST_VERSION)) return topology;
+  if (KUBERNETES_VERSIONS.some((known) => known === saved)) return withVersion(topology, saved);
+  throw new LabFileError(
+    1,
+    'This lab needs a Kubernetes version from a newer release of the site.',
+  );
 }
 
 /** Readers copy commands from the text, so it must show them with their straight quotes. */
@@ -79,7 +105,8 @@ function outlineLab(sections: readonly Section[], title: string, textOf: TextOf)
     opening ??= textOf(pending.slice(0, -1));
     const text = textOf(shown, heading && shown.length === 1 ? [heading] : []);
     const stepTitle = heading?.text ?? title;
-    steps.push(makeStep(makeId(stepTitle, ids), stepTitle, text, pending));
+    const line = shown[0]!.heading?.line ?? 1;
+    steps.push({ ...makeStep(makeId(stepTitle, ids), stepTitle, text, pending), line });
     pending = [];
   }
   const rest = textOf(pending);
@@ -104,14 +131,23 @@ function outlineIncident(sections: readonly Section[], textOf: TextOf): Outline 
     const { heading } = section;
     return heading && textOf([section], [heading, ...files]) === '' ? [heading] : [];
   });
-  const opening = textOf(ticket, [...files, ...bareHeadings]);
-  return { opening, steps: [step], closing: textOf(debrief), closingBlocks: [] };
+  const omitted = [...files, ...bareHeadings];
+  const debriefLine = debrief[0]?.heading?.line;
+  return {
+    opening: textOf(ticket, omitted),
+    steps: [step],
+    closing: textOf(debrief),
+    closingBlocks: [],
+    omitted,
+    ...(debriefLine !== undefined && { debriefLine }),
+  };
 }
 
 function makeStep(id: string, title: string, text: string, from: readonly Section[]): MarkdownStep {
   return {
     id,
     title,
+    line: 1,
     text,
     hints: from.flatMap(({ hints }) => hints.map((hint) => hint.text)),
     blocks: from.flatMap(({ blocks }) => blocks),
@@ -128,16 +164,21 @@ function makeId(title: string, taken: Set<string>): string {
   return id;
 }
 
+/** @param first the file's line number of `lines[0]` */
+function blankOut(lines: readonly string[], first: number, hidden: readonly LineRange[]): string[] {
+  const visible = [...lines];
+  for (const { line, endLine } of hidden) {
+    visible.fill('', Math.max(0, line - first), Math.max(0, endLine - first + 1));
+  }
+  return visible;
+}
+
 function joinVisible(
   lines: readonly string[],
   first: number,
   hidden: readonly LineRange[],
 ): string {
-  const visible = [...lines];
-  for (const { line, endLine } of hidden) {
-    visible.fill('', Math.max(0, line - first), Math.max(0, endLine - first + 1));
-  }
-  return visible
+  return blankOut(lines, first, hidden)
     .join('\n')
     .replaceAll(/\n{3,}/g, '\n\n')
     .replace(/^\n+/, '')

@@ -45,6 +45,8 @@ export interface CheckBlock extends CommandBlock {
 export interface MarkdownStep {
   readonly id: string;
   readonly title: string;
+  /** Where its text begins. */
+  readonly line: number;
   /** Markdown, without the checks, solutions and hints. */
   readonly text: string;
   readonly hints: readonly string[];
@@ -54,10 +56,14 @@ export interface MarkdownStep {
 }
 
 export interface MarkdownLab {
+  /** `markdown/` and a hash of the file, so that each version of a file is saved separately. */
+  readonly id: string;
   readonly title: string;
   readonly isIncident: boolean;
   /** The cluster, before `files` are added to its workstation. */
   readonly topology: TopologySpec;
+  /** The cluster's Kubernetes version, such as `v1.36.3`. */
+  readonly version: string;
   /** The contents of each file for the workstation, by absolute path. */
   readonly files: Readonly<Record<string, string>>;
   readonly setup: readonly Command[];
@@ -68,5 +74,9 @@ export interface MarkdownLab {
   readonly closing: string;
   /** The commands that follow the last step. In a file without checks, that's all of them. */
   readonly closingBlocks: readonly CommandBlock[];
+  /** The whole file, with a blank line in place of each one that the reader mustn't see. */
+  readonly visibleText: string;
+  /** Where an incident's debrief begins. */
+  readonly debriefLine?: number;
   readonly warnings: readonly Warning[];
 }

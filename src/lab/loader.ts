@@ -82,7 +82,8 @@ export async function openLabNow(root: HTMLElement, opener: LabOpener): Promise<
   // A saved lab can't open early, because record-store.ts has to build its `open` request.
   const isPersisted = live === undefined;
   const isStored = readStoredText(`quorate:record:${lesson}`) !== undefined;
-  const isResuming = isPersisted && (isStored || isAddressed(root));
+  // Neither can a Markdown lab, whose request includes the file.
+  const isResuming = isPersisted && (isStored || isAddressed(root) || 'markdown' in root.dataset);
   const host = isResuming
     ? workerHost(profile)
     : openEarly(profile, { type: 'open', lesson, passed });

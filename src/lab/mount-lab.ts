@@ -1,5 +1,6 @@
 /* Renders a lab into the page. This module is loaded when the lab is first needed. */
 import { h, render, type ComponentChild } from 'preact';
+import type { MarkdownLab } from '../../labs/host/protocol/lab-file.ts';
 import type { LabHost } from '../../labs/host/protocol/protocol.ts';
 import type { LessonText } from '../../labs/lessons/steps.ts';
 import { followBarProgress } from './chapter/lab-bar.ts';
@@ -26,10 +27,11 @@ export function mountLab(
   host: LabHost,
   words: LessonText,
   createView = (props: WorkspaceProps): ComponentChild => h(Workspace, props),
+  file?: MarkdownLab,
 ): LabSession {
   const { nextHref, nextLabel } = root.dataset;
-  const relay = new Relay(host);
-  const step = words.steps.find(({ id }) => id === stepFromUrl())?.id;
+  const relay = new Relay(host, file);
+  const step = words.steps.find(({ id }) => encodeURI(id) === stepFromUrl())?.id;
   const link = sharedLabFromUrl();
   const problem = problemFromUrl(root);
   const addressed = {

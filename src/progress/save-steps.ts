@@ -15,15 +15,16 @@ import { findNewSteps } from './new-steps.ts';
  * Adds newly passed steps to the stored ones. Steps are never removed, even if the lab is reset.
  */
 export function saveSteps(words: LessonText, passed: readonly string[]): void {
-  const known = readProgress(words.id);
+  const { progressId: id = words.id } = words;
+  const known = readProgress(id);
   const all = [...new Set([...known, ...passed])];
   if (all.length === known.length) return;
   const latest = Math.max(...words.steps.map(({ edition = 1 }) => edition));
   // Move the reader to the latest edition, unless they had already finished an earlier one.
-  if (latest > readEdition(words.id) && findNewSteps(outlineLab(words)).length === 0) {
-    writeStoredJson(EDITION_PREFIX + words.id, latest);
+  if (latest > readEdition(id) && findNewSteps(outlineLab(words)).length === 0) {
+    writeStoredJson(EDITION_PREFIX + id, latest);
   }
-  writeStoredJson(STEPS_PREFIX + words.id, all);
+  writeStoredJson(STEPS_PREFIX + id, all);
   announceProgress();
   requestPersistence();
 }

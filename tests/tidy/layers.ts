@@ -85,7 +85,7 @@ const packages: [folder: RegExp, name: RegExp][] = [
   [/^labs\/(?:lessons\/team|incidents\/index|host\/incident\/download-lab)\.ts$/, /^#team\//],
   [/^labs\/shell\/node\//, /^sucrase$/],
   [/^labs\/host\/records\/releases\//, /^(?:unbash|re2js|sucrase|@jitl\/quickjs-.*)$/],
-  [/^labs\/markdown\//, /^(?:mdast-util-from-markdown|yaml)$/],
+  [/^labs\/markdown\//, /^(?:mdast(?:-util-[\w-]+)?|micromark-extension-gfm|yaml)$/],
   [/^labs\/host\/quickjs\//, /^@jitl\/quickjs-/],
   [/^labs\/host\/(?:node|webcontainer)\//, /^node:/],
   [/^labs\/host\/runner\//, /^(?:node:.*|sucrase)$/],

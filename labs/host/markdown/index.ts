@@ -6,35 +6,20 @@
  * start to finish for `quorate test`.
  */
 import type { Check } from '../../lessons/lesson.ts';
-import type { CommandBlock, MarkdownLab } from '../../markdown/index.ts';
+import type { MarkdownLab } from '../../markdown/markdown-lab.ts';
 import { withFiles } from '../../topology/spec.ts';
 import type { Lab } from '../session.ts';
+import { describeLab } from './lab-text.ts';
 import { MarkdownRun } from './markdown-run.ts';
 
 export function compileLab(file: MarkdownLab): Lab {
-  const { closing, files, opening, steps, title, topology } = file;
+  const { files, steps, topology } = file;
   const checkOf =
     (id: string): Check =>
     (view) =>
       view.shellCheck?.(id);
   return {
-    words: {
-      id: 'markdown',
-      title,
-      summary: opening,
-      minutes: 0,
-      profile: topology.profile,
-      firstTerminal: 'workstation',
-      steps: steps.map((step) => ({
-        id: step.id,
-        title: step.title,
-        text: step.text,
-        hints: step.hints,
-        solution: step.blocks.flatMap(describeCommands),
-        done: 'the check passes.',
-      })),
-      markdown: { closing },
-    },
+    words: describeLab(file),
     // The seed doesn't depend on the text, so editing the file doesn't change generated names.
     seed: topology.name,
     topology: withFiles(topology, files),
@@ -42,10 +27,4 @@ export function compileLab(file: MarkdownLab): Lab {
     starts: {},
     startMarkdown: (session, between) => MarkdownRun.start(session, file, between),
   };
-}
-
-/** Only for display, since `MarkdownRun` types the blocks themselves. */
-function describeCommands({ commands, hosts }: CommandBlock): string[] {
-  const where = hosts.join(', ');
-  return commands.map(({ text }) => (where === 'workstation' ? text : `On ${where}: ${text}`));
 }

@@ -4,7 +4,7 @@ import {
   type Command,
   type CommandBlock,
   type MarkdownLab,
-} from '../../markdown/index.ts';
+} from '../../markdown/markdown-lab.ts';
 import { isLogin } from '../../markdown/commands.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import type { Session } from '../session.ts';
@@ -15,6 +15,8 @@ import { COMMAND_TIMEOUT_US, Typist } from './typist.ts';
 
 /** Lets the cluster react to the setup before the reader arrives, as in the course's own labs. */
 const SETTLE_US = 20 * SECOND;
+/** Long enough for a crashed container's back-off, which can be five minutes. */
+const SOLVED_WITHIN_US = 330 * SECOND;
 
 /** The parts of an open Markdown lab that a lesson written in TypeScript doesn't need. */
 export class MarkdownRun {
@@ -22,6 +24,9 @@ export class MarkdownRun {
   readonly typist: Typist;
   readonly #session: Session;
   readonly #file: MarkdownLab;
+  /** The step whose solution was typed last. */
+  #solving: string | undefined;
+  #solveUntilUs = 0;
 
   private constructor(session: Session, file: MarkdownLab) {
     this.#session = session;
@@ -43,8 +48,13 @@ export class MarkdownRun {
     return new MarkdownRun(session, file);
   }
 
+  /** True while a solution is being typed, and then until its step passes or is given up on. */
   get isActive(): boolean {
-    return this.typist.isBusy;
+    if (this.typist.isBusy) return true;
+    if (this.#solving === undefined) return false;
+    const { nowUs } = this.#session;
+    this.#solveUntilUs = Math.min(this.#solveUntilUs, nowUs + SOLVED_WITHIN_US);
+    return nowUs < this.#solveUntilUs && this.checks.findProblem(this.#solving) !== undefined;
   }
 
   /**
@@ -52,7 +62,7 @@ export class MarkdownRun {
    * because it can't tell the reader's damage from the outage that the setup caused.
    */
   solve(step: string): void {
-    if (this.isActive) return;
+    if (this.typist.isBusy) return;
     const { steps } = this.#file;
     const index = steps.findIndex(({ id }) => id === step);
     const blocks = steps[index]?.blocks ?? [];
@@ -64,6 +74,8 @@ export class MarkdownRun {
       const finished = commands.filter(({ isUnfinished }) => !isUnfinished);
       for (const host of hosts) for (const { text } of finished) this.typist.enqueue(host, text);
     }
+    this.#solving = step;
+    this.#solveUntilUs = Infinity;
   }
 
   /** The reader may be logged in to another host than the one that the commands are meant for. */

@@ -53,6 +53,15 @@ export class ShellChecks {
     return (failed ?? this.#steps[index]!.checks[0]!).message;
   }
 
+  /** Moves on past steps that had passed in a saved lab, in case its replay missed their moment. */
+  skipPassed(passed: readonly string[]): void {
+    const count = this.#steps.findLastIndex(({ id }) => passed.includes(id)) + 1;
+    if (count <= this.#passedCount) return;
+    this.#passedCount = count;
+    this.failure = undefined;
+    this.runSoon();
+  }
+
   runSoon(): void {
     this.#dueUs = 0;
   }
@@ -62,7 +71,10 @@ export class ShellChecks {
     const { kernel } = this.#cluster;
     while (this.#passedCount < this.#steps.length) {
       this.#dueUs = Infinity;
-      this.failure = yield* this.#findFailure(this.#steps[this.#passedCount]!);
+      const index = this.#passedCount;
+      const failure = yield* this.#findFailure(this.#steps[index]!);
+      if (index !== this.#passedCount) continue;
+      this.failure = failure;
       if (this.failure === undefined) {
         this.#passedCount++;
         continue;

@@ -21,6 +21,7 @@ import type { CommandTrace } from '../../observers/trace/trace-shape.ts';
 import type { RequestBody, RequestRow } from '../../observers/requests/request-shape.ts';
 import type { FileReply, FileRequest, WriteFileInput } from './files.ts';
 import type { IncidentReply } from './incident.ts';
+import type { MarkdownLab } from './lab-file.ts';
 import type { LogReply, LogRequest } from './logs.ts';
 
 export type { Fault } from '../../topology/fault.ts';
@@ -194,6 +195,8 @@ export interface Replay extends Pick<Recording, 'record' | 'endUs'> {
 export interface OpenRequest {
   readonly type: 'open';
   readonly lesson: string;
+  /** The lab itself, if it was read from a Markdown file. */
+  readonly file?: MarkdownLab;
   readonly seed?: string;
   readonly passed?: readonly string[];
   /** The step to start at. Earlier steps are solved first. */
@@ -330,7 +333,13 @@ export type LabReply =
   | { readonly type: 'http'; readonly piece: HttpChunk }
   | { readonly type: 'entrances'; readonly entrances: readonly ApiEndpoint[] }
   /** The lab has crashed. The page offers to restart it. */
-  | { readonly type: 'crash'; readonly message: string; readonly cause?: CrashCause };
+  | {
+      readonly type: 'crash';
+      readonly message: string;
+      readonly cause?: CrashCause;
+      /** Set if a command in a Markdown lab's setup failed: its line, and what it printed. */
+      readonly setup?: { readonly line: number; readonly output: string };
+    };
 
 /** Why a lab failed to load. A crash without a cause is a bug. */
 export type CrashCause = 'no-network' | 'other-version';

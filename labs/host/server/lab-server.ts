@@ -1,4 +1,5 @@
 import type { HostTask } from '../../cluster/kernel/index.ts';
+import { LabFileError } from '../../markdown/markdown-lab.ts';
 import { DownloadError, runWithImports, supplyModule } from '../modules/index.ts';
 import type { HostClock } from './pacer.ts';
 import type { Parts } from '../parts.ts';
@@ -11,7 +12,7 @@ import {
 import { Reporter } from '../reporter/reporter.ts';
 import { RestoreProgress } from './restore.ts';
 import { RunningLab } from './running-lab.ts';
-import { Session } from '../session.ts';
+import { Session, type Lab } from '../session.ts';
 import { StateFeed } from '../reporter/state-feed.ts';
 
 /**
@@ -60,15 +61,8 @@ export class LabServer {
 
   async #open(asked: OpenRequest): Promise<void> {
     this.close();
-    const { labs, modules } = this.#parts;
-    const lesson =
-      labs.find(({ words }) => words.id === asked.lesson) ??
-      this.#parts.findPlayground?.(asked.lesson) ??
-      (await this.#parts.loadLesson?.(asked.lesson));
-    if (!lesson) {
-      const known = labs.map(({ words }) => words.id).join(', ');
-      throw new Error(`There is no lab named '${asked.lesson}'. Labs: ${known}.`);
-    }
+    const { modules } = this.#parts;
+    const lesson = await this.#findLab(asked);
     const { profile: name } = lesson.topology;
     const toolbox = this.#parts.toolbox(name);
     const observer = this.#parts.observer?.(name);
@@ -77,7 +71,9 @@ export class LabServer {
     const restore = new RestoreProgress(asked, this.#clock, this.#reply);
     const { reply } = restore;
     const request = await restore.migrate(lesson, this.#parts);
-    const { seed, passed } = request;
+    const { seed } = request;
+    // A Markdown lab's steps build on each other, so a new cluster starts at the first one.
+    const passed = lesson.startMarkdown && !request.replay ? [] : request.passed;
     const given = { ...(seed !== undefined && { seed }), ...(passed && { passed }) };
     const session = new Session({ lesson, profile, ...given });
     this.#session = session;
@@ -107,6 +103,23 @@ export class LabServer {
     running.start(request.speed ?? 1);
     this.#running = running;
     this.#drainQueue();
+  }
+
+  async #findLab({ file, lesson: id }: OpenRequest): Promise<Lab> {
+    if (file) {
+      const { compileLab } = await import('../markdown/index.ts').catch((cause: unknown) => {
+        throw new DownloadError(`Could not load Markdown labs: ${String(cause)}`, { cause });
+      });
+      return compileLab(file);
+    }
+    const { labs } = this.#parts;
+    const lab =
+      labs.find(({ words }) => words.id === id) ??
+      this.#parts.findPlayground?.(id) ??
+      (await this.#parts.loadLesson?.(id));
+    if (lab) return lab;
+    const known = labs.map(({ words }) => words.id).join(', ');
+    throw new Error(`There is no lab named '${id}'. Labs: ${known}.`);
   }
 
   /** Runs a task synchronously unless it needs a module. */
@@ -151,6 +164,12 @@ export class LabServer {
     this.close();
     const message = error instanceof Error ? error.message : String(error);
     const isDownload = error instanceof DownloadError;
-    this.#reply({ type: 'crash', message, ...(isDownload && { cause: 'no-network' }) });
+    const setup = error instanceof LabFileError && { line: error.line, output: error.output };
+    this.#reply({
+      type: 'crash',
+      message,
+      ...(isDownload && { cause: 'no-network' }),
+      ...(setup && { setup }),
+    });
   }
 }

@@ -52,8 +52,8 @@ export class RunningLab {
   }
 
   /** Runs the replay, script or earlier steps that the open request asks for. */
-  *prepare({ replay, script, step }: OpenRequest): HostTask {
-    if (replay) yield* this.#restore(replay);
+  *prepare({ passed = [], replay, script, step }: OpenRequest): HostTask {
+    if (replay) yield* this.#restore(replay, passed);
     else if (script) yield* this.#setUp(scriptTask, script);
     else if (step !== undefined) yield* this.#setUp(stepsBeforeTask, step);
   }
@@ -146,6 +146,7 @@ export class RunningLab {
     yield* replayTask(session, recording, () => reporter.report(undefined));
     session.beforeInput = (input) => this.#announce(input);
     session.resumeProgress(recording);
+    session.markdown?.checks.skipPassed(recording.passed);
     reporter.report(pacer);
     this.#sendRecord(pacer, session.record.length);
     pacer.skip(recording.skipUs);
@@ -184,7 +185,7 @@ export class RunningLab {
   }
 
   /** Restores a saved lab by replaying it, and reports progress. */
-  *#restore(replay: Replay): HostTask {
+  *#restore(replay: Replay, passed: readonly string[]): HostTask {
     const { reply, reporter, session } = this.#context;
     reply({ type: 'boot', state: 'replaying' });
     session.beforeInput = () => {
@@ -195,6 +196,7 @@ export class RunningLab {
     const report = yield* replayTask(session, replay, () => reporter.reportReplay(replay.endUs));
     reporter.sendReplayProgress(replay.endUs);
     reply({ type: 'replayed', ...report });
+    session.markdown?.checks.skipPassed(passed);
     if (replay.solving) session.resumeProgress({ passed: [], solving: replay.solving });
   }
 

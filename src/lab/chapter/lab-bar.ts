@@ -20,7 +20,7 @@ export function setBarLab(title: string, stepIds: string): void {
 export function showBarProgress(passed: readonly string[], announcement?: string): void {
   const status = findStatus();
   const ids = status?.dataset['steps']?.split(' ');
-  if (!status || !ids) return;
+  if (!status || !ids?.[0]) return;
   const count = `${ids.filter((id) => passed.includes(id)).length} of ${ids.length} steps done`;
   const text = announcement === undefined ? count : `${announcement} ${count}`;
   if (status.textContent !== text) status.textContent = text;

@@ -11,10 +11,14 @@ export function embedding(): Embedding | undefined {
   return document.documentElement.dataset['embed'] as Embedding | undefined;
 }
 
-/** This page's URL, standalone or for embedding. It keeps the chosen cluster but not the step. */
+/**
+ * This page's URL, standalone or for embedding. It keeps the chosen cluster but not the step. For a
+ * Markdown lab without a page of its own, it's the link that carries the file.
+ */
 export function pageUrl(embed?: Embedding): string {
-  const url = new URL(location.href);
-  url.hash = '';
+  const { labLink } = document.documentElement.dataset;
+  const url = new URL(labLink ?? location.href);
+  if (labLink === undefined) url.hash = '';
   url.searchParams.delete('tell');
   if (embed === undefined) url.searchParams.delete('embed');
   else url.searchParams.set('embed', embed);

@@ -27,7 +27,7 @@ export function postProgress({ steps, words }: LabSession): void {
     const newSteps = findNewSteps(outlineLab(words)).filter((id) => !done.includes(id));
     const message: ProgressMessage = {
       type: 'quorate:progress',
-      lab: words.id,
+      lab: words.progressId ?? words.id,
       steps: words.steps.map(({ id }) => id).filter((id) => !newSteps.includes(id)),
       done,
       newSteps,

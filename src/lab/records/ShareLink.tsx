@@ -1,4 +1,5 @@
 import { useSignal } from '@preact/signals';
+import { linkTo } from '../../link-to.ts';
 import { pageUrl } from '../embed/embedding.ts';
 import { URL_LENGTH_MAX, readMark, writeLink } from './lab-link.ts';
 import type { LabSession } from '../session/lab-session.ts';
@@ -41,8 +42,11 @@ export default function ShareLink({ session }: { session: LabSession }) {
     }
   };
   const open = async (file: File | undefined): Promise<void> => {
-    const lab = file && readMark(await file.text());
+    const text = (await file?.text()) ?? '';
+    const lab = readMark(text);
+    const [markdown] = /#md=[\w.-]+&/.exec(text) ?? [];
     if (lab === undefined) note.value = messages.noLab;
+    else if (markdown) location.assign(`${linkTo('/lab/')}${markdown}lab=${lab}`);
     else location.hash = `lab=${lab}`;
   };
   return (

@@ -5,14 +5,15 @@
  * Opening such a link asks for confirmation first. The shared lab is stored separately, so the
  * reader's own lab doesn't change.
  */
+import { compressText, expandText } from '../../../labs/host/protocol/compressed-text.ts';
 import { readRecord, RECORD_FORMAT } from './record-format.ts';
 import type { LabRecord } from './record-format.ts';
 import { isObject } from './record-input.ts';
 
-const MARK = '#lab=';
+export { URL_LENGTH_MAX } from '../../../labs/host/protocol/compressed-text.ts';
 
-/** In characters. Chat and mail apps truncate longer URLs. */
-export const URL_LENGTH_MAX = 8_000;
+/** A Markdown lab's record follows its file: `#md=…&lab=…`. */
+const MARK = /#(?:md=[^&#]*&)?lab=/;
 
 /** The limit on decompressed characters, which is above the size of the largest valid record. */
 const TEXT_MAX = 8_000_000;
@@ -30,16 +31,19 @@ export function sharedLabFromUrl(): string | undefined {
 
 /** Extracts the encoded lab from a URL, or from the text of a file that contains one. */
 export function readMark(text: string): string | undefined {
-  const at = text.indexOf(MARK);
-  return at < 0 ? undefined : text.slice(at + MARK.length).replace(/\s/g, '');
+  const mark = MARK.exec(text);
+  return mark ? text.slice(mark.index + mark[0].length).replace(/\s/g, '') : undefined;
 }
 
 /** Returns the page's URL with the record encoded in its fragment. */
 export async function writeLink(page: string, lesson: string, record: LabRecord): Promise<string> {
   const { build, endUs, passed, seed } = record.head;
   const head = { format: RECORD_FORMAT, build, endUs, passed, ...(seed !== undefined && { seed }) };
-  const packed = await pack(JSON.stringify({ lesson, head, inputs: record.inputs }));
-  return `${page}${MARK}${packed}`;
+  const json = JSON.stringify({ lesson, head, inputs: record.inputs });
+  // A record needs the very file that it was made with, and a published one may be edited later.
+  const file = globalThis.document?.documentElement.dataset['labFile'];
+  const start = file === undefined ? `${page}#` : `${page.replace(/#.*/, '')}#md=${file}&`;
+  return `${start}lab=${await compressText(json, 'deflate-raw')}`;
 }
 
 /** Returns an error message for the reader if the link can't be used. */
@@ -61,28 +65,10 @@ interface Packed {
   readonly inputs?: unknown;
 }
 
-/** Compresses text and encodes it as base64url. */
-async function pack(text: string): Promise<string> {
-  const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'));
-  const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
-  let letters = '';
-  for (const byte of bytes) letters += String.fromCharCode(byte);
-  return btoa(letters).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
-}
-
 /** Returns undefined if the data is invalid or decompresses to more than `TEXT_MAX`. */
 async function unpack(packed: string): Promise<Packed | undefined> {
   try {
-    const letters = atob(packed.replaceAll('-', '+').replaceAll('_', '/'));
-    const bytes = Uint8Array.from(letters, (letter) => letter.charCodeAt(0));
-    const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw'));
-    const reader = stream.pipeThrough(new TextDecoderStream()).getReader();
-    let text = '';
-    for (let part = await reader.read(); !part.done; part = await reader.read()) {
-      text += part.value;
-      if (text.length > TEXT_MAX) return void (await reader.cancel());
-    }
-    const value: unknown = JSON.parse(text);
+    const value: unknown = JSON.parse((await expandText(packed, 'deflate-raw', TEXT_MAX)) ?? '');
     return typeof value === 'object' && value !== null ? value : undefined;
   } catch {
     return undefined;

@@ -1,4 +1,6 @@
-import type { CrashCause } from '../../../labs/host/protocol/protocol.ts';
+import type { CrashCause, LabReply } from '../../../labs/host/protocol/protocol.ts';
+
+type FailedSetup = NonNullable<Extract<LabReply, { type: 'crash' }>['setup']>;
 
 /** Why a lab stopped, and what the reader can do about it. */
 export interface Failure {
@@ -14,6 +16,12 @@ export const unresponsive: Failure = { what: 'The lab hasn’t responded for ten
 
 export function crashed(detail: string): Failure {
   return { what: 'The lab stopped because of a bug in the simulator.', advice, detail };
+}
+
+/** A command in a Markdown lab's `setup` failed, which is a mistake in the file. */
+export function setupFailed(message: string, { line, output }: FailedSetup): Failure {
+  const what = `Line ${line} of this lab’s file has a problem.`;
+  return { what, advice: message.replaceAll('`', ''), ...(output.trim() && { detail: output }) };
 }
 
 export const versionMismatch: Failure = {

@@ -27,6 +27,7 @@ import {
   crashed,
   versionMismatch,
   loadFailures,
+  setupFailed,
   unresponsive,
   type Failure,
 } from './lab-failure.ts';
@@ -364,6 +365,7 @@ export class LabSession extends LabState {
         this.#isCatchingUp = false;
         return this.input.flush();
       case 'crash':
+        if (reply.setup) return this.#fail(setupFailed(reply.message, reply.setup));
         return this.#fail(reply.cause ? loadFailures[reply.cause] : crashed(reply.message));
       default:
         this.show(reply);

@@ -1,9 +1,11 @@
+import type { MarkdownLab } from '../../../labs/host/protocol/lab-file.ts';
 import type {
   ClockState,
   LabConnection,
   LabHost,
   LabReply,
   LabRequest,
+  OpenRequest,
   Recording,
 } from '../../../labs/host/protocol/protocol.ts';
 
@@ -40,6 +42,7 @@ export class Relay {
   passed: readonly string[] = [];
   /** How many times a lab has been opened. */
   run = 0;
+  readonly #file: MarkdownLab | undefined;
   #start: LabHost;
   #connection: LabConnection | undefined;
   #receive: (reply: LabReply) => void = () => undefined;
@@ -53,8 +56,14 @@ export class Relay {
   #isHidden = false;
   #isFastForwardOn: boolean | undefined;
 
-  constructor(start: LabHost) {
+  constructor(start: LabHost, file?: MarkdownLab) {
     this.#start = start;
+    this.#file = file;
+  }
+
+  /** Adds a Markdown lab's file to a request that opens it, since no host has that lab built in. */
+  withFile(request: OpenRequest): OpenRequest {
+    return this.#file ? { ...request, file: this.#file } : request;
   }
 
   /**
@@ -170,7 +179,7 @@ export class Relay {
       this.#held.push(request);
       return;
     }
-    this.#connection?.send(request);
+    this.#connection?.send(request.type === 'open' ? this.withFile(request) : request);
     if (CHANGES.has(request.type)) this.onChange?.(request);
   }
 

@@ -6,12 +6,14 @@ interface Props {
   next?: { href: string; label: string } | undefined;
 }
 
+const headings: Readonly<Record<number, string>> = { 1: 'You’re done.', 2: 'Both steps are done.' };
+
 /** The completion message after the last step, with a link to the next page. */
 export default function AllDone({ session, next }: Props) {
   const { steps } = session.words;
   return (
     <>
-      <h3>{steps.length === 2 ? 'Both' : `All ${steps.length}`} steps are done.</h3>
+      <h3>{headings[steps.length] ?? `All ${steps.length} steps are done.`}</h3>
       <div class="q-step-body">
         <p class="q-step-text">
           Keep experimenting with this cluster, or move on.{' '}

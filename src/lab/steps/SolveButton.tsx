@@ -1,3 +1,4 @@
+import type { StepText } from '../../../labs/lessons/steps.ts';
 import type { LabSession } from '../session/lab-session.ts';
 
 /**
@@ -6,7 +7,12 @@ import type { LabSession } from '../session/lab-session.ts';
  */
 export default function SolveButton({ session }: { session: LabSession }) {
   const step = session.shownStep.value;
-  if (step === undefined) return null;
+  // A step in a Markdown lab may have no commands to run.
+  const isUnsolvable = ({ id, solution }: StepText): boolean =>
+    id === step && solution.length === 0;
+  if (step === undefined || (session.words.markdown && session.words.steps.some(isUnsolvable))) {
+    return null;
+  }
   const result = session.steps.value.find(({ id }) => id === step);
   const isOpen = result !== undefined && result.state !== 'passed' && !result.waitsFor;
   return (

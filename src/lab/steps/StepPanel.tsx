@@ -14,19 +14,19 @@ interface Props {
   step: StepText;
 }
 
-const HINT_LABELS = ['Hint', 'Next hint', 'Last hint', 'Hide hint'];
-
 /** One step: its title, actions and text, followed by its status and any open hint. */
 export default function StepPanel({ session, step }: Props) {
   const hintNumber = useSignal(0);
   const result = session.steps.value.find(({ id }) => id === step.id);
   const isPassed = result?.state === 'passed';
   const hint = isPassed ? undefined : step.hints[hintNumber.value - 1];
+  const hasHints = step.hints.length > 0;
+  const offersSolution = hint !== undefined || (!hasHints && !isPassed);
   const waitSeconds = isPassed ? undefined : waitSecondsOf(step);
   const isNew = findNewSteps(outlineLab(session.words)).includes(step.id);
   const advance = (): void => {
     if (isPassed) session.goToStep(stepAfter(session, step), 'read-on');
-    else hintNumber.value = (hintNumber.value + 1) % HINT_LABELS.length;
+    else hintNumber.value = (hintNumber.value + 1) % (step.hints.length + 1);
   };
   return (
     <>
@@ -41,10 +41,12 @@ export default function StepPanel({ session, step }: Props) {
       </h3>
       <div class="q-step-actions">
         {waitSeconds !== undefined && <SkipButton session={session} seconds={waitSeconds} />}
-        {hint !== undefined && <SolveButton session={session} />}
-        <button type="button" class={isPassed ? 'q-primary' : undefined} onClick={advance}>
-          {isPassed ? 'Continue' : HINT_LABELS[hintNumber.value]}
-        </button>
+        {offersSolution && <SolveButton session={session} />}
+        {(isPassed || hasHints) && (
+          <button type="button" class={isPassed ? 'q-primary' : undefined} onClick={advance}>
+            {isPassed ? 'Continue' : labelHintButton(hintNumber.value, step.hints.length)}
+          </button>
+        )}
       </div>
       <div class="q-step-body">
         <p class="q-step-text">
@@ -66,6 +68,12 @@ export default function StepPanel({ session, step }: Props) {
       </div>
     </>
   );
+}
+
+function labelHintButton(shown: number, count: number): string {
+  if (shown === 0) return 'Hint';
+  if (shown === count) return 'Hide hint';
+  return shown === count - 1 ? 'Last hint' : 'Next hint';
 }
 
 function formatStatus(session: LabSession, step: StepText, result?: StepResult): string {

@@ -4,16 +4,18 @@
  */
 import { sharedLabFromUrl } from '../records/lab-link.ts';
 
-const STEP = /^#step-(.+)$/;
+/** In a link that carries a Markdown lab, the step follows the file: `#md=…&step-two-down`. */
+const STEP = /^#(?:md=[^&]*&)?step-(.+)$/;
 
 /** The id of the step in the URL, if there is one. */
 export function stepFromUrl(): string | undefined {
   return STEP.exec(location.hash)?.[1];
 }
 
-/** The page's URL without its fragment, which opens the reader's own lab. */
+/** The page's URL without a step or a shared lab, which opens the reader's own lab. */
 export function urlWithoutHash(): string {
-  return location.pathname + location.search;
+  const [file = ''] = /^#md=[^&]*/.exec(location.hash) ?? [];
+  return location.pathname + location.search + file;
 }
 
 /** Reloads the page when the URL's fragment changes to another step or shared lab. */

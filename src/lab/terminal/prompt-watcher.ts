@@ -70,7 +70,9 @@ export class PromptWatcher {
     const { command, onTyped } = this.#waiting.shift()!;
     // Mark the prompt as used, so that the command's echo isn't mistaken for a new one.
     this.#takePrompt();
-    this.#type(`${CLEAR_LINE_KEYS}${command}\r`);
+    // A bracketed paste keeps a tab from completing, and enters several lines as one command.
+    const keys = /[\t\n]/.test(command) ? `\x1b[200~${command}\x1b[201~` : command;
+    this.#type(`${CLEAR_LINE_KEYS}${keys}\r`);
     onTyped();
   }
 

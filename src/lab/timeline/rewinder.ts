@@ -114,7 +114,7 @@ export class Rewinder {
       firstStep === undefined ? {} : { step: firstStep },
     );
     asking.adopt(record);
-    const { replay, ...request } = asking.open();
+    const { replay, ...request } = this.#relay.withFile(asking.open());
     const { speed } = clock.value;
     return { ...request, speed, ...(replay && { replay: { ...replay, rechecksSteps: true } }) };
   }

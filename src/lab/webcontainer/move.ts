@@ -18,7 +18,7 @@ export async function moveLab(relay: Relay, host: LabHost): Promise<Recording> {
   const standby = new StandbyLab(host);
   try {
     const first = await relay.record(0);
-    await standby.open(relay.lesson, first.seed);
+    await standby.open(relay, first.seed);
     await standby.replay(first);
     const known = first.record.length;
     if (relay.run !== run) throw new Error('The lab was reset during the move.');
@@ -51,7 +51,7 @@ export async function reviveLab(
   // Forward scenes, so that the reader sees the replay and the watchdog doesn't time out.
   const standby = new StandbyLab(host, (reply) => relay.handleReply(reply));
   try {
-    await standby.open(relay.lesson, recording.seed);
+    await standby.open(relay, recording.seed);
     const passed = [...new Set([...recording.passed, ...relay.passed])];
     await standby.replay({ ...recording, passed });
   } catch (error) {

@@ -6,6 +6,7 @@ import {
   type Recording,
 } from '../../../labs/host/protocol/protocol.ts';
 import { mergeSceneReplies } from '../../../labs/host/protocol/scene.ts';
+import type { Relay } from '../session/relay.ts';
 import { withTimeout } from './with-timeout.ts';
 
 /** The timeout for a boot or a replay, which may cover hours of simulated time. */
@@ -40,10 +41,10 @@ export class StandbyLab {
     this.connection = host((reply) => this.#handleReply(reply));
   }
 
-  async open(lesson: string, seed: string): Promise<void> {
+  async open(relay: Relay, seed: string): Promise<void> {
     const isReady = (reply: LabReply): boolean => reply.type === 'boot' && reply.state === 'ready';
     const ready = this.#next(isReady);
-    this.connection.send({ type: 'open', lesson, seed, speed: 0 });
+    this.connection.send(relay.withFile({ type: 'open', lesson: relay.lesson, seed, speed: 0 }));
     await ready;
   }
 

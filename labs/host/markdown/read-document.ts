@@ -1,0 +1,39 @@
+/* Reads a Markdown file into everything that a page needs to show and run it. */
+import type { LessonText } from '../../lessons/steps.ts';
+import { LabFileError, readLabFile, type MarkdownLab } from '../../markdown/index.ts';
+import { readPageText } from '../../markdown/page-text.ts';
+import { parseText, plainTextOf, summarize } from '../../markdown/plain-text.ts';
+import { decodeLabFile, normalizeText } from '../../markdown/text.ts';
+import type { ReadReply, ReadRequest } from '../protocol/lab-file.ts';
+import { describeLab } from './lab-text.ts';
+
+export function readDocument(request: ReadRequest): ReadReply {
+  try {
+    const { name } = request;
+    const bytes = 'bytes' in request ? request.bytes : new TextEncoder().encode(request.text);
+    const file = readLabFile(bytes, name, 'bytes' in request ? undefined : request.version);
+    const source = { name, text: normalizeText(decodeLabFile(bytes)), version: file.version };
+    return { lab: { source, file, words: describeForCard(file), ...readPageText(file) } };
+  } catch (error) {
+    if (error instanceof RangeError) {
+      return { mistake: { line: 1, message: 'The file’s formatting is nested too deeply.' } };
+    }
+    if (!(error instanceof LabFileError)) throw error;
+    return { mistake: { line: error.line, message: error.message } };
+  }
+}
+
+/** The card shows plain text, and only the start of a step, whose whole text is on the page. */
+function describeForCard(file: MarkdownLab): LessonText {
+  const words = describeLab(file);
+  const flatten = (markdown: string): string => plainTextOf(parseText(markdown));
+  // As a heading's text, so that a leading "1." isn't taken for a list.
+  const flattenTitle = (title: string): string => flatten(`# ${title}`).replaceAll('`', '');
+  const steps = words.steps.map((step) => ({
+    ...step,
+    title: flattenTitle(step.title),
+    text: summarize(file.isIncident ? file.opening : step.text),
+    hints: step.hints.map(flatten),
+  }));
+  return { ...words, title: flattenTitle(words.title), summary: summarize(words.summary), steps };
+}

@@ -1,0 +1,34 @@
+/* What a page knows about a Markdown lab. worker/lab-file-worker.ts reads the file for it. */
+import type { LessonText } from '../../lessons/steps.ts';
+import type { MarkdownLab } from '../../markdown/markdown-lab.ts';
+import type { PageText } from '../../markdown/text-node.ts';
+
+export type { MarkdownLab, Warning } from '../../markdown/markdown-lab.ts';
+export type * from '../../markdown/text-node.ts';
+
+/** A Markdown file, as a link or the browser's storage holds it. */
+export interface LabSource {
+  /** The file's name without its extension, which is the title if the text has none. */
+  readonly name: string;
+  readonly text: string;
+  /** The Kubernetes version that the file got when it was first read, in case the default moves. */
+  readonly version?: string;
+}
+
+/** `bytes` are a file as it was saved, in whatever encoding. */
+export type ReadRequest = LabSource | { readonly name: string; readonly bytes: Uint8Array };
+
+export interface LabDocument extends PageText {
+  /** Complete, and with its line endings and invisible characters corrected. */
+  readonly source: Required<LabSource>;
+  readonly file: MarkdownLab;
+  readonly words: LessonText;
+}
+
+/** Why a file can't be read. The message has `code` in backticks. */
+export interface LabFileMistake {
+  readonly line: number;
+  readonly message: string;
+}
+
+export type ReadReply = { readonly lab: LabDocument } | { readonly mistake: LabFileMistake };

@@ -1,0 +1,206 @@
+/*
+ * Turns a lab's visible text into a tree for the page to display. The tree can express only the
+ * elements listed in `TextNode`, so nothing in a file can add a script, a style or a request.
+ */
+import type { Nodes, Root } from 'mdast';
+import { readCaption } from './code-blocks.ts';
+import { withoutAnchor } from './elements.ts';
+import type { CommandBlock, MarkdownLab } from './markdown-lab.ts';
+import { parseText, plainTextOf, textOfHtml } from './plain-text.ts';
+import type { CommandPart, PageText, Tag, TextNode } from './text-node.ts';
+
+const TAGS: Partial<Record<Nodes['type'], Tag>> = {
+  paragraph: 'p',
+  emphasis: 'em',
+  strong: 'strong',
+  delete: 'del',
+  break: 'br',
+  thematicBreak: 'hr',
+  footnoteDefinition: 'blockquote',
+};
+const ALERT = /^\[!(NOTE|IMPORTANT|WARNING|CAUTION)\]\s*/i;
+/** The line that opens a note or a tab in MkDocs, whose contents are indented. */
+const ADMONITION = /^(?:!!!|\?\?\?\+?|===) /;
+const FENCE = /^\s*(?:```|~~~)/m;
+/** Deeper inline markup is shown as plain text, so that it can't overflow the stack. */
+const DEPTH_MAX = 60;
+
+/** What is known about the text that is being converted. */
+interface Context {
+  /** The file's line number of the text's first line. */
+  readonly firstLine: number;
+  readonly lines: readonly string[];
+  /** By the line of their opening fence. */
+  readonly blocks: ReadonlyMap<number, CommandBlock>;
+  /** The URLs of reference-style links. */
+  readonly definitions: Map<string, string>;
+  readonly depth: number;
+}
+
+export function readPageText(lab: MarkdownLab): PageText {
+  const all = [...lab.steps.flatMap((step) => step.blocks), ...lab.closingBlocks];
+  const blocks = new Map(all.map((block) => [block.line, block]));
+  const root = parseText(lab.visibleText);
+  const lines = lab.visibleText.split('\n');
+  const context = { firstLine: 1, lines, blocks, definitions: findDefinitions(root), depth: 0 };
+  const steps = lab.isIncident ? [] : [...lab.steps];
+  const [body, debrief]: [TextNode[], TextNode[]] = [[], []];
+  for (const [at, node] of root.children.entries()) {
+    const { line } = node.position!.start;
+    while (steps[0] && steps[0].line <= line) body.push({ kind: 'step', id: steps.shift()!.id });
+    const part = line >= (lab.debriefLine ?? Infinity) ? debrief : body;
+    part.push(...convert(node, root.children[at - 1], context));
+  }
+  return { body, debrief };
+}
+
+function findDefinitions({ children }: Root): Map<string, string> {
+  const definitions = children.filter((node) => node.type === 'definition');
+  return new Map(definitions.map(({ identifier, url }) => [identifier, url]));
+}
+
+function convert(node: Nodes, previous: Nodes | undefined, context: Context): TextNode[] {
+  if (context.depth > DEPTH_MAX) return [sourceOf(node, context).join('\n')];
+  const inner = (): TextNode[] => convertChildren(node, context);
+  switch (node.type) {
+    case 'text':
+      return [node.value];
+    case 'inlineCode':
+      return [element('code', [node.value])];
+    case 'html':
+      return convertHtml(node.value);
+    case 'code':
+      return convertCode(node, previous, context);
+    case 'heading':
+      return [convertHeading(node, inner())];
+    case 'link':
+      return [{ kind: 'link', url: node.url, children: inner() }];
+    case 'linkReference':
+      return [{ kind: 'link', url: urlOf(node, context), children: inner() }];
+    case 'image':
+      return [{ kind: 'image', url: node.url, alt: node.alt ?? '' }];
+    case 'imageReference':
+      return [{ kind: 'image', url: urlOf(node, context), alt: node.alt ?? '' }];
+    case 'footnoteReference':
+      return [`[${node.identifier}]`];
+    case 'list': {
+      const list = element(node.ordered ? 'ol' : 'ul', inner());
+      return [typeof node.start === 'number' ? { ...list, start: node.start } : list];
+    }
+    case 'listItem':
+      return [element('li', inner())];
+    case 'blockquote':
+      return [convertQuote(inner())];
+    case 'table':
+      return [convertTable(node, context)];
+    default: {
+      const tag = TAGS[node.type];
+      return tag === undefined ? inner() : [element(tag, inner())];
+    }
+  }
+}
+
+function convertChildren(node: Nodes, context: Context): TextNode[] {
+  const children: Nodes[] = 'children' in node ? node.children : [];
+  const below = { ...context, depth: context.depth + 1 };
+  return children.flatMap((child, at) => convert(child, children[at - 1], below));
+}
+
+type Element = Extract<TextNode, { kind: 'element' }>;
+type NodeOf<Type> = Extract<Nodes, { type: Type }>;
+
+function element(tag: Tag, children: readonly TextNode[]): Element {
+  return { kind: 'element', tag, children };
+}
+
+function urlOf({ identifier }: { identifier: string }, { definitions }: Context): string {
+  return definitions.get(identifier) ?? '';
+}
+
+function sourceOf({ position }: Nodes, { lines }: Context): string[] {
+  return lines.slice(position!.start.line - 1, position!.end.line);
+}
+
+function convertHtml(html: string): TextNode[] {
+  if (/^<br\s*\/?>$/i.test(html)) return [element('br', [])];
+  const text = textOfHtml(html);
+  return text.includes('\n') && text.trim() !== '' ? [element('p', [text])] : [text];
+}
+
+/** The anchor is the one that GitHub gives the heading, unless the heading names its own. */
+function convertHeading(node: NodeOf<'heading'>, children: TextNode[]): Element {
+  const text = plainTextOf(node).toLowerCase();
+  const slug = text.replaceAll(/[^\p{L}\p{N} _-]/gu, '').replaceAll(' ', '-');
+  const anchor = /\{#([\w-]+)\}$/.exec(text)?.[1] ?? slug;
+  const last = children.at(-1);
+  const shown =
+    typeof last === 'string' && last.endsWith('}')
+      ? [...children.slice(0, -1), withoutAnchor(last)]
+      : children;
+  // The page's title is its only first-level heading.
+  return { ...element(`h${Math.max(2, node.depth)}` as Tag, shown), anchor };
+}
+
+/** Replaces the marker of a GitHub alert, such as `[!WARNING]`, with a label. */
+function convertQuote([first, ...rest]: TextNode[]): Element {
+  const isParagraph = typeof first === 'object' && first.kind === 'element' && first.tag === 'p';
+  const [text, ...more] = isParagraph ? first.children : [];
+  const [marker, name] = (typeof text === 'string' && ALERT.exec(text)) || [];
+  if (name === undefined) return element('blockquote', first ? [first, ...rest] : []);
+  const label = element('strong', [`${name[0]!.toUpperCase()}${name.slice(1).toLowerCase()}: `]);
+  const opening = element('p', [label, (text as string).slice(marker!.length), ...more]);
+  return element('blockquote', [opening, ...rest]);
+}
+
+function convertTable({ children }: NodeOf<'table'>, context: Context): Element {
+  const [head, ...rows] = children.map((row, at) =>
+    element(
+      'tr',
+      row.children.map((cell) => element(at === 0 ? 'th' : 'td', convertChildren(cell, context))),
+    ),
+  );
+  return element('table', [element('thead', [head!]), element('tbody', rows)]);
+}
+
+function convertCode(
+  node: NodeOf<'code'>,
+  previous: Nodes | undefined,
+  context: Context,
+): TextNode[] {
+  const line = context.firstLine - 1 + node.position!.start.line;
+  const lines = node.value.split('\n');
+  const isIndented = sourceOf(node, context).length === lines.length;
+  const block = context.blocks.get(line);
+  const caption = readCaption(node.meta ?? '');
+  const isInNote = previous?.type === 'paragraph' && ADMONITION.test(plainTextOf(previous));
+  if (isIndented && (FENCE.test(node.value) || (isInNote && !block))) {
+    const inner = { ...context, firstLine: line, lines };
+    return [element('blockquote', convertChildren(parseText(node.value), inner))];
+  }
+  if (block === undefined || block.commands.length === 0) {
+    return [{ kind: 'code', text: node.value, caption }];
+  }
+  const parts = splitParts(lines, isIndented ? line : line + 1, block);
+  return [{ kind: 'commands', hosts: block.hosts, parts, caption }];
+}
+
+/** Separates a block's commands from the comments and sample output between them. */
+function splitParts(lines: string[], firstLine: number, { commands }: CommandBlock): CommandPart[] {
+  const parts: CommandPart[] = [];
+  let next = 0;
+  const addText = (end: number): void => {
+    const text = lines
+      .slice(next, end)
+      .join('\n')
+      .replace(/^\s*\n/, '')
+      .trimEnd();
+    if (text !== '') parts.push({ text, isCommand: false });
+  };
+  for (const { isUnfinished, line, text } of commands) {
+    addText(line - firstLine);
+    parts.push({ text, isCommand: !isUnfinished });
+    next = line - firstLine + text.split('\n').length;
+  }
+  addText(lines.length);
+  return parts;
+}

@@ -1,0 +1,46 @@
+/* Reduces Markdown to the plain text, with `code` in backticks, that a step's card can show. */
+import type { Nodes, Root } from 'mdast';
+import { fromMarkdown } from 'mdast-util-from-markdown';
+import { gfmFromMarkdown } from 'mdast-util-gfm';
+import { gfm } from 'micromark-extension-gfm';
+
+/** About three lines of the card. The whole text is on the page beside it. */
+const SUMMARY_LENGTH_MAX = 200;
+
+/** Tags that only format text. Anything else, such as the placeholder `<node>`, stays as text. */
+const FORMATTING_TAGS = new RegExp(
+  '</?(?:a|b|br|center|code|details|div|em|i|img|kbd|li|ol|p|pre|small|span|strong|sub|summary|' +
+    String.raw`sup|table|tbody|td|th|thead|tr|tt|u|ul)(?:\s[^<>]*)?/?>`,
+  'gi',
+);
+
+/** Parses GitHub's dialect, including the inline syntax that elements.ts skips. */
+export function parseText(markdown: string): Root {
+  return fromMarkdown(markdown, { extensions: [gfm()], mdastExtensions: [gfmFromMarkdown()] });
+}
+
+export function textOfHtml(html: string): string {
+  return html.replaceAll(/<!--[^]*?(?:-->|$)/g, '').replaceAll(FORMATTING_TAGS, '');
+}
+
+export function plainTextOf(node: Nodes): string {
+  if (node.type === 'inlineCode' || node.type === 'code') {
+    // A backtick inside the code would end the span.
+    return `\`${node.value.replaceAll('`', '\ue000')}\``;
+  }
+  if (node.type === 'html') return textOfHtml(node.value);
+  if (node.type === 'text') return node.value.replaceAll('\n', ' ');
+  if (!('children' in node)) return node.type === 'break' ? ' ' : '';
+  const isBlock = ['root', 'list', 'listItem', 'blockquote', 'table', 'tableRow'];
+  return node.children.map(plainTextOf).join(isBlock.includes(node.type) ? ' ' : '');
+}
+
+/** The first paragraph, cut short at the end of a sentence if it's long. */
+export function summarize(markdown: string): string {
+  const paragraph = parseText(markdown).children.find(({ type }) => type === 'paragraph');
+  const text = paragraph ? plainTextOf(paragraph).trim() : '';
+  if (text.length <= SUMMARY_LENGTH_MAX) return text;
+  const start = text.slice(0, SUMMARY_LENGTH_MAX);
+  const cut = /^.*[.?!](?= )/.exec(start)?.[0] ?? `${start.replace(/ \S*$/, '')}…`;
+  return cut.split('`').length % 2 === 0 ? `${cut}\`` : cut;
+}

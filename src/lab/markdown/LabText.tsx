@@ -1,0 +1,76 @@
+/* Displays the text of a Markdown lab. The file is untrusted, so its text is only ever text. */
+import { h, type ComponentChild } from 'preact';
+import type { TextNode } from '../../../labs/host/protocol/lab-file.ts';
+import CommandBlock from './CommandBlock.tsx';
+import { findPublishedUrl, isExternalLink } from './lab-urls.ts';
+import type { PublishedLab } from './published-lab.ts';
+
+/** Keeps a heading from taking the id of one of the page's own elements, such as `lab`. */
+const ANCHOR_PREFIX = 'md-';
+
+type Urls = PublishedLab['urls'];
+
+export default function LabText({ nodes, urls }: { nodes: readonly TextNode[]; urls?: Urls }) {
+  return <>{nodes.map((node) => show(node, urls))}</>;
+}
+
+/** `anchor` is what follows the `#` in a link to a heading. */
+export function scrollToHeading(anchor: string): void {
+  const headings = [...document.querySelectorAll(`[id^=${ANCHOR_PREFIX}]`)];
+  const names = [anchor, anchor.toLowerCase()].map((name) => ANCHOR_PREFIX + name);
+  headings.find(({ id }) => names.includes(id) || names.includes(encodeURI(id)))?.scrollIntoView();
+}
+
+function show(node: TextNode, urls: Urls): ComponentChild {
+  if (typeof node === 'string') return node;
+  const children = 'children' in node ? node.children.map((child) => show(child, urls)) : [];
+  switch (node.kind) {
+    case 'element': {
+      const { anchor, start, tag } = node;
+      const id = anchor && ANCHOR_PREFIX + anchor;
+      // A table scrolls sideways, so the keyboard must be able to reach it.
+      return h(tag, { id, start, tabIndex: tag === 'table' ? 0 : undefined }, ...children);
+    }
+    case 'link':
+      return showLink(node.url, children, urls);
+    case 'image': {
+      const src = findPublishedUrl(node.url, urls);
+      if (src !== undefined) return <img src={src} alt={node.alt} loading="lazy" />;
+      return <em>{showLink(node.url, [`[Image${node.alt && `: ${node.alt}`}]`], urls)}</em>;
+    }
+    case 'code':
+      return (
+        <figure class="q-md-block not-content">
+          {node.caption && <figcaption>{node.caption}</figcaption>}
+          <pre tabIndex={0}>{node.text}</pre>
+        </figure>
+      );
+    case 'commands':
+      return <CommandBlock block={node} />;
+    case 'step':
+      return <div id={`step-${node.id}`} data-step={node.id} />;
+  }
+}
+
+function showLink(url: string, children: ComponentChild[], urls: Urls): ComponentChild {
+  const published = findPublishedUrl(url, urls);
+  if (published !== undefined) return <a href={published}>{children}</a>;
+  if (isExternalLink(url)) {
+    return (
+      <a href={url} target="_blank" rel="nofollow noopener noreferrer">
+        {children}
+      </a>
+    );
+  }
+  if (!url.startsWith('#')) return children;
+  // Following the link would replace the fragment, which may hold the whole lab.
+  const scroll = (event: Event): void => {
+    event.preventDefault();
+    scrollToHeading(url.slice(1));
+  };
+  return (
+    <a href={`#${ANCHOR_PREFIX}${url.slice(1)}`} onClick={scroll}>
+      {children}
+    </a>
+  );
+}

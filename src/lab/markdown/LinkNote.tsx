@@ -1,0 +1,15 @@
+import type { LabDocument } from '../../../labs/host/protocol/lab-file.ts';
+import FileActions from './FileActions.tsx';
+
+/** Tells the reader that a lab's text was written by whoever made the link. */
+export default function LinkNote({ lab }: { lab: LabDocument }) {
+  return (
+    <aside class="q-md-note not-content" aria-label="About this lab">
+      <p>
+        <strong>This lab came from a link and isn’t part of the course.</strong> Its commands run
+        only on the simulated cluster. Check them before you use them anywhere else.
+      </p>
+      <FileActions source={lab.source} />
+    </aside>
+  );
+}

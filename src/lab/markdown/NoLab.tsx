@@ -1,0 +1,62 @@
+import { useSignal } from '@preact/signals';
+import type { LabSource } from '../../../labs/host/protocol/lab-file.ts';
+import { linkTo } from '../../link-to.ts';
+import CodeText from '../widgets/CodeText.tsx';
+import FileActions from './FileActions.tsx';
+import { linkToLab } from './lab-urls.ts';
+import { listSavedFiles, removeSavedLab, type SavedFile } from './saved-files.ts';
+
+interface Props {
+  /** Why the link can't be opened. Undefined if the URL has no lab. */
+  problem: string | undefined;
+  /** The file, if the link is intact but the file has a mistake. */
+  source: LabSource | undefined;
+}
+
+/** What the page shows instead of a lab: any problem, and the labs saved in this browser. */
+export default function NoLab({ problem, source }: Props) {
+  const files = useSignal(listSavedFiles());
+  const remove = (lab: string, { title }: SavedFile): void => {
+    if (!confirm(`Remove “${title}” and everything that you did in it?`)) return;
+    removeSavedLab(lab);
+    files.value = listSavedFiles();
+  };
+  return (
+    <>
+      {problem !== undefined && (
+        <div class="q-md-note is-problem not-content">
+          <p role="alert">
+            <CodeText text={problem} />
+          </p>
+          {source && <FileActions source={source} />}
+        </div>
+      )}
+      <p>
+        Any Markdown file can be a lab, and a link to this page can carry the whole file.{' '}
+        <a href={linkTo('/create/')}>Create a lab</a> from one of your runbooks or outages.
+      </p>
+      {files.value.length > 0 && <h2>Saved in this browser</h2>}
+      {files.value.map(([lab, file]) => (
+        <p key={lab} class="q-md-actions">
+          <span>
+            {file.title} <small>{new Date(file.usedAt).toLocaleString()}</small>
+          </span>
+          <button
+            type="button"
+            aria-label={`Open ${file.title}`}
+            onClick={async () => location.assign(await linkToLab(file))}
+          >
+            Open
+          </button>
+          <button
+            type="button"
+            aria-label={`Remove ${file.title}`}
+            onClick={() => remove(lab, file)}
+          >
+            Remove
+          </button>
+        </p>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,71 @@
+/* Finds the Markdown file for a page, in its link or in the page itself, and shows it as a lab. */
+import { render } from 'preact';
+import { decodeLabFileLink } from '../../../labs/host/protocol/lab-file-link.ts';
+import type { LabDocument, LabSource } from '../../../labs/host/protocol/lab-file.ts';
+import { fileFromUrl } from './lab-urls.ts';
+import { scrollToHeading } from './LabText.tsx';
+import LinkNote from './LinkNote.tsx';
+import NoLab from './NoLab.tsx';
+import { readPublishedLab, type PublishedLab } from './published-lab.ts';
+import { readLabFile } from './read-lab-file.ts';
+import { showLab } from './show-lab.tsx';
+import UpdateNote from './UpdateNote.tsx';
+
+export async function openLabPage(container: HTMLElement): Promise<void> {
+  container.replaceChildren();
+  followFragment();
+  const encoded = fileFromUrl();
+  const own = readPublishedLab();
+  const source = encoded === undefined ? own : await decodeLabFileLink(encoded);
+  const lab = typeof source === 'object' ? await read(source) : source;
+  if (typeof lab !== 'object') {
+    document.documentElement.dataset['noLab'] = '';
+    const readable = typeof source === 'object' ? source : undefined;
+    return render(<NoLab problem={lab} source={readable} />, container);
+  }
+  // A shared run of a published lab carries its file, which may be from before an edit.
+  const published = encoded === undefined || (await isSameLab(own, lab)) ? own : undefined;
+  if (!published) showTitle(lab.words.title);
+  const note = published ? <UpdateNote lab={lab} id={published.id} /> : <LinkNote lab={lab} />;
+  await showLab(lab, container, { note, ...(published && { published }) });
+  if (encoded === undefined) scrollToHeading(location.hash.slice(1));
+}
+
+/** Returns a message for the reader if the file can't be read. */
+async function read(source: LabSource): Promise<LabDocument | string> {
+  try {
+    const reply = await readLabFile(source);
+    if ('lab' in reply) return reply.lab;
+    return `Line ${reply.mistake.line} of this lab’s file has a problem. ${reply.mistake.message}`;
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+async function isSameLab(own: PublishedLab | undefined, { file }: LabDocument): Promise<boolean> {
+  const lab = own && (await read(own));
+  return typeof lab === 'object' && lab.file.id === file.id;
+}
+
+function showTitle(title: string): void {
+  const heading = document.querySelector('h1')!;
+  document.title = document.title.replace(heading.textContent, () => title);
+  heading.textContent = title;
+  document.querySelector('.page-title .about')?.remove();
+}
+
+/** Opens another lab when the fragment names one, and keeps an anchor from replacing the file. */
+function followFragment(): void {
+  const opened = location.hash;
+  const file = fileFromUrl();
+  addEventListener('hashchange', () => {
+    if (file !== undefined && fileFromUrl() === undefined) {
+      const rest = location.hash.slice(1);
+      // The browser's Back button may lead to this page without a lab.
+      if (rest === '') return location.reload();
+      history.replaceState(null, '', /^(?:lab=|step-)/.test(rest) ? `#md=${file}&${rest}` : opened);
+    }
+    if (fileFromUrl() === undefined) scrollToHeading(location.hash.slice(1));
+    else if (location.hash !== opened) location.reload();
+  });
+}

@@ -1,0 +1,53 @@
+/*
+ * The copies of the files that a reader's saved Markdown labs were made with. A lab's id includes a
+ * hash of its file, so a record always replays on the same text, however the original changes.
+ */
+import { isLabSource } from '../../../labs/host/protocol/lab-file-link.ts';
+import type { LabSource } from '../../../labs/host/protocol/lab-file.ts';
+import { readStoredJson, writeStoredJson } from '../browser-storage/stored.ts';
+
+/** The number is the format's version. A lab's id follows. */
+export const LAB_FILE_PREFIX = 'quorate:lab-file:1:';
+
+export interface SavedFile extends LabSource {
+  readonly title: string;
+  /** When the reader last used the lab, in milliseconds since 1970. */
+  readonly usedAt: number;
+  /** The id of the published lab that this is a version of. */
+  readonly published?: string;
+}
+
+export function saveFile(lab: string, file: SavedFile): void {
+  writeStoredJson(LAB_FILE_PREFIX + lab, file);
+}
+
+/** By lab id, most recently used first. Damaged entries are left out. */
+export function listSavedFiles(): [lab: string, file: SavedFile][] {
+  return storedKeys()
+    .filter((key) => key.startsWith(LAB_FILE_PREFIX))
+    .flatMap((key): [string, SavedFile][] => {
+      const file = readStoredJson(key);
+      return isSavedFile(file) ? [[key.slice(LAB_FILE_PREFIX.length), file]] : [];
+    })
+    .toSorted(([, one], [, other]) => other.usedAt - one.usedAt);
+}
+
+/** Removes the file with everything stored under its lab's id: records, runs and progress. */
+export function removeSavedLab(lab: string): void {
+  for (const key of storedKeys()) {
+    if (key.startsWith('quorate:') && key.includes(`:${lab}`)) writeStoredJson(key, undefined);
+  }
+}
+
+function isSavedFile(value: unknown): value is SavedFile {
+  const { title, usedAt } = Object(value) as Record<string, unknown>;
+  return isLabSource(value) && typeof title === 'string' && typeof usedAt === 'number';
+}
+
+function storedKeys(): string[] {
+  try {
+    return Object.keys(localStorage);
+  } catch {
+    return [];
+  }
+}

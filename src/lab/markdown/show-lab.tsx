@@ -1,0 +1,74 @@
+/* Puts a Markdown lab on a page that has `lab: 'markdown'`: its text, and the lab beside it. */
+import { signal } from '@preact/signals';
+import { render, type ComponentChild } from 'preact';
+import { encodeLabFile } from '../../../labs/host/protocol/lab-file-link.ts';
+import type { LabDocument } from '../../../labs/host/protocol/lab-file.ts';
+import { readProgress } from '../browser-storage/progress.ts';
+import { setBarLab, showBarProgress } from '../chapter/lab-bar.ts';
+import { prepareLab } from '../loader.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import { linkToLab } from './lab-urls.ts';
+import LabText from './LabText.tsx';
+import type { PublishedLab } from './published-lab.ts';
+import { saveFile } from './saved-files.ts';
+
+export interface ShowOptions {
+  /** Shown above the text. */
+  readonly note?: ComponentChild;
+  readonly published?: PublishedLab;
+}
+
+/** Can be called only once for each page load, since a lab can't be taken off a page again. */
+export async function showLab(
+  lab: LabDocument,
+  container: HTMLElement,
+  { note, published }: ShowOptions = {},
+): Promise<void> {
+  const { body, debrief, file, source } = lab;
+  const words = { ...lab.words, ...(published && { progressId: published.id }) };
+  // pageUrl and writeLink read these, so that whatever the reader shares includes the file.
+  const { dataset } = document.documentElement;
+  dataset['labFile'] = await encodeLabFile(source);
+  if (!published) dataset['labLink'] = await linkToLab(source);
+
+  const isDone = signal(false);
+  const Text = (): ComponentChild => (
+    <>
+      {note}
+      <LabText nodes={isDone.value ? [...body, ...debrief] : body} urls={published?.urls} />
+    </>
+  );
+  render(<Text />, container);
+
+  const root = document.querySelector<HTMLElement>('[data-markdown]')!;
+  Object.assign(root.dataset, { lesson: words.id, profile: words.profile });
+  root.querySelector('h2')!.textContent = words.title;
+  setBarLab(words.title, words.steps.map(({ id }) => id).join(' '));
+  prepareLab(root, async (place, host) => {
+    // The terminal is the largest download, so it starts now.
+    void import('../terminal/screen.ts').catch(() => undefined);
+    const { mountLab } = await import('../mount-lab.ts');
+    const session = mountLab(place, host, words, undefined, file);
+    keepFile(session, lab, published);
+    session.steps.subscribe((steps) => {
+      isDone.value = steps.length > 0 && steps.every(({ state }) => state === 'passed');
+    });
+    return session;
+  });
+  showBarProgress(readProgress(published?.id ?? words.id));
+}
+
+/** Stores a copy of the file as soon as the reader has done something in the lab. */
+function keepFile(
+  { recordStore }: LabSession,
+  { source, words }: LabDocument,
+  published: PublishedLab | undefined,
+): void {
+  let isKept = false;
+  recordStore?.inputs.subscribe((inputs) => {
+    if (isKept || inputs.every(({ input }) => input.type === 'resize')) return;
+    isKept = true;
+    const about = { title: words.title, usedAt: Date.now() };
+    saveFile(words.id, { ...source, ...about, ...(published && { published: published.id }) });
+  });
+}
