@@ -54,6 +54,7 @@ test.each<[RegExp, string[]]>([
   [/^1: There is nothing to test/, ['Only text.']],
   [/lab: no host named "cp-9"/, [fence('sh', 'lab power-off cp-9')]],
   [/lab: unknown fault "poweroff". Did you mean `power-off`/, [fence('sh', 'lab poweroff etcd-1')]],
+  [/lab: etcd-1 has no .* named "etdc"/, [fence('sh', 'lab stop etcd-1 etdc')]],
   [/lab: PERCENT must be/, [fence('sh', 'lab lossy etcd-1 etcd-2 101')]],
 ])('the test fails with %s', async (message, body) => {
   expect(await failureOf(...body)).toMatch(message);
@@ -68,8 +69,9 @@ test('a failing setup command is reported with its line and output', async () =>
 test.each([
   ['power-off etcd-2', 'power-on etcd-2', '! etcdctl put a b'],
   ['cut etcd-1 etcd-2', 'mend etcd-1 etcd-2', '! etcdctl put a b'],
-  ['lossy etcd-1 etcd-2 100', 'mend etcd-1 etcd-2', '! etcdctl put a b'],
-  ['slow etcd-1 etcd-2 9000', 'mend etcd-1 etcd-2', '! etcdctl put a b'],
+  ['freeze etcd-2 etcd', 'resume etcd-2 etcd', '! etcdctl put a b'],
+  ['lossy etcd-1 etcd-2 100', 'restore-link etcd-1 etcd-2', '! etcdctl put a b'],
+  ['slow etcd-1 etcd-2 9000', 'restore-link etcd-1 etcd-2', '! etcdctl put a b'],
   ['slow-disk etcd-2 9000', 'repair-disk etcd-2', '! etcdctl put a b'],
   ['fill-disk etcd-2', 'repair-disk etcd-2', 'ssh etcd-2 df / | grep 100%'],
 ])('`lab %s` breaks the cluster, and `lab %s` repairs it', async (fault, repair, symptom) => {

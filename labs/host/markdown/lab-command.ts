@@ -1,12 +1,14 @@
 /* The `lab` command, which lets a Markdown file cause the faults that no real command can. */
 import { MILLISECOND, sleep, type Program } from '../../cluster/kernel/index.ts';
+import { baseName, type Machine } from '../../cluster/machine/index.ts';
 import { suggest } from '../../markdown/near-miss.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import type { Fault } from '../../topology/fault.ts';
+import { staticPodNames } from '../../topology/static-pods.ts';
 import { injectFault } from '../inject-fault.ts';
 import { findJumpProblem } from '../protocol/calendar.ts';
 
-type Parameter = 'HOST' | 'ZONE' | 'MS' | 'PERCENT' | 'DAYS';
+type Parameter = 'HOST' | 'SERVICE' | 'ZONE' | 'MS' | 'PERCENT' | 'DAYS';
 
 interface Subcommand {
   readonly parameters: readonly Parameter[];
@@ -15,7 +17,7 @@ interface Subcommand {
 }
 
 const onHost = (
-  kind: 'power-off' | 'power-on' | 'reboot' | 'fill-disk' | 'repair-disk',
+  kind: 'power-off' | 'power-on' | 'reboot' | 'fill-disk' | 'repair-disk' | 'remove-member',
   summary: string,
 ): Subcommand => ({ parameters: ['HOST'], summary, toFault: (machine) => ({ kind, machine }) });
 
@@ -31,7 +33,22 @@ const onLink = (kind: 'cut' | 'mend', summary: string): Subcommand => ({
   toFault: (from, to) => ({ kind, from, to }),
 });
 
-/** The names are those of the `Fault` component, so that authors learn one set. */
+const onService = (kind: 'stop' | 'start' | 'restart', summary: string): Subcommand => ({
+  parameters: ['HOST', 'SERVICE'],
+  summary,
+  toFault: (machine, unit) => ({ kind, machine, unit }),
+});
+
+const withSignal = (signal: Extract<Fault, { kind: 'kill' }>['signal']): Subcommand => ({
+  parameters: ['HOST', 'SERVICE'],
+  summary: `send ${signal}`,
+  toFault: (machine, unit) => ({ kind: 'kill', signal, machine, unit }),
+});
+
+const ONE_WAY = '--one-way';
+/** Earlier names, which existing files may use. */
+const aliases = new Map(Object.entries({ cut: 'partition', mend: 'restore-link' }));
+
 const subcommands = new Map<string, Subcommand>(
   Object.entries({
     'power-off': onHost('power-off', 'cut the power, without a clean shutdown'),
@@ -39,7 +56,15 @@ const subcommands = new Map<string, Subcommand>(
     reboot: onHost('reboot', 'shut down cleanly, then boot'),
     'zone-off': onZone('zone-off', 'cut the power of every host in a zone'),
     'zone-on': onZone('zone-on', 'boot every host in a zone'),
-    cut: onLink('cut', 'drop all packets between two hosts'),
+    stop: onService('stop', 'stop a systemd unit or a static pod'),
+    start: onService('start', 'start it again'),
+    restart: onService('restart', 'restart a systemd unit'),
+    kill: withSignal('SIGKILL'),
+    terminate: withSignal('SIGTERM'),
+    freeze: withSignal('SIGSTOP'),
+    resume: withSignal('SIGCONT'),
+    'remove-member': onHost('remove-member', "remove a host's running etcd member"),
+    partition: onLink('cut', 'drop all packets between two hosts'),
     slow: {
       parameters: ['HOST', 'HOST', 'MS'],
       summary: 'add latency in each direction',
@@ -50,7 +75,7 @@ const subcommands = new Map<string, Subcommand>(
       summary: 'drop some packets',
       toFault: (from, to, percent) => ({ kind: 'lossy', from, to, percent: Number(percent) }),
     },
-    mend: onLink('mend', 'undo cut, slow and lossy'),
+    'restore-link': onLink('mend', 'undo partition, slow and lossy'),
     'fill-disk': onHost('fill-disk', 'use up the free disk space'),
     'slow-disk': {
       parameters: ['HOST', 'MS'],
@@ -72,6 +97,8 @@ ${[...subcommands]
   .map(([name, { parameters, summary }]) => [[name, ...parameters].join(' '), summary] as const)
   .map(([call, summary]) => `  ${call.padEnd(25)} ${summary}`)
   .join('\n')}
+
+With ${ONE_WAY}, a network fault affects only packets from the first host to the second.
 
 This command belongs to the lab. A real cluster doesn't have it.
 `;
@@ -95,14 +122,39 @@ export function labCommand(cluster: Cluster): Program {
 }
 
 /** Returns an error message if the arguments are invalid. */
-function parseFault(cluster: Cluster, name: string, values: readonly string[]): Fault | string {
-  const subcommand = subcommands.get(name);
+export function parseFault(
+  cluster: Cluster,
+  name: string,
+  words: readonly string[],
+): Fault | string {
+  const subcommand = subcommands.get(aliases.get(name) ?? name);
   if (!subcommand) return `unknown fault "${name}". ${suggest(name, [...subcommands.keys()])}`;
   const { parameters, toFault } = subcommand;
-  if (values.length !== parameters.length) return `usage: lab ${name} ${parameters.join(' ')}`;
-  if (parameters[1] === 'HOST' && values[0] === values[1]) return 'name two different hosts';
-  const problems = parameters.map((parameter, at) => checkValue(cluster, parameter, values[at]!));
-  return problems.find((problem) => problem !== undefined) ?? toFault(...values);
+  const isLink = parameters[1] === 'HOST';
+  const values = words.filter((word) => !isLink || word !== ONE_WAY);
+  if (values.length !== parameters.length) {
+    return `usage: lab ${name} ${parameters.join(' ')}${isLink ? ` [${ONE_WAY}]` : ''}`;
+  }
+  if (isLink && values[0] === values[1]) return 'name two different hosts';
+  for (const [at, parameter] of parameters.entries()) {
+    const problem =
+      parameter === 'SERVICE'
+        ? checkService(cluster.machine(values[0]!), values[at]!)
+        : checkValue(cluster, parameter, values[at]!);
+    if (problem !== undefined) return problem;
+  }
+  return { ...toFault(...values), ...(values.length < words.length && { isOneWay: true }) };
+}
+
+/** A host that's off can't be asked, and ignores the fault anyway. */
+function checkService(
+  { isOn, name, processes, systemd }: Machine,
+  service: string,
+): string | undefined {
+  if (!isOn || systemd.find(`${service}.service`)) return undefined;
+  const running = [...processes.values()].map(({ argv }) => baseName(argv[0] ?? ''));
+  if ([...staticPodNames, ...running].includes(service)) return undefined;
+  return `${name} has no systemd unit, static pod or process named "${service}"`;
 }
 
 function checkValue(cluster: Cluster, parameter: Parameter, value: string): string | undefined {
