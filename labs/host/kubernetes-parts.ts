@@ -3,7 +3,7 @@ import { findPlayground, playgrounds } from '../lessons/playground/lesson.ts';
 import { teamLessons } from '../lessons/team.ts';
 import { toolbox } from '../shell/kubernetes-programs.ts';
 import type { Profile } from '../topology/profiles/profiles.ts';
-import { observeCluster } from '../observers/state/index.ts';
+import { followCluster } from '../observers/state/index.ts';
 import { kubernetesModules } from './modules/kubernetes.ts';
 import type { Parts } from './parts.ts';
 
@@ -24,6 +24,6 @@ export function kubernetesParts(profile: Profile): Parts {
     modules: kubernetesModules,
     profile: () => Promise.resolve(profile),
     toolbox: () => Promise.resolve(toolbox),
-    observer: () => Promise.resolve(observeCluster),
+    observer: () => Promise.resolve(followCluster),
   };
 }

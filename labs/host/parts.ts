@@ -2,10 +2,9 @@ import { labs } from '../lessons/index.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { findPlayground } from '../lessons/playground/lesson.ts';
 import type { Toolbox } from '../shell/programs.ts';
-import type { Cluster } from '../topology/cluster.ts';
 import type { Profile } from '../topology/profiles/profiles.ts';
 import type { ProfileName } from '../topology/spec.ts';
-import type { StateReader } from '../observers/state/index.ts';
+import type { followCluster } from '../observers/state/index.ts';
 import { kubernetesModules } from './modules/kubernetes.ts';
 import type { ModuleTable } from './modules/index.ts';
 import type { Lab } from './session.ts';
@@ -26,7 +25,7 @@ export interface Parts {
   readonly observer?: (name: ProfileName) => Promise<Observer> | undefined;
 }
 
-type Observer = (cluster: Cluster) => StateReader;
+type Observer = typeof followCluster;
 
 /** All lessons and loaders, for Node, where download size doesn't matter. */
 export const parts: Parts = {
@@ -51,5 +50,5 @@ export const parts: Parts = {
   observer: (name) =>
     name === 'etcd'
       ? undefined
-      : import('../observers/state/index.ts').then(({ observeCluster }) => observeCluster),
+      : import('../observers/state/index.ts').then((module) => module.followCluster),
 };

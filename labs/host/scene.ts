@@ -1,6 +1,8 @@
 import { SECOND } from '../cluster/kernel/index.ts';
 import { findLesson } from '../lessons/index.ts';
+import type { Lesson } from '../lessons/lesson.ts';
 import type { Scene } from '../observers/scene-shape.ts';
+import type { StateReader } from '../observers/state/index.ts';
 import type { ClusterState } from '../observers/state/state-shape.ts';
 import { openSession } from './open-session.ts';
 import { parts } from './parts.ts';
@@ -16,8 +18,7 @@ const REST_US = 3 * SECOND;
 export async function scenesOf(lessonId: string): Promise<ReadonlyMap<string, Scene>> {
   const lesson = findLesson(lessonId);
   if (!lesson) throw new Error(`there is no lesson '${lessonId}'`);
-  const session = await openSession({ lesson });
-  const readState = (await parts.observer?.(lesson.topology.profile))?.(session.cluster);
+  const { readState, session } = await openObserved(lesson);
   const scenes = new Map<string, Scene>();
   for (const { id } of lesson.words.steps) {
     playStep(session, id);
@@ -26,6 +27,16 @@ export async function scenesOf(lessonId: string): Promise<ReadonlyMap<string, Sc
     scenes.set(id, { ...session.takeScene(), ...(cluster && { cluster }) });
   }
   return scenes;
+}
+
+/** Opens a lab with the observer attached as it is for a reader. etcd-only labs have none. */
+export async function openObserved(lesson: Lesson) {
+  const follow = await parts.observer?.(lesson.topology.profile);
+  let startReading: (() => StateReader) | undefined;
+  const session = await openSession({ lesson }, ({ cluster }) => {
+    startReading = follow?.(cluster);
+  });
+  return { session, readState: startReading?.() };
 }
 
 /** Leaves out stopped programs. Solutions exit on purpose, but a figure would show a failure. */
@@ -37,8 +48,7 @@ function withoutEndedPrograms({ programs = [], ...state }: ClusterState): Cluste
 export async function startSceneOf(lessonId: string): Promise<Scene> {
   const lesson = findLesson(lessonId);
   if (!lesson) throw new Error(`there is no lesson '${lessonId}'`);
-  const session = await openSession({ lesson });
-  const readState = (await parts.observer?.(lesson.topology.profile))?.(session.cluster);
+  const { readState, session } = await openObserved(lesson);
   session.advance(session.nowUs + REST_US, Number.MAX_SAFE_INTEGER);
   return { ...session.takeScene(), ...(readState && { cluster: readState() }) };
 }

@@ -91,9 +91,10 @@ export class LabServer {
     const guarded = (run: () => void): void => this.#guarded(run);
     const labContext = { session, reporter, clock: this.#clock, reply, guarded };
     const running = new RunningLab(labContext);
+    const startReading = observer && (await observer)(session.cluster);
     await runWithImports(modules, running.complete(await toolbox));
-    if (observer) {
-      reporter.state = new StateFeed((await observer)(session.cluster));
+    if (startReading) {
+      reporter.state = new StateFeed(startReading());
       reporter.reportIncidentBrief();
       reporter.report(undefined);
     }

@@ -17,7 +17,7 @@ import { AvailabilityLog } from './availability.ts';
 import { componentStates } from './components.ts';
 import { ConnectionObserver } from './connections.ts';
 import { EtcdObserver } from './etcd.ts';
-import { observeHosts } from './hosts.ts';
+import { observeHosts, type ObservedHost } from './hosts.ts';
 import { LatestRequest } from './latest-request.ts';
 import { memoize } from './memoize.ts';
 import { nodeStates } from './nodes.ts';
@@ -35,10 +35,31 @@ import { workloadStates } from './workloads.ts';
 export type StateReader = () => ClusterState;
 
 export function observeCluster(cluster: Cluster): StateReader {
+  return followCluster(cluster)();
+}
+
+/**
+ * Starts observing a cluster that has booted but hasn't run its setup. A setup may stop etcd or
+ * break a configuration, and then only this earlier look can tell what the cluster held.
+ *
+ * @returns A function to call after the setup, whose own requests aren't recorded.
+ */
+export function followCluster(cluster: Cluster): () => StateReader {
   const hosts = observeHosts(cluster);
   const etcd = new EtcdObserver(cluster.kernel, hosts);
-  const stored = storedObjects(etcd);
   const connections = new ConnectionObserver(cluster.topology, hosts);
+  etcd.update();
+  connections.read(componentStates(hosts, etcd));
+  return () => createReader(cluster, hosts, etcd, connections);
+}
+
+function createReader(
+  cluster: Cluster,
+  hosts: readonly ObservedHost[],
+  etcd: EtcdObserver,
+  connections: ConnectionObserver,
+): StateReader {
+  const stored = storedObjects(etcd);
   const requests = new RecentRequests(cluster.kernel, hosts, stored.services);
   const programs = new ProgramLog(cluster.kernel);
   const latest = new LatestRequest(cluster.kernel);

@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { EPOCH_SECONDS } from '../../../labs/cluster/kernel/index.ts';
 import { decodeJwt } from '../../../labs/cluster/net/tls/jwt.ts';
 import { openSession } from '../../../labs/host/open-session.ts';
-import { parts } from '../../../labs/host/parts.ts';
+import { observeCluster } from '../../../labs/observers/state/index.ts';
 import { findFileActions } from '../../../labs/host/repair/files.ts';
 import type { Session } from '../../../labs/host/session.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
@@ -134,15 +134,15 @@ describe('after 366 days', () => {
     );
   });
 
-  it('the diagram shows the expired certificate', async () => {
-    const readState = (await parts.observer!('kubernetes'))!(session.cluster);
+  it('the diagram shows the expired certificate', () => {
+    const readState = observeCluster(session.cluster);
     expect(describeExpiry({ ...session.takeScene(), cluster: readState() })).toBe(
       'The API server certificate has expired on cp-1.',
     );
   });
 
-  it('the event line reports when the certificate is valid again', async () => {
-    const cluster = (await parts.observer!('kubernetes'))!(session.cluster)();
+  it('the event line reports when the certificate is valid again', () => {
+    const cluster = observeCluster(session.cluster)();
     const expired = { ...session.takeScene(), cluster };
     const renewed = structuredClone(expired);
     const server = componentsOf(renewed).find(({ problem }) => problem === 'cert expired');

@@ -1,6 +1,5 @@
 import { SECOND } from '../../../labs/cluster/kernel/index.ts';
-import { openSession } from '../../../labs/host/open-session.ts';
-import { parts } from '../../../labs/host/parts.ts';
+import { openObserved } from '../../../labs/host/scene.ts';
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
 import type { Session } from '../../../labs/host/session.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
@@ -22,8 +21,7 @@ export interface ObservedLab {
 
 export async function openObservedLab(id: string): Promise<ObservedLab> {
   const lesson = findLesson(id)!;
-  const session = await openSession({ lesson });
-  const read = (await parts.observer?.(lesson.topology.profile))?.(session.cluster);
+  const { readState: read, session } = await openObserved(lesson);
   const scene = (): Scene => ({ ...session.takeScene(), ...(read && { cluster: read() }) });
   const loops = new CrashLoops();
   let before = scene();
