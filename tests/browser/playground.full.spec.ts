@@ -43,11 +43,29 @@ test('lists the requests that a command caused, with their bodies', async ({ pag
   expect(await findViolations(page, '.q-requests')).toEqual([]);
 });
 
-test('reports an unknown topology, and opens the default one', async ({ page }) => {
+test('reports an unknown topology, then opens and saves one of any size', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open(`${address}?topology=stacked-99`);
-  await expect(page.getByRole('alert').filter({ hasText: 'doesn’t exist' })).toBeVisible();
+  const notice = page.getByRole('alert').filter({ hasText: 'doesn’t exist' });
+  await expect(notice).toBeVisible();
+  await expect(notice).toContainText('0 to 9 workers');
   await expect(lab.machine('cp-3')).toBeVisible();
+
+  const form = page.getByRole('form', { name: 'Cluster size' });
+  const size = { 'Control-plane nodes': '1', etcd: '1', Workers: '0', 'Load balancers': '2' };
+  for (const [name, value] of Object.entries(size)) {
+    await form.getByRole('combobox', { name }).selectOption(value);
+  }
+  await form.getByRole('link', { name: 'Open external-1-1-0-vip' }).click();
+  await expect(lab.machine('etcd-1')).toBeVisible();
+  await expect(notice).toBeHidden();
+  await lab.terminal('workstation').focus();
+  await lab.run('kubectl create configmap kept');
+  await expect(lab.screen).toContainText('configmap/kept created');
+  await page.reload();
+  await expect(lab.screen).toContainText('configmap/kept created');
+  await expect(lab.picture).toContainText('virtual IP on lb-1');
+  await expect(form.getByRole('link')).toHaveText('Open external-1-1-0-vip');
 });
 
 test('the diagram shows which of two load balancers holds the virtual IP', async ({ page }) => {
