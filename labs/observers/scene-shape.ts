@@ -90,6 +90,8 @@ export interface MachineSnapshot {
   readonly lostPowerUs?: number;
   /** True if the machine isn't in a cluster: kubeadm hasn't set it up yet, or has reset it. */
   readonly isEmpty?: boolean;
+  /** True if it started out empty, for the reader to join to a running cluster. */
+  readonly isSpare?: true;
   /** True while `kubeadm init` or `join` runs on it. */
   readonly isJoining?: boolean;
   readonly units: readonly UnitSnapshot[];

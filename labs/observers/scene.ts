@@ -9,7 +9,12 @@ import { HEALTHY_SYNC_US, MILLISECOND, type Process } from '../cluster/kernel/in
 import { baseName, type Machine, type Service } from '../cluster/machine/index.ts';
 import type { SchedulerView } from '../cluster/scheduler/index.ts';
 import type { Cluster } from '../topology/cluster.ts';
-import { canBeNode, isEmptyHost, hasManifestFile } from '../topology/empty-host.ts';
+import {
+  canBeNode,
+  isControlPlaneHost,
+  isEmptyHost,
+  hasManifestFile,
+} from '../topology/empty-host.ts';
 import { userPodsOn } from './user-pods.ts';
 import type { MachineSpec, TopologySpec } from '../topology/spec.ts';
 import { manifestPath, staticPodNames, staticPodsOf } from '../topology/static-pods.ts';
@@ -49,8 +54,10 @@ export function takeScene(cluster: Cluster): Scene {
 
 /** Takes a snapshot of one machine without affecting the simulation. */
 export function snapshotMachine(cluster: Cluster, spec: MachineSpec): MachineSnapshot {
-  const { name, address, role, zone } = spec;
+  const { name, address, isSpare, zone } = spec;
   const machine = cluster.machine(name);
+  // A spare host has no planned role, so it counts as a worker unless it joined the control plane.
+  const role = isSpare && isControlPlaneHost(machine) ? 'control-plane' : spec.role;
   const { isOn, lostPowerUs, netns } = machine;
   const units = unitsOf(machine);
   const pods = podsOf(spec, machine, cluster.topology);
@@ -63,6 +70,7 @@ export function snapshotMachine(cluster: Cluster, spec: MachineSpec): MachineSna
   const more = {
     ...off,
     ...(canBeNode(spec, cluster.topology) && isEmptyHost(machine) && { isEmpty: true }),
+    ...(isSpare && { isSpare }),
     ...(isJoining(machine) && { isJoining: true }),
     ...application,
     ...(userPods.length > 0 && { userPods, guests: userPods }),

@@ -24,6 +24,12 @@ export function isEmptyHost({ files }: Machine): boolean {
   );
 }
 
+/** True once kubeadm has set up a control plane on a host, even if a manifest is moved aside. */
+export function isControlPlaneHost({ files }: Machine): boolean {
+  const paths = [manifestPath('kube-apiserver'), '/etc/kubernetes/scheduler.conf'];
+  return paths.some((path) => files.isFile(path));
+}
+
 /** Whether a host has a static pod's manifest, either active or moved aside by the Stop action. */
 export function hasManifestFile({ files }: Machine, pod: string): boolean {
   return files.isFile(manifestPath(pod)) || files.isFile(disabledManifestPath(pod));

@@ -1,4 +1,6 @@
 import type { MachineSnapshot } from '../../labs/host/protocol/protocol.ts';
+import { zoneWording } from './appearance/zones.ts';
+import type { ClusterIndex } from './cluster-index.ts';
 import { drawBox, drawCard, type Appearance, type Caption } from './shapes/boxes.ts';
 import { bottom, CAPTION_HEIGHT, centerY, rect, right, type Rect } from './shapes/geometry.ts';
 import type { Box } from './shapes/shapes.ts';
@@ -6,6 +8,11 @@ import { textWidth } from './shapes/text.ts';
 
 const SECOND_LINE = 14;
 const TEXT_INSET = 10;
+/** What a zone's tag leaves for a status on the same line, enough for `NotReady` and its icon. */
+const STATUS_ROOM = 76;
+const TAG_WIDTH_MAX = 150;
+const TAG_HEIGHT = 15;
+const TAG_PADDING = 8;
 
 /** With this many workers, full cards would push half of them out of view. */
 export function needsCompactCards(workers: number): boolean {
@@ -32,6 +39,7 @@ export function sideCaption(card: Rect, width: number): Caption {
 
 /** A host's card, with a tag for its zone after the name. */
 export function drawHostCard(
+  { scene }: ClusterIndex,
   host: MachineSnapshot,
   area: Rect,
   caption: Caption,
@@ -41,9 +49,14 @@ export function drawHostCard(
   const { zone } = host;
   if (zone === undefined) return [drawCard(area, caption, appearance)];
   const x = name.x + textWidth(host.name, 'title') + 5;
-  const width = Math.min(textWidth(zone, 'name') + 8, right(name) - x);
-  const tag = drawBox('plain', rect(x, name.y + (caption.status ? 1 : 2), width, 15), {
-    name: [zone, zone.replace(/^zone-/, '')],
+  const room = Math.min(TAG_WIDTH_MAX, right(name) - x - (caption.status ? 0 : STATUS_ROOM));
+  const wording = zoneWording(scene, zone);
+  const text =
+    wording.find((one) => textWidth(one, 'name') + TAG_PADDING <= room) ?? wording.at(-1)!;
+  const width = textWidth(text, 'name') + TAG_PADDING;
+  const y = Math.min(name.y + (caption.status ? 1 : 2), bottom(name) - TAG_HEIGHT);
+  const tag = drawBox('plain', rect(x, y, width, TAG_HEIGHT), {
+    name: [text],
     fullName: `Zone ${zone}`,
     details: [],
     tone: 'inactive',

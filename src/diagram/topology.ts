@@ -21,9 +21,11 @@ const NODE_AGENTS = ['kubelet', 'containerd', 'kube-proxy'] as const;
 const CONTROL_PLANE = ['kube-apiserver', 'kube-scheduler', 'kube-controller-manager'] as const;
 
 export function drawTopology({ machines }: Scene, size: Size): Drawing {
-  const hosts = machines.map(({ name, role, zone }): MachineSnapshot => ({
+  const hosts = machines.map(({ isEmpty, isSpare, name, role, zone }): MachineSnapshot => ({
     name,
     role,
+    // Any other host is only empty because it was reset, which may be the fault.
+    ...(isSpare && isEmpty && { isEmpty }),
     ...(zone !== undefined && { zone }),
     address: '',
     isOn: true,
@@ -50,6 +52,7 @@ export function summarizeTopology({ boxes }: Drawing): string {
 /** Removes a box's status, since the synthetic cluster's healthy status would be misleading. */
 function withoutStatus(index: ClusterIndex, box: Box): Box {
   const { kind, target, texts } = box;
+  if (target && 'host' in target && index.host(target.host)?.isEmpty) return box;
   if (kind === 'card') {
     return { ...box, tone: 'normal', texts: texts.slice(0, 1), label: texts[0]!.text };
   }
@@ -78,16 +81,19 @@ function clusterOf(hosts: readonly MachineSnapshot[]): ClusterState {
   const ends = hosts.flatMap(({ name: host, role }) =>
     byRole[role].map((name) => ({ host, name })),
   );
-  const clients: ConnectionEnd[] = [{ host: 'workstation', name: 'kubectl' }, ...ends];
+  const isAbsent = ({ host }: ConnectionEnd): boolean =>
+    hosts.some(({ isEmpty, name }) => isEmpty && name === host);
+  const present = ends.filter((end) => !isAbsent(end));
+  const clients: ConnectionEnd[] = [{ host: 'workstation', name: 'kubectl' }, ...present];
   return {
-    components: ends.map((end) => ({ ...end, status: 'running' })),
+    components: ends.map((end) => ({ ...end, status: isAbsent(end) ? 'absent' : 'running' })),
     connections: clients.flatMap((from) =>
-      ends.filter((to) => calls(from, to, isStacked)).map((to) => ({ from, to, status: 'ok' })),
+      present.filter((to) => calls(from, to, isStacked)).map((to) => ({ from, to, status: 'ok' })),
     ),
     etcd: { members: 0, available: 0, hasQuorum: true },
     nodes: [],
     workloads: [],
-    pods: hosts.filter(({ role }) => role === 'worker').map(placeholderPod),
+    pods: hosts.filter(({ isEmpty, role }) => role === 'worker' && !isEmpty).map(placeholderPod),
     services: [],
     requests: [],
   };

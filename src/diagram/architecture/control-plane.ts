@@ -117,7 +117,7 @@ export function drawControlPlane(
   const caption = etcd ? captionOf(card, 'top') : captionBeside(card, laneX);
   const [storage] = index.connections({ host: node, name: 'kube-apiserver' }, { name: 'etcd' });
   return combineShapes(
-    { boxes: drawHostCard(host, card, caption, appearance) },
+    { boxes: drawHostCard(index, host, card, caption, appearance) },
     ...(etcd
       ? [component('etcd', etcd), drawConnection(storage, verticalPath(apiserver, etcd, laneX))]
       : []),

@@ -2,13 +2,14 @@ import type { MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import { componentAppearance } from '../appearance/components.ts';
 import { hostAppearance } from '../appearance/hosts.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
-import { captionHeight, captionOf, sideCaption } from '../host-card.ts';
-import { drawBox, drawCard, type Appearance } from '../shapes/boxes.ts';
+import { captionHeight, captionOf, drawHostCard, sideCaption } from '../host-card.ts';
+import { drawBox, type Appearance } from '../shapes/boxes.ts';
 import { PADDING, rect, rowOf, type Rect } from '../shapes/geometry.ts';
 import type { Box } from '../shapes/shapes.ts';
 import type { Spacing } from './spacing.ts';
 
 const CAPTION_WIDTH = 92;
+const ZONE_CAPTION_WIDTH = 124;
 const INSET = 3;
 
 export interface EtcdHostLayout {
@@ -17,12 +18,14 @@ export interface EtcdHostLayout {
 }
 
 /** A host of an external etcd cluster. A wide one has its caption beside the member. */
-export function layOutEtcdHost(card: Rect, { box }: Spacing): EtcdHostLayout {
+export function layOutEtcdHost(card: Rect, { box }: Spacing, hasZone: boolean): EtcdHostLayout {
   if (card.width < 180) {
     const top = captionHeight(card.width);
     return { height: top + box + PADDING, member: rowOf(card, top, box) };
   }
-  const left = Math.min(CAPTION_WIDTH, Math.round(card.width * 0.38));
+  const left = hasZone
+    ? Math.min(ZONE_CAPTION_WIDTH, Math.round(card.width / 2))
+    : Math.min(CAPTION_WIDTH, Math.round(card.width * 0.38));
   const member = rect(card.x + left, card.y + INSET, card.width - left - INSET, box);
   return { height: box + 2 * INSET, member };
 }
@@ -47,7 +50,7 @@ export function drawEtcdHost(
     details: [['host powered off', 'powered off', 'off']],
   };
   return [
-    drawCard(card, caption, { ...appearance, details }),
+    ...drawHostCard(index, host, card, caption, { ...appearance, details }),
     drawBox('component', member, host.isOn ? etcd : off),
   ];
 }

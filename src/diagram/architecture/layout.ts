@@ -47,8 +47,9 @@ export function layOutArchitecture(
   const narrow = isNarrow(width);
   const members = index.hosts('etcd').length || index.hosts('control-plane').length;
   const top = members > 2 ? spacing.top : 0;
+  const hasZones = index.hosts('etcd').some(({ zone }) => zone !== undefined);
   const etcd = new Tier(index.hosts('etcd'), row(top), { gap, minWidth: 96 }, (card) =>
-    layOutEtcdHost(card, spacing),
+    layOutEtcdHost(card, spacing, hasZones),
   );
   const isStacked = etcd.hosts.length === 0;
   const controlPlane = new Tier(

@@ -64,7 +64,7 @@ export function drawWorker(
     return drawBox('component', area, componentAppearance(index, index.component(name, one)));
   });
   const drawn = drawPods(index, index.podsOn(name), pods, { minWidth: 76, rows: podRows });
-  const frame = drawHostCard(host, card, captionOf(card, 'bottom'), appearance);
+  const frame = drawHostCard(index, host, card, captionOf(card, 'bottom'), appearance);
   const boxes = [...frame, ...components, ...drawn.map(({ box }) => box)];
   if (!runtime) return combineShapes({ boxes });
   const [socket] = index.connections({ host: name, name: 'kubelet' }, { name: 'containerd' });

@@ -93,7 +93,9 @@ function chooseWorker(
 function layOut(count: number, services: number, width: number, stretch: Stretch): Layout {
   const [box, spacing, gap] = [stretch(32, 46), nodeSpacing(stretch), stretch(ROW_GAP, 24)];
   const hasSide =
-    !isNarrow(width) && (count < 2 || width >= SIDE_WIDTH + 2 * (NODE_WIDTH_MIN + GUTTER));
+    count > 0 &&
+    !isNarrow(width) &&
+    (count < 2 || width >= SIDE_WIDTH + 2 * (NODE_WIDTH_MIN + GUTTER));
   const left = hasSide ? SIDE_WIDTH + GUTTER : 0;
   const wraps = columnCount(count, width - left, NODE_WIDTH_MIN - (hasSide ? 0 : 30)) < count;
   const room = width - left - (wraps || !hasSide ? TRUNK_ROOM : 0);

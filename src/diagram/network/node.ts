@@ -110,7 +110,7 @@ export function drawNode(
   });
   const { status } = index.component(name, 'kube-proxy');
   const shapes = combineShapes(
-    { boxes: drawHostCard(host, card, captionOf(card, 'bottom'), appearance) },
+    { boxes: drawHostCard(index, host, card, captionOf(card, 'bottom'), appearance) },
     {
       boxes: [
         proxy,

@@ -93,7 +93,7 @@ export function drawNode(
     pods,
     lines: storage.lines,
     boxes: [
-      ...drawHostCard(host, card, captionOf(card, 'bottom'), appearance),
+      ...drawHostCard(index, host, card, captionOf(card, 'bottom'), appearance),
       ...pods.map(({ box }) => box),
       ...storage.boxes,
       ...(node ? drawNodeNote(index, node, note) : []),

@@ -1,0 +1,25 @@
+import type { Scene } from '../../../labs/host/protocol/protocol.ts';
+import type { TextVariants } from '../shapes/text.ts';
+
+type ShortForm = (zone: string) => string;
+
+/** For `us-east-1a`: `east-1a` and `1a`. For `paris-dc`: `paris`. */
+const PARTS: readonly ShortForm[] = [
+  (zone) => zone.replace(/^[^-]*-/, ''),
+  (zone) => zone.replace(/^.*-/, ''),
+  (zone) => zone.replace(/-.*$/, ''),
+];
+
+/** The `a` of `us-east-1a` or the `1` of `dc1`, or else the first letter. */
+const LETTERS: readonly ShortForm[] = [
+  (zone) => zone.slice(/([\d-][a-z]|\d)$/i.test(zone) ? -1 : 0).slice(0, 1),
+  (zone) => zone.slice(0, 1),
+];
+
+/** A zone's name, then shorter forms that still tell the zones apart, down to one character. */
+export function zoneWording({ machines }: Scene, zone: string): TextVariants {
+  const zones = [...new Set(machines.flatMap((host) => host.zone ?? []))].sort();
+  const isDistinct = (form: ShortForm): boolean => new Set(zones.map(form)).size === zones.length;
+  const letter = LETTERS.find(isDistinct)?.(zone) ?? String(zones.indexOf(zone) + 1);
+  return [zone, ...PARTS.filter(isDistinct).map((form) => form(zone)), letter];
+}
