@@ -13,7 +13,7 @@ ARG QUORATE_BASE
 RUN npm run build \
   && sed -i 's/listen 80;/listen 8080;/' dist/nginx.conf
 
-FROM nginxinc/nginx-unprivileged:1.28-alpine
+FROM nginxinc/nginx-unprivileged:1.30-alpine
 COPY --from=build /course/dist/nginx.conf /etc/nginx/conf.d/default.conf
 COPY --from=build /course/dist/ /srv/quorate/
 EXPOSE 8080
