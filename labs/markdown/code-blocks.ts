@@ -24,7 +24,7 @@ export function readCodeBlock(element: CodeElement, topology: TopologySpec): Cod
   const fail = (message: string): never => {
     throw new LabFileError(line, message);
   };
-  const { language, marks, on, title } = readInfo(element.info, fail);
+  const { language, marks, on, title } = readInfo(unwrapAttributes(element.info), fail);
   const isMarked = marks.length > 0 || on !== undefined;
   if (title !== undefined && FILE_NAME.test(title)) {
     if (isMarked) fail(`${title} is a file for the workstation, so it takes only a \`title\`.`);
@@ -67,6 +67,17 @@ interface Info {
   readonly marks: readonly string[];
   readonly on: string | undefined;
   readonly title: string | undefined;
+}
+
+/**
+ * MkDocs doesn't recognize a fence with bare words after the language, so its attribute lists mean
+ * the same: `sh {.check on=cp-1}` and `{.sh .check on=cp-1}` both become `sh check on=cp-1`.
+ */
+function unwrapAttributes(info: string): string {
+  const [, language, attributes] = /^([^\s{]*)\s*\{:?([^{}]*)\}$/.exec(info) ?? [];
+  if (attributes === undefined) return info;
+  const words = attributes.replace(/("[^"]*"|'[^']*')|(?<!\S)\./g, '$1');
+  return `${language} ${words}`.trim();
 }
 
 /** Unknown words are ignored, since they may be for another tool, such as `showLineNumbers`. */

@@ -142,6 +142,22 @@ test.each(examples)('%s reads the same with a BOM and CRLF, and in UTF-16', (pat
   }
 });
 
+test.each([
+  ['sh {.check on=cp-1}', 'sh check on=cp-1'],
+  ['{ .sh .check on="cp-1,worker" }', 'sh check on=cp-1,worker'],
+  ['sh {.fails}', 'sh fails'],
+  ['sh {: .skip }', 'sh skip'],
+  ['bash{on=etcd}', 'bash on=etcd'],
+  ['{.yaml title="./.shop.yaml"}', 'yaml title="./.shop.yaml"'],
+  ['sh {1,3-4}', 'sh'],
+])('the attribute list in `%s` means `%s`', (attributes, words) => {
+  const readWith = (info: string): unknown => {
+    const { closingBlocks, files, steps } = read('## Step', fence(info, 'kubectl get nodes'));
+    return { closingBlocks, files, checks: steps.map(({ checks }) => checks) };
+  };
+  expect(readWith(attributes)).toEqual(readWith(words));
+});
+
 test('`on` resolves hosts and roles', () => {
   const hostsOf = (on: string, cluster: string): readonly string[] =>
     read(frontmatter(`cluster: ${cluster}`), fence(`sh on=${on}`, 'a')).closingBlocks[0]!.hosts;
@@ -169,6 +185,7 @@ test.each<[string, string | Uint8Array]>([
   ['2: This code block never ends', 'a\n```sh\nb'],
   ['1: This code block never ends', `\`\`\`yaml\na: b\n\n${fence('sh', 'a')}`],
   ['1: Unknown word `chekc`. Did you mean `check`?', fence('sh chekc', 'a')],
+  ['1: Unknown word `soluton`', fence('sh {.soluton}', 'a')],
   ['1: Only a shell block can be run', fence('check', 'a')],
   ['2: `ssh cp-1` can’t log in here', fence('sh check', 'ssh cp-1', 'a', 'exit')],
   ['2: `ssh cp-1` can’t log in here', frontmatter('setup: [ssh cp-1, a]')],
