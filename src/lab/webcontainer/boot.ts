@@ -118,6 +118,11 @@ async function findReason(): Promise<Failure> {
   }
 }
 
+/** StackBlitz identifies a site by its referrer, and ignores one that the key doesn't list. */
+const siteCauses =
+  'If you host this site, check that it’s among the allowed sites of your StackBlitz API key, and' +
+  ' that it doesn’t send “Referrer-Policy: same-origin” or “no-referrer”.';
+
 const failures = {
   notIsolated: {
     what: 'This page isn’t cross-origin isolated, which a WebContainer requires.',
@@ -137,13 +142,13 @@ const failures = {
     what: 'The WebContainer hasn’t started yet, although StackBlitz is reachable.',
     advice:
       'Your connection may be slow, this site may need a StackBlitz licence, or your browser may' +
-      ' be blocking third-party storage.',
+      ` be blocking third-party storage. ${siteCauses}`,
   },
   unknown: {
     what: 'The WebContainer hasn’t started yet.',
     advice:
       'StackBlitz may be slow or unreachable from your network, this site may need a licence, or' +
-      ' your browser may be blocking third-party storage.',
+      ` your browser may be blocking third-party storage. ${siteCauses}`,
   },
   crashed: {
     what: 'The WebContainer crashed during startup.',

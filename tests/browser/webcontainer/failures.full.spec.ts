@@ -53,6 +53,8 @@ test.describe('with an unreachable service', () => {
   });
 });
 
+const siteCauses = /allowed sites of your StackBlitz API key.*Referrer-Policy: same-origin/;
+
 test.describe('with a service that refuses the site', () => {
   test.use({ behavior: 'refuses' });
 
@@ -61,6 +63,7 @@ test.describe('with a service that refuses the site', () => {
     await openAndAsk(lab);
     await expectWaitThenTimeout(lab, /^The WebContainer is booting\./);
     await expectLabIntact(lab, /hasn’t started yet, although StackBlitz is reachable/);
+    await expect(lab.state).toContainText(siteCauses);
     expect(double.running).toEqual([]);
   });
 });
@@ -90,6 +93,7 @@ test('the reader can wait out a slow boot under nginx.conf’s security policy',
   await expectWaitThenTimeout(lab, /^The WebContainer is booting\./);
   // The policy blocks the connectivity check, so the page can't report the service as unreachable.
   await expectLabIntact(lab, /hasn’t started yet\. You can keep using the lab/);
+  await expect(lab.state).toContainText(siteCauses);
   finishBoot();
   await lab.expectInside();
 });
