@@ -11,7 +11,7 @@ const wiki = (address: string): string => `<!doctype html><title>A wiki</title>
     var received = [];
     addEventListener('message', ({ data, origin }) => received.push({ ...data, origin }));
   </script>
-  <iframe src="${address}" title="Lab" style="width: 680px; height: 700px"></iframe>`;
+  <iframe src="${address}" title="Lab" style="width: 680px; height: 800px"></iframe>`;
 
 let server: Server;
 
@@ -42,6 +42,10 @@ for (const kind of ['isolated', 'plain']) {
       frame.getByRole('tabpanel', { name: 'workstation' }).locator('.xterm-rows'),
     ).toContainText('root@');
     await expect(frame.getByRole('tabpanel', { name: 'workstation' })).toBeInViewport();
+    // A mouse gets the desktop layout: no key bar, and the diagram above a usable terminal.
+    await expect(frame.getByRole('button', { name: 'Control C' })).toBeHidden();
+    await expect(frame.locator('.q-view-stage')).toBeVisible();
+    await expect.poll(() => frame.locator('.xterm-rows > div').count()).toBeGreaterThanOrEqual(10);
     await expect(frame.getByRole('banner')).toHaveCount(0);
     await expect(frame.getByRole('heading', { level: 1 })).toBeHidden();
     const lastMessage = (): Promise<unknown> =>
