@@ -35,6 +35,7 @@ function observeControls(): void {
     'inspector link': '.q-inspector dd button',
     'request row': '.q-requests-row',
     'request cause filter': '.q-requests-only input',
+    'embed start': '.q-embed-starts input',
     'rewind list item': '.q-action',
     'timeline menu item': '.q-timeline [role=menuitem]',
   });

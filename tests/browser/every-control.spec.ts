@@ -279,7 +279,9 @@ async function useSharing(lab: ContainerPage): Promise<void> {
   await button(lab, 'Download diagram as SVG').click();
   expect((await download).suggestedFilename()).toBe('stacked-architecture.svg');
   await button(lab, /^Copy the code/).click();
-  await expect.poll(() => readClipboard(lab)).toMatch(/^<iframe/);
+  await expect.poll(() => readClipboard(lab)).toMatch(/^<iframe src="\S+embed=lab#lab=/);
+  await lab.lab.getByRole('radio', { name: 'The beginning' }).check();
+  await expect.poll(() => readClipboard(lab)).toContain('/stacked/?embed=lab"');
   await button(lab, /^Copy a link/).click();
   await expect.poll(() => readClipboard(lab)).toContain('#lab=');
   const buffer = Buffer.from(await readClipboard(lab));

@@ -1,30 +1,40 @@
 import { useSignal } from '@preact/signals';
-import { pageUrl } from './embedding.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import { listEmbedStarts, type EmbedStart, type EmbedStarts } from './embed-starts.ts';
+import { formatIframe } from './iframe-code.ts';
 
-/** Tall enough for the step card, the diagram and a dozen terminal lines. */
-const HEIGHT_PX = 760;
-
-/** Copies the `<iframe>` markup that embeds this lab in another site, such as a wiki. */
-export default function EmbedCode({ title }: { title: string }) {
+/**
+ * Copies the `<iframe>` markup that embeds this lab in another site, such as a wiki. It keeps as
+ * much of the lab's state as it can, and then lets the reader choose another starting point.
+ */
+export default function EmbedCode({ session }: { session: LabSession }) {
+  const offered = useSignal<EmbedStarts>({ starts: [], warning: '' });
+  const chosen = useSignal<EmbedStart | undefined>(undefined);
   const refused = useSignal<string | undefined>(undefined);
-  const isCopied = useSignal(false);
-  const copy = async (): Promise<void> => {
-    const code = formatFrame(pageUrl('lab'), title);
+  const copy = async (start: EmbedStart): Promise<void> => {
+    const code = formatIframe(start.url, session.words.title);
     try {
       await navigator.clipboard.writeText(code);
       refused.value = undefined;
-      isCopied.value = true;
     } catch {
       refused.value = code;
     }
+    chosen.value = start;
   };
+  const offer = async (): Promise<void> => {
+    chosen.value = undefined;
+    offered.value = await listEmbedStarts(session);
+    await copy(offered.value.starts[0]!);
+  };
+  const { starts, warning } = offered.value;
   return (
     <>
-      <button type="button" onClick={() => void copy()}>
+      <button type="button" onClick={() => void offer()}>
         Copy the code to embed this lab
         <small>Use embed=chapter to include the text.</small>
       </button>
-      <p role="status" hidden={!isCopied.value && refused.value === undefined}>
+      <p role="status" hidden={chosen.value === undefined}>
+        {warning}{' '}
         {refused.value === undefined
           ? 'Copied. Paste it into the HTML of your page.'
           : 'Your browser blocked clipboard access. Copy the code from here:'}
@@ -32,14 +42,22 @@ export default function EmbedCode({ title }: { title: string }) {
           <input readOnly value={refused.value} aria-label="Embed code" />
         )}
       </p>
+      {chosen.value !== undefined && starts.length > 1 && (
+        <fieldset class="q-embed-starts">
+          <legend>The embedded lab starts from</legend>
+          {starts.map((start) => (
+            <label key={start.label}>
+              <input
+                type="radio"
+                name="q-embed-start"
+                checked={start === chosen.value}
+                onChange={() => void copy(start)}
+              />
+              {start.label}
+            </label>
+          ))}
+        </fieldset>
+      )}
     </>
-  );
-}
-
-function formatFrame(address: string, title: string): string {
-  const escape = (text: string): string => text.replace(/&/g, '&amp;').replace(/"/g, '&quot;');
-  return (
-    `<iframe src="${escape(address)}" title="${escape(`Lab: ${title}`)}" loading="lazy" ` +
-    `allow="clipboard-write" style="width: 100%; height: ${HEIGHT_PX}px; border: 0"></iframe>`
   );
 }

@@ -37,7 +37,7 @@ export default function MoreMenu({ session, relay, state }: Props) {
       <ResetDialog session={session} />
       <hr />
       <ShareLink session={session} />
-      <EmbedCode title={session.words.title} />
+      <EmbedCode session={session} />
       <DownloadButton session={session} />
       <ContainerSwitch session={session} relay={relay} state={state} />
       <hr />

@@ -1,0 +1,14 @@
+/** In a 700 px column, this fits the step card, the diagram and 11 terminal rows. */
+const HEIGHT_PX = 800;
+
+/**
+ * The `<iframe>` markup for a lab. It's valid as both HTML and JSX, so that it also works in an MDX
+ * page, where a `style` string would be an error.
+ */
+export function formatIframe(url: string, title: string): string {
+  const escape = (text: string): string => text.replace(/&/g, '&amp;').replace(/"/g, '&quot;');
+  return (
+    `<iframe src="${escape(url)}" title="${escape(`Lab: ${title}`)}" width="100%" ` +
+    `height="${HEIGHT_PX}" frameBorder="0" loading="lazy" allow="clipboard-write"></iframe>`
+  );
+}
