@@ -2,7 +2,8 @@
 import { createHash } from 'node:crypto';
 
 /** For web servers and search engines, or of use only where there is a network. */
-const left = /^\.nojekyll$|^_headers$|^nginx\.conf$|^offline|^sitemap|^_astro\/container-run/;
+const left =
+  /^\.nojekyll$|^_headers$|^nginx\.conf$|^offline|^previews\/|^sitemap|^_astro\/container-run/;
 
 /**
  * @param {Map<string, () => Buffer>} files  of the site

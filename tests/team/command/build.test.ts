@@ -29,6 +29,21 @@ test('the build has .nojekyll', () => {
   expect(existsSync(`${dist}.nojekyll`)).toBe(true);
 });
 
+test('every page names a preview image that exists, and nothing sets a referrer policy', () => {
+  const read = (file: string): string => readFileSync(dist + file, 'utf8');
+  // A policy that hides the site's origin from StackBlitz makes a WebContainer hang.
+  expect(read('_headers') + read('nginx.conf')).not.toMatch(/referrer-policy/i);
+  const pages = listFiles(dist).filter((file) => file.endsWith('.html'));
+  expect(pages).toContain('quorum/index.html');
+  for (const page of pages) {
+    const html = read(page);
+    if (html.includes('http-equiv="refresh"')) continue;
+    expect(html.includes('<meta name="referrer"'), page).toBe(false);
+    const image = /property="og:image" content="[^"]*\/(previews\/[^"]+)"/.exec(html)?.[1];
+    expect(existsSync(dist + image), page).toBe(true);
+  }
+});
+
 test('the WebContainer program is an asset that is not saved for offline use', () => {
   const files = listFiles(dist, '_astro/');
   const program = files.find((file) => file.includes('container-run-program'));

@@ -22,6 +22,7 @@ const packed: Record<string, string | Buffer> = {
     `<p>${openPart('links', page)}${closePart}</p>`,
   'index.html': 'home',
   '404.html': 'nowhere',
+  'preview.html': `<meta property="og:image" content="${packedSite}${packedBase}a.png">`,
   'a.js': `fetch(\`${packedBase}b.js\`)`,
   'sitemap-0.xml': `<loc>${whole}</loc>`,
   'picture.png': Buffer.from(Array.from({ length: 256 }, (_, byte) => byte)),
@@ -41,6 +42,7 @@ test('an export fills in the origin and base path', () => {
       '<meta property="og:url" content="https://learn.example/k8s/quorum/"/>' +
       '<link rel="sitemap" href="/k8s/s.xml"/><svg></svg><a href="/k8s/raft/">é</a><p></p>',
   );
+  expect(read('preview.html')).toContain('content="https://learn.example/k8s/a.png"');
   expect(read('a.js')).toBe('fetch(`/k8s/b.js`)');
   expect(read('sitemap-0.xml')).toBe('<loc>https://learn.example/k8s/quorum/</loc>');
   expect(read('_headers')).toMatch(/^\/k8s\/\*\n[^]*\n\/k8s\/a\*\n/);
@@ -50,6 +52,7 @@ test('an export fills in the origin and base path', () => {
 test('without an origin, the sitemap and canonical URLs are left out', () => {
   const files = open({}, { base: '/' });
   expect(files.has('sitemap-0.xml')).toBe(false);
+  expect(files.get('preview.html')?.().toString()).toContain('content="/a.png"');
   const html = files.get('quorum/index.html')?.().toString();
   expect(html).toBe('<title>Quorate</title><svg></svg><a href="/raft/">é</a><p></p>');
 });
@@ -152,6 +155,7 @@ test('the server applies _headers, and fails if its port is in use', async () =>
   try {
     const script = await fetch(`${address}a.js`);
     expect(Object.fromEntries(script.headers)).toMatchObject({ 'x-all': 'yes', 'x-some': 'a: b' });
+    expect(script.headers.has('referrer-policy')).toBe(false);
     const moved = await fetch(`${address}quorum`);
     expect([moved.status, moved.url]).toEqual([200, `${address}quorum/`]);
     expect(moved.headers.has('x-some')).toBe(false);

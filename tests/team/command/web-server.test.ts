@@ -10,6 +10,7 @@ const site = (extra: Record<string, string> = {}): Map<string, () => Buffer> => 
     '_astro/a.js': 'a',
     _headers: '/k8s/*\n  X-All: yes\n',
     '.nojekyll': '',
+    'previews/practice.png': '',
     ...extra,
   };
   return new Map(Object.entries(files).map(([path, text]) => [path, () => Buffer.from(text)]));
