@@ -4,13 +4,13 @@ import type { IncidentPlay } from '../../incidents/incident-play.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import type { ContainerState } from '../../lab/webcontainer/container-state.ts';
 import { diagramDivider, textDivider } from '../../lab/workspace/dividers.ts';
-import CodeText from '../../lab/widgets/CodeText.tsx';
 import ContainerNote from '../../lab/webcontainer/ContainerNote.tsx';
 import FailureNote from '../../lab/session/FailureNote.tsx';
 import InvitationCard from '../../lab/records/InvitationCard.tsx';
 import LabHeader from '../../lab/workspace/LabHeader.tsx';
 import MoreMenu from '../../lab/workspace/MoreMenu.tsx';
-import Narration, { labStatus } from '../../lab/narration/Narration.tsx';
+import LabStatus from '../../lab/narration/LabStatus.tsx';
+import Narration from '../../lab/narration/Narration.tsx';
 import RecordNote from '../../lab/records/RecordNote.tsx';
 import Separator from '../../lab/workspace/Separator.tsx';
 import Stage from '../../lab/workspace/Stage.tsx';
@@ -73,7 +73,7 @@ export default function IncidentWorkspace({ session, relay, next, play }: Props)
         </ToolbarActions>
       </div>
       {hasTicket && <TicketPane session={session} play={play} next={next} />}
-      {isLive ? <Stage session={session} /> : <TopologyStage play={play} />}
+      {isLive ? <Stage session={session} /> : <TopologyStage scene={play.pagedScene.value} />}
       <div class="q-status">
         {isLive ? (
           <TraceBar session={session}>
@@ -132,15 +132,5 @@ function TicketPane({ session, play, next }: Omit<Props, 'relay'>) {
       </details>
       <Guide session={session} play={play} next={next} />
     </section>
-  );
-}
-
-/** Replaces the narration line, which would give away the fault. */
-function LabStatus({ session }: { session: LabSession }) {
-  const text = labStatus(session) ?? session.statusMessage.value;
-  return (
-    <p class="q-notes" role="status">
-      <CodeText text={text || 'Investigate in the terminal. The + tab opens one on any host.'} />
-    </p>
   );
 }

@@ -1,7 +1,7 @@
 import '../diagram/diagram.css';
 import { useMemo, useRef } from 'preact/hooks';
+import type { Scene } from '../../../labs/host/protocol/protocol.ts';
 import { drawTopology, summarizeTopology } from '../../diagram/topology.ts';
-import type { IncidentPlay } from '../../incidents/incident-play.ts';
 import Shapes from '../diagram/Shapes.tsx';
 import ScrollCue from '../../lab/diagram/ScrollCue.tsx';
 import { useSize } from '../../lab/diagram/use-size.ts';
@@ -9,10 +9,9 @@ import { useSize } from '../../lab/diagram/use-size.ts';
 const SCROLLBAR = 12;
 
 /** The hosts and their components, with no status and nothing to select. */
-export default function TopologyStage({ play }: { play: IncidentPlay }) {
+export default function TopologyStage({ scene }: { scene: Scene | undefined }) {
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
-  const scene = play.pagedScene.value;
   const drawing = useMemo(() => {
     if (!scene || !size) return undefined;
     const full = drawTopology(scene, size);

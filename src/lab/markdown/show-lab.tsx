@@ -7,6 +7,7 @@ import { readProgress } from '../browser-storage/progress.ts';
 import { setBarLab, showBarProgress } from '../chapter/lab-bar.ts';
 import { prepareLab } from '../loader.ts';
 import type { LabSession } from '../session/lab-session.ts';
+import type { WorkspaceProps } from '../workspace/Workspace.tsx';
 import { linkToLab } from './lab-urls.ts';
 import LabText from './LabText.tsx';
 import type { PublishedLab } from './published-lab.ts';
@@ -47,8 +48,12 @@ export async function showLab(
   prepareLab(root, async (place, host) => {
     // The terminal is the largest download, so it starts now.
     void import('../terminal/screen.ts').catch(() => undefined);
-    const { mountLab } = await import('../mount-lab.ts');
-    const session = mountLab(place, host, words, undefined, file);
+    const [{ mountLab }, incident] = await Promise.all([
+      import('../mount-lab.ts'),
+      file.isIncident ? import('./IncidentView.tsx') : undefined,
+    ]);
+    const createView = incident && ((props: WorkspaceProps) => <incident.default {...props} />);
+    const session = mountLab(place, host, words, createView, file);
     keepFile(session, lab, published);
     session.steps.subscribe((steps) => {
       isDone.value = steps.length > 0 && steps.every(({ state }) => state === 'passed');

@@ -36,10 +36,12 @@ export interface WorkspaceProps {
   next?: { href: string; label: string } | undefined;
   /** A custom card that replaces the step card. It's shown only while the text column is hidden. */
   card?: ComponentChildren;
+  /** What to show in place of everything that reveals the cluster's state. */
+  cover?: Record<'label' | 'stage' | 'status', ComponentChildren>;
 }
 
 /** The lab column: step card, view tabs, stage, status line and terminals. */
-export default function Workspace({ session, relay, next, card }: WorkspaceProps) {
+export default function Workspace({ session, relay, next, card, cover }: WorkspaceProps) {
   const container = useSignal<ContainerState>({ kind: 'off' });
   const isInvited = session.invitation.value !== undefined;
   const hasSteps = session.words.steps.length > 0 && !card;
@@ -69,25 +71,27 @@ export default function Workspace({ session, relay, next, card }: WorkspaceProps
       <InvitationCard session={session} />
       <FailureNote session={session} />
       <LazyManifests session={session} part="ManifestBar" />
-      <PlaceholderOffer session={session} />
+      {!cover && <PlaceholderOffer session={session} />}
       <div class="q-toolbar">
-        <ViewTabs session={session} />
+        {cover?.label ?? <ViewTabs session={session} />}
         <ToolbarActions session={session}>
           <Countdown session={session} />
-          <TraceButton session={session} />
+          {!cover && <TraceButton session={session} />}
           <PauseButton session={session} />
           <ClockMenu session={session} relay={relay} />
           {!isMenuInHeader && more}
         </ToolbarActions>
       </div>
-      <Stage session={session} />
+      {cover?.stage ?? <Stage session={session} />}
       <div class="q-status">
-        <TraceBar session={session}>
-          <Narration session={session} />
-        </TraceBar>
+        {cover?.status ?? (
+          <TraceBar session={session}>
+            <Narration session={session} />
+          </TraceBar>
+        )}
       </div>
       <Separator border={diagramDivider} />
-      <MemberStrip session={session} />
+      {!cover && <MemberStrip session={session} />}
       <Terminals session={session} relay={relay} />
     </div>
   );

@@ -1,0 +1,24 @@
+import { useComputed, useSignal } from '@preact/signals';
+import TopologyStage from '../../components/incidents/TopologyStage.tsx';
+import LabStatus from '../narration/LabStatus.tsx';
+import Workspace, { type WorkspaceProps } from '../workspace/Workspace.tsx';
+
+/** The workspace of a Markdown incident, which hides the live status until it's asked for. */
+export default function IncidentView(props: WorkspaceProps) {
+  const { session } = props;
+  const isRevealed = useSignal(false);
+  const isResolved = useComputed(() => session.steps.value[0]?.state === 'passed');
+  // Only the hosts are drawn, so there's no need to redraw for each new scene.
+  const hasScene = useComputed(() => session.scene.value !== undefined);
+  if (isRevealed.value || isResolved.value) return <Workspace {...props} />;
+  const label = (
+    <p class="q-md-topology">
+      <strong>Topology only</strong>
+      <button type="button" onClick={() => (isRevealed.value = true)}>
+        Hint: show live status
+      </button>
+    </p>
+  );
+  const stage = <TopologyStage scene={hasScene.value ? session.scene.peek() : undefined} />;
+  return <Workspace {...props} cover={{ label, stage, status: <LabStatus session={session} /> }} />;
+}

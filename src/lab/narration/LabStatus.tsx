@@ -1,0 +1,13 @@
+import type { LabSession } from '../session/lab-session.ts';
+import CodeText from '../widgets/CodeText.tsx';
+import { labStatus } from './Narration.tsx';
+
+/** Replaces the narration line in an incident, where it would give away the fault. */
+export default function LabStatus({ session }: { session: LabSession }) {
+  const text = labStatus(session) ?? session.statusMessage.value;
+  return (
+    <p class="q-notes" role="status">
+      <CodeText text={text || 'Investigate in the terminal. The + tab opens one on any host.'} />
+    </p>
+  );
+}

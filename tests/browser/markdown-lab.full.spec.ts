@@ -1,0 +1,154 @@
+// A Markdown lab that arrives in a link. Most of these use etcd-only clusters, which boot quickly.
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { encodeLabFile } from '../../labs/host/protocol/lab-file-link.ts';
+import { fence, frontmatter } from '../markdown/lab-files.ts';
+import { findViolations } from './accessibility.ts';
+import { expect } from './fixtures.ts';
+import { ContainerPage, test } from './webcontainer/container-page.ts';
+
+const runbook = [
+  frontmatter(
+    'title: Keys <b onclick=x>& locks',
+    'cluster: etcd-2',
+    'setup:',
+    '  - echo seeded >note',
+  ),
+  '[Later](#read-it) [run](javascript:alert(1)) ![map](http://127.0.0.1:9/map.png)',
+  '<script>throw new Error("ran")</script>',
+  '## Write a file',
+  fence('sh', 'cat >a <<E', 'one\ttwo', 'E'),
+  fence('sh check', '# There is no file yet.', 'cut -f2 a | grep -x two'),
+  '## Read it',
+  '> [!TIP]\n> Look in `note`.',
+  fence('sh solution', 'cp note b'),
+  fence('sh check', 'grep seeded b'),
+  '## Lab',
+  fence('sh on=etcd', 'touch c'),
+  fence('sh check', 'ssh etcd-2 ls c'),
+].join('\n\n');
+
+async function linkOf(text: string): Promise<string> {
+  return `/lab/#md=${await encodeLabFile({ name: 'keys', text })}`;
+}
+
+function stepMarks(page: Page) {
+  return page.locator('.q-step-mark.is-passed');
+}
+
+test('a link opens a lab that can be done, undone, reloaded, shared and reopened', async ({
+  baseURL,
+  browser,
+  context,
+  page,
+}) => {
+  test.slow();
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const foreign: string[] = [];
+  page.on(
+    'request',
+    (request) => request.url().startsWith(baseURL!) || foreign.push(request.url()),
+  );
+  const lab = new ContainerPage(page);
+  const link = await linkOf(runbook);
+  await lab.open(link);
+  const text = page.locator('[data-lab-text]');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Keys .*& locks$/);
+  await expect(text).toContainText(/isn’t part of the course.*\[Image: map\].*<script>/s);
+  await expect(text.getByRole('link')).toHaveText(['Later', '[Image: map]']);
+  await expect(text).not.toContainText(/grep|cp note|Look in/);
+  await expect(lab.steps).toContainText('Not yet. There is no file yet.');
+
+  await text.getByRole('button', { name: 'Run cat' }).click();
+  await lab.expectDone(1);
+  await lab.continueToNextStep();
+  await lab.steps.getByRole('button', { name: 'Hint' }).click();
+  await expect(lab.steps).toContainText('Hint 1 of 1: Look in note.');
+  await lab.steps.getByRole('button', { name: 'Solve this step' }).click();
+  await lab.expectDone(2);
+  await lab.lab.getByRole('button', { name: /^Undo/ }).click();
+  await expect(stepMarks(page)).toHaveCount(1);
+  await lab.runHere('cat note | tee b');
+  await lab.expectDone(2);
+  await text.getByRole('link', { name: 'Later' }).click();
+  await page.reload();
+  await expect(lab.screen).toContainText(/tee b.*seeded/s);
+  await expect(stepMarks(page)).toHaveCount(2);
+  await lab.pause();
+  expect(await findViolations(page)).toEqual([]);
+
+  await lab.openMore();
+  await lab.lab.getByRole('button', { name: /^Copy a link to this cluster/ }).click();
+  await expect(lab.lab).toContainText('Copied.');
+  const colleague = new ContainerPage(await (await browser.newContext()).newPage());
+  await colleague.page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  await colleague.lab.locator('.q-invitation .q-primary').click();
+  await expect(colleague.screen).toContainText(/tee b.*seeded/s);
+  await colleague.page.close();
+
+  // The saved lab has its own copy of the file.
+  await page.goto('/lab/');
+  await page.getByRole('button', { name: /^Open Keys/ }).click();
+  await expect(stepMarks(page)).toHaveCount(2);
+  await text.getByRole('button', { name: 'etcd-2' }).click();
+  await text.getByRole('button', { name: 'Run touch c' }).click();
+  await lab.expectDone(3);
+  expect(foreign).toEqual([]);
+});
+
+test('a step’s link solves the earlier steps, and the lab moves to a WebContainer', async ({
+  double,
+  page,
+}) => {
+  test.slow();
+  const lab = new ContainerPage(page);
+  await lab.open(`${await linkOf(runbook)}&step-read-it`);
+  await lab.expectDone(1);
+  await lab.ask();
+  await lab.expectInside();
+  expect(double.running).toContain('node');
+  await lab.runHere('cp note b');
+  await lab.expectDone(2);
+});
+
+test('an incident hides its status and debrief until it’s fixed, and reports progress', async ({
+  baseURL,
+  page,
+}) => {
+  const link = await linkOf(readFileSync('tests/markdown/examples/checkout-down.md', 'utf8'));
+  await page.goto('/404.html');
+  await page.setContent(`<script>addEventListener('message', (e) => (window.last = e.data))</script>
+    <iframe width="1200" height="700" src="${baseURL}${link.replace('#', '?embed=chapter#')}">`);
+  const frame = page.frameLocator('iframe');
+  await expect(frame.locator('svg[data-view=topology]')).toBeVisible({ timeout: 60_000 });
+  await expect(frame.getByRole('tab', { name: 'Requests' })).toHaveCount(0);
+  await expect(frame.locator('[data-lab-text]')).not.toContainText(/selector|Debrief/);
+  await frame.getByRole('button', { name: 'Hint', exact: true }).click();
+  await frame.getByRole('button', { name: 'Solve this step' }).click();
+  await expect(frame.getByRole('heading', { name: 'Debrief' })).toBeVisible({ timeout: 30_000 });
+  await expect(frame.getByRole('tab', { name: 'Requests' })).toBeVisible();
+  await expect
+    .poll(() => page.evaluate(() => (globalThis as { last?: unknown }).last))
+    .toMatchObject({ type: 'quorate:progress', steps: ['fix'], done: ['fix'] });
+});
+
+test('a damaged link, a mistake and a failed setup are each explained', async ({ page }) => {
+  const alert = page.getByRole('alert').filter({ visible: true });
+  await page.goto((await linkOf(runbook)).slice(0, -40));
+  await expect(alert).toContainText('This link is damaged');
+  await page.goto(await linkOf(frontmatter('setpu: []')));
+  await expect(alert).toContainText(/^Line 2 .*Did you mean setup/);
+  await page.goto(await linkOf(frontmatter('cluster: etcd-2', 'setup:', '  - ls missing')));
+  await expect(alert).toContainText(/^Line 4 .*Setup failed.*cannot access/s);
+});
+
+test('a lab that was saved in lab-file format 1 reopens', async ({ page }) => {
+  const stored = readFileSync('tests/host/stored/lab-file-1.json', 'utf8');
+  await page.goto('/lab/');
+  await page.evaluate((json) => Object.assign(localStorage, JSON.parse(json)), stored);
+  await page.reload();
+  await page.getByRole('button', { name: 'Open Write a key' }).click();
+  const lab = new ContainerPage(page);
+  await expect(lab.screen).toContainText(/etcdctl put team platform.*OK/s);
+  await lab.expectDone(1);
+});
