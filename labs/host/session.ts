@@ -329,7 +329,8 @@ export class Session {
 
   get #view(): LabView {
     const scenesBeforeFaults = this.#scenesBeforeFaults;
-    const shellCheck: LabView['shellCheck'] = (step) => this.markdown?.checks.findProblem(step);
+    const shellCheck: LabView['shellCheck'] = (step) =>
+      this.markdown ? this.markdown.checks.findProblem(step) : 'The lab is still starting.';
     return { ...viewLab(this.cluster, this.#commands), scenesBeforeFaults, shellCheck };
   }
 

@@ -136,5 +136,5 @@ function readLeadingComment(code: string): string {
   const end = lines.findIndex((line) => line !== '' && !line.startsWith('#'));
   const comments = lines.slice(0, end).filter((line) => /^#(?!!)/.test(line));
   const message = comments.map((line) => line.replace(/^#+ */, '')).join(' ');
-  return message.trim() || 'The check doesn’t pass yet.';
+  return message.trim() || 'This step’s check still fails.';
 }

@@ -35,10 +35,16 @@ export function plainTextOf(node: Nodes): string {
   return node.children.map(plainTextOf).join(isBlock.includes(node.type) ? ' ' : '');
 }
 
-/** The first paragraph, cut short at the end of a sentence if it's long. */
+/**
+ * The opening paragraphs, cut short at the end of a sentence if they're long. One that ends in a
+ * colon introduces a block, so it's used only if there's no other.
+ */
 export function summarize(markdown: string): string {
-  const paragraph = parseText(markdown).children.find(({ type }) => type === 'paragraph');
-  const text = paragraph ? plainTextOf(paragraph).trim() : '';
+  const paragraphs = parseText(markdown)
+    .children.filter(({ type }) => type === 'paragraph')
+    .map((paragraph) => plainTextOf(paragraph).trim());
+  const complete = paragraphs.filter((paragraph) => !paragraph.endsWith(':'));
+  const text = complete.join(' ') || (paragraphs[0] ?? '').replace(/:$/, '.');
   if (text.length <= SUMMARY_LENGTH_MAX) return text;
   const start = text.slice(0, SUMMARY_LENGTH_MAX);
   const cut = /^.*[.?!](?= )/.exec(start)?.[0] ?? `${start.replace(/ \S*$/, '')}…`;

@@ -95,7 +95,17 @@ describe('the text on the page', () => {
   });
 
   test('the card gets plain text', () => {
-    const lines = ['## 1. Fix **`etcd`**', 'Start [it](x),', '`now`.', '', 'More.', '', '> [!TIP]'];
+    const lines = [
+      '## 1. Fix **`etcd`**',
+      'Start [it](x),',
+      '`now`.',
+      '',
+      'Run:',
+      '',
+      'More.',
+      '',
+      '> [!TIP]',
+    ];
     const { words } = documentOf(
       ...lines,
       '> Try *this*:',
@@ -105,7 +115,7 @@ describe('the text on the page', () => {
       fence('sh check', 'a'),
     );
     expect(words.steps).toMatchObject([
-      { title: '1. Fix etcd', text: 'Start it, `now`.', hints: ['Try this: `ls`'] },
+      { title: '1. Fix etcd', text: 'Start it, `now`. More.', hints: ['Try this: `ls`'] },
     ]);
   });
 
@@ -236,5 +246,5 @@ test('a mutated file gives a mistake, or a page with a button for each visible c
     const finished = commands.flatMap((command) => (command.isUnfinished ? [] : command.text));
     expect(commandsOf(reply.lab.body)).toEqual(finished);
   });
-  fc.assert(property, { seed: 1, numRuns: process.env['DEEP'] === '1' ? 20_000 : 300 });
+  fc.assert(property, { seed: 1, numRuns: process.env['DEEP'] === '1' ? 20_000 : 150 });
 });

@@ -6,8 +6,8 @@ export default function LinkNote({ lab }: { lab: LabDocument }) {
   return (
     <aside class="q-md-note not-content" aria-label="About this lab">
       <p>
-        <strong>This lab came from a link and isn’t part of the course.</strong> Its commands run
-        only on the simulated cluster. Check them before you use them anywhere else.
+        <strong>This lab came from a link and isn’t part of the course.</strong> Check its commands
+        before you use them outside the simulated cluster.
       </p>
       <FileActions source={lab.source} />
     </aside>

@@ -12,12 +12,12 @@ import { showLab } from './show-lab.tsx';
 import UpdateNote from './UpdateNote.tsx';
 
 export async function openLabPage(container: HTMLElement): Promise<void> {
-  container.replaceChildren();
   followFragment();
   const encoded = fileFromUrl();
   const own = readPublishedLab();
   const source = encoded === undefined ? own : await decodeLabFileLink(encoded);
   const lab = typeof source === 'object' ? await read(source) : source;
+  container.replaceChildren();
   if (typeof lab !== 'object') {
     document.documentElement.dataset['noLab'] = '';
     const readable = typeof source === 'object' ? source : undefined;
