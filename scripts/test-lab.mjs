@@ -2,7 +2,7 @@
 // `npm run test:lab -- FILE.md…` tests Markdown labs, like `quorate test`.
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { isMarkdownPath } from '../labs/host/node/markdown-files.ts';
+import { isMarkdownPath } from '../labs/host/node/read-markdown.ts';
 import { allIncidents } from '../labs/incidents/index.ts';
 import { findFault } from '../labs/lessons/faults.ts';
 import { findLesson, labs } from '../labs/lessons/index.ts';

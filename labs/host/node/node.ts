@@ -11,16 +11,18 @@
  * others. Each step's instructions are printed when it starts. Ctrl-] opens the lab's control
  * prompt (prompt.ts), which is also how to quit. `--serve` is implemented in serve/.
  */
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { findLesson, labs } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { NAME_RULE } from '../../lessons/playground/cluster-name.ts';
 import { apiEndpointsOf } from '../../observers/api-endpoints.ts';
+import { fromCaller } from './caller-path.ts';
 import { chooseByShortName, chooseIncident, formatIncidentList } from './incidents.ts';
 import { copyLabFiles, exerciseOf } from './lab-files.ts';
-import { isMarkdownPath, loadMarkdownLab, testMarkdownFiles } from './markdown-files.ts';
+import { loadMarkdownLab, testMarkdownFiles } from './markdown-files.ts';
+import { isMarkdownPath } from './read-markdown.ts';
 import { runInTerminal } from './terminal.ts';
 
 /** The command to show in help text. The npm package bundles this file as `quorate lab`. */
@@ -116,11 +118,6 @@ function readArguments() {
   } catch (error) {
     return (error as Error).message.replace(/\\. To specify.*/s, '.');
   }
-}
-
-/** Resolves a path against the user's directory, since npm runs scripts in the project root. */
-function fromCaller(path: string): string {
-  return resolve(process.env['INIT_CWD'] ?? '.', path);
 }
 
 function copyFiles(lesson: Lesson, folder: string): boolean {
