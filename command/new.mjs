@@ -7,15 +7,18 @@ const kinds = ['lab', 'incident'];
 const usage = `Usage: quorate new [FILE.md]            Write a lab (default: lab.md)
        quorate new incident [FILE.md]   Write an incident (default: incident.md)`;
 
-/** Never overwrites a file. @param {readonly string[]} args @returns {void} */
-export function createLabFile(args) {
+/**
+ * Never overwrites a file.
+ * @param {readonly string[]} args @param {string} [directory]  where relative paths start
+ * @returns {void}
+ */
+export function createLabFile(args, directory = '.') {
   if (args.includes('--help') || args.includes('-h')) return console.log(usage);
   const [first = ''] = args;
   const [kind, name = kind, ...rest] = kinds.includes(first) ? args : ['lab', ...args];
   if (!name || name.startsWith('-') || rest.length > 0) return fail(usage, 2);
-  const file = /\.md$/i.test(name) ? name : `${name}.md`;
-  // npm runs scripts in the project's root, and says where it was called from.
-  const path = resolve(process.env['INIT_CWD'] ?? '.', file);
+  const file = /\.(?:mdx?|markdown)$/i.test(name) ? name : `${name}.md`;
+  const path = resolve(directory, file);
   try {
     mkdirSync(dirname(path), { recursive: true });
     const template = readFileSync(new URL(`templates/${kind}.md`, import.meta.url));
@@ -25,12 +28,29 @@ export function createLabFile(args) {
     const exists = code === 'EEXIST' && syscall === 'open';
     return fail(exists ? `${file} already exists. Choose another name.` : message, 1);
   }
-  const quoted = /^[\w./-]+$/.test(file) ? file : `"${file}"`;
-  const isScript = process.env['npm_lifecycle_event'] === 'new';
-  console.log(`Created ${file}. Edit it, then:
+  console.log(`Created ${file}. Edit it, then:\n\n${formatNextSteps(file)}`);
+}
 
-  ${isScript ? 'npm run test:lab --' : 'quorate test'} ${quoted}    # test it
-  ${isScript ? 'npm run lab --     ' : 'quorate lab '} ${quoted}    # try it in this terminal`);
+/** @param {string} file @returns {string} */
+function formatNextSteps(file) {
+  const [quoted, folder] = [file, dirname(file)].map((path) =>
+    /^[\w./-]+$/.test(path) ? path : `"${path}"`,
+  );
+  /** @type {[command: string, purpose: string][]} */
+  const steps =
+    process.env['npm_lifecycle_event'] === 'new'
+      ? [
+          [`npm run test:lab -- ${quoted}`, 'test it'],
+          [`npm run lab -- ${quoted}`, 'try it in this terminal'],
+        ]
+      : [
+          [`quorate test ${quoted}`, 'test it'],
+          [`quorate lab ${quoted}`, 'try it in this terminal'],
+          [`quorate link ${quoted}`, 'print a link to it, which opens while you serve the course'],
+          [`quorate serve --labs ${folder}`, 'serve the course, with a page for each lab there'],
+        ];
+  const width = Math.max(...steps.map(([command]) => command.length));
+  return steps.map(([command, purpose]) => `  ${command.padEnd(width)}  # ${purpose}`).join('\n');
 }
 
 /** @param {string} message @param {number} exitCode @returns {void} */

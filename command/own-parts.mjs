@@ -146,7 +146,8 @@ function formatWords(text) {
   );
 }
 
-function escape(text) {
+/** @param {string} text @returns {string} */
+export function escape(text) {
   const named = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
   return text.replace(/[&<>"]/g, (sign) => named[sign]);
 }

@@ -6,7 +6,11 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { explainBase, explainSite, parseBase, parseOrigin } from './address.mjs';
 import { exportSite } from './export.mjs';
+import { readLabFolder } from './lab-folder.mjs';
+import { publishLabs } from './lab-pages.mjs';
+import { localSite, makeLink, parseSiteUrl } from './link.mjs';
 import { createLabFile } from './new.mjs';
+import { loadReader } from './reader.mjs';
 import { serveSite } from './serve.mjs';
 import { readSettings } from './settings.mjs';
 import { openSite, packed } from './site.mjs';
@@ -17,6 +21,7 @@ const usage = `Usage: quorate [serve]          Serve the course
        quorate new incident FILE.md
                                 The same, for an outage that readers diagnose
        quorate test FILE.md...  Test Markdown labs on a simulated cluster
+       quorate link FILE.md     Print a link that carries a Markdown lab
        quorate lab FILE.md      Open a Markdown lab in this terminal
        quorate lab NAME         Open one of the course's labs in this terminal
        quorate lab incident     Get paged for a random incident
@@ -33,6 +38,10 @@ Options for export:
 
 Options for serve and export:
   --settings FILE   JSON file with your site name, logo, colours and links
+  --labs DIR        Add each Markdown file in DIR to the site, at /labs/NAME/
+
+Options for link:
+  --site URL        Where the course is hosted, with any base path (default: ${localSite})
 
   -h, --help        Show this help
   -v, --version     Show the version
@@ -47,13 +56,15 @@ const options = {
   base: { type: 'string' },
   site: { type: 'string' },
   settings: { type: 'string' },
+  labs: { type: 'string' },
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean', short: 'v' },
 };
 /** The options that each command accepts. */
 const commands = new Map([
-  ['serve', ['host', 'port', 'settings']],
-  ['export', ['base', 'site', 'settings']],
+  ['serve', ['host', 'port', 'settings', 'labs']],
+  ['export', ['base', 'site', 'settings', 'labs']],
+  ['link', ['site']],
 ]);
 
 const advice = 'Run `quorate --help` for usage.';
@@ -83,6 +94,7 @@ async function run(args) {
   const foreign = Object.keys(values).find((name) => !known.includes(name));
   if (foreign !== undefined)
     throw new UsageError(`quorate ${command} doesn't accept --${foreign}.`);
+  if (command === 'link') return printLink(rest, values);
   return command === 'serve' ? serve(rest, values) : writeSite(rest, values);
 }
 
@@ -103,7 +115,7 @@ async function runPacked(command, args) {
   await import(pathToFileURL(program).href);
 }
 
-async function serve([extra], { host, port, settings }) {
+async function serve([extra], { host, port, settings, labs }) {
   if (extra !== undefined) throw new UsageError(`Unexpected argument '${extra}'.`);
   if (port !== undefined && !(/^\d+$/.test(port) && Number(port) < 65_536)) {
     throw new UsageError(`Invalid --port "${port}". Use a number from 0 to 65535.`);
@@ -112,39 +124,77 @@ async function serve([extra], { host, port, settings }) {
   if (host !== undefined && host !== 'localhost' && isIP(host) === 0) {
     throw new UsageError(`Invalid --host "${host}". Use localhost or an IP address, with no port.`);
   }
-  const files = openSite(readOwn(settings), { base: '/' });
+  const { files, pages } = await assembleSite(settings, labs, { base: '/' });
   const { address } = await serveSite(files, port === undefined ? undefined : Number(port), host);
   const scope = host === '0.0.0.0' || host === '::' ? ' and on all network interfaces' : '';
-  console.log(`Serving Quorate at ${address}${scope}\nPress Ctrl+C to stop.`);
+  const lines = [
+    `Serving Quorate at ${address}${scope}`,
+    ...pages.map(({ href }) => `  ${new URL(href, address)}`),
+    ...(labs === undefined ? [] : ['Restart this command after you edit a lab.']),
+    'Press Ctrl+C to stop.',
+  ];
+  console.log(lines.join('\n'));
 }
 
-function writeSite([folder, extra], { base = '/', site, settings }) {
+async function writeSite([folder, extra], { base = '/', site, settings, labs }) {
   if (folder === undefined) throw new UsageError('Missing directory: quorate export DIR');
   if (extra !== undefined) throw new UsageError(`Unexpected argument '${extra}'.`);
   const place = { base: parseBase(base), site: site && parseOrigin(site) };
   const flags = { base: '--base', site: '--site' };
   if (place.base === undefined) throw new UsageError(explainBase(base, flags));
   if (site !== undefined && !place.site) throw new UsageError(explainSite(site, flags));
-  const files = openSite(readOwn(settings), place);
+  const { files, pages } = await assembleSite(settings, labs, place);
   exportSite(files, folder);
   const address = `${place.site ?? ''}${place.base}`;
   console.log(`Exported ${files.size} files to ${folder}. Serve that directory at ${address}`);
+  for (const { href } of pages) console.log(`  ${place.site ?? ''}${href}`);
+}
+
+/** @param {string[]} positionals @param {{site?: string}} values @returns {Promise<void>} */
+async function printLink([file, extra], { site }) {
+  if (file === undefined) throw new UsageError('Missing file: quorate link FILE.md');
+  if (extra !== undefined) throw new UsageError(`Unexpected argument '${extra}'.`);
+  const url = parseSiteUrl(site ?? localSite);
+  if (url === undefined) {
+    throw new UsageError(
+      `Invalid --site ${JSON.stringify(site)}. Use the URL of the course's home page,` +
+        ' such as https://learn.example/k8s/.',
+    );
+  }
+  console.log(await makeLink(file, url, await loadReader()));
+  if (site !== undefined) return;
+  // On stderr, so that a pipe gets only the link.
+  console.error('This link opens while `quorate serve` runs here. To share it, add --site URL.');
+}
+
+/**
+ * @param {string | undefined} settingsFile @param {string | undefined} labsFolder
+ * @param {import('./own-parts.mjs').Place} place
+ */
+async function assembleSite(settingsFile, labsFolder, place) {
+  const settings = readOwn(settingsFile, labsFolder !== undefined);
+  if (labsFolder === undefined) return { files: openSite(settings, place), pages: [] };
+  const folder = readLabFolder(labsFolder, await loadReader(), console.warn);
+  const labs = publishLabs(folder, place.base, console.warn);
+  return { files: openSite(settings, place, undefined, labs), pages: labs.pages };
 }
 
 /**
  * The settings in `file`, or else those that the package was built with.
- * @param {string | undefined} file @returns {import('./settings.mjs').Settings}
+ * @param {string | undefined} file @param {boolean} hasLabs
+ * @returns {import('./settings.mjs').Settings}
  */
-function readOwn(file) {
+function readOwn(file, hasLabs) {
   const saved = `${packed}settings.json`;
   const packaged = existsSync(saved) ? JSON.parse(readFileSync(saved, 'utf8')) : {};
   if (file === undefined) return packaged;
   const settings = readSettings(file);
   const hasNoTeamPages = existsSync(`${packed}site`) && !existsSync(`${packed}site/team`);
-  if (settings.chapters !== undefined && hasNoTeamPages) {
+  if (settings.chapters !== undefined && hasNoTeamPages && !hasLabs) {
     throw new Error(
       `${file}: chapters is the heading of your own pages, but this package has none. Remove` +
-        ' the setting, or add pages to team/pages/ in a clone and run `npm pack` there.',
+        ' the setting, add --labs DIR, or add pages to team/pages/ in a clone and run' +
+        ' `npm pack` there.',
     );
   }
   // The heading belongs to the packaged pages, so it stays unless the file replaces it.

@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packedBase, packedSite } from './address.mjs';
+import { addLabs } from './lab-pages.mjs';
 import { describeToNginx } from './nginx.mjs';
 import { listForOffline } from './offline.mjs';
 import { fillName, fillParts, ownFiles } from './own-parts.mjs';
@@ -22,18 +23,22 @@ const fillers = new Map([
  * @param {import('./settings.mjs').Settings} settings
  * @param {import('./own-parts.mjs').Place} place
  * @param {string} [folder]  ends in `/`
+ * @param {import('./lab-pages.mjs').TeamLabs} [labs]
  * @returns {Map<string, () => Buffer>} from path to what reads it
  */
-export function openSite(settings, place, folder = `${packed}site/`) {
+export function openSite(settings, place, folder = `${packed}site/`, labs = undefined) {
   if (!existsSync(folder)) {
     throw new Error('No packed site found. In a clone, run `npm pack` first, or use `npm start`.');
   }
+  const stored = new Map(
+    listFiles(folder).map((path) => [path, () => readFileSync(folder + path)]),
+  );
   const files = new Map();
-  for (const path of listFiles(folder)) {
+  for (const [path, read] of labs ? addLabs(stored, labs, place.site) : stored) {
     // Search engines take whole addresses only: without an origin there is nothing to tell them.
     if (place.site === undefined && /^sitemap.*\.xml$/.test(path)) continue;
     files.set(path, () => {
-      const bytes = readFileSync(folder + path);
+      const bytes = read();
       const fill = fillers.get(extname(path));
       const own = fill ? Buffer.from(fill(bytes.toString(), settings, place)) : bytes;
       return placeFile(own, place);

@@ -4,6 +4,8 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { createLabFile } from '../command/new.mjs';
+import { fromCaller } from '../labs/host/node/caller-path.ts';
+import { isMarkdownPath } from '../labs/host/node/read-markdown.ts';
 import { checkCourseName, createCourseLab } from './new/course.ts';
 import { teamFolder } from './team/team.mjs';
 
@@ -43,7 +45,7 @@ function fill(file, name) {
 }
 
 function main(args) {
-  if (args.at(-1)?.endsWith('.md')) return createLabFile(args);
+  if (isMarkdownPath(args.at(-1) ?? '')) return createLabFile(args, fromCaller('.'));
   const isCourse = args.includes('--course');
   const [kind, name, ...rest] = args.filter((arg) => arg !== '--course');
   if (!(isCourse ? ['lab'] : ['chapter', 'lab', 'incident']).includes(kind)) return complain(usage);

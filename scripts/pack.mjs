@@ -41,10 +41,11 @@ async function pack() {
   for (const file of ['nginx.conf', 'offline.json']) rmSync(`${packed}site/${file}`);
   checkPlaces(`${packed}site/`);
 
-  // Both need packages of the build.
+  // These need packages of the build.
   const { bundleLab } = await import('./site/lab-program.mjs');
   writeFileSync(`${packed}lab.mjs`, await bundleLab('node'));
   writeFileSync(`${packed}run.mjs`, await bundleLab('runner'));
+  writeFileSync(`${packed}reader.mjs`, await bundleLab('node', 'reader'));
   const { readOwnSettings } = await import('./site/own-settings.mjs');
   writeFileSync(`${packed}settings.json`, JSON.stringify(readOwnSettings()));
 }

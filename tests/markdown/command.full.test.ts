@@ -5,6 +5,7 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { dist } from '../../scripts/site/built-site.mjs';
 import { bundleLab } from '../../scripts/site/lab-program.mjs';
 import { fence, frontmatter } from './lab-files.ts';
 
@@ -18,6 +19,7 @@ beforeAll(async () => {
   fs.cpSync('tests/markdown/examples', folder, { recursive: true });
   fs.mkdirSync(join(folder, 'package/packed'));
   fs.writeFileSync(join(folder, 'package/packed/lab.mjs'), await bundleLab('node'));
+  fs.writeFileSync(join(folder, 'package/packed/reader.mjs'), await bundleLab('node', 'reader'));
 }, TIMEOUT_MS);
 
 afterAll(() => fs.rmSync(folder, { recursive: true }));
@@ -59,6 +61,22 @@ test(
   },
   TIMEOUT_MS,
 );
+
+test('a new file can be linked to and exported', () => {
+  const { stdout } = quorate('new', 'ours/a.markdown');
+  expect(stdout).toMatch(/test ours\/a\.markdown [^]*link ours\/a\.markdown [^]*--labs ours /);
+  expect(quorate('link', 'ours/a.markdown').stdout).toMatch(
+    /^http:\/\/127\.0\.0\.1:4321\/lab\/#md=\S+\n$/,
+  );
+  expect(quorate('link', 'ours/a.markdown', '--site', 'learn.example').status).toBe(2);
+
+  fs.mkdirSync(join(folder, 'package/packed/site/lab'), { recursive: true });
+  fs.copyFileSync(`${dist}lab/index.html`, join(folder, 'package/packed/site/lab/index.html'));
+  fs.writeFileSync(join(folder, 'ours.json'), '{ "chapters": "Runbooks" }');
+  const exported = quorate('export', 'out', '--labs=ours', '--base=/k8s', '--settings=ours.json');
+  expect(exported).toMatchObject({ stderr: '', stdout: expect.stringContaining('/k8s/labs/a/') });
+  expect(fs.readFileSync(join(folder, 'out/labs/a/index.html'), 'utf8')).toContain('>Runbooks<');
+});
 
 test('quorate new never overwrites a file', () => {
   const before = fs.readFileSync(join(folder, 'lost-quorum.md'), 'utf8');

@@ -3,6 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { mergePage } from '../../../src/progress/merge-page.ts';
 import { describeImport } from '../../../src/progress/messages.ts';
 import type { PageProgress, Progress } from '../../../src/progress/progress-data.ts';
+import { formatProgressFile, readProgressFile } from '../../../src/progress/progress-file.ts';
 import { exportProgress, importProgress } from '../../../src/progress/progress-store.ts';
 import { scoreQuiz } from '../../../src/progress/quiz-score.ts';
 import { question, quorum, result, useStorage } from './samples.ts';
@@ -128,4 +129,19 @@ test('a blocked storage is reported', () => {
   vi.stubGlobal('localStorage', null);
   expect(() => importProgress(file, '', [])).toThrow('blocks storage');
   expect(() => exportProgress('')).toThrow('blocks storage');
+});
+
+test('the steps of Markdown labs survive an export and import', async () => {
+  const stored = {
+    'quorate:progress:1:labs/db/café': ['prüfen'],
+    'quorate:progress:1:markdown/0123456789abcdef': ['fix-it'],
+  };
+  useStorage(stored);
+  const { progress } = exportProgress('');
+  useStorage({});
+  const imported = await readProgressFile(new Blob([formatProgressFile(progress, '2026-01-01')]));
+  expect(importProgress(imported, '/k8s', [])).toMatchObject({ steps: 2, skipped: [] });
+  for (const [key, steps] of Object.entries(stored)) {
+    expect(localStorage.getItem(key)).toBe(JSON.stringify(steps));
+  }
 });

@@ -1,0 +1,109 @@
+// @ts-check
+// Finds and reads the Markdown labs in the folder that `--labs` names.
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { isAbsolute, join, posix, relative, sep } from 'node:path';
+
+/** A progress file refuses ids of over 200 characters. */
+const NAME_LENGTH_MAX = 190;
+
+/**
+ * @typedef {object} FolderLab
+ * @property {string} path  relative to the folder, with `/` between its parts
+ * @property {string} id  `labs/NAME`: the page's path, and the name that progress is saved under
+ * @property {import('../labs/host/protocol/lab-file.ts').LabDocument} document
+ */
+
+/** @typedef {{folder: string, labs: FolderLab[]}} LabFolder */
+/** @typedef {(message: string) => void} Warn */
+
+/**
+ * @param {string} folder @param {import('./reader.mjs').Reader} reader @param {Warn} warn
+ * @returns {LabFolder} the labs in the order of their paths
+ * @throws with a line for each file that can't be published
+ */
+export function readLabFolder(folder, { isMarkdownPath, readLab }, warn) {
+  if (!existsSync(folder)) throw new Error(`--labs ${folder}: There is no such directory.`);
+  if (!statSync(folder).isDirectory()) {
+    throw new Error(`--labs ${folder}: This is a file. Name the directory that holds your labs.`);
+  }
+  /** @type {Map<string, FolderLab>} */
+  const labs = new Map();
+  /** @param {string} path @returns {string | undefined} why it can't be published */
+  const add = (path) => {
+    const file = join(folder, path);
+    const name = nameLab(path);
+    if (name === undefined) {
+      const rule = `Each name needs a letter or digit, and the path can have ${NAME_LENGTH_MAX}`;
+      return `${file}: This path can't become a URL. ${rule} characters. Rename the file.`;
+    }
+    const id = `labs/${name}`;
+    const other = labs.get(id)?.path;
+    if (other) return `${file}: ${join(folder, other)} is also at /${id}/. Rename one of them.`;
+    const document = readLab(file);
+    if (typeof document === 'string') return document;
+    for (const { line, message } of document.file.warnings) {
+      warn(`${file}:${line}: warning: ${message}`);
+    }
+    labs.set(id, { path, id, document });
+    return undefined;
+  };
+  const paths = listLabFiles(folder, '', isMarkdownPath, warn);
+  const mistakes = paths.flatMap((path) => add(path) ?? []);
+  if (mistakes.length > 0) throw new Error(mistakes.join('\n'));
+  if (labs.size > 0) return { folder, labs: [...labs.values()] };
+  throw new Error(
+    `--labs ${folder}: There are no Markdown labs here (the directory's own README isn't one).` +
+      ` Write one with \`quorate new ${join(folder, 'lab.md')}\`.`,
+  );
+}
+
+/**
+ * @param {string} folder @param {string} below  empty, or ends in `/`
+ * @param {(name: string) => boolean} isMarkdownPath @param {Warn} warn
+ * @returns {string[]}
+ */
+function listLabFiles(folder, below, isMarkdownPath, warn) {
+  const entries = readdirSync(join(folder, below), { withFileTypes: true })
+    .filter(({ name }) => !name.startsWith('.') && name !== 'node_modules')
+    .sort((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }));
+  return entries.flatMap((entry) => {
+    const path = below + entry.name;
+    const file = join(folder, path);
+    if (entry.isDirectory()) return listLabFiles(folder, `${path}/`, isMarkdownPath, warn);
+    if (!isMarkdownPath(path)) {
+      if (existsSync(file) && statSync(file).isDirectory()) {
+        warn(`${file}: warning: Skipped, because links to directories aren't followed.`);
+      }
+      return [];
+    }
+    if (/^readme\.\w+$/i.test(path)) return [];
+    if (findInside(folder, path) !== undefined) return [path];
+    warn(`${file}: warning: Skipped, because it doesn't lead to a file in ${folder}.`);
+    return [];
+  });
+}
+
+/**
+ * `DB/Restore etcd.md` and `db/restore-etcd/README.md` both become `db/restore-etcd`.
+ * @param {string} path @returns {string | undefined}
+ */
+function nameLab(path) {
+  const stem = path.slice(0, -posix.extname(path).length).replace(/\/(?:readme|index)$/i, '');
+  // macOS may store an accent as a separate character.
+  const parts = stem.normalize().toLowerCase().split('/');
+  const names = parts.map((part) => part.match(/[\p{L}\p{N}][\p{L}\p{M}\p{N}]*/gu)?.join('-'));
+  const name = names.join('/');
+  return names.includes(undefined) || name.length > NAME_LENGTH_MAX ? undefined : name;
+}
+
+/**
+ * @param {string} folder @param {string} path  relative to it
+ * @returns {string | undefined} the real path, if it's a regular file inside the folder
+ */
+export function findInside(folder, path) {
+  if (!existsSync(join(folder, path))) return undefined;
+  const real = realpathSync(join(folder, path));
+  const inside = relative(realpathSync(folder), real);
+  const isOutside = inside.split(sep)[0] === '..' || isAbsolute(inside);
+  return !isOutside && statSync(real).isFile() ? real : undefined;
+}

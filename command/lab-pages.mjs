@@ -1,0 +1,167 @@
+// @ts-check
+// Adds a team's Markdown labs to the packed site without a build, by editing its HTML. Each lab
+// gets a copy of /lab/, a link in every sidebar, a row on /progress/ and an entry in the sitemap.
+// The markup follows Starlight's sidebar, src/route-data.ts and ChapterRow.astro.
+import { resolveUrls } from './lab-urls.mjs';
+import { escape, openPart, packedChapters } from './own-parts.mjs';
+
+/**
+ * @typedef {object} LabPage
+ * @property {string} title
+ * @property {string} description
+ * @property {string} href  includes the base path
+ * @property {string[]} steps  their ids
+ * @property {import('../src/lab/markdown/published-lab.ts').PublishedLab} published
+ */
+
+/** @typedef {{pages: LabPage[], images: Map<string, Buffer>}} TeamLabs */
+
+/** The section that follows the team's: see `withTeamSection` in src/chapters.ts. */
+const NEXT_SECTION = 'Practice';
+const GROUP_END = '</ul></details></li>';
+
+/**
+ * @param {import('./lab-folder.mjs').LabFolder} folder
+ * @param {string} base @param {import('./lab-folder.mjs').Warn} warn
+ * @returns {TeamLabs}
+ */
+export function publishLabs(folder, base, warn) {
+  /** @type {Map<string, Buffer>} */
+  const images = new Map();
+  const pages = folder.labs.map((lab) => {
+    const { source, words } = lab.document;
+    const resolved = resolveUrls(lab, folder, base, warn);
+    for (const [path, bytes] of resolved.images) images.set(path, bytes);
+    return {
+      title: words.title,
+      description: words.summary,
+      href: `${base}${encodeURI(lab.id)}/`,
+      steps: words.steps.map(({ id }) => id),
+      published: { ...source, id: lab.id, urls: resolved.urls },
+    };
+  });
+  return { pages, images };
+}
+
+/**
+ * @param {Map<string, () => Buffer>} files  with their placeholders still in them
+ * @param {TeamLabs} labs @param {string | undefined} site  the origin
+ * @returns {Map<string, () => Buffer>}
+ */
+export function addLabs(files, { pages, images }, site = '') {
+  const result = new Map(files);
+  /** @param {string} path @param {(text: string) => string} change @param {string} [from] */
+  const edit = (path, change, from = path) => {
+    const read = result.get(from);
+    if (read) result.set(path, () => Buffer.from(change(read().toString())));
+  };
+  for (const page of pages) {
+    const path = `${page.published.id}/index.html`;
+    edit(path, (html) => addLinks(fillLabPage(html, page), pages, page), 'lab/index.html');
+  }
+  for (const path of files.keys()) {
+    if (path.endsWith('.html')) edit(path, (html) => addLinks(html, pages));
+  }
+  edit('progress/index.html', (html) => addProgressRows(html, pages));
+  const urls = pages.map(({ href }) => `<url><loc>${site}${href}</loc></url>`).join('');
+  edit('sitemap-0.xml', (xml) => replace(xml, /(?=<\/urlset>)/, () => urls));
+  for (const [path, bytes] of images) result.set(path, () => bytes);
+  return result;
+}
+
+/** @param {string} html @param {LabPage} page @returns {string} */
+function fillLabPage(html, { title, description, published }) {
+  const path = `${encodeURI(published.id)}/`;
+  // Neither `</script>` nor one of the site's placeholders may take effect inside the file's text.
+  const json = JSON.stringify(published)
+    .replaceAll('<', '\\u003c')
+    .replaceAll('_quorate_', '\\u005fquorate_');
+  const own = html
+    .replace(/(?<=(?:rel="canonical" href|"og:url" content)="[^"]*\/)lab\/?(?=")/g, () => path)
+    // The report link names this page. There is no edit link, since the file isn't the course's.
+    .replace(/<!--own links \S*?-->/, () => openPart('links', { title, address: `/${path}` }))
+    // The description is the start of the text, which would otherwise appear twice.
+    .replace(/<p class="about\b[^>]*>[^<]*<\/p>/, '');
+  /** @type {[RegExp, string][]} */
+  const fields = [
+    [/(?<=<title>)[^<|]*(?= \|)/, escape(title)],
+    [/(?<="og:title" content=")[^"]*/, escape(title)],
+    [/(?<="(?:og:)?description" content=")[^"]*/g, escape(description || title)],
+    [/(?<=<h1\b[^>]*>)[^<]*/, escape(title)],
+    [/(?<=<script\b[^>]* id="lab-file"[^>]*>)\s*/, json],
+  ];
+  return fields.reduce((text, [pattern, value]) => replace(text, pattern, () => value), own);
+}
+
+/**
+ * Lists the labs in the team's section of the sidebar, after any pages that the package has there.
+ * @param {string} html @param {LabPage[]} pages @param {LabPage} [current] @returns {string}
+ */
+function addLinks(html, pages, current) {
+  const start = html.indexOf('<ul class="top-level');
+  if (start === -1) return html;
+  const label = html.lastIndexOf(`>${NEXT_SECTION}</span>`, html.indexOf('</nav>', start));
+  if (label < start) throw new Error(`The packed site's sidebar has no ${NEXT_SECTION} section.`);
+  const next = html.lastIndexOf('<li', label);
+  // Starlight's styles apply only to elements that have its generated class.
+  const [, scope = ''] = /^<li( class="[^"]*")/.exec(html.slice(next, label)) ?? [];
+  const links = pages.map((page) => formatLink(page, scope, page === current)).join('');
+  let before = html.slice(0, next).trimEnd();
+  if (before.includes(`>${packedChapters}</span>`, start)) {
+    before = before.slice(0, -GROUP_END.length);
+  } else {
+    const heading = html.slice(next, html.indexOf('</summary>', label));
+    before += heading.replace(NEXT_SECTION, packedChapters).replace(/(<details) open\b/, '$1');
+    before += `</summary><ul${scope}>`;
+  }
+  if (current) {
+    const at = before.lastIndexOf('<details', before.lastIndexOf(`>${packedChapters}</span>`));
+    before = before.slice(0, at) + before.slice(at).replace('<details', '<details open');
+  }
+  return before + links + GROUP_END + html.slice(next);
+}
+
+/** @param {LabPage} page @param {string} scope @param {boolean} isCurrent @returns {string} */
+function formatLink({ href, published, steps, title }, scope, isCurrent) {
+  const current = isCurrent ? ' aria-current="page"' : '';
+  const tick = ` data-chapter-lab="${published.id}" data-steps="${escape(steps.join(' '))}"`;
+  const link = `<a href="${href}"${current}${scope}${steps.length > 0 ? tick : ''}>`;
+  return `<li${scope}>${link}<span${scope}>${escape(title)}</span></a></li>`;
+}
+
+/** @param {string} html @param {LabPage[]} pages @returns {string} */
+function addProgressRows(html, pages) {
+  const rows = pages.filter(({ steps }) => steps.length > 0).map(formatRow);
+  if (rows.length === 0) return html;
+  const heading = `<tr><th scope="rowgroup" colspan="5">${packedChapters}</th></tr>`;
+  return replace(html, /<table class="q-chapters".*?(?=<\/table>)/s, (table) => {
+    if (!table.includes(heading)) return `${table}<tbody>${heading}${rows.join('')}</tbody>`;
+    const end = table.indexOf('</tbody>', table.indexOf(heading));
+    return table.slice(0, end) + rows.join('') + table.slice(end);
+  });
+}
+
+/** @param {LabPage} page @returns {string} */
+function formatRow({ href, published: { id }, steps, title }) {
+  /** @type {import('../src/progress/outline.ts').ChapterOutline} */
+  const outline = {
+    page: encodeURI(`/${id}/`),
+    labs: [{ id, guided: steps, unguided: [] }],
+    questions: [],
+  };
+  const cells = ['lab-0', 'turn', 'first', 'now'].map(
+    (field) => `<td><span data-field="${field}">–</span></td>`,
+  );
+  const link = `<th scope="row"><a href="${href}">${escape(title)}</a></th>`;
+  return `<tr data-chapter="${escape(JSON.stringify(outline))}">${link}${cells.join('')}</tr>`;
+}
+
+/**
+ * Fails if the pattern is absent, so that a change to the site's markup can't go unnoticed.
+ * @param {string} text @param {RegExp} pattern @param {(found: string) => string} format
+ * @returns {string}
+ */
+function replace(text, pattern, format) {
+  if (text.search(pattern) === -1) throw new Error(`The packed site has nothing like ${pattern}.`);
+  return text.replace(pattern, format);
+}

@@ -1,0 +1,36 @@
+// @ts-check
+// `quorate link`: makes the link that carries a Markdown lab.
+import { parseBase, parseOrigin } from './address.mjs';
+
+/** Where `quorate serve` listens by default. */
+export const localSite = 'http://127.0.0.1:4321/';
+
+/**
+ * @param {string} url  the course's home page, such as `https://learn.example/k8s`
+ * @returns {string | undefined} the URL with a trailing slash, or undefined if it is invalid
+ */
+export function parseSiteUrl(url) {
+  if (!URL.canParse(url)) return undefined;
+  const { href, origin, pathname } = new URL(url);
+  const base = parseBase(pathname);
+  return base && parseOrigin(origin) && href === origin + pathname ? origin + base : undefined;
+}
+
+/**
+ * @param {string} file @param {string} site  ends in `/`
+ * @param {import('./reader.mjs').Reader} reader
+ * @returns {Promise<string>}
+ * @throws if the file has a mistake, or doesn't fit in a link
+ */
+export async function makeLink(file, site, { encodeLabFile, readLab, URL_LENGTH_MAX }) {
+  const lab = readLab(file);
+  if (typeof lab === 'string') throw new Error(lab);
+  const link = `${site}lab/#md=${await encodeLabFile(lab.source)}`;
+  if (link.length <= URL_LENGTH_MAX) return link;
+  const [length, limit] = [link.length, URL_LENGTH_MAX].map((n) => n.toLocaleString('en-US'));
+  throw new Error(
+    `${file}: The link would have ${length} characters, and chat and mail apps cut off links` +
+      ` over ${limit}.\nSplit the file into smaller labs, or give it its own page with` +
+      ' `quorate serve --labs DIR` or `quorate export SITE --labs DIR`.',
+  );
+}

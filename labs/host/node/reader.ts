@@ -1,0 +1,24 @@
+/*
+ * What `quorate link` and `--labs` need to know about Markdown labs. The package's command can't
+ * import TypeScript, so scripts/pack.mjs bundles this file as packed/reader.mjs.
+ */
+import { parse } from 'node:path';
+import { LabFileError } from '../../markdown/index.ts';
+import { readDocument } from '../markdown/read-document.ts';
+import type { LabDocument } from '../protocol/lab-file.ts';
+import { formatError, readLabBytes } from './read-markdown.ts';
+
+export { URL_LENGTH_MAX } from '../protocol/compressed-text.ts';
+export { encodeLabFile } from '../protocol/lab-file-link.ts';
+export { isMarkdownPath } from './read-markdown.ts';
+
+/** Returns an error message if the file can't be read or has a mistake. */
+export function readLab(path: string): LabDocument | string {
+  try {
+    const reply = readDocument({ name: parse(path).name, bytes: readLabBytes(path) });
+    if ('lab' in reply) return reply.lab;
+    return formatError(path, new LabFileError(reply.mistake.line, reply.mistake.message));
+  } catch (error) {
+    return formatError(path, error);
+  }
+}

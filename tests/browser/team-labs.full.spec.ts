@@ -1,0 +1,54 @@
+// The built site with a team's Markdown labs added, as `quorate serve --labs` does it.
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { readLabFolder } from '../../command/lab-folder.mjs';
+import { publishLabs } from '../../command/lab-pages.mjs';
+import { serveSite } from '../../command/serve.mjs';
+import { openSite } from '../../command/site.mjs';
+import * as reader from '../../labs/host/node/reader.ts';
+import { dist } from '../../scripts/site/built-site.mjs';
+import { fence, frontmatter } from '../markdown/lab-files.ts';
+import { expect, test } from './fixtures.ts';
+import { LabPage } from './lab-page.ts';
+
+const files = {
+  'Schlüssel.md': [
+    frontmatter('title: Keys & locks', 'cluster: stacked-1-2'),
+    '![Map](map.svg) Read [the notes](notes.md).',
+    '## Write a file',
+    fence('sh solution', 'touch a'),
+    fence('sh check', 'test -e a'),
+  ].join('\n\n'),
+  'notes.md': '# Notes',
+  'map.svg': '<svg xmlns="http://www.w3.org/2000/svg" width="40" height="20"/>',
+};
+
+test('a team’s lab opens from the sidebar, and counts as progress', async ({ page }, info) => {
+  const folder = info.outputPath('labs');
+  mkdirSync(folder, { recursive: true });
+  for (const [name, text] of Object.entries(files)) writeFileSync(`${folder}/${name}`, text);
+  const labs = publishLabs(readLabFolder(folder, reader, console.warn), '/', console.warn);
+  const { address, close } = await serveSite(openSite({}, { base: '/' }, dist, labs), 0);
+  try {
+    await page.goto(`${address}progress/`);
+    const row = page.getByRole('row', { name: 'Keys & locks' });
+    await expect(row).toContainText('0 of 1');
+    const sidebar = page.locator('#starlight__sidebar');
+    await sidebar.getByText('From your team').last().click();
+    await sidebar.getByRole('link', { name: 'Keys & locks' }).click();
+
+    const lab = new LabPage(page);
+    await lab.expectPrompt();
+    await expect(page).toHaveTitle(/^Keys & locks \|/);
+    await expect(page.getByRole('img', { name: 'Map' })).toHaveJSProperty('naturalWidth', 40);
+    const notes = page.getByRole('link', { name: 'the notes' });
+    await expect(notes).toHaveAttribute('href', '/labs/notes/');
+    await lab.solve();
+    await expect(sidebar.locator('[aria-current] .finished')).toBeAttached({ timeout: 30_000 });
+
+    await page.goto(`${address}progress/`);
+    await page.emulateMedia({ media: 'print' });
+    await expect(row).toContainText('1 of 1');
+  } finally {
+    close();
+  }
+});
