@@ -170,7 +170,7 @@ describe('a link', () => {
     const link = readFileSync('tests/host/stored/lab-link-1.txt', 'utf8');
     const decoded = await decodeLabFileLink(link.split('#md=')[1]!);
     expect(readDocument(decoded as typeof source)).toMatchObject({
-      lab: { words: { id: 'LABID', steps: [{ id: 'write-a-key' }] } },
+      lab: { words: { id: 'markdown/b7480901f8e81d91', steps: [{ id: 'write-a-key' }] } },
     });
   });
 
