@@ -46,6 +46,10 @@ export default function CommandBlock({
 /** The same element as in a chapter: see components/Run.astro. */
 function RunCommand({ command, host }: { command: string; host: string }) {
   const [firstLine] = command.split('\n');
+  // Lines break between words, never after a flag's hyphen.
+  const words = command
+    .split(/(\s+)/)
+    .map((part, at) => (at % 2 === 0 ? h('span', { class: 'word' }, part) : part));
   return h(
     'q-run',
     { class: 'run', 'data-command': command, 'data-machine': host },
@@ -53,7 +57,7 @@ function RunCommand({ command, host }: { command: string; host: string }) {
       <span class="prompt" aria-hidden="true">
         $
       </span>
-      {command}
+      {words}
     </code>,
     <span class="buttons print:hidden">
       <button type="button" data-do="copy" aria-label={`Copy ${firstLine}`}>

@@ -1,6 +1,6 @@
 /* Puts a Markdown lab on a page that has `lab: 'markdown'`: its text, and the lab beside it. */
 import { signal } from '@preact/signals';
-import { render, type ComponentChild } from 'preact';
+import { h, render, type ComponentChild } from 'preact';
 import { encodeLabFile } from '../../../labs/host/protocol/lab-file-link.ts';
 import type { LabDocument } from '../../../labs/host/protocol/lab-file.ts';
 import { readProgress } from '../browser-storage/progress.ts';
@@ -33,13 +33,11 @@ export async function showLab(
   if (!published) dataset['labLink'] = await linkToLab(source);
 
   const isDone = signal(false);
-  const Text = (): ComponentChild => (
-    <>
-      {note}
-      <LabText nodes={isDone.value ? [...body, ...debrief] : body} urls={published?.urls} />
-    </>
-  );
-  render(<Text />, container);
+  const Text = (): ComponentChild => [
+    note,
+    h(LabText, { nodes: isDone.value ? [...body, ...debrief] : body, urls: published?.urls }),
+  ];
+  render(h(Text, null), container);
 
   const root = document.querySelector<HTMLElement>('[data-markdown]')!;
   Object.assign(root.dataset, { lesson: words.id, profile: words.profile });
@@ -52,7 +50,7 @@ export async function showLab(
       import('../mount-lab.ts'),
       file.isIncident ? import('./IncidentView.tsx') : undefined,
     ]);
-    const createView = incident && ((props: WorkspaceProps) => <incident.default {...props} />);
+    const createView = incident && ((props: WorkspaceProps) => h(incident.default, props));
     const session = mountLab(place, host, words, createView, file);
     keepFile(session, lab, published);
     session.steps.subscribe((steps) => {

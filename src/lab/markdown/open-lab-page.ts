@@ -1,5 +1,5 @@
 /* Finds the Markdown file for a page, in its link or in the page itself, and shows it as a lab. */
-import { render } from 'preact';
+import { h, render } from 'preact';
 import { decodeLabFileLink } from '../../../labs/host/protocol/lab-file-link.ts';
 import type { LabDocument, LabSource } from '../../../labs/host/protocol/lab-file.ts';
 import { fileFromUrl } from './lab-urls.ts';
@@ -8,7 +8,7 @@ import LinkNote from './LinkNote.tsx';
 import NoLab from './NoLab.tsx';
 import { readPublishedLab, type PublishedLab } from './published-lab.ts';
 import { readLabFile } from './read-lab-file.ts';
-import { showLab } from './show-lab.tsx';
+import { showLab } from './show-lab.ts';
 import UpdateNote from './UpdateNote.tsx';
 
 export async function openLabPage(container: HTMLElement): Promise<void> {
@@ -21,12 +21,12 @@ export async function openLabPage(container: HTMLElement): Promise<void> {
   if (typeof lab !== 'object') {
     document.documentElement.dataset['noLab'] = '';
     const readable = typeof source === 'object' ? source : undefined;
-    return render(<NoLab problem={lab} source={readable} />, container);
+    return render(h(NoLab, { problem: lab, source: readable }), container);
   }
   // A shared run of a published lab carries its file, which may be from before an edit.
   const published = encoded === undefined || (await isSameLab(own, lab)) ? own : undefined;
   if (!published) showTitle(lab.words.title);
-  const note = published ? <UpdateNote lab={lab} id={published.id} /> : <LinkNote lab={lab} />;
+  const note = published ? h(UpdateNote, { lab, id: published.id }) : h(LinkNote, { lab });
   await showLab(lab, container, { note, ...(published && { published }) });
   if (encoded === undefined) scrollToHeading(location.hash.slice(1));
 }
