@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { deflateSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readDocument } from '../../labs/host/markdown/read-document.ts';
 import { decodeLabFileLink, encodeLabFile } from '../../labs/host/protocol/lab-file-link.ts';
