@@ -9,6 +9,8 @@
  * A cause expires a while after its command ends. It doesn't extend to daemons that the command
  * only started, or to code that polls for changes.
  *
+ * A cause without inputs is hidden. It marks the lab's own commands, which observers leave out.
+ *
  * Causes are for observers only. They must never affect the simulation or its trace.
  */
 import { SECOND } from './time.ts';
@@ -41,6 +43,10 @@ export class Cause {
     for (const part of this.#parts) part.count(change, nowUs);
   }
 
+  get isHidden(): boolean {
+    return this.inputs.length === 0;
+  }
+
   isOver(nowUs: number): boolean {
     return this.#running === 0 && nowUs > this.#endsAtUs;
   }
@@ -57,6 +63,11 @@ const kept = new WeakMap<object, Cause>();
 /** Returns the current cause, or undefined if no user input triggered this step. */
 export function currentCause(): Cause | undefined {
   return current;
+}
+
+/** Whether the running code works for one of the lab's own commands, such as a check. */
+export function isCauseHidden(): boolean {
+  return current?.isHidden === true;
 }
 
 /** Called by the kernel to set the cause of the code it runs next. */

@@ -12,6 +12,7 @@ export {
   Cause,
   currentCause,
   causeOf,
+  isCauseHidden,
   keepCause,
   takeCause,
   withCause,

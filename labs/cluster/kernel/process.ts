@@ -1,7 +1,7 @@
 import { PIPE_CAPACITY } from './pipe.ts';
 import { MIB } from './limits.ts';
 import { COST, CpuAccount, pace, type CpuPool } from './cpu.ts';
-import { currentCause, type Cause } from './cause.ts';
+import { currentCause, isCauseHidden, type Cause } from './cause.ts';
 import { Condition } from './condition.ts';
 import type { Host } from './host.ts';
 import type { Kernel } from './kernel.ts';
@@ -76,7 +76,7 @@ export class Process {
   readonly isolation: Isolation | undefined;
   /** True for an interactive shell and everything it starts. */
   isTyped: boolean;
-  /** The user input that started this process. All its actions are attributed to that input. */
+  /** The user input or hidden check that started this process, and so caused all its actions. */
   readonly cause: Cause | undefined;
   /**
    * The CPU account shared by a command and its children: see cpu.ts. Cluster components have none.
@@ -116,7 +116,7 @@ export class Process {
     this.streams = options.streams.map((stream) => stream.retain());
     this.startedAtUs = this.kernel.nowUs;
     this.isTyped = options.isTyped;
-    this.cause = options.isTyped ? currentCause() : undefined;
+    this.cause = options.isTyped || isCauseHidden() ? currentCause() : undefined;
     this.cause?.count(1, this.startedAtUs);
     const { argv, host, pid } = options;
     const name = `${host.name}/${host.bootCount}/${pid}/${argv[0] ?? ''}`;

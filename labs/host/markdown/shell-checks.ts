@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND, type Process } from '../../cluster/kernel/index.ts';
+import { Cause, MILLISECOND, SECOND, withCause, type Process } from '../../cluster/kernel/index.ts';
 import type { Machine } from '../../cluster/machine/index.ts';
 import type { CheckBlock, MarkdownStep } from '../../markdown/index.ts';
 import type { Cluster } from '../../topology/cluster.ts';
@@ -100,7 +100,8 @@ export class ShellChecks {
     // `set -e` wouldn't do: it ignores a command that starts with `!`.
     const script = check.commands.map(({ text }) => `{ ${text}\n} || exit`).join('\n');
     const { kernel } = this.#cluster;
-    const { output, process } = this.#cluster.startHidden(host, script);
+    const hidden = new Cause([], kernel.nowUs);
+    const { output, process } = withCause(hidden, () => this.#cluster.startHidden(host, script));
     if (!process) return { outcome: 'off', output: '' };
     const deadlineUs = kernel.nowUs + CHECK_TIMEOUT_US;
     while (process.state !== 'exited' && kernel.nowUs < deadlineUs) yield;

@@ -1,4 +1,4 @@
-import type { TraceEvent } from '../../cluster/kernel/index.ts';
+import { isCauseHidden, type TraceEvent } from '../../cluster/kernel/index.ts';
 import type { Traffic } from '../../observers/scene-shape.ts';
 
 /** The most messages that one scene carries. */
@@ -10,6 +10,7 @@ export class TrafficBuffer {
 
   add(event: TraceEvent): void {
     if ((event.kind !== 'send' && event.kind !== 'drop') || event.from === event.to) return;
+    if (isCauseHidden()) return;
     // Trimming in batches keeps the cost per message low.
     if (this.#messages.push(event) > 2 * MESSAGES_MAX) this.#messages.splice(0, MESSAGES_MAX);
   }

@@ -71,7 +71,7 @@ export class TrafficRecorder implements Tap {
 
   #maybeBuffer(deliver: (decoder: TrafficDecoder) => void): void {
     const cause = currentCause();
-    if (cause === undefined) return;
+    if (cause === undefined || cause.isHidden) return;
     this.#buffer.push({ atUs: this.#kernel.nowUs, cause, deliver });
     if (this.#buffer.length > KEPT_MAX) this.#buffer.shift();
   }

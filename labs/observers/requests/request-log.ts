@@ -1,5 +1,5 @@
 import type { Kernel } from '../../cluster/kernel/index.ts';
-import { currentCause } from '../../cluster/kernel/index.ts';
+import { currentCause, isCauseHidden } from '../../cluster/kernel/index.ts';
 import type { RequestBody, RequestRow } from './request-shape.ts';
 
 /**
@@ -49,6 +49,8 @@ export class RequestLog {
 
   add(row: NewRow, asked?: unknown): number {
     const id = this.#next++;
+    // Later changes to this ID are ignored, as they are for an evicted row.
+    if (isCauseHidden()) return id;
     const inputs = currentCause()?.inputs ?? [];
     const entry = {
       row: { ...row, id, atUs: this.nowUs, inputs },

@@ -46,7 +46,7 @@ export class LatestRequest implements Tap {
   dialling(process: Process, wanted: Destination): void {
     // Follow each process only once, so a background watch that reconnects doesn't become the
     // latest.
-    if (!process.isTyped || this.#seen.has(process)) return;
+    if (!process.isTyped || process.cause?.isHidden || this.#seen.has(process)) return;
     const program = programOf(process);
     if (program !== 'kubectl' && !(program === 'curl' && wanted.port === API_PORT)) return;
     this.#seen.add(process);

@@ -138,7 +138,7 @@ export class RecentRequests implements Tap {
     reached: Destination,
   ): Entry | undefined {
     const program = programOf(process);
-    if (INFRASTRUCTURE.test(program)) return undefined;
+    if (INFRASTRUCTURE.test(program) || process.cause?.isHidden) return undefined;
     const host = this.#hosts.find(({ machine }) => machine === process.host);
     const service = this.#serviceAt(process, wanted);
     if (!host || (!service && !this.#isPodAddress(reached))) return undefined;

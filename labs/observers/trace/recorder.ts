@@ -148,6 +148,7 @@ export class Recorder implements Tap {
   }
 
   #handleRequest(client: Process, server: Process, frame: Frame): Call | undefined {
+    if (client.cause?.isHidden) return undefined;
     const { command } = this;
     const program = programOf(client);
     if (program === 'haproxy') {
