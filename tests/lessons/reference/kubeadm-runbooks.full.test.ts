@@ -24,16 +24,6 @@ test('certificates are renewed before expiry, and backing out restores the old o
   expectWorking(cluster);
 });
 
-test('three control-plane nodes recover from expired certificates', () => {
-  const cluster = new KubeadmCluster('stacked-3-2');
-  cluster.apply('jump-calendar 366');
-  expect(cluster.attempt('kubectl get nodes').output).toContain('certificate has expired');
-  for (const node of cluster.controlPlanes) cluster.follow(RENEW, node, [1, 2, 3]);
-  for (const node of cluster.controlPlanes) cluster.follow(RENEW, node, [4]);
-  expect(cluster.follow('Verify the renewal')).toMatch(/apiserver .* 364d/);
-  expectWorking(cluster);
-});
-
 test('a worker and a control-plane node are removed and added again', () => {
   const cluster = new KubeadmCluster('stacked-3-2');
   const [reset] = selectBlocks(kubeadmBlocks, 'Remove a node', [3]);
@@ -54,18 +44,7 @@ test('a worker and a control-plane node are removed and added again', () => {
   expectWorking(cluster);
 });
 
-test('a cluster is upgraded from 1.35 to 1.36', () => {
-  const cluster = new KubeadmCluster('stacked-3-2-previous');
-  expect(cluster.follow('Verify the upgrade')).not.toContain('v1.36');
-  cluster.follow(UPGRADE, 'cp-1', [1, 2]);
-  for (const node of ['cp-2', 'cp-3']) cluster.follow(UPGRADE, node, [1, 3]);
-  for (const node of cluster.controlPlanes) cluster.follow(UPGRADE, node, [4, 5, 6]);
-  for (const node of ['worker-1', 'worker-2']) cluster.follow(UPGRADE, node, [1, 3, 4, 5, 6]);
-  expect(cluster.follow('Verify the upgrade')).not.toMatch(/v1\.35|SchedulingDisabled|NotReady/);
-  expectWorking(cluster);
-});
-
-// A new section with commands needs a test above.
+// A new section with commands needs a test above, or a rehearsal.
 test('the page has no untested commands', () => {
   expect([...new Set(kubeadmBlocks.map(({ heading }) => heading))]).toEqual([
     'Before you start',

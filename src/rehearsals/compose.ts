@@ -1,0 +1,109 @@
+/*
+ * Builds a runbook's rehearsal, a Markdown lab, from the text that the runbook's page publishes.
+ *
+ * Each Markdown file in this folder has a cluster, a setup and checks, and takes the procedure from
+ * the page with `include` comments. docs/authoring.md describes them.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+
+export interface Rehearsal {
+  readonly name: string;
+  readonly title: string;
+  readonly description: string;
+  /** The Markdown lab. */
+  readonly text: string;
+}
+
+const FOLDER = 'src/rehearsals';
+const INCLUDE = /^<!-- include ([\w-]+)#([\w-]+)(.*) -->$/gm;
+const REHEARSAL_LINK = /^\*\*\[Rehearse this\]\(.*?\n\n/ms;
+/** Every rehearsal's cluster has stacked etcd. */
+const OTHER_LAYOUT = 'systemd';
+
+/** The hosts that a block's title stands for. `undefined` is the include's `node`. */
+const hostsByTitle = new Map(
+  Object.entries({
+    'The node': undefined,
+    'The failed host': undefined,
+    'Every surviving etcd host': undefined,
+    'One etcd host': 'cp-1',
+    'One healthy etcd host': 'cp-1',
+    'One control-plane node': 'cp-1',
+    'A healthy control-plane node': 'cp-1',
+    'Every etcd host': 'etcd',
+    'Every etcd host, one at a time': 'etcd',
+    'Every etcd host, survivors last': 'cp-3,cp-2,cp-1',
+    'Every etcd host and control-plane node': 'etcd,control-plane',
+    'Every control-plane node': 'control-plane',
+    'Every node, including workers': 'control-plane,worker',
+  }),
+);
+
+/** @throws if a rehearsal includes something that its page no longer has. */
+export function readRehearsals(): Rehearsal[] {
+  const files = readdirSync(FOLDER).filter((file) => file.endsWith('.md'));
+  return files.map((file) => {
+    const readPage = (page: string): string =>
+      readFileSync(`content/reference/${page}.mdx`, 'utf8');
+    const text = composeLab(readFileSync(`${FOLDER}/${file}`, 'utf8'), readPage);
+    const [, title = '', description = ''] = /^title: '(.*)'\ndescription: (.*)/m.exec(text) ?? [];
+    return { name: file.replace(/\.md$/, ''), title, description, text };
+  });
+}
+
+export function composeLab(outline: string, readPage: (page: string) => string): string {
+  return outline.replaceAll(INCLUDE, (comment, page: string, anchor: string, words: string) => {
+    const fail = (why: string): never => {
+      throw new Error(`${comment}: ${why}`);
+    };
+    const options = new URLSearchParams(words.trim().replaceAll(' ', '&'));
+    const section = findSection(readPage(page), anchor) ?? fail('the page has no such heading');
+    const steps = options.get('steps');
+    const text = steps === null ? section : selectSteps(section, steps, fail);
+    return assignHosts(text, options, fail).replaceAll('](#', `](/reference/${page}/#`).trim();
+  });
+}
+
+/** The text between a heading and the next one of any level. */
+function findSection(page: string, anchor: string): string | undefined {
+  const parts = page.split(/^#{2,} (.*)\n/m);
+  const anchorOf = (heading: string): string =>
+    heading
+      .toLowerCase()
+      .replaceAll(' ', '-')
+      .replaceAll(/[^\w-]/g, '');
+  const at = parts.findIndex((part, index) => index % 2 === 1 && anchorOf(part) === anchor);
+  return at === -1 ? undefined : parts[at + 1]!.replace(REHEARSAL_LINK, '');
+}
+
+/** @param ranges such as `1,3-6`. Step 0 is the text above the numbered list. */
+function selectSteps(section: string, ranges: string, fail: (why: string) => never): string {
+  const [introduction, ...items] = section.split(/^(?=\d+\. )/m);
+  const numbers = ranges.split(',').flatMap((range) => {
+    const [first = 0, last = first] = range.split('-').map(Number);
+    return Array.from({ length: last - first + 1 }, (_, offset) => first + offset);
+  });
+  const texts = numbers.map((number, at) => {
+    if (number === 0) return introduction;
+    const item = items.find((text) => text.startsWith(`${number}. `));
+    // Markdown numbers a list by its first item, so a gap has to start a new list.
+    const divider = at > 0 && numbers[at - 1] !== number - 1 ? '<!-- -->\n\n' : '';
+    // An unindented paragraph after the last item isn't part of it.
+    return divider + (item ?? fail(`there is no step ${number}`)).replace(/^(?<=\n\n)\S.*/ms, '');
+  });
+  return texts.join('');
+}
+
+/** Says where each block runs, and fills in the node's name where the page asks the reader to. */
+function assignHosts(text: string, options: URLSearchParams, fail: (why: string) => never): string {
+  const node = (): string => options.get('node') ?? fail('it needs a `node`');
+  const fence = /```sh title="(.*?)(?: \((.*)\))?"/g;
+  return text
+    .replaceAll(/(?<=^ *(?:NODE|FAILED)=).*/gm, node)
+    .replaceAll(fence, (opening, title: string, layout: string | undefined) => {
+      if (layout === OTHER_LAYOUT) return `${opening} skip`;
+      if (!hostsByTitle.has(title)) fail(`the title "${title}" names no hosts`);
+      const mark = options.has('fails') ? ' fails' : '';
+      return `${opening} on=${hostsByTitle.get(title) ?? node()}${mark}`;
+    });
+}

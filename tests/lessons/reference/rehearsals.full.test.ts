@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { testLab } from '../../../labs/host/markdown/test-lab.ts';
+import { readRehearsals } from '../../../src/rehearsals/compose.ts';
+import { describeError, fence, read } from '../../markdown/lab-files.ts';
+import { kubeadmBlocks } from './kubeadm-runbook.ts';
+
+const TIMEOUT_MS = 300_000;
+const deploy = [
+  'kubectl create deployment check --image=nginx',
+  'kubectl rollout status deployment/check --timeout=90s',
+];
+const verifyUpgrade = kubeadmBlocks.find(({ heading }) => heading === 'Verify the upgrade')!;
+
+/** More commands that must succeed at the end. No other test covers these two procedures. */
+const afterwards: Record<string, string[]> = {
+  'renew-certificates': ["kubeadm certs check-expiration | grep 'apiserver .* 364d'", ...deploy],
+  'upgrade-cluster': [
+    `${verifyUpgrade.commands[0]} > versions`,
+    "! grep -E 'v1\\.35|SchedulingDisabled|NotReady' versions",
+    ...deploy,
+  ],
+};
+const beforehand: Record<string, string[]> = {
+  'upgrade-cluster': [`${verifyUpgrade.commands[0]} > versions`, '! grep -F v1.36 versions'],
+};
+
+test.each(readRehearsals())(
+  'the rehearsal $name passes',
+  async ({ name, text }) => {
+    const onControlPlane = (lines: string[] = []): string => fence('sh on=cp-1', ...lines);
+    const first = text.indexOf('\n## ');
+    const file = read(
+      text.slice(0, first),
+      onControlPlane(beforehand[name]),
+      text.slice(first),
+      onControlPlane(afterwards[name]),
+    );
+    const problems: string[] = [];
+    await testLab(file, {
+      pass: () => undefined,
+      warn: ({ line, message }) => problems.push(`${line}: ${message}`),
+    }).catch((error: unknown) => problems.push(describeError(error)));
+    expect(problems).toEqual([]);
+  },
+  TIMEOUT_MS,
+);

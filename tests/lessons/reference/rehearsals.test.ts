@@ -1,0 +1,37 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { composeLab, readRehearsals } from '../../../src/rehearsals/compose.ts';
+import { fence } from '../../markdown/lab-files.ts';
+
+test('every runbook starts with a link to a rehearsal that includes it and links back', () => {
+  const texts = new Map(readRehearsals().map(({ name, text }) => [name, text]));
+  for (const page of ['runbooks', 'kubeadm-runbooks']) {
+    const source = readFileSync(`content/reference/${page}.mdx`, 'utf8');
+    for (const [, heading, line] of source.matchAll(/^## (?!Before|Further)(.*)\n\n(.*)/gm)) {
+      const name = /\(\/rehearse\/(.*?)\/\)/.exec(line!)?.[1] ?? '';
+      expect(texts.get(name), heading).toContain(`[${heading}](/reference/${page}/#`);
+      expect(texts.get(name)).toContain('```sh check');
+      expect(texts.get(name)).not.toMatch(/Rehearse this|<!-- include/);
+      texts.delete(name);
+    }
+  }
+  expect([...texts.keys()]).toEqual([]);
+});
+
+const block = (info: string, value: string): string => fence(`sh ${info}`, `NODE=${value}`);
+const page = `## Do it\n\nIntro\n\n1. One\n\n2. [Two](#a)\n${block('title="The node"', ' # name')}\n`;
+const compose = (include: string): string => composeLab(`<!-- include ${include} -->`, () => page);
+
+test('an included step gets its host, its node’s name and links that lead to its page', () => {
+  expect(compose('p#do-it steps=2 node=cp-2')).toBe(
+    `2. [Two](/reference/p/#a)\n${block('title="The node" on=cp-2', 'cp-2')}`,
+  );
+});
+
+test.each([
+  ['p#renamed', 'the page has no such heading'],
+  ['p#do-it steps=1-3', 'there is no step 3'],
+  ['p#do-it steps=2', 'it needs a `node`'],
+])('including `%s` is an error', (include, message) => {
+  expect(() => compose(include)).toThrow(message);
+});
