@@ -83,13 +83,15 @@ function selectSteps(section: string, ranges: string, fail: (why: string) => nev
     const [first = 0, last = first] = range.split('-').map(Number);
     return Array.from({ length: last - first + 1 }, (_, offset) => first + offset);
   });
+  let delimiter = '.';
   const texts = numbers.map((number, at) => {
     if (number === 0) return introduction;
     const item = items.find((text) => text.startsWith(`${number}. `));
-    // Markdown numbers a list by its first item, so a gap has to start a new list.
-    const divider = at > 0 && numbers[at - 1] !== number - 1 ? '<!-- -->\n\n' : '';
+    if (item === undefined) return fail(`there is no step ${number}`);
+    // Markdown counts on from a list's first item. A change of delimiter starts a new list.
+    if (at > 0 && numbers[at - 1] !== number - 1) delimiter = delimiter === '.' ? ')' : '.';
     // An unindented paragraph after the last item isn't part of it.
-    return divider + (item ?? fail(`there is no step ${number}`)).replace(/^(?<=\n\n)\S.*/ms, '');
+    return item.replace('.', delimiter).replace(/^(?<=\n\n)\S.*/ms, '');
   });
   return texts.join('');
 }

@@ -19,7 +19,8 @@ test('every runbook starts with a link to a rehearsal that includes it and links
 });
 
 const block = (info: string, value: string): string => fence(`sh ${info}`, `NODE=${value}`);
-const page = `## Do it\n\nIntro\n\n1. One\n\n2. [Two](#a)\n${block('title="The node"', ' # name')}\n`;
+const second = `2. [Two](#a)\n${block('title="The node"', ' # name')}`;
+const page = ['## Do it', 'Intro', '1. One', second, '3. Three', 'Afterword'].join('\n\n');
 const compose = (include: string): string => composeLab(`<!-- include ${include} -->`, () => page);
 
 test('an included step gets its host, its node’s name and links that lead to its page', () => {
@@ -28,9 +29,13 @@ test('an included step gets its host, its node’s name and links that lead to i
   );
 });
 
+test('a step keeps its number when the one before it is left out', () => {
+  expect(compose('p#do-it steps=1,3')).toBe('1. One\n\n3) Three');
+});
+
 test.each([
   ['p#renamed', 'the page has no such heading'],
-  ['p#do-it steps=1-3', 'there is no step 3'],
+  ['p#do-it steps=3-4', 'there is no step 4'],
   ['p#do-it steps=2', 'it needs a `node`'],
 ])('including `%s` is an error', (include, message) => {
   expect(() => compose(include)).toThrow(message);
