@@ -13,7 +13,7 @@ const cluster = frontmatter('cluster: etcd-2');
 
 /** Returns the failure, or '' if the file passes. Its body starts on line 4. */
 function failureOf(...body: string[]): Promise<string> {
-  return testLab(read(cluster, ...body), quiet).then(() => '', describeError);
+  return testLab(read(cluster, ...body), quiet, openSession).then(() => '', describeError);
 }
 
 test.each<[string, string[]]>([
@@ -62,7 +62,7 @@ test.each<[RegExp, string[]]>([
 
 test('a failing setup command is reported with its line and output', async () => {
   const file = read(frontmatter('cluster: etcd-1', 'setup: |', '  true', '  ls no'));
-  const failure = await testLab(file, quiet).catch(describeError);
+  const failure = await testLab(file, quiet, openSession).catch(describeError);
   expect(failure).toMatch(/^5: Setup failed\. `ls no` exited with code 2\.\nls: cannot access/);
 });
 
@@ -130,10 +130,14 @@ test('a check that times out leaves no process behind', async () => {
 test('an unknown program is a warning where its exit code is hidden or allowed', async () => {
   const warnings: string[] = [];
   const file = read(cluster, fence('sh', 'aa | cat'), fence('sh fails', 'bb', 'false'));
-  await testLab(file, {
-    ...quiet,
-    warn: ({ line, message }) => warnings.push(`${line}: ${message}`),
-  });
+  await testLab(
+    file,
+    {
+      ...quiet,
+      warn: ({ line, message }) => warnings.push(`${line}: ${message}`),
+    },
+    openSession,
+  );
   expect(warnings).toEqual([
     '5: There is no `aa` on this host.',
     '8: There is no `bb` on this host.',

@@ -1,14 +1,14 @@
 /* Takes a Markdown lab from its setup to its last command, the way a reader would. */
-import { MILLISECOND, MINUTE } from '../../cluster/kernel/index.ts';
+import { MILLISECOND, MINUTE, type HostTask } from '../../cluster/kernel/index.ts';
 import {
   LabFileError,
   type CommandBlock,
   type MarkdownLab,
   type MarkdownStep,
   type Warning,
-} from '../../markdown/index.ts';
-import { openSession } from '../open-session.ts';
-import type { Session } from '../session.ts';
+} from '../../markdown/markdown-lab.ts';
+import { runWithImports, type ModuleTable } from '../modules/index.ts';
+import type { Lab, Session } from '../session.ts';
 import { explainFailure, findUnknownProgram, type Outcome } from './failures.ts';
 import { compileLab } from './index.ts';
 import type { CheckFailure } from './shell-checks.ts';
@@ -24,8 +24,20 @@ export interface TestReporter {
   readonly warn: (warning: Warning) => void;
 }
 
-/** Throws a `LabFileError` at the first failure. */
-export async function testLab(file: MarkdownLab, { pass, warn }: TestReporter): Promise<void> {
+/** Boots a lab and runs its setup, as `openSession` does in Node. */
+export type SessionOpener = (options: { readonly lesson: Lab }) => Promise<Session>;
+
+/**
+ * Throws a `LabFileError` at the first failure.
+ *
+ * @param modules how to load the simulator's on-demand code, unless it's preloaded
+ */
+export async function testLab(
+  file: MarkdownLab,
+  { pass, warn }: TestReporter,
+  openSession: SessionOpener,
+  modules: ModuleTable = {},
+): Promise<void> {
   for (const warning of file.warnings) warn(warning);
   const blocks = [...file.steps.flatMap((step) => step.blocks), ...file.closingBlocks];
   if (file.steps.length === 0 && countCommands(blocks) === 0 && file.setup.length === 0) {
@@ -37,28 +49,30 @@ export async function testLab(file: MarkdownLab, { pass, warn }: TestReporter): 
   }
   if (file.setup.length > 0) pass(`Setup (${formatCount(file.setup.length)})`);
   for (const step of file.steps) {
-    testStep(session, step, warn);
+    await runWithImports(modules, testStep(session, step, warn));
     pass(`${step.title} (${formatCount(countCommands(step.blocks))}, then its check)`);
   }
-  for (const block of file.closingBlocks) runBlock(session, block, warn);
+  for (const block of file.closingBlocks) {
+    await runWithImports(modules, runBlock(session, block, warn));
+  }
   const unchecked = countCommands(file.closingBlocks);
   if (unchecked > 0) pass(`${formatCount(unchecked)} without a check`);
 }
 
-function testStep(session: Session, step: MarkdownStep, warn: TestReporter['warn']): void {
+function* testStep(session: Session, step: MarkdownStep, warn: TestReporter['warn']): HostTask {
   const { checks } = session.markdown!;
   const hasPassed = (): boolean => checks.findProblem(step.id) === undefined;
   const startUs = session.nowUs;
   checks.runSoon();
-  while (!hasPassed() && (checks.failure?.startedUs ?? -1) < startUs) advance(session);
+  while (!hasPassed() && (checks.failure?.startedUs ?? -1) < startUs) yield* advance(session);
   if (hasPassed()) {
     const advice = 'If a fault needs time to show, add a `sleep` after it.';
     const message = `This check already passes before the step “${step.title}”. ${advice}`;
     throw new LabFileError(step.checks[0]!.line, message);
   }
-  for (const block of step.blocks) runBlock(session, block, warn);
+  for (const block of step.blocks) yield* runBlock(session, block, warn);
   const deadlineUs = session.nowUs + PASS_TIMEOUT_US;
-  while (!hasPassed() && session.nowUs < deadlineUs) advance(session);
+  while (!hasPassed() && session.nowUs < deadlineUs) yield* advance(session);
   if (!hasPassed()) throw explainCheck(checks.failure!, step);
 }
 
@@ -78,15 +92,17 @@ function explainCheck({ check, host, outcome, output }: CheckFailure, step: Mark
   return new LabFileError(check.line, message, output);
 }
 
-function runBlock(
+function* runBlock(
   session: Session,
   { commands, hosts, mayFail }: CommandBlock,
   warn: TestReporter['warn'],
-): void {
+): HostTask {
   for (const host of hosts) {
     for (const command of commands) {
       session.takeOutput(host);
-      const outcome = command.isUnfinished ? 'unfinished' : enter(session, host, command.text);
+      const outcome = command.isUnfinished
+        ? 'unfinished'
+        : yield* enter(session, host, command.text);
       const output = outputOf(session.takeOutput(host));
       if (outcome !== 0 && !(mayFail && typeof outcome === 'number')) {
         const message = explainFailure(command, host, outcome === 'unfinished' ? 2 : outcome);
@@ -99,15 +115,15 @@ function runBlock(
   }
 }
 
-function enter(session: Session, host: string, text: string): Outcome {
+function* enter(session: Session, host: string, text: string): HostTask<Outcome> {
   const outcomes: Outcome[] = [];
   session.markdown!.typist.enqueue(host, text, (outcome) => outcomes.push(outcome));
-  while (outcomes.length === 0) advance(session);
+  while (outcomes.length === 0) yield* advance(session);
   return outcomes[0]!;
 }
 
-function advance(session: Session): void {
-  session.runTo(session.nowUs + SLICE_US);
+function advance(session: Session): HostTask {
+  return session.cluster.kernel.runTask(session.nowUs + SLICE_US);
 }
 
 /** The last command's output. bash turns bracketed paste off before it, and on again after it. */

@@ -4,7 +4,8 @@ import process from 'node:process';
 import { readLabFile, type MarkdownLab } from '../../markdown/index.ts';
 import { normalizeText } from '../../markdown/text.ts';
 import { compileLab } from '../markdown/index.ts';
-import { testLab } from '../markdown/test-lab.ts';
+import { testLab, type TestReporter } from '../markdown/test-lab.ts';
+import { openSession } from '../open-session.ts';
 import type { Lab } from '../session.ts';
 import { fromCaller } from './caller-path.ts';
 import { formatError, readLabBytes } from './read-markdown.ts';
@@ -34,12 +35,13 @@ export async function testMarkdownFiles(paths: readonly string[]): Promise<boole
   let failed = 0;
   for (const path of paths) {
     stdout.write(`Testing ${path}\n`);
+    const reporter: TestReporter = {
+      pass: (part) => stdout.write(`  ✓ ${part}\n`),
+      warn: ({ line, message }) =>
+        stdout.write(`${path}:${line}: warning: ${normalizeText(message)}\n`),
+    };
     try {
-      await testLab(readFile(path), {
-        pass: (part) => stdout.write(`  ✓ ${part}\n`),
-        warn: ({ line, message }) =>
-          stdout.write(`${path}:${line}: warning: ${normalizeText(message)}\n`),
-      });
+      await testLab(readFile(path), reporter, openSession);
     } catch (error) {
       failed++;
       stdout.write(`${formatError(path, error)}\n`);

@@ -1,6 +1,6 @@
 /* What a page knows about a Markdown lab. worker/lab-file-worker.ts reads the file for it. */
 import type { LessonText } from '../../lessons/steps.ts';
-import type { MarkdownLab } from '../../markdown/markdown-lab.ts';
+import type { MarkdownLab, Warning } from '../../markdown/markdown-lab.ts';
 import type { PageText } from '../../markdown/text-node.ts';
 
 export type { MarkdownLab, Warning } from '../../markdown/markdown-lab.ts';
@@ -32,3 +32,17 @@ export interface LabFileMistake {
 }
 
 export type ReadReply = { readonly lab: LabDocument } | { readonly mistake: LabFileMistake };
+
+/** Asks a lab's worker to test a file instead of opening it. */
+export interface TestRequest {
+  readonly type: 'test';
+  readonly file: MarkdownLab;
+}
+
+export type TestReply =
+  | { readonly type: 'test-passed'; readonly part: string }
+  | { readonly type: 'test-warning'; readonly warning: Warning }
+  /** `output` is what the failing command printed. */
+  | { readonly type: 'test-ended'; readonly failure?: LabFileMistake & { readonly output: string } }
+  /** A download failed, or the simulator has a bug. */
+  | { readonly type: 'test-crashed'; readonly message: string };

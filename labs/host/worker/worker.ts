@@ -8,6 +8,7 @@
 import { LabServer } from '../server/lab-server.ts';
 import { prefetchModules } from '../modules/index.ts';
 import type { Parts } from '../parts.ts';
+import type { TestReply, TestRequest } from '../protocol/lab-file.ts';
 import type { LabReply, LabRequest } from '../protocol/protocol.ts';
 
 /** Delays the prefetch, so that it doesn't slow down a command that was typed during boot. */
@@ -18,8 +19,8 @@ const PREFETCH_AFTER_MS = 3_000;
  */
 interface WorkerScope {
   readonly name: string;
-  postMessage(reply: LabReply): void;
-  onmessage: ((event: { readonly data: LabRequest }) => void) | null;
+  postMessage(reply: LabReply | TestReply): void;
+  onmessage: ((event: { readonly data: LabRequest | TestRequest }) => void) | null;
 }
 
 /**
@@ -43,7 +44,13 @@ export function serveInWorker(parts: Parts): void {
     },
     parts,
   );
-  scope.onmessage = ({ data }) => server.receive(data);
+  scope.onmessage = ({ data }) => {
+    if (data.type !== 'test') return server.receive(data);
+    import('../markdown/test-in-worker.ts').then(
+      ({ testInWorker }) => testInWorker(data.file, parts, (reply) => scope.postMessage(reply)),
+      (error: unknown) => scope.postMessage({ type: 'test-crashed', message: String(error) }),
+    );
+  };
   if (scope.name === '') return;
   const first = JSON.parse(scope.name) as LabRequest;
   queueMicrotask(() => server.receive(first));
