@@ -67,7 +67,10 @@ export const parts: readonly Part[] = [
     pages: ['build-stacked', 'build-external', 'certificates', 'upgrade'],
   },
   { label: 'Write your own', pages: ['write-scheduler', 'write-operator'] },
-  { label: 'Practice', pages: ['incidents', 'playground', 'your-manifests', 'cka', 'progress'] },
+  {
+    label: 'Practice',
+    pages: ['incidents', 'playground', 'your-manifests', 'create', 'cka', 'progress'],
+  },
   { label: 'Components', pages: components },
   {
     label: 'Reference',
@@ -120,6 +123,7 @@ export const excludedFromPrint: readonly string[] = [
   'incidents',
   'playground',
   'your-manifests',
+  'create',
   'cka',
   'progress',
   'hosting',

@@ -10,11 +10,11 @@ const SECOND_LAB = /<(?:ChangeCluster\b[^>]*?\blesson|StepperPage\s+lab)=["']([^
 const STEP_LAB = /<StepperPage\b[^>]*?\blab=["']([^"']+)/g;
 
 /**
- * Lists a page's own lab, then any labs it switches to. Empty for the playground, which has no
- * steps.
+ * Lists a page's own lab, then any labs it switches to. Empty for the playground and the lab
+ * editor, which have no steps of their own.
  */
 export async function outlineLabs({ data, body = '' }: Page): Promise<LabOutline[]> {
-  if (data.lab === undefined) return [];
+  if (data.lab === undefined || data.lab === 'markdown') return [];
   const find = (pattern: RegExp): string[] => [...body.matchAll(pattern)].map(([, id]) => id!);
   const stepLabs = find(STEP_LAB);
   const ids = new Set([data.lab, ...stepLabs, ...find(SECOND_LAB)]);

@@ -10,7 +10,7 @@ const FOLDED_MAX = 3;
 const chapters = readdirSync('content', { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.mdx'))
   .map((file) => ({ file, text: readFileSync(`content/${file}`, 'utf8') }))
-  .filter(({ text }) => /^lab: (?!playground\b)/m.test(text));
+  .filter(({ text }) => /^lab: (?!playground\b|markdown$)/m.test(text));
 
 test.each(chapters)(
   '$file asks the reader to decide something at least every four commands',

@@ -8,7 +8,7 @@ const chapters = parts
   .flatMap(({ pages }) => pages)
   .filter((slug) => !isEssential(slug))
   .map((slug) => ({ slug, text: readFileSync(`content/${slug}.mdx`, 'utf8') }))
-  .filter(({ text }) => /^lab: (?!playground\b|essentials-)/m.test(text));
+  .filter(({ text }) => /^lab: (?!playground\b|markdown$|essentials-)/m.test(text));
 
 const capturesOf = (text: string, pattern: RegExp): string[] =>
   [...text.matchAll(pattern)].map(([, capture]) => capture!);

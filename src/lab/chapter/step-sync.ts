@@ -10,8 +10,8 @@ const SETTLE_MS = 150;
  * How long to wait for a smooth scroll to finish. On a busy page, it can pause beyond `SETTLE_MS`.
  */
 const ARRIVAL_MS = 3_000;
-/** The attributes on the root element that mean the lab is covering the text. */
-const COVERS = ['data-lab-sheet', 'data-lab-wide'];
+/** The attributes on the root element that mean the lab or an editor is covering the text. */
+const COVERS = ['data-lab-sheet', 'data-lab-wide', 'data-lab-editing'];
 
 /** Scrolling the text selects a step on the card, and navigating on the card scrolls the text. */
 export function syncSteps(session: LabSession): void {

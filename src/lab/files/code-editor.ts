@@ -19,7 +19,7 @@ export interface CodeEditor {
   close(): void;
 }
 
-const highlightStyle = HighlightStyle.define([
+export const highlightStyle = HighlightStyle.define([
   { tag: tags.propertyName, color: 'var(--q-accent)' },
   { tag: tags.string, color: 'var(--q-good)' },
   { tag: [tags.labelName, tags.typeName, tags.keyword], color: 'var(--q-role-candidate)' },
@@ -28,7 +28,7 @@ const highlightStyle = HighlightStyle.define([
 ]);
 
 // CodeMirror's own rules aren't in a cascade layer, so files.css couldn't override them.
-const theme = EditorView.theme({
+export const theme = EditorView.theme({
   '&': { height: '100%' },
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': {

@@ -2,6 +2,7 @@
 import { h, render } from 'preact';
 import { decodeLabFileLink } from '../../../labs/host/protocol/lab-file-link.ts';
 import type { LabDocument, LabSource } from '../../../labs/host/protocol/lab-file.ts';
+import { endTrial } from '../create/trials.ts';
 import { fileFromUrl } from './lab-urls.ts';
 import { scrollToHeading } from './LabText.tsx';
 import LinkNote from './LinkNote.tsx';
@@ -27,6 +28,7 @@ export async function openLabPage(container: HTMLElement): Promise<void> {
   const published = encoded === undefined || (await isSameLab(own, lab)) ? own : undefined;
   if (!published) showTitle(lab.words.title);
   const note = published ? h(UpdateNote, { lab, id: published.id }) : h(LinkNote, { lab });
+  endTrial(lab.words.id);
   await showLab(lab, container, { note, ...(published && { published }) });
   if (encoded === undefined) scrollToHeading(location.hash.slice(1));
 }

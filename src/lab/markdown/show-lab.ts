@@ -17,13 +17,14 @@ export interface ShowOptions {
   /** Shown above the text. */
   readonly note?: ComponentChild;
   readonly published?: PublishedLab;
+  readonly onOpen?: (session: LabSession) => void;
 }
 
 /** Can be called only once for each page load, since a lab can't be taken off a page again. */
 export async function showLab(
   lab: LabDocument,
   container: HTMLElement,
-  { note, published }: ShowOptions = {},
+  { note, onOpen, published }: ShowOptions = {},
 ): Promise<void> {
   const { body, debrief, file, source } = lab;
   const words = { ...lab.words, ...(published && { progressId: published.id }) };
@@ -56,6 +57,7 @@ export async function showLab(
     session.steps.subscribe((steps) => {
       isDone.value = steps.length > 0 && steps.every(({ state }) => state === 'passed');
     });
+    onOpen?.(session);
     return session;
   });
   showBarProgress(readProgress(published?.id ?? words.id));

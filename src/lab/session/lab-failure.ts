@@ -8,6 +8,8 @@ export interface Failure {
   readonly advice: string;
   /** The underlying error message, for bug reports. */
   readonly detail?: string;
+  /** The setup command of a Markdown lab that failed. */
+  readonly setup?: FailedSetup & { readonly message: string };
 }
 
 const advice = 'Restart it to return to just before your last command.';
@@ -21,7 +23,13 @@ export function crashed(detail: string): Failure {
 /** A command in a Markdown lab's `setup` failed, which is a mistake in the file. */
 export function setupFailed(message: string, { line, output }: FailedSetup): Failure {
   const what = `Line ${line} of this lab’s file has a problem.`;
-  return { what, advice: message.replaceAll('`', ''), ...(output.trim() && { detail: output }) };
+  const setup = { line, message, output };
+  return {
+    what,
+    setup,
+    advice: message.replaceAll('`', ''),
+    ...(output.trim() && { detail: output }),
+  };
 }
 
 export const versionMismatch: Failure = {

@@ -11,7 +11,7 @@ import vipWorker from '../../../labs/host/worker/kubernetes-vip-worker.ts?worker
 import kubernetesWorker from '../../../labs/host/worker/kubernetes-worker.ts?worker&url';
 import { takeWorker } from './early-worker.ts';
 
-const addresses: Readonly<Record<ProfileName, string>> = {
+export const addresses: Readonly<Record<ProfileName, string>> = {
   etcd: etcdWorker,
   kubernetes: kubernetesWorker,
   'kubernetes-vip': vipWorker,

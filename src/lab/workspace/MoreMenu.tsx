@@ -7,6 +7,7 @@ import ContainerSwitch from '../webcontainer/ContainerSwitch.tsx';
 import DownloadButton from '../diagram/DownloadButton.tsx';
 import Dropdown from '../widgets/Dropdown.tsx';
 import EmbedCode from '../embed/EmbedCode.tsx';
+import MakeLabButton from '../create/MakeLabButton.tsx';
 import ResetDialog from '../timeline/ResetDialog.tsx';
 import { ResizeButton } from './Separator.tsx';
 import ShareLink from '../records/ShareLink.tsx';
@@ -39,6 +40,7 @@ export default function MoreMenu({ session, relay, state }: Props) {
       <ShareLink session={session} />
       <EmbedCode session={session} />
       <DownloadButton session={session} />
+      <MakeLabButton session={session} />
       <ContainerSwitch session={session} relay={relay} state={state} />
       <hr />
       {embedding() !== undefined && (

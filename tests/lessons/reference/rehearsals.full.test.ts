@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { testLab } from '../../../labs/host/markdown/test-lab.ts';
+import { openSession } from '../../../labs/host/open-session.ts';
 import { readRehearsals } from '../../../src/rehearsals/compose.ts';
 import { describeError, fence, read } from '../../markdown/lab-files.ts';
 import { kubeadmBlocks } from './kubeadm-runbook.ts';
@@ -36,10 +37,14 @@ test.each(readRehearsals())(
       onControlPlane(afterwards[name]),
     );
     const problems: string[] = [];
-    await testLab(file, {
-      pass: () => undefined,
-      warn: ({ line, message }) => problems.push(`${line}: ${message}`),
-    }).catch((error: unknown) => problems.push(describeError(error)));
+    await testLab(
+      file,
+      {
+        pass: () => undefined,
+        warn: ({ line, message }) => problems.push(`${line}: ${message}`),
+      },
+      openSession,
+    ).catch((error: unknown) => problems.push(describeError(error)));
     expect(problems).toEqual([]);
   },
   TIMEOUT_MS,

@@ -1,0 +1,64 @@
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import LabText from '../markdown/LabText.tsx';
+import FileBar from './FileBar.tsx';
+import Results from './Results.tsx';
+import RunBar from './RunBar.tsx';
+import type { Workbench } from './workbench.ts';
+
+/** The left half of /create/: the toolbars, the editor or its preview, and the results. */
+export default function Creator({ bench }: { bench: Workbench }) {
+  const tab = bench.tab.value;
+  return (
+    <div class="q-create-frame" data-tab={tab}>
+      <div class="q-create-bars not-content print:hidden">
+        <FileBar bench={bench} />
+        <RunBar bench={bench} />
+        <p class="q-create-notice" role="alert">
+          {bench.notice}
+        </p>
+      </div>
+      <div
+        id="q-create-write"
+        class="q-create-write not-content"
+        role="tabpanel"
+        aria-labelledby="q-create-tab-write"
+        hidden={tab !== 'write'}
+      >
+        <div class="q-create-editor" />
+        <p id="q-create-keys" class="sr-only">
+          Control+Enter runs the text. To leave the editor, press Escape, then Tab.
+        </p>
+      </div>
+      <Results bench={bench} />
+      <div
+        id="q-create-preview"
+        role="tabpanel"
+        aria-labelledby="q-create-tab-preview"
+        hidden={tab !== 'preview'}
+        data-lab-text
+      >
+        <Preview bench={bench} />
+      </div>
+    </div>
+  );
+}
+
+/** The running lab's own text is tied to its steps, so it's shown whenever it's up to date. */
+function Preview({ bench }: { bench: Workbench }) {
+  const holder = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => holder.current!.append(bench.runningText), []);
+  const isRunning = bench.isRunningDraft.value;
+  const lab = bench.tab.value === 'preview' ? bench.lab.value : undefined;
+  const nodes = lab?.body.filter((node) => typeof node === 'string' || node.kind !== 'step');
+  return (
+    <>
+      {lab && <p class="q-create-title">{lab.words.title}</p>}
+      <div ref={holder} hidden={!isRunning} />
+      {nodes && !isRunning && (
+        <div>
+          <LabText nodes={nodes} />
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,75 @@
+import CodeText from '../widgets/CodeText.tsx';
+import type { LabTest } from './lab-test.ts';
+import type { Workbench } from './workbench.ts';
+
+const OUTPUT_LINES_MAX = 20;
+
+const verdicts = {
+  running: 'Testing on a separate cluster…',
+  passed: 'The test passed.',
+  failed: 'The test failed.',
+  cancelled: 'The test was cancelled.',
+  crashed: 'The test couldn’t finish.',
+};
+
+/** The test's progress, and the mistakes and warnings by line. */
+export default function Results({ bench }: { bench: Workbench }) {
+  const problems = bench.problems.value;
+  const test = bench.test.value;
+  const isOutdated = test?.fileId !== bench.lab.value?.file.id;
+  return (
+    <section class="q-create-results not-content print:hidden" aria-label="Results">
+      <div role="status">{test && <Verdict test={test} isOutdated={isOutdated} />}</div>
+      {test && (
+        <button type="button" class="q-create-stop" onClick={() => stop(bench, test)}>
+          {test.state.value === 'running' ? 'Cancel' : 'Dismiss'}
+        </button>
+      )}
+      {problems.length > 0 && (
+        <ul aria-label="Problems">
+          {problems.map(({ line, message, output, severity }) => (
+            <li key={`${line} ${message}`} class={`is-${severity}`}>
+              <button type="button" onClick={() => bench.goToLine(line)}>
+                <strong>
+                  Line {line}
+                  {severity === 'warning' && ', warning'}:
+                </strong>{' '}
+                <CodeText text={message} />
+              </button>
+              {output?.trim() && <pre>{endOf(output)}</pre>}
+            </li>
+          ))}
+        </ul>
+      )}
+      {test && !isOutdated && (
+        <ul aria-label="Passed">
+          {test.passedParts.value.map((part, at) => (
+            <li key={at} class="is-passed">
+              ✓ <CodeText text={part} />
+            </li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}
+
+function Verdict({ isOutdated, test }: { test: LabTest; isOutdated: boolean }) {
+  const state = test.state.value;
+  return (
+    <p class={`q-create-verdict is-${isOutdated ? 'outdated' : state}`}>
+      <strong>{verdicts[state]}</strong> {test.crashMessage}
+      {isOutdated && 'The text has changed since, so test it again.'}
+    </p>
+  );
+}
+
+function stop(bench: Workbench, test: LabTest): void {
+  if (test.state.value === 'running') test.cancel();
+  else bench.closeTest();
+}
+
+function endOf(output: string): string {
+  const plain = output.replaceAll(/\u001b\[[\d;?]*[@-~]/g, '');
+  return plain.trimEnd().split('\n').slice(-OUTPUT_LINES_MAX).join('\n');
+}

@@ -1,0 +1,84 @@
+import { useSignal } from '@preact/signals';
+import type { LabDocument } from '../../../labs/host/protocol/lab-file.ts';
+import { fileNameOf } from './drafts.ts';
+import Modal from './Modal.tsx';
+import Share from './Share.tsx';
+import type { Workbench } from './workbench.ts';
+
+const tabs = [
+  ['write', 'Write'],
+  ['preview', 'Preview'],
+] as const;
+
+/** The tabs, the three main actions, and whether the lab runs the text in the editor. */
+export default function RunBar({ bench }: { bench: Workbench }) {
+  const shared = useSignal<LabDocument | undefined>(undefined);
+  const isStale = bench.reading.value !== undefined && !bench.isRunningDraft.value;
+  const switchTab = ({ currentTarget, key }: KeyboardEvent): void => {
+    if (key !== 'ArrowLeft' && key !== 'ArrowRight') return;
+    const other = (currentTarget as Element).querySelector<HTMLElement>('[aria-selected=false]')!;
+    other.click();
+    other.focus();
+  };
+  return (
+    <>
+      <div class="q-create-actions">
+        <div role="tablist" aria-label="View" onKeyDown={switchTab}>
+          {tabs.map(([tab, label]) => (
+            <button
+              key={tab}
+              type="button"
+              role="tab"
+              id={`q-create-tab-${tab}`}
+              aria-controls={`q-create-${tab}`}
+              aria-selected={tab === bench.tab.value}
+              tabIndex={tab === bench.tab.value ? 0 : -1}
+              onClick={() => (bench.tab.value = tab)}
+            >
+              {label}
+            </button>
+          ))}
+        </div>
+        <button
+          type="button"
+          class={isStale ? 'q-primary' : undefined}
+          title="Start a cluster for this text (Ctrl+Enter)"
+          onClick={() => void bench.run()}
+        >
+          Run
+        </button>
+        <button
+          type="button"
+          title="Run every command and check on a separate cluster"
+          onClick={() => void bench.startTest()}
+        >
+          Test
+        </button>
+        <button
+          type="button"
+          onClick={async () => (shared.value = await bench.readFor('share it'))}
+        >
+          Share
+        </button>
+      </div>
+      <p class={isStale ? 'q-create-status is-stale' : 'q-create-status'} role="status">
+        {describeLab(bench)}
+      </p>
+      {shared.value && (
+        <Modal title="Share this lab" onClose={() => (shared.value = undefined)}>
+          <Share lab={shared.value} name={fileNameOf(bench.draft.value)} />
+        </Modal>
+      )}
+    </>
+  );
+}
+
+function describeLab({ isRunningDraft, reading, running, session, tab }: Workbench): string {
+  if (reading.value === undefined) return '';
+  if (running.value === undefined) return 'No lab is running yet. Click Run to start one.';
+  if (!isRunningDraft.value) return 'The lab is running a different text. Click Run to update it.';
+  if (session.value?.failure.value?.setup) return 'The lab didn’t start, because its setup failed.';
+  return tab.value === 'write'
+    ? 'The lab is running this text. Try its commands in Preview.'
+    : 'The lab is running this text. This is what readers see.';
+}

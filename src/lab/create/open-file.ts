@@ -1,0 +1,22 @@
+import type { LabSource } from '../../../labs/host/protocol/lab-file.ts';
+import { readLabFile } from '../markdown/read-lab-file.ts';
+import { FILE_BYTES_MAX } from './file-size.ts';
+
+/** Returns a message if the file can't be edited. One that merely has a mistake can. */
+export async function openFile(file: File): Promise<LabSource | string> {
+  if (file.size > FILE_BYTES_MAX) {
+    return `${file.name} is over ${FILE_BYTES_MAX / 1_000} kB. Split it into labs.`;
+  }
+  const name = file.name.replace(/\.[^.]*$/, '');
+  try {
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    const reply = await readLabFile({ name, bytes });
+    if ('lab' in reply) return reply.lab.source;
+    const mark = bytes.subarray(0, 2).join();
+    const encoding = { '255,254': 'utf-16le', '254,255': 'utf-16be' }[mark] ?? 'utf-8';
+    const text = new TextDecoder(encoding).decode(bytes);
+    return text.includes('\0') ? `${file.name} isn’t a text file.` : { name, text };
+  } catch {
+    return `${file.name} couldn’t be read. Choose one Markdown file.`;
+  }
+}

@@ -1,0 +1,44 @@
+/* What this tab needs to carry on after a reload, which is how an edited text is run. */
+import { isLabSource } from '../../../labs/host/protocol/lab-file-link.ts';
+import type { LabSource } from '../../../labs/host/protocol/lab-file.ts';
+import { DRAFTS_PREFIX, isDraft, type Draft } from './drafts.ts';
+import type { EditorSnapshot } from './markdown-editor.ts';
+
+const KEY = `${DRAFTS_PREFIX}tab`;
+
+export type Tab = 'write' | 'preview';
+
+export interface TabState {
+  readonly draft: Draft;
+  /** Drafts that didn't fit in localStorage. */
+  readonly unsaved: readonly Draft[];
+  /** The file that the lab runs, which may be older than the draft. */
+  readonly running: LabSource | undefined;
+  /** True if the reload came from the Run button. */
+  readonly isRun: boolean;
+  readonly tab: Tab;
+  readonly editor: EditorSnapshot | undefined;
+}
+
+/** Returns false if the browser refuses. */
+export function saveTabState(state: TabState): boolean {
+  // The undo history is the only part that can be too large.
+  return [state, { ...state, editor: undefined }].some((attempt) => {
+    try {
+      sessionStorage.setItem(KEY, JSON.stringify(attempt));
+      return true;
+    } catch {
+      return false;
+    }
+  });
+}
+
+export function readTabState(): TabState | undefined {
+  try {
+    const state = JSON.parse(sessionStorage.getItem(KEY) ?? '') as TabState;
+    const hasDrafts = [state.draft, ...state.unsaved].every(isDraft);
+    return hasDrafts && isLabSource(state.running ?? state.draft) ? state : undefined;
+  } catch {
+    return undefined;
+  }
+}

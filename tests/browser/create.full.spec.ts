@@ -1,0 +1,130 @@
+// Tests /create/ the way a team meets it: paste a runbook, run it, test it and share it.
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { decodeLabFileLink } from '../../labs/host/protocol/lab-file-link.ts';
+import { findViolations } from './accessibility.ts';
+import { expect, test } from './fixtures.ts';
+import { LabPage } from './lab-page.ts';
+
+const RUNBOOK = `# Cordon [one] node
+
+\`\`\`sh
+kubectl cordon worker-1
+kubectl get node worker-9
+\`\`\`
+`;
+
+function locate(page: Page) {
+  const text = page.locator('.q-create');
+  return {
+    text,
+    editor: text.getByRole('textbox', { name: 'The lab’s Markdown' }),
+    results: text.getByRole('region', { name: 'Results' }),
+    click: (name: string | RegExp) => text.getByRole('button', { name, exact: true }).click(),
+  };
+}
+
+test('pastes, tests, runs and shares a runbook, and keeps every draft', async ({ page }) => {
+  test.slow();
+  const lab = new LabPage(page);
+  const { click, editor, results, text } = locate(page);
+  await lab.open('/create/');
+  await expect(editor).toContainText('Take a worker out');
+  const [frame, card] = [page.locator('.q-create-editor'), page.locator('.q-dock.is-docked')];
+  await expect(async () => {
+    const [above, below] = [await frame.boundingBox(), await card.boundingBox()];
+    expect(above!.y + above!.height).toBeLessThanOrEqual(below!.y);
+  }).toPass();
+  await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();
+
+  await editor.evaluate((element, pasted) => {
+    const event = new Event('paste', { bubbles: true, cancelable: true });
+    element.dispatchEvent(Object.assign(event, { clipboardData: { getData: () => pasted } }));
+  }, RUNBOOK);
+  await expect(editor).not.toContainText('Take a worker out');
+  await expect(text).toContainText('The lab is running a different text.');
+
+  await click('Test');
+  await expect(results).toContainText('The test failed.', { timeout: 60_000 });
+  await expect(results).toContainText('nodes "worker-9" not found');
+  await expect(page.locator('.cm-lint-marker-error')).toHaveCount(1);
+  expect(await findViolations(page, '.q-create')).toEqual([]);
+  await click(/^Line 5:/);
+  await expect(editor).toBeFocused();
+  for (const key of ['End', 'Backspace', '2']) await page.keyboard.press(key);
+  await click('Test');
+  await expect(results).toContainText('✓ 2 commands without a check', { timeout: 60_000 });
+  await expect(results).toContainText('The test passed.');
+
+  await Promise.all([page.waitForEvent('load'), click('Run')]);
+  await expect(text).toContainText('The lab is running this text.');
+  await lab.expectPrompt();
+  await expect(editor).toBeFocused();
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect(editor).not.toContainText('worker-2');
+  await editor.fill(RUNBOOK.replace('-9', '-2'));
+  await text.getByRole('tab', { name: 'Preview' }).click();
+  await expect(text).toContainText('This is what readers see.');
+  await click('Run kubectl cordon worker-1');
+  await expect(lab.screen).toContainText('node/worker-1 cordoned', { timeout: 30_000 });
+
+  await share(page);
+  await openOtherFiles(page);
+});
+
+test('makes a draft from a playground, and points at a failing setup command', async ({ page }) => {
+  const lab = new LabPage(page);
+  const { click, editor, results } = locate(page);
+  await lab.open('/playground/?topology=stacked-1-2');
+  await lab.terminal('workstation').focus();
+  await lab.run('kubectl cordon worker-2');
+  await expect(lab.screen).toContainText('cordoned');
+  await lab.openMore();
+  await lab.lab.getByRole('button', { name: 'Make a lab from this cluster' }).click();
+  await expect(editor).toContainText('cluster: stacked-1-2');
+  await expect(editor).toContainText('- kubectl cordon worker-2');
+  await expect(page).toHaveURL(/\/create\/$/);
+
+  await editor.fill('---\ncluster: stacked-1-2\nsetup:\n- ls missing\n---\n');
+  await Promise.all([page.waitForEvent('load'), click('Run')]);
+  await expect(results).toContainText('Line 4: Setup failed.', { timeout: 60_000 });
+});
+
+async function share(page: Page): Promise<void> {
+  const { click, text } = locate(page);
+  await click('Share');
+  const field = (name: string) => text.getByRole('textbox', { name, exact: true }).inputValue();
+  const link = await field('Link');
+  const source = await decodeLabFileLink(link.split('/lab/#md=')[1]!);
+  expect(source).toMatchObject({ text: RUNBOOK.replace('-9', '-2') });
+  expect(await field('Iframe')).toContain('/lab/?embed=chapter#md=');
+  await expect(text).toContainText('works only on this computer');
+  expect(await findViolations(page, '.q-create-dialog')).toEqual([]);
+  const [image] = await Promise.all([page.waitForEvent('download'), click('Download PNG')]);
+  expect(readFileSync(await image.path(), 'latin1')).toMatch(/^\x89PNG/);
+  expect(await field('Markdown with a diagram')).toBe(
+    `[![Cordon \\[one\\] node](${image.suggestedFilename()})](${link})`,
+  );
+  await click('Close');
+}
+
+async function openOtherFiles(page: Page): Promise<void> {
+  const { click, editor, results, text } = locate(page);
+  const open = (name: string, buffer: Buffer) =>
+    text.locator('[type=file]').setInputFiles({ name, mimeType: 'text/markdown', buffer });
+  await open('huge.md', Buffer.alloc(100_001, 'a'));
+  await expect(text).toContainText('huge.md is over 100 kB.');
+  await open('typo.md', Buffer.from('\ufeff---\r\nsetpu: []\r\n---\r\n', 'utf16le'));
+  await expect(results).toContainText('Line 2: Unknown key setpu.');
+  await click('Share');
+  await expect(text).toContainText('Fix line 2 before you share it.');
+  await open('long.md', Buffer.from(crypto.getRandomValues(Buffer.alloc(7_000)).toString('hex')));
+  await expect(results).not.toContainText('setpu');
+  await click('Share');
+  await expect(text).toContainText('This file is too long for a link.');
+  await click('Close');
+  await click('Drafts');
+  await expect(page.locator('.q-create-choice')).toHaveText([/^long/, /^typo/, /^Cordon/]);
+  await click(/^Cordon/);
+  await expect(editor).toContainText('worker-2');
+}
