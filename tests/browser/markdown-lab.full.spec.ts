@@ -151,4 +151,8 @@ test('a lab that was saved in lab-file format 1 reopens', async ({ page }) => {
   const lab = new ContainerPage(page);
   await expect(lab.screen).toContainText(/etcdctl put team platform.*OK/s);
   await lab.expectDone(1);
+
+  // Without its text, an embedded lab still says where it came from.
+  await page.goto(page.url().replace('#', '?embed=lab#'));
+  await expect(lab.lab).toContainText('isn’t part of the course');
 });

@@ -31,7 +31,7 @@ export default function EmbedCode({ session }: { session: LabSession }) {
     <>
       <button type="button" onClick={() => void offer()}>
         Copy the code to embed this lab
-        <small>Use embed=chapter to include the text.</small>
+        {!session.words.markdown && <small>Use embed=chapter to include the text.</small>}
       </button>
       <p role="status" hidden={chosen.value === undefined}>
         {warning}{' '}

@@ -19,7 +19,8 @@ export interface EmbedStarts {
 
 /** Lists the current cluster, the step on the card and the beginning, as far as they differ. */
 export async function listEmbedStarts(session: LabSession): Promise<EmbedStarts> {
-  const page = pageUrl('lab');
+  // A Markdown lab's commands and instructions are in its text.
+  const page = pageUrl(session.words.markdown ? 'chapter' : 'lab');
   const starts = [{ label: 'The beginning', url: page }];
   const step = session.shownStep.value ?? session.firstStep;
   const position = session.words.steps.findIndex(({ id }) => id === step);

@@ -1,13 +1,15 @@
 import type { LabDocument } from '../../../labs/host/protocol/lab-file.ts';
 import FileActions from './FileActions.tsx';
 
+export const FROM_LINK = 'This lab came from a link and isn’t part of the course.';
+
 /** Tells the reader that a lab's text was written by whoever made the link. */
 export default function LinkNote({ lab }: { lab: LabDocument }) {
   return (
     <aside class="q-md-note not-content" aria-label="About this lab">
       <p>
-        <strong>This lab came from a link and isn’t part of the course.</strong> Check its commands
-        before you use them outside the simulated cluster.
+        <strong>{FROM_LINK}</strong> Check its commands before you use them outside the simulated
+        cluster.
       </p>
       <FileActions source={lab.source} />
     </aside>

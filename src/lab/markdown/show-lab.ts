@@ -5,11 +5,13 @@ import { encodeLabFile } from '../../../labs/host/protocol/lab-file-link.ts';
 import type { LabDocument } from '../../../labs/host/protocol/lab-file.ts';
 import { readProgress } from '../browser-storage/progress.ts';
 import { setBarLab, showBarProgress } from '../chapter/lab-bar.ts';
+import { embedding } from '../embed/embedding.ts';
 import { prepareLab } from '../loader.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import type { WorkspaceProps } from '../workspace/Workspace.tsx';
 import { linkToLab } from './lab-urls.ts';
 import LabText from './LabText.tsx';
+import { FROM_LINK } from './LinkNote.tsx';
 import type { PublishedLab } from './published-lab.ts';
 import { saveFile } from './saved-files.ts';
 
@@ -57,6 +59,8 @@ export async function showLab(
     session.steps.subscribe((steps) => {
       isDone.value = steps.length > 0 && steps.every(({ state }) => state === 'passed');
     });
+    // `?embed=lab` hides the text, and with it the note that says where the lab came from.
+    if (!published && embedding() === 'lab') session.recordStore!.note.value ||= FROM_LINK;
     onOpen?.(session);
     return session;
   });
