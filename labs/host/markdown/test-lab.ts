@@ -10,7 +10,6 @@ import {
 import { runWithImports, type ModuleTable } from '../modules/index.ts';
 import type { Lab, Session } from '../session.ts';
 import { explainFailure, findUnknownProgram, type Outcome } from './failures.ts';
-import { compileLab } from './index.ts';
 import type { CheckFailure } from './shell-checks.ts';
 
 const PASS_TIMEOUT_US = 10 * MINUTE;
@@ -43,6 +42,9 @@ export async function testLab(
   if (file.steps.length === 0 && countCommands(blocks) === 0 && file.setup.length === 0) {
     throw new LabFileError(1, 'There is nothing to test. Put the commands in a ```sh block.');
   }
+  // The lab server loads this on demand. Importing it both ways would add a chunk to a worker's
+  // first download.
+  const { compileLab } = await import('./index.ts');
   const session = await openSession({ lesson: compileLab(file) });
   for (const terminal of session.cluster.consoles.keys()) {
     session.input({ type: 'resize', terminal, ...TERMINAL_SIZE });
