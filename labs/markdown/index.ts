@@ -61,7 +61,7 @@ export function readLabFile(bytes: Uint8Array, name: string, savedVersion?: stri
   const warnings = sections.flatMap((section) => section.warnings);
   const files = collectFiles(sections);
   const hidden = [...titleHeading, ...omitted, ...sections.flatMap((section) => section.hidden)];
-  const visibleText = blankOut(shown, 1, [{ line: 1, endLine: lineCount }, ...hidden]).join('\n');
+  const visibleText = withoutHidden(shown, lineCount, hidden);
   const { version = LATEST_VERSION } = topology;
   const id = `markdown/${sha256Hex(new TextEncoder().encode(version + text)).slice(0, 16)}`;
   const cluster = { topology, version, files, setup };
@@ -162,6 +162,18 @@ function makeId(title: string, taken: Set<string>): string {
   for (let number = 2; taken.has(id); number++) id = [...words, number].join('-');
   taken.add(id);
   return id;
+}
+
+/** Keeps the line numbers, so that the page can match each code block with its commands. */
+function withoutHidden(
+  lines: readonly string[],
+  frontmatterLines: number,
+  hidden: readonly LineRange[],
+): string {
+  const visible = blankOut(lines, 1, [{ line: 1, endLine: frontmatterLines }, ...hidden]);
+  // Blank lines alone would join the lists on either side, and renumber the second one.
+  for (const { line } of hidden) if (/^\S/.test(lines[line - 1]!)) visible[line - 1] = '<!-- -->';
+  return visible.join('\n');
 }
 
 /** @param first the file's line number of `lines[0]` */

@@ -74,7 +74,7 @@ export interface MarkdownLab {
   readonly closing: string;
   /** The commands that follow the last step. In a file without checks, that's all of them. */
   readonly closingBlocks: readonly CommandBlock[];
-  /** The whole file, with a blank line in place of each one that the reader mustn't see. */
+  /** The whole file, with the lines that the reader mustn't see emptied. */
   readonly visibleText: string;
   /** Where an incident's debrief begins. */
   readonly debriefLine?: number;

@@ -181,7 +181,7 @@ function convertCode(
     return [{ kind: 'code', text: node.value, caption }];
   }
   const parts = splitParts(lines, isIndented ? line : line + 1, block);
-  return [{ kind: 'commands', hosts: block.hosts, parts, caption }];
+  return [{ kind: 'commands', hosts: block.hosts, mayFail: block.mayFail, parts, caption }];
 }
 
 /** Separates a block's commands from the comments and sample output between them. */

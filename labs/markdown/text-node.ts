@@ -30,6 +30,7 @@ export type TextNode =
   | {
       readonly kind: 'commands';
       readonly hosts: readonly string[];
+      readonly mayFail: boolean;
       readonly parts: readonly CommandPart[];
       readonly caption: string | undefined;
     }

@@ -25,7 +25,8 @@ const runbook = [
   fence('sh check', 'grep seeded b'),
   '## Lab',
   fence('sh on=etcd', 'touch c'),
-  fence('sh check', 'ssh etcd-2 ls c'),
+  fence('sh check', 'ssh etcd-1 ls c', 'ssh etcd-2 ls c'),
+  fence('sh', 'ls missing', 'echo unreached'),
 ].join('\n\n');
 
 async function linkOf(text: string): Promise<string> {
@@ -90,9 +91,11 @@ test('a link opens a lab that can be done, undone, reloaded, shared and reopened
   await page.goto('/lab/');
   await page.getByRole('button', { name: /^Open Keys/ }).click();
   await expect(stepMarks(page)).toHaveCount(2);
-  await text.getByRole('button', { name: 'etcd-2' }).click();
-  await text.getByRole('button', { name: 'Run touch c' }).click();
+  await text.getByRole('button', { name: 'Run all' }).first().click();
   await lab.expectDone(3);
+  await text.getByRole('button', { name: 'Run all' }).last().click();
+  await expect(text.getByRole('alert')).toHaveText('Stopped: “ls missing” failed on workstation.');
+  await expect(lab.screen).not.toContainText('unreached');
   expect(foreign).toEqual([]);
 });
 

@@ -49,6 +49,11 @@ describe('the text on the page', () => {
       ],
       'step:fix;h2(Fix)',
     ],
+    [
+      'a hidden block still separates two lists',
+      ['1. a', fence('sh solution', 'b'), '1. c'],
+      'ol(li(p(a)))ol(li(p(c)))',
+    ],
     ['a skipped block has no button', [fence('sh skip', 'vi a')], 'pre:(vi a)'],
     ['a file shows its name', [fence('yaml title="a.yaml"', 'a: 1')], 'pre:a.yaml(a: 1)'],
     [

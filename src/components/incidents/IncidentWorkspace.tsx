@@ -1,7 +1,6 @@
 import { useSignal } from '@preact/signals';
 import { describeCluster } from '../../incidents/cluster-text.ts';
 import type { IncidentPlay } from '../../incidents/incident-play.ts';
-import type { LabSession } from '../../lab/session/lab-session.ts';
 import type { ContainerState } from '../../lab/webcontainer/container-state.ts';
 import { diagramDivider, textDivider } from '../../lab/workspace/dividers.ts';
 import ContainerNote from '../../lab/webcontainer/ContainerNote.tsx';
