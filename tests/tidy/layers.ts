@@ -51,7 +51,8 @@ const componentNames = [
 
 /** The messages between the page and a lab, and their framing. */
 const protocol = /^labs\/host\/protocol\//;
-const lessonSteps = /^labs\/lessons\/(?:[\w*-]+\/)?steps\.ts$/;
+/** A lesson's text, and the playgrounds' names. Like the protocol, they import only types. */
+const lessonSteps = /^labs\/lessons\/(?:(?:[\w*-]+\/)?steps|playground\/cluster-name)\.ts$/;
 /** src/figures/ may import this module, since the build draws figures by running a lab. */
 const figureHost = /^labs\/host\/scene\.ts$/;
 /**
