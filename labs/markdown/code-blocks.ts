@@ -1,6 +1,12 @@
 /* Decides what a code block is from the text after its opening fence. */
 import { isStacked, machinesOf, type TopologySpec } from '../topology/spec.ts';
-import { looksLikeCommands, looksLikeOutput, refuseLogins, splitCommands } from './commands.ts';
+import {
+  findPromptHost,
+  looksLikeCommands,
+  looksLikeOutput,
+  refuseLogins,
+  splitCommands,
+} from './commands.ts';
 import type { CodeElement } from './elements.ts';
 import { LabFileError, type CheckBlock, type CommandBlock } from './markdown-lab.ts';
 import { findNearMiss, suggest } from './near-miss.ts';
@@ -41,10 +47,12 @@ export function readCodeBlock(element: CodeElement, topology: TopologySpec): Cod
   }
   const isTranscript = TRANSCRIPTS.includes(language);
   if (isTranscript && !isMarked && looksLikeOutput(code)) return { kind: 'sample' };
+  const prompted = findPromptHost(code);
+  const host = topology.machines.find(({ name }) => name === prompted)?.name ?? 'workstation';
   const block = {
     line,
     commands: splitCommands(code, codeLine, isTranscript),
-    hosts: on === undefined ? ['workstation'] : resolveHosts(on, topology, fail),
+    hosts: on === undefined ? [host] : resolveHosts(on, topology, fail),
     mayFail: marks.includes('fails'),
   };
   if (!marks.includes('check')) {

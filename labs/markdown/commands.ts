@@ -22,6 +22,15 @@ export function looksLikeCommands(code: string): boolean {
   return PROMPT.test(first) || startsWithClusterTool(first);
 }
 
+/** The host in prompts such as `root@cp-1:~#`, if all of a block's prompts name the same one. */
+export function findPromptHost(code: string): string | undefined {
+  const prompts = code.split('\n').filter((line) => PROMPT.test(line));
+  // Such a block continues an ssh session that an earlier one opened.
+  if (prompts.some((line) => /^(?:exit|logout)\b/.test(line.replace(PROMPT, '')))) return undefined;
+  const hosts = new Set(prompts.map((line) => /^ *\[?[\w.-]+@([\w-]+)/.exec(line)?.[1]));
+  return hosts.size === 1 ? [...hosts][0] : undefined;
+}
+
 export function startsWithClusterTool(line: string): boolean {
   return STARTS_WITH_TOOL.test(line.replace(PROMPT, '').trimStart());
 }

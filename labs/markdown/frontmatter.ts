@@ -57,6 +57,8 @@ function findFields(lines: readonly string[]): { fields: Map<string, Field>; lin
 function isIncident(type: Field | undefined): boolean {
   if (!type?.isText) return false;
   const text = type.text();
-  if (findNearMiss(text, ['incident']) === undefined) return text === 'incident';
+  const isMeant =
+    findNearMiss(text, ['incident']) !== undefined || /^(?:outage|drill)$/i.test(text);
+  if (!isMeant) return text === 'incident';
   return type.fail(`Unknown type \`${text}\`. Did you mean \`incident\`?`);
 }

@@ -13,6 +13,7 @@ import { readFrontmatter } from './frontmatter.ts';
 import { LabFileError, type MarkdownLab, type MarkdownStep } from './markdown-lab.ts';
 import { readSections, type Section } from './sections.ts';
 import { decodeLabFile, normalizeText, straightenShell } from './text.ts';
+import { DEBRIEF, findSpoilers, findUnsetVariables } from './warnings.ts';
 
 export { LabFileError } from './markdown-lab.ts';
 export type * from './markdown-lab.ts';
@@ -58,7 +59,17 @@ export function readLabFile(bytes: Uint8Array, name: string, savedVersion?: stri
   const { omitted = [], ...outline } = isIncident
     ? outlineIncident(sections, textOf)
     : outlineLab(sections, title, textOf);
-  const warnings = sections.flatMap((section) => section.warnings);
+  const visible = elements.filter(
+    (element) =>
+      element.line < (outline.debriefLine ?? Infinity) &&
+      !omitted.includes(element) &&
+      element !== titleHeading[0],
+  );
+  const warnings = [
+    ...sections.flatMap((section) => section.warnings),
+    ...findSpoilers(visible, isIncident),
+    ...findUnsetVariables(sections),
+  ].toSorted((one, other) => one.line - other.line);
   const files = collectFiles(sections);
   const hidden = [...titleHeading, ...omitted, ...sections.flatMap((section) => section.hidden)];
   const visibleText = withoutHidden(shown, lineCount, hidden);
@@ -116,11 +127,12 @@ function outlineLab(sections: readonly Section[], title: string, textOf: TextOf)
 
 /** An incident is one step, so that the checks don't give away the order of the fix. */
 function outlineIncident(sections: readonly Section[], textOf: TextOf): Outline {
-  const found = sections.findIndex(({ heading }) => heading?.text.match(/^\W*debrief\b/i));
+  const found = sections.findIndex(({ heading }) => DEBRIEF.test(heading?.text ?? ''));
   const ticket = found === -1 ? sections : sections.slice(0, found);
   const debrief = sections.slice(ticket.length);
   const [late] = debrief.flatMap(({ checks }) => checks);
-  if (late) throw new LabFileError(late.line, 'Move this check above `## Debrief`.');
+  if (late)
+    throw new LabFileError(late.line, `Move this check above \`## ${debrief[0]!.heading!.text}\`.`);
   const step = makeStep('fix', 'Find the cause and fix it', '', ticket);
   if (step.checks.length === 0) {
     throw new LabFileError(1, 'An incident needs a ```sh check block that tells when it’s fixed.');

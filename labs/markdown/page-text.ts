@@ -6,11 +6,12 @@ import type { Nodes, Root } from 'mdast';
 import { readCaption } from './code-blocks.ts';
 import { withoutAnchor } from './elements.ts';
 import type { CommandBlock, MarkdownLab } from './markdown-lab.ts';
+import { labelNote } from './notes.ts';
 import { parseText, plainTextOf, textOfHtml } from './plain-text.ts';
 import type { CommandPart, PageText, Tag, TextNode } from './text-node.ts';
 
 const TAGS: Partial<Record<Nodes['type'], Tag>> = {
-  paragraph: 'p',
+  blockquote: 'blockquote',
   emphasis: 'em',
   strong: 'strong',
   delete: 'del',
@@ -18,7 +19,6 @@ const TAGS: Partial<Record<Nodes['type'], Tag>> = {
   thematicBreak: 'hr',
   footnoteDefinition: 'blockquote',
 };
-const ALERT = /^\[!(NOTE|IMPORTANT|WARNING|CAUTION)\]\s*/i;
 /** The line that opens a note or a tab in MkDocs, whose contents are indented. */
 const ADMONITION = /^(?:!!!|\?\?\?\+?|===) /;
 const FENCE = /^\s*(?:```|~~~)/m;
@@ -88,9 +88,9 @@ function convert(node: Nodes, previous: Nodes | undefined, context: Context): Te
       return [typeof node.start === 'number' ? { ...list, start: node.start } : list];
     }
     case 'listItem':
-      return [element('li', inner())];
-    case 'blockquote':
-      return [convertQuote(inner())];
+      return [convertItem(node, inner())];
+    case 'paragraph':
+      return [element('p', labelNote(inner()))];
     case 'table':
       return [convertTable(node, context)];
     default: {
@@ -141,15 +141,15 @@ function convertHeading(node: NodeOf<'heading'>, children: TextNode[]): Element 
   return { ...element(`h${Math.max(2, node.depth)}` as Tag, shown), anchor };
 }
 
-/** Replaces the marker of a GitHub alert, such as `[!WARNING]`, with a label. */
-function convertQuote([first, ...rest]: TextNode[]): Element {
-  const isParagraph = typeof first === 'object' && first.kind === 'element' && first.tag === 'p';
-  const [text, ...more] = isParagraph ? first.children : [];
-  const [marker, name] = (typeof text === 'string' && ALERT.exec(text)) || [];
-  if (name === undefined) return element('blockquote', first ? [first, ...rest] : []);
-  const label = element('strong', [`${name[0]!.toUpperCase()}${name.slice(1).toLowerCase()}: `]);
-  const opening = element('p', [label, (text as string).slice(marker!.length), ...more]);
-  return element('blockquote', [opening, ...rest]);
+/** An item of a task list starts with its checkbox. */
+function convertItem({ checked }: NodeOf<'listItem'>, [first, ...rest]: TextNode[]): Element {
+  if (typeof first !== 'object' || first.kind !== 'element' || typeof checked !== 'boolean') {
+    return element('li', first ? [first, ...rest] : []);
+  }
+  return element('li', [
+    { ...first, children: [checked ? '☑ ' : '☐ ', ...first.children] },
+    ...rest,
+  ]);
 }
 
 function convertTable({ children }: NodeOf<'table'>, context: Context): Element {

@@ -20,7 +20,9 @@ export class Field {
     const [error] = errors;
     if (error === undefined) return new Field('The frontmatter', firstLine, contents, lineAt);
     const message = `The frontmatter isn’t valid YAML: ${error.message.replace(/\.$/, '')}.`;
-    throw new LabFileError(lineAt(error.pos[0]), message);
+    const advice =
+      error.code === 'BLOCK_AS_IMPLICIT_KEY' ? ' Quote a value that contains `: `.' : '';
+    throw new LabFileError(lineAt(error.pos[0]), message + advice);
   }
 
   private constructor(

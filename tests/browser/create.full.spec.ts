@@ -118,13 +118,18 @@ async function openOtherFiles(page: Page): Promise<void> {
   await expect(results).toContainText('Line 2: Unknown key setpu.');
   await click('Share');
   await expect(text).toContainText('Fix line 2 before you share it.');
+  await open(
+    'deep.md',
+    Buffer.from(`${'*'.repeat(20_000)}a${'*'.repeat(20_000)}\n\n${'>'.repeat(9_000)}`),
+  );
+  await expect(results).toContainText('Line 3: Blocks can’t be nested');
   await open('long.md', Buffer.from(crypto.getRandomValues(Buffer.alloc(7_000)).toString('hex')));
   await expect(results).not.toContainText('setpu');
   await click('Share');
   await expect(text).toContainText('This file is too long for a link.');
   await click('Close');
   await click('Drafts');
-  await expect(page.locator('.q-create-choice')).toHaveText([/^long/, /^typo/, /^Cordon/]);
+  await expect(page.locator('.q-create-choice')).toHaveText([/^long/, /^deep/, /^typo/, /^Cordon/]);
   await click(/^Cordon/);
   await expect(editor).toContainText('worker-2');
 }

@@ -126,6 +126,7 @@ test('an incident hides its status and debrief until it’s fixed, and reports p
   await expect(frame.locator('svg[data-view=topology]')).toBeVisible({ timeout: 60_000 });
   await expect(frame.getByRole('tab', { name: 'Requests' })).toHaveCount(0);
   await expect(frame.locator('[data-lab-text]')).not.toContainText(/selector|Debrief/);
+  await expect(frame.getByRole('button', { name: 'Edit a copy' })).toBeHidden();
   await frame.getByRole('button', { name: 'Hint', exact: true }).click();
   await frame.getByRole('button', { name: 'Solve this step' }).click();
   await expect(frame.getByRole('heading', { name: 'Debrief' })).toBeVisible({ timeout: 30_000 });

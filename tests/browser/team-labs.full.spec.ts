@@ -42,6 +42,18 @@ test('a team’s lab opens from the sidebar, and counts as progress', async ({ p
     await expect(page.getByRole('img', { name: 'Map' })).toHaveJSProperty('naturalWidth', 40);
     const notes = page.getByRole('link', { name: 'the notes' });
     await expect(notes).toHaveAttribute('href', '/labs/notes/');
+
+    // The team edits the file after the reader has started.
+    await lab.terminal('workstation').focus();
+    await lab.run('echo started');
+    await page.route('**/labs/*/', async (route) => {
+      const response = await route.fetch();
+      await route.fulfill({ response, body: (await response.text()).replace(' Read [', ' See [') });
+    });
+    await page.reload();
+    await page.getByRole('button', { name: 'Continue the earlier version' }).click();
+    await expect(lab.screen).toContainText(/echo started/, { timeout: 60_000 });
+    await expect(page.locator('[data-lab-text]')).toContainText(/version that you started.*Read/s);
     await lab.solve();
     await expect(sidebar.locator('[aria-current] .finished')).toBeAttached({ timeout: 30_000 });
 

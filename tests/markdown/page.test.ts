@@ -54,6 +54,25 @@ describe('the text on the page', () => {
       ['1. a', fence('sh solution', 'b'), '1. c'],
       'ol(li(p(a)))ol(li(p(c)))',
     ],
+    [
+      'an MkDocs note has a label',
+      ['!!! warning "Hot"', '    Wait.'],
+      'p(strong(Warning: Hot. )Wait.)',
+    ],
+    ['a Docusaurus note has a label', [':::danger', 'Wait.', ':::'], 'p(strong(Danger: )Wait.\n)'],
+    ['a Hugo note has a label', ['{{< note >}}Wait.{{< /note >}}'], 'p(strong(Note: )Wait.)'],
+    ['a task shows its checkbox', ['- [x] a', '- [ ] b'], 'ul(li(p(☑ a))li(p(☐ b)))'],
+    ['a prompt names the host', [fence('console', '[root@cp-2 ~]# ls')], 'cp-2($ ls)'],
+    [
+      'a prompt with an unknown host is ignored',
+      [fence('sh', 'root@master:~# ls')],
+      'workstation($ ls)',
+    ],
+    [
+      'a prompt after a login is ignored',
+      [fence('sh', '$ ssh cp-1', 'root@cp-1:~# ls')],
+      'workstation($ ssh cp-1|$ ls)',
+    ],
     ['a skipped block has no button', [fence('sh skip', 'vi a')], 'pre:(vi a)'],
     ['a file shows its name', [fence('yaml title="a.yaml"', 'a: 1')], 'pre:a.yaml(a: 1)'],
     [
@@ -71,7 +90,7 @@ describe('the text on the page', () => {
         '    pwd',
         '    ```',
       ],
-      'ol(li(p(A)workstation($ ls)))p(!!! note)blockquote(workstation($ pwd))',
+      'ol(li(p(A)workstation($ ls)))p(strong(Note: ))blockquote(workstation($ pwd))',
     ],
     [
       'HTML is text, apart from formatting, which is dropped',

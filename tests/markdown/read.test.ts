@@ -119,6 +119,25 @@ test('a `###` heading after a check is a warning, since it doesn’t start a ste
   expect(warnings.map(({ line }) => line)).toEqual([6]);
 });
 
+test.each<[RegExp, string[]]>([
+  [/^5: .*`## Debrief` heading/, [frontmatter('type: incident'), 'Down.', '### Debrief', 'Why.']],
+  [/^4: .*`## Debrief` heading/, [frontmatter('type: incident'), '## The cause', 'Why.']],
+  [/^1: .*add `type: incident`/, ['## Debrief', 'Why.']],
+  [/^5: .*doesn’t see `N`/, [fence('sh', 'export N=a'), fence('sh check', 'ls $N')]],
+  [/^$/, [fence('sh', 'N=a'), fence('sh check', 'N=a', 'ls $N $HOME')]],
+])('a likely mistake gets the warning %s', (expected, lines) => {
+  const { warnings } = read(...lines, fence('sh check', 'a'));
+  expect(warnings.map(({ line, message }) => `${line}: ${message}`).join('\n')).toMatch(expected);
+});
+
+test('a root cause is a debrief too', () => {
+  const body = ['Down.', fence('sh check', 'a'), '## Root cause', 'Why.'];
+  expect(read(frontmatter('type: incident'), ...body)).toMatchObject({
+    opening: 'Down.',
+    warnings: [],
+  });
+});
+
 test('a ticket leaves out a debrief with a longer heading, and headings over hidden blocks', () => {
   const body = ['Down.', '## Fix', fence('sh check', 'a'), '## Debrief: what happened', 'Cause.'];
   expect(read(frontmatter('type: incident'), ...body).opening).toBe('Down.');
@@ -171,6 +190,8 @@ test.each<[string, string | Uint8Array]>([
   ['2: Unknown key `setpu`. Did you mean `setup`?', frontmatter('setpu: a')],
   ['2: Unknown key `Cluster`', frontmatter('Cluster: a')],
   ['2: Unknown type `incidnet`', frontmatter('type: incidnet')],
+  ['2: Unknown type `outage`', frontmatter('type: outage')],
+  ['Quote a value that contains', frontmatter('title: INC-412: payments')],
   ['3: Indent `workers`', frontmatter('cluster:', 'workers: 3')],
   ['Did you mean `controlPlanes`?', frontmatter('cluster:', '  control_planes: 3')],
   ['3: `workers` must be a whole number from 0 to 9', frontmatter('cluster:', '  workers: 10')],

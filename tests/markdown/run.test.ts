@@ -51,6 +51,7 @@ test.each<[RegExp, string[]]>([
   ],
   [/^4: This check never passes: .*limit of 10/, [fence('sh check', 'sleep 11')]],
   [/^4: .*code 127.*\n.*kubctl: command not found/, [fence('sh check', '! kubctl | grep a')]],
+  [/code 255.*```sh fails/, [fence('sh', 'ssh etcd-1 systemctl reboot')]],
   [/^1: There is nothing to test/, ['Only text.']],
   [/lab: no host named "cp-9"/, [fence('sh', 'lab power-off cp-9')]],
   [/lab: unknown fault "poweroff". Did you mean `power-off`/, [fence('sh', 'lab poweroff etcd-1')]],

@@ -5,6 +5,7 @@ export type Outcome = number | 'timeout' | 'off';
 
 const QUOTED_LENGTH_MAX = 70;
 export const NOT_FOUND = 127;
+const SSH_FAILED = 255;
 
 /** bash's complaint about an unknown program. A pipeline, or `!`, hides its exit code. */
 export function findUnknownProgram(output: string): string | undefined {
@@ -24,14 +25,20 @@ export function explainFailure(command: Command, host: string, outcome: Outcome)
   }
   if (outcome === 'off') return `${quoteCommand(command)} can’t run: ${host} is powered off.`;
   if (outcome === 'timeout') {
-    const cause = 'It may be waiting for input, or for Ctrl-C.';
+    const cause = /\bkubectl\b.*\b(?:rollout status|wait)\b/.test(command.text)
+      ? 'If it needs your own images, make `placeholders on` the first setup command.'
+      : 'It may be waiting for input, or for Ctrl-C.';
     return `${subject} was still running after 10 simulated minutes. ${cause}`;
   }
-  const placeholder = /(?<!<)<[a-z][\w .:/-]*(?<! )>/i.exec(command.text)?.[0];
-  const advice = placeholder
-    ? ` Replace ${placeholder} with a value.`
-    : outcome === NOT_FOUND
-      ? ' That program isn’t installed on this host.'
-      : '';
-  return `${subject} exited with code ${outcome}.${advice}`;
+  return `${subject} exited with code ${outcome}.${adviseOn(command, outcome)}`;
+}
+
+function adviseOn({ text }: Command, code: number): string {
+  const placeholder = /(?<!<)<[a-z][\w .:/-]*(?<! )>/i.exec(text)?.[0];
+  if (placeholder) return ` Replace ${placeholder} with a value.`;
+  if (code === NOT_FOUND) return ' That program isn’t installed on this host.';
+  if (code === SSH_FAILED && /\b(?:reboot|poweroff|shutdown)\b/.test(text)) {
+    return ' The host closed the connection as it went down. Start the block with ```sh fails.';
+  }
+  return '';
 }

@@ -3,6 +3,9 @@ import type { TextVariants } from '../shapes/text.ts';
 
 type ShortForm = (zone: string) => string;
 
+/** How many of a name's first letters make it recognizable. */
+const START_LENGTH = 4;
+
 /** For `us-east-1a`: `east-1a` and `1a`. For `paris-dc`: `paris`. */
 const PARTS: readonly ShortForm[] = [
   (zone) => zone.replace(/^[^-]*-/, ''),
@@ -21,5 +24,8 @@ export function zoneWording({ machines }: Scene, zone: string): TextVariants {
   const zones = [...new Set(machines.flatMap((host) => host.zone ?? []))].sort();
   const isDistinct = (form: ShortForm): boolean => new Set(zones.map(form)).size === zones.length;
   const letter = LETTERS.find(isDistinct)?.(zone) ?? String(zones.indexOf(zone) + 1);
-  return [zone, ...PARTS.filter(isDistinct).map((form) => form(zone)), letter];
+  const start = zone.slice(0, START_LENGTH);
+  const isOwnStart = zones.filter((other) => other.startsWith(start)).length === 1;
+  const abbreviated = isOwnStart && start !== zone ? [start] : [];
+  return [zone, ...PARTS.filter(isDistinct).map((form) => form(zone)), ...abbreviated, letter];
 }

@@ -8,7 +8,7 @@ import {
 } from '@codemirror/commands';
 import { markdownLanguage } from '@codemirror/lang-markdown';
 import { yamlFrontmatter } from '@codemirror/lang-yaml';
-import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
+import { HighlightStyle, Language, syntaxHighlighting } from '@codemirror/language';
 import { lintGutter, setDiagnostics } from '@codemirror/lint';
 import { EditorState, type Extension, type Line } from '@codemirror/state';
 import {
@@ -19,6 +19,7 @@ import {
   placeholder,
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
+import type { MarkdownParser } from '@lezer/markdown';
 import { highlightStyle, theme } from '../files/code-editor.ts';
 import type { Problem } from './workbench.ts';
 
@@ -37,10 +38,14 @@ export interface EditorHandlers {
 
 const fields = { history: historyField };
 
+/** These can nest without limit, which would overflow the highlighter's stack. */
+const remove = ['Emphasis', 'Strikethrough', 'Link', 'Image', 'LinkEnd', 'Blockquote'];
+const parser = (markdownLanguage.parser as MarkdownParser).configure({ remove });
+const language = new Language(markdownLanguage.data, parser, [], 'markdown');
+
 const markdownStyle = HighlightStyle.define([
-  { tag: [tags.heading, tags.strong], fontWeight: '700' },
+  { tag: tags.heading, fontWeight: '700' },
   { tag: [tags.monospace, tags.url], color: 'var(--q-accent)' },
-  { tag: tags.quote, color: 'var(--q-ink-soft)' },
 ]);
 
 const lintTheme = EditorView.theme({
@@ -126,7 +131,7 @@ function extensionsFor({ isTemplate, onChange, onRun }: EditorHandlers): Extensi
     placeholder('Paste a runbook, or drop a Markdown file here.'),
     keymap.of([{ key: 'Mod-Enter', run }, ...defaultKeymap, ...historyKeymap, indentWithTab]),
     // `markdown()` would add the parsers for HTML, CSS and JavaScript.
-    yamlFrontmatter({ content: markdownLanguage }),
+    yamlFrontmatter({ content: language }),
     syntaxHighlighting(highlightStyle),
     syntaxHighlighting(markdownStyle),
     EditorView.lineWrapping,

@@ -5,13 +5,21 @@ export const FROM_LINK = 'This lab came from a link and isn’t part of the cour
 
 /** Tells the reader that a lab's text was written by whoever made the link. */
 export default function LinkNote({ lab }: { lab: LabDocument }) {
+  const actions = <FileActions source={lab.source} />;
   return (
     <aside class="q-md-note not-content" aria-label="About this lab">
       <p>
         <strong>{FROM_LINK}</strong> Check its commands before you use them outside the simulated
         cluster.
       </p>
-      <FileActions source={lab.source} />
+      {lab.file.isIncident ? (
+        <details>
+          <summary>Get the file, which gives the answer away</summary>
+          {actions}
+        </details>
+      ) : (
+        actions
+      )}
     </aside>
   );
 }

@@ -1,20 +1,38 @@
-import type { LabDocument } from '../../../labs/host/protocol/lab-file.ts';
-import { linkToLab } from './lab-urls.ts';
-import { listSavedFiles } from './saved-files.ts';
+import { encodeLabFile } from '../../../labs/host/protocol/lab-file-link.ts';
+import type { LabDocument, LabSource } from '../../../labs/host/protocol/lab-file.ts';
+import { listVersions } from './saved-files.ts';
+
+interface Props {
+  /** The published lab's id. */
+  id: string;
+  lab: LabDocument;
+  /** Whether `lab` is a saved version rather than the one that the page publishes. */
+  isEarlier: boolean;
+}
 
 /** Offers the reader's saved lab if a published file has changed since they last used it. */
-export default function UpdateNote({ id, lab }: { id: string; lab: LabDocument }) {
-  const versions = listSavedFiles().filter(([, { published }]) => published === id);
+export default function UpdateNote({ id, isEarlier, lab }: Props) {
+  const versions = listVersions(id);
   const [, earlier] = versions[0] ?? [];
-  if (earlier === undefined || versions.some(([saved]) => saved === lab.words.id)) return null;
+  const hasStarted = versions.some(([saved]) => saved === lab.words.id);
+  if (earlier === undefined || (hasStarted && !isEarlier)) return null;
   return (
     <aside class="q-md-note not-content" aria-label="Earlier version">
-      <p>This lab has changed since you last used it, so it starts on a new cluster.</p>
+      <p>
+        {isEarlier
+          ? 'This is the version that you started. Its steps count towards your progress.'
+          : 'This lab has changed since you last used it, so it starts on a new cluster.'}
+      </p>
       <p class="q-md-actions">
-        <button type="button" onClick={async () => location.assign(await linkToLab(earlier))}>
-          Continue the earlier version
+        <button type="button" onClick={() => void openVersion(isEarlier ? undefined : earlier)}>
+          {isEarlier ? 'Open the current version' : 'Continue the earlier version'}
         </button>
       </p>
     </aside>
   );
+}
+
+async function openVersion(saved: LabSource | undefined): Promise<void> {
+  const fragment = saved ? `#md=${await encodeLabFile(saved)}` : '';
+  location.assign(location.pathname + location.search + fragment);
 }

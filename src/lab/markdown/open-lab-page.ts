@@ -9,6 +9,7 @@ import LinkNote from './LinkNote.tsx';
 import NoLab from './NoLab.tsx';
 import { readPublishedLab, type PublishedLab } from './published-lab.ts';
 import { readLabFile } from './read-lab-file.ts';
+import { listVersions } from './saved-files.ts';
 import { showLab } from './show-lab.ts';
 import UpdateNote from './UpdateNote.tsx';
 
@@ -24,10 +25,14 @@ export async function openLabPage(container: HTMLElement): Promise<void> {
     const readable = typeof source === 'object' ? source : undefined;
     return render(h(NoLab, { problem: lab, source: readable }), container);
   }
-  // A shared run of a published lab carries its file, which may be from before an edit.
-  const published = encoded === undefined || (await isSameLab(own, lab)) ? own : undefined;
+  // A link may carry a file from before an edit. It's trusted only if this page once showed it.
+  const isCurrent = encoded === undefined || (await isSameLab(own, lab));
+  const isEarlier = !isCurrent && listVersions(own?.id).some(([id]) => id === lab.words.id);
+  const published = isCurrent || isEarlier ? own : undefined;
   if (!published) showTitle(lab.words.title);
-  const note = published ? h(UpdateNote, { lab, id: published.id }) : h(LinkNote, { lab });
+  const note = published
+    ? h(UpdateNote, { lab, id: published.id, isEarlier })
+    : h(LinkNote, { lab });
   endTrial(lab.words.id);
   await showLab(lab, container, { note, ...(published && { published }) });
   if (encoded === undefined) scrollToHeading(location.hash.slice(1));

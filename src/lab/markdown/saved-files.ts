@@ -18,7 +18,9 @@ export interface SavedFile extends LabSource {
 }
 
 export function saveFile(lab: string, file: SavedFile): void {
-  writeStoredJson(LAB_FILE_PREFIX + lab, file);
+  // Opening a published lab from a link doesn't change where it came from.
+  const earlier = readStoredJson(LAB_FILE_PREFIX + lab);
+  writeStoredJson(LAB_FILE_PREFIX + lab, { ...(isSavedFile(earlier) && earlier), ...file });
 }
 
 /** By lab id, most recently used first. Damaged entries are left out. */
@@ -30,6 +32,11 @@ export function listSavedFiles(): [lab: string, file: SavedFile][] {
       return isSavedFile(file) ? [[key.slice(LAB_FILE_PREFIX.length), file]] : [];
     })
     .toSorted(([, one], [, other]) => other.usedAt - one.usedAt);
+}
+
+/** The versions of a published lab that this reader has used. */
+export function listVersions(published: string | undefined): [lab: string, file: SavedFile][] {
+  return listSavedFiles().filter(([, file]) => file.published && file.published === published);
 }
 
 /** Removes the file with everything stored under its lab's id: records, runs and progress. */

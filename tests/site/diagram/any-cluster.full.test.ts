@@ -73,7 +73,8 @@ test('external etcd hosts show their zone', () => {
 
 test.each([
   ['us-east-1a us-east-1b', 'us-east-1a east-1a 1a a'],
-  ['paris-dc london-dc', 'paris-dc paris p'],
+  ['paris-dc london-dc', 'paris-dc paris pari p'],
+  ['frankfurt-dc2 eu-1a eu-1b', 'frankfurt-dc2 dc2 fran 2'],
   ['east west', 'east e'],
   ['dc1 dc2', 'dc1 1'],
   ['south southwest', 'south 1'],
