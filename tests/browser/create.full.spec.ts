@@ -114,22 +114,22 @@ async function openOtherFiles(page: Page): Promise<void> {
     text.locator('[type=file]').setInputFiles({ name, mimeType: 'text/markdown', buffer });
   await open('huge.md', Buffer.alloc(100_001, 'a'));
   await expect(text).toContainText('huge.md is over 100 kB.');
-  await open('typo.md', Buffer.from('\ufeff---\r\nsetpu: []\r\n---\r\n', 'utf16le'));
-  await expect(results).toContainText('Line 2: Unknown key setpu.');
-  await click('Share');
-  await expect(text).toContainText('Fix line 2 before you share it.');
   await open(
     'deep.md',
     Buffer.from(`${'*'.repeat(20_000)}a${'*'.repeat(20_000)}\n\n${'>'.repeat(9_000)}`),
   );
   await expect(results).toContainText('Line 3: Blocks can’t be nested');
+  await open('typo.md', Buffer.from('\ufeff---\r\nsetpu: []\r\n---\r\n', 'utf16le'));
+  await expect(results).toContainText('Line 2: Unknown key setpu.');
+  await click('Share');
+  await expect(text).toContainText('Fix line 2 before you share it.');
   await open('long.md', Buffer.from(crypto.getRandomValues(Buffer.alloc(7_000)).toString('hex')));
   await expect(results).not.toContainText('setpu');
   await click('Share');
   await expect(text).toContainText('This file is too long for a link.');
   await click('Close');
   await click('Drafts');
-  await expect(page.locator('.q-create-choice')).toHaveText([/^long/, /^deep/, /^typo/, /^Cordon/]);
+  await expect(page.locator('.q-create-choice')).toHaveText([/^long/, /^typo/, /^deep/, /^Cordon/]);
   await click(/^Cordon/);
   await expect(editor).toContainText('worker-2');
 }
