@@ -25,6 +25,8 @@ export function parseSiteUrl(url) {
 export async function makeLink(file, site, { encodeLabFile, readLab, URL_LENGTH_MAX }) {
   const lab = readLab(file);
   if (typeof lab === 'string') throw new Error(lab);
+  for (const { line, message } of lab.file.warnings)
+    console.warn(`${file}:${line}: warning: ${message}`);
   const link = `${site}lab/#md=${await encodeLabFile(lab.source)}`;
   if (link.length <= URL_LENGTH_MAX) return link;
   const [length, limit] = [link.length, URL_LENGTH_MAX].map((n) => n.toLocaleString('en-US'));

@@ -1,7 +1,7 @@
 /* Decides what a code block is from the text after its opening fence. */
 import { isStacked, machinesOf, type TopologySpec } from '../topology/spec.ts';
 import {
-  findPromptHost,
+  findPromptHosts,
   looksLikeCommands,
   looksLikeOutput,
   refuseLogins,
@@ -47,7 +47,8 @@ export function readCodeBlock(element: CodeElement, topology: TopologySpec): Cod
   }
   const isTranscript = TRANSCRIPTS.includes(language);
   if (isTranscript && !isMarked && looksLikeOutput(code)) return { kind: 'sample' };
-  const prompted = findPromptHost(code);
+  const named = findPromptHosts(code);
+  const prompted = named.length === 1 ? named[0] : undefined;
   const host = topology.machines.find(({ name }) => name === prompted)?.name ?? 'workstation';
   const block = {
     line,

@@ -22,13 +22,15 @@ export function looksLikeCommands(code: string): boolean {
   return PROMPT.test(first) || startsWithClusterTool(first);
 }
 
-/** The host in prompts such as `root@cp-1:~#`, if all of a block's prompts name the same one. */
-export function findPromptHost(code: string): string | undefined {
+/**
+ * The hosts in a block's prompts, such as `root@cp-1:~#`, with undefined for a plain `$`. Empty if
+ * the block opens or closes an ssh session, which then decides where its commands run.
+ */
+export function findPromptHosts(code: string): (string | undefined)[] {
   const prompts = code.split('\n').filter((line) => PROMPT.test(line));
-  // Such a block continues an ssh session that an earlier one opened.
-  if (prompts.some((line) => /^(?:exit|logout)\b/.test(line.replace(PROMPT, '')))) return undefined;
-  const hosts = new Set(prompts.map((line) => /^ *\[?[\w.-]+@([\w-]+)/.exec(line)?.[1]));
-  return hosts.size === 1 ? [...hosts][0] : undefined;
+  const typed = prompts.map((line) => ({ line: 0, text: line.replace(PROMPT, '') }));
+  if (typed.some((one) => isLogin(one) || /^(?:exit|logout)\b/.test(one.text))) return [];
+  return [...new Set(prompts.map((line) => /^ *\[?[\w.-]+@([\w-]+)/.exec(line)?.[1]))];
 }
 
 export function startsWithClusterTool(line: string): boolean {

@@ -29,6 +29,8 @@ export type Element =
 /** Lists, quotes and indented blocks together. The parser slows down with each level. */
 const NESTING_MAX = 20;
 const CONTAINER_MARKERS = new RegExp(String.raw`^(?:\s*(?:>|[-+*]\s|\d+[.)]\s)){${NESTING_MAX}}`);
+/** In one paragraph. Matching them up for display takes time that grows with the square. */
+const INLINE_MARKS_MAX = 3_000;
 const FENCE = /^\s*(?:```|~~~)/m;
 const OTHER_CODE = /<pre\b|^\s*(?:\{code\b|```|~~~)/m;
 const TIP = /^\[!TIP\]\s*/i;
@@ -48,6 +50,7 @@ export function findElements(lines: readonly string[], firstLine: number, depth 
     const { start, end } = node.position!;
     const range = { line: firstLine - 1 + start.line, endLine: firstLine - 1 + end.line };
     const source = (): string[] => lines.slice(start.line - 1, end.line);
+    if (node.type === 'heading' || node.type === 'paragraph') limitMarks(source(), range.line);
     if (node.type === 'heading') {
       const text = node.children.map((child) => ('value' in child ? child.value : ' ')).join('');
       return [{ kind: 'heading', ...range, depth: node.depth, text: withoutAnchor(text) }];
@@ -69,6 +72,14 @@ export function findElements(lines: readonly string[], firstLine: number, depth 
     return [{ kind: 'hint', ...range, text: text.join('\n').replace(TIP, '').trim() }, ...inner];
   };
   return fromMarkdown(lines.join('\n'), options).children.flatMap(visit);
+}
+
+function limitMarks(source: readonly string[], line: number): void {
+  if ((source.join('').match(/[*_[~]/g)?.length ?? 0) <= INLINE_MARKS_MAX) return;
+  throw new LabFileError(
+    line,
+    'This paragraph has too much formatting. Split it with blank lines.',
+  );
 }
 
 function readCode(

@@ -67,7 +67,7 @@ export function readLabFile(bytes: Uint8Array, name: string, savedVersion?: stri
   );
   const warnings = [
     ...sections.flatMap((section) => section.warnings),
-    ...findSpoilers(visible, isIncident),
+    ...findSpoilers(visible, sections, isIncident),
     ...findUnsetVariables(sections),
   ].toSorted((one, other) => one.line - other.line);
   const files = collectFiles(sections);

@@ -1,7 +1,7 @@
 /* The ways in which documentation tools mark a note or a warning, shown here as a bold label. */
 import type { TextNode } from './text-node.ts';
 
-const KINDS = 'note|tip|info|important|warning|caution|danger';
+const KINDS = 'alert|note|tip|info|important|warning|caution|danger';
 /** Each captures the note's kind and, if it can have one, its title. */
 const OPENINGS = [
   // GitHub
@@ -11,7 +11,7 @@ const OPENINGS = [
   // Docusaurus
   String.raw`:::(${KINDS})(?:\[| )?([^\n\]]*)\]?`,
   // Hugo
-  String.raw`\{\{[<%] *(${KINDS}) *[>%]\}\}()`,
+  String.raw`\{\{[<%] *(${KINDS})\b(?:[^}]*title="([^"}]*)")?[^}]*\}\}`,
 ].map((opening) => new RegExp(String.raw`^${opening}\s*`, 'i'));
 const CLOSING = new RegExp(String.raw`(?:^:::|\{\{[<%] */(?:${KINDS}) *[>%]\}\})$`, 'im');
 

@@ -1,7 +1,7 @@
 /* Divides a document at its `##` headings, and sorts each section's blocks by what they're for. */
 import type { TopologySpec } from '../topology/spec.ts';
 import { readCodeBlock } from './code-blocks.ts';
-import { startsWithClusterTool } from './commands.ts';
+import { findPromptHosts, startsWithClusterTool } from './commands.ts';
 import type { CodeElement, Element, LineRange } from './elements.ts';
 import {
   LabFileError,
@@ -69,6 +69,10 @@ function addCode(section: Section, element: CodeElement, topology: TopologySpec)
   const commands = code.kind === 'sample' ? [] : code.block.commands;
   if (!isInHint) section.warnings.push(...findMissedCommand(element, commands));
   if (code.kind === 'sample') return 0;
+  if (findPromptHosts(element.code).length > 1) {
+    const message = 'A block runs in one place, but its prompts name several hosts. Split it.';
+    section.warnings.push({ line: element.line, message });
+  }
   if (code.kind === 'check') section.checks.push(code.block);
   else if (code.kind === 'solution' || !isInHint) section.blocks.push(code.block);
   if (code.kind !== 'commands') section.hidden.push(element);

@@ -5,18 +5,28 @@ import type { Section } from './sections.ts';
 
 /** The `##` heading that ends an incident's ticket. */
 export const DEBRIEF = /^\W*(?:debrief|root cause|post-?mortem)\b/i;
-const ANSWER = /^\W*(?:the )?(?:cause|solution|answer|resolution|explanation)\b/i;
+const ANSWER = /^\W*(?:the )?(?:cause|solution|answer|resolution|explanation|what went wrong)\b/i;
 const ASSIGNMENT = /(?:^|[;&] ?)(?:export )?([A-Za-z_]\w*)=/gm;
 
-/** Finds the headings that give an incident's answer away. `visible` excludes its debrief. */
-export function findSpoilers(visible: readonly Element[], isIncident: boolean): Warning[] {
+/**
+ * Finds the headings that give an incident's answer away: by their wording, or because they follow
+ * its last check. `visible` excludes the debrief.
+ */
+export function findSpoilers(
+  visible: readonly Element[],
+  sections: readonly Section[],
+  isIncident: boolean,
+): Warning[] {
+  const lastCheck = sections.flatMap(({ checks }) => checks).at(-1);
+  if (lastCheck === undefined) return [];
   const advice = isIncident
     ? 'To hide it until the incident is fixed, put it under a `## Debrief` heading.'
     : 'If the file is an incident, add `type: incident` to its frontmatter.';
   return visible.flatMap((element) => {
     if (element.kind !== 'heading') return [];
     const { line, text } = element;
-    const isSpoiler = isIncident ? DEBRIEF.test(text) || ANSWER.test(text) : /^debrief/i.test(text);
+    const isSpoiler =
+      DEBRIEF.test(text) || (isIncident && (ANSWER.test(text) || line > lastCheck.line));
     return isSpoiler ? { line, message: `Readers see this section from the start. ${advice}` } : [];
   });
 }

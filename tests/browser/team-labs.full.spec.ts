@@ -48,18 +48,25 @@ test('a team’s lab opens from the sidebar, and counts as progress', async ({ p
     await lab.run('echo started');
     await page.route('**/labs/*/', async (route) => {
       const response = await route.fetch();
-      await route.fulfill({ response, body: (await response.text()).replace(' Read [', ' See [') });
+      await route.fulfill({
+        response,
+        body: (await response.text()).replace('## Write a', '## Make a'),
+      });
     });
     await page.reload();
     await page.getByRole('button', { name: 'Continue the earlier version' }).click();
     await expect(lab.screen).toContainText(/echo started/, { timeout: 60_000 });
-    await expect(page.locator('[data-lab-text]')).toContainText(/version that you started.*Read/s);
+    await expect(page.locator('[data-lab-text]')).toContainText(
+      /version that you started.*Write a file/s,
+    );
     await lab.solve();
     await expect(sidebar.locator('[aria-current] .finished')).toBeAttached({ timeout: 30_000 });
 
     await page.goto(`${address}progress/`);
     await page.emulateMedia({ media: 'print' });
     await expect(row).toContainText('1 of 1');
+    const stored = await page.evaluate(() => JSON.stringify(localStorage));
+    expect(stored).toMatch(/progress:1:labs[^:]*:"[^\]]*make-a-file/);
   } finally {
     close();
   }

@@ -61,6 +61,11 @@ describe('the text on the page', () => {
     ],
     ['a Docusaurus note has a label', [':::danger', 'Wait.', ':::'], 'p(strong(Danger: )Wait.\n)'],
     ['a Hugo note has a label', ['{{< note >}}Wait.{{< /note >}}'], 'p(strong(Note: )Wait.)'],
+    [
+      'a Hugo alert has its title',
+      ['{{% alert title="Hot" color="x" %}}', 'Wait.'],
+      'p(strong(Alert: Hot. )Wait.)',
+    ],
     ['a task shows its checkbox', ['- [x] a', '- [ ] b'], 'ul(li(p(☑ a))li(p(☐ b)))'],
     ['a prompt names the host', [fence('console', '[root@cp-2 ~]# ls')], 'cp-2($ ls)'],
     [

@@ -122,12 +122,20 @@ test('a `###` heading after a check is a warning, since it doesn’t start a ste
 test.each<[RegExp, string[]]>([
   [/^5: .*`## Debrief` heading/, [frontmatter('type: incident'), 'Down.', '### Debrief', 'Why.']],
   [/^4: .*`## Debrief` heading/, [frontmatter('type: incident'), '## The cause', 'Why.']],
-  [/^1: .*add `type: incident`/, ['## Debrief', 'Why.']],
+  [/^1: .*add `type: incident`/, ['## Root cause', 'Why.']],
+  [/^1: .*several hosts/, [fence('sh', 'root@cp-1:~# a', 'root@cp-2:~# b')]],
   [/^5: .*doesn’t see `N`/, [fence('sh', 'export N=a'), fence('sh check', 'ls $N')]],
   [/^$/, [fence('sh', 'N=a'), fence('sh check', 'N=a', 'ls $N $HOME')]],
 ])('a likely mistake gets the warning %s', (expected, lines) => {
   const { warnings } = read(...lines, fence('sh check', 'a'));
   expect(warnings.map(({ line, message }) => `${line}: ${message}`).join('\n')).toMatch(expected);
+});
+
+test('in an incident, any section after the last check may be its answer', () => {
+  const { warnings } = read(frontmatter('type: incident'), fence('sh check', 'a'), '## So', 'Why.');
+  expect(warnings).toMatchObject([
+    { line: 7, message: expect.stringContaining('Debrief') as string },
+  ]);
 });
 
 test('a root cause is a debrief too', () => {
@@ -192,6 +200,7 @@ test.each<[string, string | Uint8Array]>([
   ['2: Unknown type `incidnet`', frontmatter('type: incidnet')],
   ['2: Unknown type `outage`', frontmatter('type: outage')],
   ['Quote a value that contains', frontmatter('title: INC-412: payments')],
+  ['1: This paragraph has too much formatting', '*a ['.repeat(2_000)],
   ['3: Indent `workers`', frontmatter('cluster:', 'workers: 3')],
   ['Did you mean `controlPlanes`?', frontmatter('cluster:', '  control_planes: 3')],
   ['3: `workers` must be a whole number from 0 to 9', frontmatter('cluster:', '  workers: 10')],

@@ -20,7 +20,7 @@ export default function UpdateNote({ id, isEarlier, lab }: Props) {
     <aside class="q-md-note not-content" aria-label="Earlier version">
       <p>
         {isEarlier
-          ? 'This is the version that you started. Its steps count towards your progress.'
+          ? 'This is the version that you started. Finishing it counts as finishing the lab.'
           : 'This lab has changed since you last used it, so it starts on a new cluster.'}
       </p>
       <p class="q-md-actions">

@@ -2,7 +2,9 @@
 import { h, render } from 'preact';
 import { decodeLabFileLink } from '../../../labs/host/protocol/lab-file-link.ts';
 import type { LabDocument, LabSource } from '../../../labs/host/protocol/lab-file.ts';
+import { saveSteps } from '../../progress/save-steps.ts';
 import { endTrial } from '../create/trials.ts';
+import type { LabSession } from '../session/lab-session.ts';
 import { fileFromUrl } from './lab-urls.ts';
 import { scrollToHeading } from './LabText.tsx';
 import LinkNote from './LinkNote.tsx';
@@ -26,7 +28,8 @@ export async function openLabPage(container: HTMLElement): Promise<void> {
     return render(h(NoLab, { problem: lab, source: readable }), container);
   }
   // A link may carry a file from before an edit. It's trusted only if this page once showed it.
-  const isCurrent = encoded === undefined || (await isSameLab(own, lab));
+  const current = encoded === undefined ? lab : own && (await read(own));
+  const isCurrent = typeof current === 'object' && current.file.id === lab.file.id;
   const isEarlier = !isCurrent && listVersions(own?.id).some(([id]) => id === lab.words.id);
   const published = isCurrent || isEarlier ? own : undefined;
   if (!published) showTitle(lab.words.title);
@@ -34,7 +37,10 @@ export async function openLabPage(container: HTMLElement): Promise<void> {
     ? h(UpdateNote, { lab, id: published.id, isEarlier })
     : h(LinkNote, { lab });
   endTrial(lab.words.id);
-  await showLab(lab, container, { note, ...(published && { published }) });
+  const onOpen = (session: LabSession): void => {
+    if (isEarlier && typeof current === 'object') creditOnFinish(session, current, own!.id);
+  };
+  await showLab(lab, container, { note, onOpen, ...(published && { published }) });
   if (encoded === undefined) scrollToHeading(location.hash.slice(1));
 }
 
@@ -49,9 +55,13 @@ async function read(source: LabSource): Promise<LabDocument | string> {
   }
 }
 
-async function isSameLab(own: PublishedLab | undefined, { file }: LabDocument): Promise<boolean> {
-  const lab = own && (await read(own));
-  return typeof lab === 'object' && lab.file.id === file.id;
+/** Finishing an earlier version finishes the lab, even if its steps have changed since. */
+function creditOnFinish(session: LabSession, { words }: LabDocument, progressId: string): void {
+  const all = words.steps.map(({ id }) => id);
+  session.steps.subscribe((steps) => {
+    const isFinished = steps.length > 0 && steps.every(({ state }) => state === 'passed');
+    if (isFinished) saveSteps({ ...words, progressId }, all);
+  });
 }
 
 function showTitle(title: string): void {
