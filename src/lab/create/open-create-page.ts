@@ -24,7 +24,7 @@ export async function openCreatePage(root: HTMLElement): Promise<void> {
 
   addEventListener('pagehide', () => bench.saveTab());
   addEventListener('hashchange', () => void addLinkedDraft(bench));
-  acceptFileDrops(root, (files) => void bench.addFiles(files));
+  acceptFileDrops(root.closest<HTMLElement>('.split-text')!, (files) => void bench.addFiles(files));
   fitAboveCard(root);
   // The step card follows the text's scroll position only while that text is visible.
   effect(() => {
