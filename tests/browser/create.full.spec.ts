@@ -85,6 +85,8 @@ test('makes a draft from a playground, and points at a failing setup command', a
   await expect(editor).toContainText('- kubectl cordon worker-2');
   await expect(page).toHaveURL(/\/create\/$/);
 
+  // Run reloads the page only if a lab is already running.
+  await lab.expectPrompt();
   await editor.fill('---\ncluster: stacked-1-2\nsetup:\n- ls missing\n---\n');
   await Promise.all([page.waitForEvent('load'), click('Run')]);
   await expect(results).toContainText('Line 4: Setup failed.', { timeout: 60_000 });

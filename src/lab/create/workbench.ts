@@ -134,7 +134,11 @@ export class Workbench {
   async run(): Promise<void> {
     const lab = await this.readFor('run it');
     if (lab === undefined) return;
-    if (this.running.value === undefined) return this.start(lab.source, true);
+    if (this.running.value === undefined) {
+      await this.start(lab.source, true);
+      // The text that the page opened with may have started first.
+      if ((this.running.peek() ?? lab).file.id === lab.file.id) return;
+    }
     if (this.isRunningDraft.value) {
       if (!openSheet()) this.tab.value = 'preview';
       return;
