@@ -9,7 +9,7 @@ import { fileFromUrl } from './lab-urls.ts';
 import { scrollToHeading } from './LabText.tsx';
 import LinkNote from './LinkNote.tsx';
 import NoLab from './NoLab.tsx';
-import { readPublishedLab, type PublishedLab } from './published-lab.ts';
+import { readPublishedLab } from './published-lab.ts';
 import { readLabFile } from './read-lab-file.ts';
 import { listVersions } from './saved-files.ts';
 import { showLab } from './show-lab.ts';
