@@ -32,7 +32,7 @@ vi.mock('../../../src/components/storage/storage-notice.ts', () => ({ showStorag
 let storage: Storage;
 beforeEach(() => {
   storage = useStorage({ 'quorate:progress:1:quorum': ['leader'] });
-  vi.stubGlobal('document', {});
+  vi.stubGlobal('document', { documentElement: { dataset: {} } });
   vi.stubGlobal('location', new URL('https://learn.example/quorum/'));
 });
 afterEach(async () => {
