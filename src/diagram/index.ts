@@ -1,6 +1,6 @@
 /*
  * The diagram's three views. Each is a pure function from a scene and a size to shapes, so the live
- * diagram, the figures and the tests share them. See docs/diagram.md.
+ * diagram, the figures and the tests share them. README.md has the notation.
  */
 import type { Scene } from '../../labs/host/protocol/protocol.ts';
 import type { ViewName } from '../../labs/lessons/steps.ts';

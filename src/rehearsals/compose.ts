@@ -2,7 +2,17 @@
  * Builds a runbook's rehearsal, a Markdown lab, from the text that the runbook's page publishes.
  *
  * Each Markdown file in this folder has a cluster, a setup and checks, and takes the procedure from
- * the page with `include` comments. docs/authoring.md describes them.
+ * the page with a comment like this:
+ *
+ *     <!-- include kubeadm-runbooks#remove-a-node steps=0-1 node=worker-2 -->
+ *
+ * - `PAGE#ANCHOR`: the text from that heading to the next, which must be plain Markdown.
+ * - `steps=0,3-5`: only these numbered steps. Step 0 is the text above the list.
+ * - `node=HOST`: the host for blocks such as "The node", and their `NODE=` and `FAILED=`.
+ * - `fails`: the blocks are expected to exit with an error.
+ *
+ * A block's title decides where it runs. A missing heading or step, or an unknown title, fails
+ * the build.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 

@@ -6,11 +6,14 @@ export interface Problem {
   readonly title: string;
   /** A playground topology. Never change it, because saved and shared labs are replayed on it. */
   readonly topology: string;
-  /** The workstation commands that cause the problem. */
+  /** The workstation commands that cause the problem. Each must exit by itself. */
   readonly setup: readonly string[];
   /** The command that shows the message. */
   readonly command: string;
-  /** What the command prints. `…` stands for omitted text, and spacing isn't compared. */
+  /**
+   * What the real program prints. `…` stands for omitted text, and spacing isn't compared. Avoid
+   * wide table rows, which the terminal scrolls instead of wrapping.
+   */
   readonly message: string;
 }
 

@@ -1,6 +1,7 @@
 /*
  * One instance of the QuickJS binary. Everything that depends on the pinned build's minified names
  * or memory layout is in this file, and tests/shell/node/ fails if an upgrade changes any of it.
+ * After an upgrade, look the import names up in the package's `emscripten-module` file.
  */
 import loadGlue from '@jitl/quickjs-singlefile-browser-release-sync/emscripten-module';
 import { LimitReached, MEMORY_MAX } from '../../shell/node/sandbox.ts';

@@ -44,7 +44,7 @@ export function stockBalancerFiles(topology: TopologySpec): MachineFiles {
  * Proxies TCP and checks each server's `/healthz` over TLS, so a hung or draining server is taken
  * out of rotation. Statistics are on port 8404 and on Debian's default admin socket.
  *
- * Based on docs/ha-considerations.md in kubernetes/kubeadm. The timings match the recordings of
+ * Based on kubernetes/kubeadm docs/ha-considerations.md. The timings match the recordings of
  * real clusters.
  */
 function haproxyConfiguration(topology: TopologySpec): string {
