@@ -2,9 +2,11 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
+import { readSources } from './source.ts';
 
 const inDocs = readdirSync('docs').filter((file) => file.endsWith('.md'));
 const pages = ['README.md', 'CONTRIBUTING.md', ...inDocs.map((file) => `docs/${file}`)];
+const sources = readSources();
 
 /** The first group of each match in a page, outside its fenced code. */
 function findAll(page: string, pattern: RegExp): string[] {
@@ -28,12 +30,32 @@ function resolves(page: string, link: string): boolean {
   return existsSync(target) && (anchor === undefined || anchorsOf(target).includes(anchor));
 }
 
-test.each(pages)('the links and source paths in %s exist', (page) => {
+function findBrokenLinks(page: string): string[] {
   // The first alternative skips inline code, which may show an example of a link.
   const links = findAll(page, /`[^`\n]*`|\]\((?!https?:)([^)\s]+)\)/g);
-  expect(links.filter((link) => !resolves(page, link))).toEqual([]);
+  return links.filter((link) => !resolves(page, link)).map((link) => `${page}: ${link}`);
+}
+
+test.each(pages)('the links and source paths in %s exist', (page) => {
+  expect(findBrokenLinks(page)).toEqual([]);
 
   const paths = findAll(page, /`((?:content|labs|scripts|src|tests)\/[\w./-]*)`/g);
   const hasPlaceholder = /(?<![A-Za-z])(?!README)[A-Z]{4,}/;
   expect(paths.filter((path) => !hasPlaceholder.test(path) && !existsSync(path))).toEqual([]);
+});
+
+test('the links in the folders’ READMEs resolve', () => {
+  const readmes = sources.map(({ path }) => path).filter((path) => path.endsWith('/README.md'));
+  expect(readmes).toContain('labs/cluster/README.md');
+  expect(readmes.flatMap(findBrokenLinks)).toEqual([]);
+});
+
+test('the pages that comments, messages and templates name exist', () => {
+  // The lookbehind skips other projects' docs, which follow a URL's slash or a repository's name.
+  const mention = /(?<![\w/]|kubernetes\/\w+ )docs\/[\w-]+\.md(#[\w-]+)?/g;
+  const mentions = sources.flatMap(({ path, text }) =>
+    [...text.matchAll(mention)].map(([link]) => ({ path, link })),
+  );
+  expect(mentions).toContainEqual({ path: 'scripts/new/incident.ts', link: 'docs/incidents.md' });
+  expect(mentions.filter(({ link }) => !resolves('README.md', link))).toEqual([]);
 });
