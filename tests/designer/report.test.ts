@@ -2,8 +2,7 @@ import { fromMarkdown } from 'mdast-util-from-markdown';
 import { gfmFromMarkdown } from 'mdast-util-gfm';
 import { gfm } from 'micromark-extension-gfm';
 import { expect, test } from 'vitest';
-import { DEFAULT_DESIGN, moveHost, spread, type Design } from '../../labs/designer/design.ts';
-import { failuresOf } from '../../labs/designer/failures.ts';
+import { DEFAULT_DESIGN, moveHost } from '../../labs/designer/design.ts';
 import { formatReport } from '../../labs/designer/report/index.ts';
 import { formatJsonReport } from '../../labs/designer/report/json.ts';
 import {
@@ -13,59 +12,8 @@ import {
   formatWorkloadImpact,
   summaryOf,
 } from '../../labs/designer/report/text.ts';
-import type {
-  ApiImpact,
-  Drill,
-  FailureResult,
-  WorkloadImpact,
-} from '../../labs/designer/results.ts';
-import type { Workloads } from '../../labs/designer/workloads.ts';
-
-const ok: ApiImpact = { verdict: 'ok', seconds: 0 };
-const interrupted: ApiImpact = { verdict: 'interrupted', seconds: 12 };
-const down: ApiImpact = { verdict: 'down', seconds: 0 };
-const web = { kind: 'Deployment', namespace: 'shop', name: 'web' };
-const zoned = spread({ ...DEFAULT_DESIGN, loadBalancers: 2, workers: 3 }, 3);
-const manifests: Workloads = {
-  objects: [],
-  names: [web],
-  needsStorage: false,
-  mayUseControlPlane: false,
-  unjudged: [],
-  warnings: [],
-};
-const block = {
-  node: 'worker-1',
-  budget: 'shop/web',
-  why: 'It allows no eviction.',
-  advice: 'Relax it.',
-};
-
-function hit(effect: WorkloadImpact['effect'], seconds?: number): WorkloadImpact {
-  return { workload: web, effect, why: 'A replica was lost.', ...(seconds && { seconds }) };
-}
-
-/** A finished drill in which nothing happened, apart from `changes`, by failure id. */
-function makeDrill(
-  design: Design,
-  workloads?: Workloads,
-  changes: Record<string, Partial<FailureResult>> = {},
-): Drill {
-  const judged = workloads ? [{ workload: web, desired: 2, nodes: ['worker-1', 'worker-2'] }] : [];
-  const results = failuresOf(design, workloads).map((failure): FailureResult => ({
-    failure,
-    lost: 'host' in failure ? [failure.host!] : [],
-    reads: ok,
-    writes: ok,
-    why: 'etcd kept its quorum.',
-    workloads: [],
-    blockedDrains: [],
-    commands: [],
-    baseline: { judged, unjudged: [] },
-    ...changes[failure.id],
-  }));
-  return { design, results, ...(workloads && { workloads }) };
-}
+import type { Drill, FailureResult } from '../../labs/designer/results.ts';
+import { block, down, hit, interrupted, makeDrill, manifests, ok, zoned } from './fake-drill.ts';
 
 const healthy = makeDrill(zoned, manifests);
 const fragile = makeDrill(zoned, manifests, {

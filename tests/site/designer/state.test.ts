@@ -1,0 +1,142 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { resize } from '../../../labs/designer/design.ts';
+import { formatDesignQuery, STARTING_DESIGN } from '../../../labs/designer/url.ts';
+import type { FailureReply, FailureRequest } from '../../../labs/host/protocol/drill.ts';
+import { DesignerState } from '../../../src/designer/designer-state.ts';
+import { makeDrill, manifests } from '../../designer/fake-drill.ts';
+import { Storage } from '../timeline/storage.ts';
+
+const larger = resize(STARTING_DESIGN, { controlPlanes: 5 });
+const workers = new Set<FakeWorker>();
+const history = { pushState: vi.fn(), replaceState: vi.fn() };
+
+/** Holds its request until the test answers it. */
+class FakeWorker {
+  request!: FailureRequest;
+  onmessage!: (event: { data: FailureReply }) => void;
+
+  postMessage(request: FailureRequest): void {
+    this.request = request;
+    workers.add(this);
+  }
+
+  terminate(): void {
+    workers.delete(this);
+  }
+}
+
+/** Each result's `why` names the design that it was simulated on. */
+function simulate({ design, failure, workloads }: FailureRequest): FailureReply {
+  const { results } = makeDrill(design, workloads);
+  const result = results.find((one) => one.failure.id === failure.id)!;
+  return { result: { ...result, why: formatDesignQuery({ design }) } };
+}
+
+/** Answers up to `count` requests, and returns them. */
+function answer(count = Infinity, reply = simulate): FailureRequest[] {
+  const answered: FailureRequest[] = [];
+  while (workers.size > 0 && answered.length < count) {
+    const [worker] = workers;
+    answered.push(worker!.request);
+    worker!.onmessage({ data: reply(worker!.request) });
+  }
+  return answered;
+}
+
+function finishedState(): DesignerState {
+  const state = new DesignerState();
+  state.run();
+  answer();
+  return state;
+}
+
+function visit(search: string): void {
+  vi.stubGlobal('location', { origin: 'https://learn.example', pathname: '/designer/', search });
+}
+
+beforeEach(() => {
+  workers.clear();
+  vi.stubGlobal('Worker', FakeWorker);
+  vi.stubGlobal('localStorage', new Storage());
+  vi.stubGlobal('history', history);
+  visit('');
+});
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+  history.pushState.mockClear();
+  history.replaceState.mockClear();
+});
+
+test('an edited design has no results, and gets them back when the edit is undone', () => {
+  const state = finishedState();
+  expect(state.sides.value).toMatchObject([{ isComplete: true, name: undefined }]);
+  expect(state.isRunning.value).toBe(false);
+  state.edit('design', larger);
+  expect(state.sides.value).toMatchObject([{ isComplete: false, drill: { results: [] } }]);
+  expect(state.notice.value).toBe('The design changed.');
+  state.edit('design', STARTING_DESIGN);
+  expect(state.sides.value[0]?.isComplete).toBe(true);
+});
+
+test('compared designs each show their own results, and only the new one is simulated', () => {
+  const state = finishedState();
+  state.edit('compared', larger);
+  state.run();
+  expect(new Set(answer().map(({ design }) => design))).toEqual(new Set([larger]));
+  const shown = state.sides.value.map(({ drill, name }) => {
+    return [name, ...new Set(drill.results.map(({ why }) => why))];
+  });
+  expect(shown).toEqual([
+    ['Design A', formatDesignQuery({ design: STARTING_DESIGN })],
+    ['Design B', formatDesignQuery({ design: larger })],
+  ]);
+});
+
+test('a run retries what failed or is missing, and repeats everything once nothing is', () => {
+  const state = new DesignerState();
+  const { length } = state.sides.value[0]!.failures;
+  state.run();
+  answer(2);
+  answer(Infinity, () => ({ error: 'It crashed.' }));
+  expect(state.sides.value[0]?.isComplete).toBe(false);
+  state.run();
+  expect(answer()).toHaveLength(length - 2);
+  state.run();
+  expect(state.sides.value[0]?.replies.size).toBe(0);
+  // A second click while it runs starts nothing.
+  state.run();
+  expect(answer()).toHaveLength(length);
+});
+
+test('an edit ends a run, but a link to a heading doesn’t', () => {
+  const state = new DesignerState();
+  state.run();
+  state.readUrl();
+  expect(state.isRunning.value).toBe(true);
+  state.edit('design', larger);
+  expect([state.isRunning.value, workers.size]).toEqual([false, 0]);
+});
+
+test('the manifests are simulated, and changing them discards the results', () => {
+  const state = new DesignerState();
+  state.manifests.workloads.value = manifests;
+  state.run();
+  expect(new Set(answer().map(({ workloads }) => workloads))).toEqual(new Set([manifests]));
+  state.manifests.remove();
+  expect(state.sides.value[0]?.replies.size).toBe(0);
+  expect(state.notice.value).toBe('The manifests changed.');
+});
+
+test('the URL follows the design, and only discarding one adds to the history', () => {
+  visit('?workers=many&embed=1');
+  const state = new DesignerState();
+  state.readUrl();
+  expect(state.urlError.value).toContain('`workers`');
+  state.edit('design', larger);
+  const url = `https://learn.example/designer/?${formatDesignQuery({ design: larger })}&embed=1`;
+  expect(history.replaceState.mock.calls).toEqual([[null, '', url]]);
+  expect([state.urlError.value, state.notice.value]).toEqual(['', '']);
+  state.replace({ design: STARTING_DESIGN });
+  expect(history.pushState).toHaveBeenCalledOnce();
+});
