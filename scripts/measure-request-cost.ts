@@ -5,6 +5,21 @@
  *     node scripts/measure-request-cost.ts FOLDER_WITH_BINARIES [FIRST_PORT]
  *
  * It starts its own etcd and API server on three loopback ports, and takes about two minutes.
+ *
+ * These are the ranges of two runs with kube-apiserver 1.34.3 and etcd 3.5.30, on two busy, shared
+ * 2 GHz Xeon cores. The 2,000 pods are 15.5 MB of JSON. etcd's own CPU time isn't included.
+ *
+ *                                                  From the watch cache   From etcd
+ *     List every pod, as JSON                      275–425 ms             340–920 ms
+ *     The same, with gzip                          455–560 ms             660–800 ms
+ *     The same, in pages of 500                    325–350 ms             440–860 ms
+ *     List every pod, as protobuf                  190 ms                 440–490 ms
+ *     List 20 pods by label or spec.nodeName       6–8 ms                 170–350 ms
+ *     Peak memory for each of 24 JSON lists        14 MB                  57–77 MB
+ *
+ * A health check took 0.6 ms, a read 1.5–1.6 ms, a write 2.4–3.1 ms and creating a pod 5.4 ms.
+ * Among 24 concurrent lists, a get took as long as 39 ms of a list's CPU time. The server used
+ * 246–250 MB without pods, and the watch cache took 140 MB for them.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { generateKeyPairSync, randomUUID } from 'node:crypto';

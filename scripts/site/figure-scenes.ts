@@ -1,6 +1,7 @@
 // Figures are drawn from simulated clusters. This runs the simulations in worker threads while
 // Vite bundles the site, so that the pages find their scenes in the cache. A page whose scene is
-// missing still runs its lesson itself, and reports any error.
+// missing still runs its lesson itself, and reports any error. These simulations are about half of
+// a first build's CPU time, so each lesson stops at its last figure.
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';

@@ -1,6 +1,10 @@
 /*
  * Simulated processes share one heap, so they can share one parsed copy of a JSON text. That is
  * only safe if nobody modifies it, which tests enforce by freezing every shared value.
+ *
+ * Stored objects, watch events, etcd proposals, decoded certificates and everything that a
+ * `ResourceClient` sends or returns are shared. A response's text is built only if a client such as
+ * kubectl reads it.
  */
 import { BoundedCache } from './bounded-cache.ts';
 

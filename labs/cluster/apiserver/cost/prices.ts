@@ -1,6 +1,14 @@
 /**
  * What a request costs. scripts/measure-request-cost.ts measured these figures on a real server,
- * and docs/performance.md has the results.
+ * and lists its results.
+ *
+ * List prices are extrapolated linearly to about ten times the measured size. That may overstate
+ * the memory, much of which is garbage that Go hasn't collected yet, but it leaves out the watch
+ * cache. No real server was run until it died.
+ *
+ * With `LIST_SCALE`, listing a lab's pods costs about 3.5 s of CPU and 160 MB. The default priority
+ * levels admit about 36 such lists at once, and 22 fill a 4 GiB node, so the server is OOM-killed.
+ * Its liveness probe, which waits 15 s, slows down but keeps passing.
  */
 import { MIB } from '../../kernel/index.ts';
 import type { ExtensionContext } from '../extensions/index.ts';
