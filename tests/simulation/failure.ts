@@ -10,16 +10,30 @@ interface Failed {
   readonly trace: readonly TraceEvent[];
 }
 
+/** What a run depends on besides its seed. */
+export interface Rerun {
+  /** The folder with the simulation's run.ts. The etcd simulation is in this one. */
+  readonly folder?: 'kubernetes' | 'workloads';
+  readonly plan?: string | undefined;
+  readonly bugs?: Iterable<string>;
+}
+
+/** `npx -c` puts the project's own Node first on the PATH. Node 20 can't run TypeScript. */
+export function formatRerunCommand(seed: string, { folder, plan, bugs = [] }: Rerun): string {
+  const words = [
+    `tests/simulation/${folder === undefined ? '' : `${folder}/`}run.ts`,
+    ...(plan === undefined ? [] : ['--plan', plan]),
+    ...[...bugs].flatMap((bug) => ['--bug', bug]),
+    seed,
+  ];
+  return `npx -c "node ${words.join(' ')}"`;
+}
+
 /**
  * Formats a failed run: the seed, the time, the violated invariant and the last trace events. In
  * the trace, `→` is sent, `⇥` is dropped, `⇨` is a role change, and members are `name@term`.
- *
- * @param runner The script that reruns a seed.
  */
-export function formatFailure(
-  { seed, violation, trace }: Failed,
-  runner = 'tests/simulation/run.ts',
-): string {
+export function formatFailure({ seed, violation, trace }: Failed, rerun: Rerun = {}): string {
   if (violation === undefined) return `seed ${seed}: no violation`;
   const { rule, atUs, what } = violation;
   const lines = formatTrace(trace).slice(-LINES);
@@ -28,7 +42,7 @@ export function formatFailure(
     `  ${what}`,
     `the last ${lines.length} events:`,
     ...lines.map((line) => `  ${line}`),
-    `to reproduce: node ${runner} ${seed}`,
+    `to reproduce: ${formatRerunCommand(seed, rerun)}`,
   ].join('\n');
 }
 

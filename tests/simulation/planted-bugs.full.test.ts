@@ -5,10 +5,13 @@
 import { describe, expect, test } from 'vitest';
 import { formatFailure } from './failure.ts';
 import { plans, plantedBugs, type PlantedBug } from './planted-bugs.ts';
+import { runAsPrinted } from './run-as-printed.ts';
 import { simulate, type Outcome, type SimulationOptions } from './simulation.ts';
 
 /** How many seeds to try if an unrelated change stops the known ones from finding a bug. */
 const SEARCH_MAX = 250;
+/** The failure under this plan is also reproduced with the command that it prints. */
+const RERUN_PLAN = 'forgotten-vote';
 
 describe('the checkers catch a planted bug', () => {
   for (const planted of plantedBugs) {
@@ -16,11 +19,13 @@ describe('the checkers catch a planted bug', () => {
     test(`${bug} under ${plan ?? 'random faults'} violates "${rule}"`, () => {
       const found = search(planted);
       expect(found?.violation?.rule).toBe(rule);
-      const report = formatFailure(found!);
+      const report = formatFailure(found!, { plan, bugs: [bug] });
       const shown = [`seed ${found!.seed}, `, `violated: ${rule}`, ' → etcd-', '@'];
       for (const part of shown) expect(report).toContain(part);
+      if (plan === RERUN_PLAN)
+        expect(runAsPrinted(report.split('to reproduce: ')[1]!)).toContain(report);
       const sound = simulate(optionsOf(planted, Number(found?.seed)));
-      expect(sound.violation, formatFailure(sound)).toBeUndefined();
+      expect(sound.violation, formatFailure(sound, { plan })).toBeUndefined();
     });
   }
 });

@@ -8,8 +8,7 @@
  *
  * A run starts a cluster and injects faults while clients send requests. It then ends the faults
  * and requires the cluster to recover with every acknowledged write. Clocks drift, and members take
- * snapshots every few entries. The seed determines the whole run, so `node tests/simulation/run.ts
- * SEED` reproduces a failure.
+ * snapshots every few entries. The seed determines the whole run, so `run.ts` reproduces a failure.
  *
  * - `cluster.ts` builds the machines, and `client.ts` sends requests.
  * - `nemesis.ts` picks random faults from `fault.ts`.

@@ -1,5 +1,6 @@
 /* A worker thread for run.ts. Runs the drills it receives and posts back their summaries. */
 import { parentPort } from 'node:worker_threads';
+import '../../setup.ts';
 import { drill } from './drill.ts';
 import { summarize, type SummariesByProbe } from './measures.ts';
 import { rows } from './rows.ts';

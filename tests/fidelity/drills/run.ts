@@ -1,7 +1,7 @@
 /*
  * Runs the drill matrix and prints the recorded and simulated results side by side:
  *
- *     node tests/fidelity/drills/run.ts [ROW] [--seeds N]
+ *     npx -c "node tests/fidelity/drills/run.ts [ROW] [--seeds N]"
  *
  * ROW is part of a row's name. Exits with status 1 if a recorded value is outside the simulated
  * range and misses.ts doesn't explain it.

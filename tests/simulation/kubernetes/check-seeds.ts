@@ -21,7 +21,7 @@ export function testSeeds(first: 1 | 2): void {
     test(`with the seeds ${seeds.join(', ')}`, () => {
       for (const seed of seeds) {
         const outcome = simulate({ seed });
-        const report = formatFailure(outcome, 'tests/simulation/kubernetes/run.ts');
+        const report = formatFailure(outcome, { folder: 'kubernetes' });
         expect(outcome.violation, report).toBeUndefined();
         outcomes.push(outcome);
       }

@@ -8,7 +8,7 @@ const SEEDS = process.env['DEEP'] === '1' ? 6 : 1;
 test('the cluster recovers by itself after up to 25 minutes without etcd', () => {
   for (let seed = 1; seed <= SEEDS; seed++) {
     const outcome = simulate({ seed: String(seed), ...plans['long-outage'] });
-    const report = formatFailure(outcome, 'tests/simulation/kubernetes/run.ts --plan long-outage');
+    const report = formatFailure(outcome, { folder: 'kubernetes', plan: 'long-outage' });
     expect(outcome.violation, report).toBeUndefined();
   }
 });

@@ -4,11 +4,14 @@
  */
 import { describe, expect, test } from 'vitest';
 import { formatFailure } from '../failure.ts';
+import { runAsPrinted } from '../run-as-printed.ts';
 import { plans, plantedBugs, type PlantedBug } from './planted-bugs.ts';
 import { simulate, type Outcome, type SimulationOptions } from './simulation.ts';
 
 /** How many seeds to try if an unrelated change stops the known ones from finding a bug. */
 const SEARCH_MAX = 30;
+/** The failure under this plan is also reproduced with the command that it prints. */
+const RERUN_PLAN = 'lone-leader';
 
 describe('the checkers catch a bug planted in leader election', () => {
   for (const planted of plantedBugs) {
@@ -16,17 +19,19 @@ describe('the checkers catch a bug planted in leader election', () => {
     test(`${bug} under ${plan ?? 'random faults'} violates "${rule}"`, () => {
       const found = search(planted);
       expect(found?.violation?.rule).toBe(rule);
-      const report = formatFailure(found!, 'tests/simulation/kubernetes/run.ts');
+      const report = formatFailure(found!, { folder: 'kubernetes', plan, bugs: [bug] });
       for (const part of [
         `seed ${found!.seed}, `,
         `violated: ${rule}`,
         ' → cp-',
-        'to reproduce: node ',
+        'to reproduce: npx -c "node ',
       ]) {
         expect(report).toContain(part);
       }
+      if (plan === RERUN_PLAN)
+        expect(runAsPrinted(report.split('to reproduce: ')[1]!)).toContain(report);
       const sound = simulate(optionsOf(planted, Number(found?.seed)));
-      expect(sound.violation, formatFailure(sound)).toBeUndefined();
+      expect(sound.violation, formatFailure(sound, { folder: 'kubernetes', plan })).toBeUndefined();
     });
   }
 });

@@ -9,8 +9,7 @@
  * A run boots the cluster and injects faults for a few minutes while clients send requests. It then
  * ends the faults and requires the cluster to recover by itself: writes succeed through the load
  * balancer, every node, pod, cache and the Lease is healthy, and no acknowledged write is lost. The
- * seed determines the whole run, so `node tests/simulation/kubernetes/run.ts SEED` reproduces a
- * failure.
+ * seed determines the whole run, so `run.ts` reproduces a failure.
  *
  * - `cluster.ts` builds the machines.
  * - `client.ts` sends requests, and `tenant.ts` keeps the controllers busy.

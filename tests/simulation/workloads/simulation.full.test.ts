@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { formatFailure } from '../failure.ts';
+import { formatFailure, formatRerunCommand } from '../failure.ts';
+import { runAsPrinted } from '../run-as-printed.ts';
 import { simulate } from './simulation.ts';
 
 /** Three seeds in `npm run test:full`, 500 in `npm run test:deep`. */
@@ -13,9 +14,12 @@ for (let from = 1; from <= SEEDS; from += SEEDS_PER_TEST) {
   test(`workloads reach their desired state, seeds ${from} to ${last}`, () => {
     for (let seed = from; seed <= last; seed++) {
       const outcome = simulate(String(seed));
-      const report = formatFailure(outcome, 'tests/simulation/workloads/run.ts');
+      const report = formatFailure(outcome, { folder: 'workloads' });
       expect(outcome.violation, report).toBeUndefined();
       expect(outcome.writes).toBeGreaterThan(QUIET_WRITES);
+      if (seed > 1) continue;
+      const output = runAsPrinted(formatRerunCommand('1', { folder: 'workloads' }));
+      expect(output).toContain(`seed 1: no violation (trace ${outcome.traceHash}, `);
     }
   });
 }

@@ -8,7 +8,7 @@
  *
  * Each fault lasts a few seconds. After the faults end, every object must reach its desired state.
  * The cluster and faults come from `../kubernetes`, which covers leader election, unreachable nodes
- * and long outages. `node tests/simulation/workloads/run.ts SEED` reproduces a run.
+ * and long outages. `run.ts` reproduces a run from its seed.
  *
  * - `developer.ts` changes the workloads, and `nemesis.ts` injects faults.
  * - `checkers.ts` has the invariants, and `convergence.ts` the conditions on the final state.
@@ -37,6 +37,7 @@ export interface Outcome {
   readonly settledUs: number;
   /** The latest events, oldest first. */
   readonly trace: readonly TraceEvent[];
+  readonly traceHash: string;
 }
 
 const START_US = 25 * SECOND;
@@ -90,6 +91,7 @@ class Simulation {
       writes: this.#writes,
       settledUs: kernel.nowUs - healedAtUs,
       trace: kernel.trace.since(0),
+      traceHash: kernel.trace.hash,
     };
   }
 
