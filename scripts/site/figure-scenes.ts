@@ -70,7 +70,7 @@ async function simulate(plan: FigurePlan, logger: AstroIntegrationLogger): Promi
   const count = plan.starts.length + plan.steps.size;
   if (count === 0) return;
   logger.info(`Simulating ${count} labs to draw the figures. This makes a first build slow.`);
-  logger.info('Later builds reuse the figures until something in labs/ changes.');
+  logger.info('Later builds reuse a figure until its lesson or the simulator changes.');
   const workerData: FigureWork = { plan, taken: new Int32Array(new SharedArrayBuffer(4)) };
   let done = 0;
   const runWorker = (): Promise<unknown> => {

@@ -1,11 +1,12 @@
 /*
- * Caches the figures' scenes between builds until something in labs/ changes. Running the labs
+ * Caches a lab's scenes between builds until its lesson or the simulator changes. Running the labs
  * takes longer than the rest of the build.
  */
-import { createHash, randomUUID } from 'node:crypto';
-import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import type { Scene } from '../../labs/host/protocol/protocol.ts';
 import { teamFolder } from '../../scripts/team/team.mjs';
+import { hashFolder, hashLesson, hashSimulator } from './source-hashes.ts';
 
 const FOLDER = 'node_modules/.cache/quorate';
 
@@ -42,20 +43,9 @@ function pathOf(lesson: string): string {
 }
 
 function engineOf(lesson: string): string {
-  engine ??= hashOf('labs');
-  return lesson.startsWith('team/') ? engine + hashOf(`${teamFolder}/labs`) : engine;
-}
-
-/** Hashes the paths and contents of all files in a folder, recursively. */
-function hashOf(folder: string): string {
-  const hash = createHash('sha256');
-  const files = readdirSync(folder, { recursive: true, withFileTypes: true });
-  const paths = files
-    .filter((file) => file.isFile())
-    .map(({ name, parentPath }) => `${parentPath}/${name}`)
-    // No lab reads its tests, or what `npm run record` writes.
-    .filter((path) => !path.endsWith('.test.ts'))
-    .filter((path) => !/^labs.lessons.[\w-]+.released[\\/]/.test(path));
-  for (const path of paths.sort()) hash.update(`${path}\n`).update(readFileSync(path));
-  return hash.digest('hex');
+  engine ??= hashSimulator('labs');
+  const [folder = ''] = lesson.split('/');
+  return (
+    engine + (folder === 'team' ? hashFolder(`${teamFolder}/labs`) : hashLesson('labs', folder))
+  );
 }

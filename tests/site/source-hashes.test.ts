@@ -1,0 +1,37 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { hashLesson, hashSimulator } from '../../src/figures/source-hashes.ts';
+
+const files = {
+  'lessons/operator/lesson.ts': "import '../scheduler/client.ts';",
+  'lessons/scheduler/client.ts': "import '../shop/manifest.ts';",
+  'lessons/shop/manifest.ts': '',
+  'lessons/quorum/lesson.ts': '',
+};
+
+test.each([
+  ['cluster/etcd/raft.ts', ['operator', 'scheduler', 'quorum']],
+  ['lessons/checks.ts', ['operator', 'scheduler', 'quorum']],
+  ['lessons/playground/lesson.ts', ['operator', 'scheduler', 'quorum']],
+  ['lessons/quorum/files/backup.sh', ['quorum']],
+  ['lessons/operator/lesson.ts', ['operator']],
+  ['lessons/shop/manifest.ts', ['operator', 'scheduler']],
+  ['lessons/quorum/lesson.test.ts', []],
+  ['lessons/quorum/released/steps.txt', []],
+])('a change to %s redraws the figures of %j', (changed, redrawn) => {
+  const labs = mkdtempSync(join(tmpdir(), 'quorate-labs-'));
+  onTestFinished(() => rmSync(labs, { recursive: true }));
+  const write = (path: string, text: string): void => {
+    mkdirSync(dirname(join(labs, path)), { recursive: true });
+    writeFileSync(join(labs, path), text);
+  };
+  for (const [path, text] of Object.entries(files)) write(path, text);
+  const lessons = ['operator', 'scheduler', 'quorum'];
+  const hashAll = () => lessons.map((lesson) => hashSimulator(labs) + hashLesson(labs, lesson));
+  const before = hashAll();
+  write(changed, '// changed');
+  const after = hashAll();
+  expect(lessons.filter((_, at) => before[at] !== after[at])).toEqual(redrawn);
+});
