@@ -34,7 +34,7 @@ if (process.argv.slice(2).some(isMarkdownPath)) {
   process.exitCode = 2;
 } else if (name.startsWith('incident/')) {
   console.log(`Testing ${name}. This takes about 10 seconds for each cause and host.\n`);
-  const env = { QUORATE_INCIDENT: name.slice('incident/'.length), DEEP: '1' };
+  const env = { QUORATE_INCIDENT: name.slice('incident/'.length) };
   run(['tests/incidents/causes.test.ts'], env);
 } else if (findFault(findLesson(name)) !== '') {
   console.error(`✗ The lab ${name} is invalid. ${findFault(findLesson(name))}`);

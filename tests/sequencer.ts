@@ -24,6 +24,9 @@ export const startFirst = [
   'tests/host/',
 ];
 
+/** `npm run test:changed` starts with the tests nearest to the change, to fail early. */
+const nearest = process.env['QUORATE_FIRST']?.split(',') ?? [];
+
 /**
  * On a fresh clone Vitest starts the largest files first. Our slowest files are short loops over
  * lessons or seeds, so they would start last and leave the other cores idle.
@@ -35,6 +38,8 @@ export class SlowestFirst extends BaseSequencer {
 }
 
 function rank({ moduleId }: TestSpecification): number {
+  const place = nearest.findIndex((file) => moduleId.endsWith(`/${file}`));
+  if (place !== -1) return place - nearest.length;
   const index = startFirst.findIndex((prefix) => moduleId.includes(`/${prefix}`));
   return index === -1 ? startFirst.length : index;
 }

@@ -1,6 +1,7 @@
 // What `npm run test:lab` prints, for somebody who writes a lab: a line for each thing that was
 // tried, and below it what was found. Whatever no test has words for comes in full.
 import { basename } from 'node:path';
+import { formatSlowest } from '../testing/file-results.ts';
 
 /** Where the tests of pages stand; all others are about the lab. */
 const ofPages = /chapters\.full\.test/;
@@ -28,8 +29,13 @@ export default class LabReport {
   onTestRunEnd(modules, loose) {
     const errors = [...modules.flatMap((module) => module.errors()), ...loose];
     for (const error of errors) console.log(`✗ ${describeError(error)}`);
+    const files = modules.map((module) => ({
+      file: module.relativeModuleId,
+      seconds: module.diagnostic().duration / 1_000,
+    }));
     const { passed, failed } = this.#counts;
-    console.log(`\n${passed} passed, ${failed + errors.length} failed`);
+    const total = `${passed} passed, ${failed + errors.length} failed`;
+    console.log(['', ...formatSlowest(files), total].join('\n'));
   }
 }
 

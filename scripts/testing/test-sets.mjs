@@ -28,5 +28,10 @@ export function listNodeTests(set) {
  * @param {string} file @returns {boolean}
  */
 export function needsSite(file) {
-  return /\/(built-site\.mjs|figure-driver\.ts)'/.test(readFileSync(root + file, 'utf8'));
+  return readsSite(readFileSync(root + file, 'utf8'));
+}
+
+/** @param {string} code  a test file's text @returns {boolean} */
+export function readsSite(code) {
+  return /\/(built-site\.mjs|figure-driver\.ts)'/.test(code);
 }

@@ -6,6 +6,7 @@ import { solutionOf } from '../../labs/lessons/essentials/steps.ts';
 import { findLesson, lessons } from '../../labs/lessons/index.ts';
 import { describeQuorum } from '../../src/components/stepper/quorum.ts';
 import { perform, resultOf } from './essentials-tasks.ts';
+import { isSelected } from './selected-lessons.ts';
 
 const labs = lessons.filter(({ words }) => words.id.startsWith('essentials-'));
 const chapters = ['control-plane', 'worker-nodes', 'high-availability'].map((name) => ({
@@ -35,7 +36,7 @@ const PRINTS: Readonly<Record<string, RegExp>> = {
   'stacked/leader-election/3': /manager +cp-[23]_/,
 };
 
-describe.each(labs)('the lab $words.id', (lesson) => {
+describe.each(labs.filter(({ words }) => isSelected(words.id)))('the lab $words.id', (lesson) => {
   test('ticks off each task when it is done, and not before', async () => {
     const session = await openSession({ lesson });
     const name = lesson.words.id.replace('essentials-', '');

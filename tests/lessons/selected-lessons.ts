@@ -3,14 +3,18 @@ import type { Session } from '../../labs/host/session.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
 import { teamLessons } from '../../labs/lessons/team.ts';
 
-/** `npm run test:lab -- NAME` tests only that lab. */
-const name = process.env['QUORATE_LAB'];
-const one = name === undefined ? undefined : findLesson(name);
+/** `test:lab` and `test:changed` name the labs to test, with commas between them. */
+const names = process.env['QUORATE_LAB']?.split(',');
 
-/** The lessons to test: the course's and the team's, or only the named one. */
-export const selectedLessons: readonly Lesson[] = one ? [one] : [...lessons, ...teamLessons];
+/** The lessons to test: the course's and the team's, or only the named ones. */
+export const selectedLessons: readonly Lesson[] = names?.flatMap(
+  (name) => findLesson(name) ?? [],
+) ?? [...lessons, ...teamLessons];
 
-export const isSelected = (lab: string): boolean => one === undefined || lab === name;
+export const isSelected = (lab: string): boolean => names?.includes(lab) ?? true;
+
+/** A named lab gets the tests that CI runs only for some labs. */
+export const areLabsNamed = names !== undefined;
 
 /** Tells the lab's author why a solution didn't pass its step. Returns '' if it did. */
 export function explainUnpassedStep(session: Session, id: string): string {

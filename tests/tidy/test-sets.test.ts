@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { lessons } from '../../labs/lessons/index.ts';
 import { listNodeTests, quickBrowserTests, setOf } from '../../scripts/testing/test-sets.mjs';
-import { selectedLessons } from '../lessons/selected-lessons.ts';
 import { startFirst } from '../sequencer.ts';
 
 const quick = listNodeTests('quick');
@@ -58,7 +58,7 @@ describe('the quick set', () => {
     expect(quick).toContain('tests/lessons/lessons.test.ts');
     expect(quick).toContain('labs/lessons/playground/lesson.test.ts');
     expect(quick).toContain('labs/lessons/landing/lesson.test.ts');
-    const tested = ['playground', 'landing', ...selectedLessons.map(({ words }) => words.id)];
+    const tested = ['playground', 'landing', ...lessons.map(({ words }) => words.id)];
     // `essentials` is the code that the essentials-* lessons share.
     expect(foldersOf('labs/lessons').filter((id) => !tested.includes(id))).toEqual(['essentials']);
   });

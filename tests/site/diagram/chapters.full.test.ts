@@ -7,12 +7,13 @@ import { lessons } from '../../../labs/lessons/index.ts';
 import { drawView } from '../../../src/diagram/index.ts';
 import { isHighlighted } from '../../../src/diagram/subjects.ts';
 import { sceneAfter } from '../../../src/figures/scenes.ts';
+import { isSelected } from '../../lessons/selected-lessons.ts';
 import { geometryFlaws } from './geometry-flaws.ts';
 import { SIZES, VIEWS } from './sizes.ts';
 
 const chapters = lessons
   .map(({ words }) => words)
-  .filter(({ profile, steps }) => profile !== 'etcd' && steps.length > 0);
+  .filter(({ id, profile, steps }) => isSelected(id) && profile !== 'etcd' && steps.length > 0);
 
 test.each(chapters)(
   '$id is drawn cleanly, with the subject of each step in view',

@@ -1,0 +1,79 @@
+// `npm test`, `test:full`, `test:changed` and `test:deep`. Each ends with `N passed, N failed`.
+// docs/testing.md describes the test sets and the flags.
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { formatSlowest } from './testing/file-results.ts';
+import { root, UsageError } from './testing/project-files.ts';
+import { runTests, type Outcome } from './testing/run-tests.ts';
+import { listNodeTests, quickBrowserTests } from './testing/test-sets.mjs';
+
+const flag = { type: 'boolean', default: false } as const;
+const options = {
+  all: flag,
+  bail: flag,
+  changed: flag,
+  deep: flag,
+  full: flag,
+  list: flag,
+  'no-build': flag,
+  restart: flag,
+  since: { type: 'string' },
+} as const;
+
+const { values: flags, positionals } = parseArgs({ options, strict: false });
+const common = { shouldBail: flags.bail === true, shouldBuild: flags['no-build'] !== true };
+
+// Saves every worker and child process from stripping the engine's types again.
+process.env['NODE_COMPILE_CACHE'] ??= join(root, 'node_modules/.cache/node');
+// Before 22.18, Node needs a flag for TypeScript. The npm scripts pass it to this process.
+process.env['NODE_OPTIONS'] = [process.env['NODE_OPTIONS'] ?? '', ...process.execArgv].join(' ');
+
+try {
+  const outcome = await run();
+  if (outcome) report(outcome);
+} catch (error) {
+  if (!(error instanceof UsageError)) throw error;
+  console.error(error.message);
+  process.exitCode = 2;
+}
+
+/** Returns nothing if the tests were only listed. */
+async function run(): Promise<Outcome | undefined> {
+  const unknown = Object.keys(flags).find((name) => !(name in options));
+  if (flags.changed) {
+    if (unknown !== undefined || flags.since === true) {
+      const usage = 'npm run test:changed -- [--since COMMIT | FILE...] [--list] [--bail]';
+      throw new UsageError(`Usage: ${usage}`);
+    }
+    const { testChanged } = await import('./testing/changed/index.ts');
+    const since = flags.since || undefined;
+    return testChanged({ ...common, files: positionals, since, isDryRun: flags.list === true });
+  }
+  const ignored = unknown === undefined ? positionals[0] : `--${unknown}`;
+  if (ignored !== undefined) {
+    console.warn(`Ignoring '${ignored}'. To run a single file, use \`npx vitest run FILE\`.`);
+  }
+  if (flags.deep) {
+    const { testDeep } = await import('./testing/deep/index.ts');
+    return testDeep({
+      ...common,
+      isExhaustive: flags.all === true,
+      shouldRestart: flags.restart === true,
+    });
+  }
+  return runTests({
+    ...common,
+    nodeTests: listNodeTests(flags.full ? 'full' : 'quick'),
+    browsers: flags.full ? ['chromium', 'firefox', 'webkit'] : ['chromium'],
+    playwrightArgs: [flags.full ? '--grep-invert' : '--grep', quickBrowserTests],
+  });
+}
+
+function report({ counts, files, notices, phases }: Outcome): void {
+  const passed = counts.reduce((sum, count) => sum + count.passed, 0);
+  const failed = counts.reduce((sum, count) => sum + count.failed, 0);
+  const times = [...phases, `total ${Math.round(performance.now() / 1_000)} s`].join(', ');
+  console.log(['', ...formatSlowest(files), times, ...notices].join('\n'));
+  console.log(`${passed} passed, ${failed} failed`);
+  process.exitCode = failed === 0 ? 0 : 1;
+}

@@ -1,0 +1,78 @@
+// Browser tests don't import the code they test, so no tool can tell which ones a change affects.
+// Code in src/ that isn't listed here runs all of them.
+
+export interface Feature {
+  /** Folders in src/. */
+  readonly folders: readonly string[];
+  /** Specs in tests/browser/, without `.full.spec.ts` or `.spec.ts`. */
+  readonly specs: readonly string[];
+  /** Addresses for the checks in pages.full.spec.ts, such as axe. */
+  readonly pages?: readonly string[];
+}
+
+const webContainer = ['failures', 'moves', 'reader-code'].map((name) => `webcontainer/${name}`);
+
+export const features: readonly Feature[] = [
+  { folders: ['components/compare'], specs: ['front-pages'], pages: ['/external/'] },
+  {
+    folders: ['components/incidents', 'incidents'],
+    specs: ['incident', 'markdown-lab', 'progress'],
+    pages: ['/incidents/', '/incidents/node-not-ready/'],
+  },
+  { folders: ['components/landing', 'lab/live'], specs: ['front-pages'], pages: ['/', '/start/'] },
+  { folders: ['components/paths'], specs: ['paths', 'progress'], pages: ['/paths/on-call/'] },
+  { folders: ['components/print'], specs: ['essentials'], pages: ['/print/'] },
+  {
+    folders: ['components/progress', 'components/storage', 'progress'],
+    specs: ['paths', 'progress', 'team-labs'],
+    pages: ['/progress/'],
+  },
+  {
+    folders: ['components/quiz'],
+    specs: ['embed', 'paths', 'reading', 'reload'],
+    pages: ['/wish/'],
+  },
+  {
+    folders: ['components/stepper'],
+    specs: ['essentials'],
+    pages: ['/essentials/control-plane/', '/essentials/high-availability/'],
+  },
+  {
+    folders: ['components/troubleshooting', 'troubleshooting'],
+    specs: ['troubleshooting'],
+    pages: ['/reference/troubleshooting/'],
+  },
+  { folders: ['designer'], specs: ['designer'], pages: ['/designer/'] },
+  {
+    folders: ['diagram', 'components/diagram', 'components/figures', 'lab/diagram'],
+    specs: ['diagram', 'diagram-files', 'motion', 'playground', 'stacked', 'trace'],
+    pages: ['/', '/balancer/', '/names/', '/start/', '/wish/'],
+  },
+  { folders: ['lab/apiserver'], specs: ['trace'] },
+  { folders: ['lab/chapter'], specs: ['lab', 'loading', 'reading', 'sheet'] },
+  { folders: ['lab/create'], specs: ['create'], pages: ['/create/'] },
+  { folders: ['lab/embed'], specs: ['embed', 'incident', 'markdown-lab'] },
+  { folders: ['lab/files'], specs: ['files', 'timeline', 'write-scheduler'] },
+  { folders: ['lab/inspector'], specs: ['every-control', 'stacked'] },
+  { folders: ['lab/manifests'], specs: ['manifests'], pages: ['/your-manifests/'] },
+  { folders: ['lab/markdown'], specs: ['create', 'markdown-lab', 'team-labs'], pages: ['/lab/'] },
+  { folders: ['lab/narration'], specs: ['every-control', 'lab'] },
+  { folders: ['lab/records'], specs: ['lab-link', 'loading', 'manifests', 'reload', 'timeline'] },
+  { folders: ['lab/requests'], specs: ['every-control', 'playground'] },
+  { folders: ['lab/ring'], specs: ['lab', 'sheet'], pages: ['/quorum/'] },
+  { folders: ['lab/sheet'], specs: ['sheet'] },
+  { folders: ['lab/steps'], specs: ['every-control', 'lab', 'reading', 'step-address'] },
+  { folders: ['lab/terminal'], specs: ['files', 'lab', 'loading', 'sheet', 'viewport'] },
+  { folders: ['lab/time'], specs: ['every-control', 'lab'] },
+  { folders: ['lab/timeline'], specs: ['every-control', 'timeline'] },
+  { folders: ['lab/trace'], specs: ['reading', 'trace'] },
+  { folders: ['lab/webcontainer'], specs: webContainer },
+  { folders: ['offline'], specs: ['offline'] },
+  { folders: ['rehearsals'], specs: [], pages: ['/rehearse/'] },
+];
+
+/** For a change to the simulator. Node tests cover its behavior, and these its use in a worker. */
+export const simulatorSpecs = ['determinism', 'every-control', 'lab-link', 'loading', 'reload'];
+
+/** Code in labs/ that runs only in a browser, or that the page itself calls. */
+export const browserOnlyFolders = ['labs/host/worker/', 'labs/host/webcontainer/'];

@@ -1,0 +1,135 @@
+// Decides which tests a set of changed files can affect. Wherever it can't tell, it selects more.
+import { labsOf } from '../../../src/chapters.ts';
+import { readsSite, setOf } from '../test-sets.mjs';
+import { Dependents, LAB, type Project } from './dependents.ts';
+import { allBrowserTests, selectBrowserTests, type BrowserTests } from './select-browser-tests.ts';
+
+export interface Selection extends BrowserTests {
+  /** The nearest to the change come first. */
+  readonly nodeTests: readonly string[];
+  /** The labs that tests of every lab have to run. Undefined means all of them. */
+  readonly labs: readonly string[] | undefined;
+  readonly incidents: readonly string[] | undefined;
+  /** A changed file whose effect can't be traced, which therefore selected every test. */
+  readonly untraced?: string;
+}
+
+const TRACEABLE =
+  /^(?:command|content|deploy|docs|labs|public|scripts|src|tests)\/|^[A-Z]+(\.md)?$/;
+const TEST_TOOLING = /^scripts\/(?:testing\/|test\.ts|setup\.mjs)|^tests\/sequencer\.ts/;
+const OUTSIDE_SITE = /^(?:tests|docs)\/|\.test\.ts$|(?:README|CONTRIBUTING)\.md$|\/samples\//;
+const SETUP = 'tests/setup.ts';
+const PAGE = /^content\/(.+?)(?:\/index)?\.mdx?$/;
+
+/** Tests find a lab through an index instead of importing it, so the graph doesn't show this. */
+interface LabKind {
+  readonly index: string;
+  /** Matches test code that goes through every lab. */
+  readonly loop: RegExp;
+  /** Matches the loops that an environment variable can narrow down. */
+  readonly narrowableLoop: RegExp;
+}
+
+const LESSONS: LabKind = {
+  index: 'labs/lessons/index.ts',
+  loop: /import \{[^}]*\b(?:lessons|labs|\w+Lessons|isSelected)\b[^}]*\}/,
+  narrowableLoop: /import \{[^}]*\b(?:selectedLessons|isSelected)\b/,
+};
+const INCIDENTS: LabKind = {
+  index: 'labs/incidents/index.ts',
+  loop: /import \{[^}]*\ballIncidents\b/,
+  narrowableLoop: /\['QUORATE_INCIDENT'\]/,
+};
+
+const OPENS_LABS = /\b(?:findLesson|\w+Incident|open\w*)\((?!\{ lesson\b)|lesson: '|node\.ts'/;
+
+const isNodeTest = (file: string): boolean => file.endsWith('.test.ts');
+/** A slow test that reads the site only uses a page as a fixture. */
+const isSiteTest = (file: string, { read }: Project): boolean =>
+  setOf(file) === 'quick' && readsSite(read(file));
+
+export function selectTests(changed: readonly string[], project: Project): Selection {
+  const dependents = new Dependents(project);
+  const allTests = project.files.filter(isNodeTest);
+  const untraced = changed.find((file) => !isTraceable(file, dependents));
+  if (untraced !== undefined) {
+    const everything = { nodeTests: allTests, labs: undefined, incidents: undefined };
+    return { ...everything, ...allBrowserTests(project), untraced };
+  }
+
+  const inSite = changed.filter((file) => !OUTSIDE_SITE.test(file));
+  const slugs = changed.flatMap((file) => PAGE.exec(file)?.[1] ?? []);
+  const inLabs = changed.filter((file) => LAB.test(file) && !isNodeTest(file));
+  const isLesson = (name: string): boolean => project.imports.has(`labs/lessons/${name}/lesson.ts`);
+  const lessons = namesIn(dependents.of(inLabs), 1).filter(isLesson);
+  const labs = [...new Set([...lessons, ...slugs.flatMap(labsOf).filter(isLesson)])];
+  const incidents = namesIn(dependents.of(inLabs), 2);
+
+  const imported = dependents.of(changed);
+  const fromShared = dependents.includingReaders(
+    changed.filter((file) => !inLabs.includes(file) && !PAGE.test(file)),
+  );
+  // A lesson's own tests may read every page, but they use only their own.
+  const fromReaders = [...dependents.includingReaders(changed)].filter(
+    (file) => !LAB.test(file) || labs.includes(LAB.exec(file)![1]!),
+  );
+  const selected = new Set([
+    ...imported,
+    ...fromShared,
+    ...fromReaders,
+    ...findLabTests(LESSONS, lessons, dependents, project),
+    ...findLabTests(INCIDENTS, incidents, dependents, project),
+    ...allTests.filter(
+      (file) => imported.has(SETUP) || (inSite.length > 0 && isSiteTest(file, project)),
+    ),
+  ]);
+  const affectsEveryLab = ({ index, narrowableLoop }: LabKind): boolean =>
+    imported.has(SETUP) ||
+    imported.has(index) ||
+    [...dependents.of(findTestCode(narrowableLoop, project))].some((file) => fromShared.has(file));
+  return {
+    nodeTests: [...selected].filter((file) => allTests.includes(file)),
+    labs: affectsEveryLab(LESSONS) ? undefined : labs,
+    incidents: affectsEveryLab(INCIDENTS) ? undefined : incidents,
+    ...selectBrowserTests({ changed, inSite, lessons, incidents, slugs }, dependents, project),
+  };
+}
+
+/** A fixture that no test names must be read in a way that we can't see. */
+function isTraceable(file: string, dependents: Dependents): boolean {
+  if (!TRACEABLE.test(file) || TEST_TOOLING.test(file)) return false;
+  if (!/^tests\/(?!tidy\/)/.test(file) || /\.ts$|README\.md$/.test(file)) return true;
+  // The code rules read every file.
+  const users = [...dependents.importersOf(file), ...dependents.readersOf(file)];
+  return users.some((user) => !user.startsWith('tests/tidy/'));
+}
+
+function namesIn(files: Iterable<string>, group: 1 | 2): string[] {
+  return [...new Set([...files].flatMap((file) => LAB.exec(file)?.[group] ?? []))].sort();
+}
+
+/** Finds the tests that go through every lab, and those that open one of these by name. */
+function findLabTests(
+  { loop }: LabKind,
+  names: readonly string[],
+  dependents: Dependents,
+  project: Project,
+): string[] {
+  if (names.length === 0) return [];
+  // This file hands the labs to the loops, and unrelated functions to other tests.
+  const loops = findTestCode(loop, project).filter(
+    (file) => !file.endsWith('/selected-lessons.ts'),
+  );
+  const name = `(?:${names.join('|')})`;
+  // Many labs share a name with a component, so a string counts only in code that opens labs.
+  const naming = findTestCode(new RegExp(`(?:'|incident/)${name}['/]`), project).filter((file) =>
+    OPENS_LABS.test(project.read(file)),
+  );
+  const transcripts = findTestCode(new RegExp(`^! open ${name}\\b`, 'm'), project);
+  return [...dependents.of([...loops, ...naming]), ...dependents.includingReaders(transcripts)];
+}
+
+function findTestCode(pattern: RegExp, { files, read }: Project): string[] {
+  const testCode = /^tests\/(?!tooling\/).*\.ts$|^tests\/transcripts\/|\.test\.ts$/;
+  return files.filter((file) => testCode.test(file) && pattern.test(read(file)));
+}

@@ -1,0 +1,66 @@
+// `npm run test:deep`: runs the test files that try more seeds and cases when DEEP=1. It saves each
+// file that passes, so an interrupted or failed run continues with the rest.
+import { fileURLToPath } from 'node:url';
+import { Dependents, type Project } from '../changed/dependents.ts';
+import { readProject } from '../changed/read-project.ts';
+import { selectTests } from '../changed/select-tests.ts';
+import { hashProjectFiles, root } from '../project-files.ts';
+import { runTests, type Outcome, type TestRun } from '../run-tests.ts';
+import { needsSite } from '../test-sets.mjs';
+import { Progress } from './progress.ts';
+
+interface Options extends Pick<TestRun, 'shouldBail' | 'shouldBuild'> {
+  /** Whether to try every seed and case, which takes hours. */
+  readonly isExhaustive: boolean;
+  readonly shouldRestart: boolean;
+}
+
+const REPORTER = fileURLToPath(new URL('progress-reporter.ts', import.meta.url));
+
+export async function testDeep(options: Options): Promise<Outcome> {
+  const { isExhaustive, shouldBail, shouldBuild, shouldRestart } = options;
+  const progressFile = `${root}node_modules/.cache/quorate/deep${isExhaustive ? '-all' : ''}.jsonl`;
+  const hashes = hashProjectFiles();
+  const project = await readProject(hashes);
+  const progress = new Progress(progressFile);
+  if (shouldRestart) progress.clear();
+  const done = progress.resume(hashes, (changed) => {
+    const { nodeTests, specs } = selectTests(changed, project);
+    return [...nodeTests, ...specs];
+  });
+  const all = listDeepTests(project);
+  const left = all.filter((file) => !done.has(file));
+  if (left.length < all.length) {
+    const count = `${all.length - left.length} of ${all.length} files`;
+    console.log(`Resuming: ${count} have passed. To run them again, add \`-- --restart\`.`);
+  }
+  const specs = left.filter((file) => file.endsWith('.spec.ts'));
+  const nodeTests = left.filter((file) => !specs.includes(file));
+  const outcome = await runTests({
+    nodeTests,
+    env: { DEEP: '1', QUORATE_PROGRESS_FILE: progressFile, ...(isExhaustive && { DEEP_ALL: '1' }) },
+    vitestArgs: [`--reporter=${REPORTER}`],
+    browsers: specs.length > 0 ? ['chromium', 'firefox', 'webkit'] : [],
+    playwrightArgs: specs,
+    shouldBail,
+    shouldBuild: shouldBuild && (specs.length > 0 || nodeTests.some(needsSite)),
+  });
+  for (const { file, hasPassed, passed } of outcome.files) {
+    if (hasPassed && specs.includes(file)) progress.add(file, passed);
+  }
+  if (outcome.counts.every(({ failed }) => failed === 0)) progress.clear();
+  const earlier = all.map((file) => ({ passed: done.get(file) ?? 0, failed: 0 }));
+  return { ...outcome, counts: [...outcome.counts, ...earlier] };
+}
+
+/** The other files would only repeat what CI runs. fast-check gets a random seed in deep runs. */
+export function listDeepTests(project: Project): string[] {
+  const deepCode = project.files.filter(
+    (file) =>
+      /^(?:tests\/(?!setup\.ts|tooling\/).*|labs\/.*\.test)\.ts$/.test(file) &&
+      /process\.env\['DEEP'\]|from 'fast-check'/.test(project.read(file)),
+  );
+  return [...new Dependents(project).of(deepCode)].filter((file) =>
+    /\.(test|spec)\.ts$/.test(file),
+  );
+}

@@ -1,0 +1,16 @@
+// Saves each test file as soon as it passes, because the JSON report is written only at the end.
+import type { Reporter, TestModule } from 'vitest/node';
+import { Progress } from './progress.ts';
+
+export default class ProgressReporter implements Reporter {
+  readonly #progress = new Progress(process.env['QUORATE_PROGRESS_FILE']!);
+
+  onTestModuleEnd(module: TestModule): void {
+    const tests = [...module.children.allTests()];
+    const passed = [...module.children.allTests('passed')].length;
+    // Ctrl-C skips a file's remaining tests, and Vitest still calls the file passed.
+    if (module.state() === 'passed' && passed === tests.length) {
+      this.#progress.add(module.relativeModuleId, passed);
+    }
+  }
+}

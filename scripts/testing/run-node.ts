@@ -1,0 +1,36 @@
+// Runs a Node script from the project root.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { root } from './project-files.ts';
+
+export interface NodeOptions {
+  readonly env?: Readonly<Record<string, string>>;
+  /** Whether to return the output instead of printing it. */
+  readonly isCaptured?: boolean;
+  /** Interrupts the script, as Ctrl-C would. */
+  readonly signal?: AbortSignal;
+}
+
+export interface NodeResult {
+  readonly exitCode: number | null;
+  readonly output: string;
+  readonly seconds: number;
+}
+
+export async function runNode(args: readonly string[], how: NodeOptions = {}): Promise<NodeResult> {
+  const startMs = performance.now();
+  const child = spawn(process.execPath, args, {
+    cwd: root,
+    env: { ...process.env, ...how.env },
+    stdio: how.isCaptured ? 'pipe' : 'inherit',
+  });
+  const interrupt = (): void => void child.kill('SIGINT');
+  how.signal?.addEventListener('abort', interrupt);
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) {
+    stream?.setEncoding('utf8').on('data', (text: string) => (output += text));
+  }
+  const [exitCode] = (await once(child, 'close')) as [number | null];
+  how.signal?.removeEventListener('abort', interrupt);
+  return { exitCode, output, seconds: (performance.now() - startMs) / 1_000 };
+}

@@ -1,0 +1,173 @@
+// Builds the site if a test needs it, and runs the given Node and browser tests.
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { printFailures, runCheck, type Check } from '../checks.ts';
+import { findWarnings } from '../site/build-warnings.mjs';
+import { readPlaywrightFiles, readVitestFiles, type FileResult } from './file-results.ts';
+import { freePort } from './free-port.mjs';
+import { root } from './project-files.ts';
+import { runNode, type NodeOptions } from './run-node.ts';
+import { checkBrowsers } from './test-browsers.mjs';
+import { countPlaywright, countVitest, settle, type Count } from './test-counts.mjs';
+import { needsSite } from './test-sets.mjs';
+
+export interface TestRun {
+  readonly nodeTests: readonly string[];
+  readonly browsers: readonly ('chromium' | 'firefox' | 'webkit')[];
+  /** The files or patterns that narrow down the browser tests. */
+  readonly playwrightArgs: readonly string[];
+  readonly vitestArgs?: readonly string[];
+  readonly env?: Readonly<Record<string, string>>;
+  readonly checks?: { readonly onSource: readonly Check[]; readonly onSite: readonly Check[] };
+  readonly shouldBuild: boolean;
+  /** Whether to stop at the first failure. */
+  readonly shouldBail: boolean;
+}
+
+export interface Outcome {
+  readonly counts: Count[];
+  readonly files: FileResult[];
+  /** How long each phase took, such as `build 40 s`. */
+  readonly phases: string[];
+  readonly notices: string[];
+}
+
+const FAILURE: Count = { passed: 0, failed: 1 };
+
+export async function runTests(run: TestRun): Promise<Outcome> {
+  const reports = mkdtempSync(join(tmpdir(), 'quorate-test-'));
+  const runner = new Runner(run, reports);
+  await runner.runAll().finally(() => rmSync(reports, { recursive: true }));
+  return runner.outcome;
+}
+
+class Runner {
+  readonly outcome: Outcome = { counts: [], files: [], phases: [], notices: [] };
+  readonly #bail = new AbortController();
+  readonly #run: TestRun;
+  readonly #reports: string;
+
+  constructor(run: TestRun, reports: string) {
+    this.#run = run;
+    this.#reports = reports;
+  }
+
+  async runAll(): Promise<void> {
+    const { browsers, checks, nodeTests } = this.#run;
+    const { failed, notices, projects } = checkBrowsers([...browsers]);
+    for (const notice of notices) console.log(notice);
+    this.outcome.notices.push(...notices);
+    // The type checks run beside the build, so they can't wait for it to write these.
+    if (checks && !existsSync(`${root}.astro/types.d.ts`)) {
+      await runNode(['scripts/astro.mjs', 'sync'], { isCaptured: true });
+    }
+    const siteTests = nodeTests.filter(needsSite);
+    const engineTests = nodeTests.filter((file) => !siteTests.includes(file));
+    // A test that `needsSite` overlooks should always fail, rather than race with the build.
+    const env = { QUORATE_DIST: join(this.#reports, 'no-site') };
+    const [, site] = await Promise.all([
+      this.#runVitest('Node', engineTests, [], { env }),
+      this.#buildAndTestSite(siteTests),
+      this.#runChecks(checks?.onSource),
+    ]);
+    console.log(site.output);
+    if (site.isBuilt)
+      await Promise.all([this.#runChecks(checks?.onSite), this.#runPlaywright(projects)]);
+    this.outcome.counts.push({ passed: 0, failed });
+  }
+
+  async #runChecks(checks: readonly Check[] = []): Promise<void> {
+    for (const check of checks) {
+      if (this.#hasBailed) return;
+      const result = await runCheck(check, { signal: this.#bail.signal });
+      if (this.#hasBailed) return;
+      printFailures([result]);
+      this.outcome.phases.push(`${check.name} ${Math.round(result.seconds)} s`);
+      if (result.exitCode !== 0) this.outcome.notices.push(`Failed: ${check.name}. See above.`);
+      this.#count(result.exitCode === 0 ? { passed: 1, failed: 0 } : FAILURE);
+    }
+  }
+
+  /** With `--bail`, the first failure interrupts whatever else is running, which isn't counted. */
+  #count(count: Count): void {
+    if (this.#hasBailed) return;
+    this.outcome.counts.push(count);
+    if (count.failed > 0 && this.#run.shouldBail) this.#bail.abort();
+  }
+
+  get #hasBailed(): boolean {
+    return this.#bail.signal.aborted;
+  }
+
+  /** Runs beside the other Node tests, so it returns its output instead of printing it. */
+  async #buildAndTestSite(files: string[]): Promise<{ isBuilt: boolean; output: string }> {
+    const build = this.#run.shouldBuild
+      ? await this.#runPhase('build', ['scripts/astro.mjs', 'build'], { isCaptured: true })
+      : { exitCode: 0, output: '' };
+    if (this.#hasBailed) return { isBuilt: false, output: '' };
+    if (build.exitCode !== 0) {
+      this.#count(FAILURE);
+      const output = `\nThe site failed to build, so its tests did not run:\n${build.output}`;
+      return { isBuilt: false, output };
+    }
+    // Each worker has to load and warm up the engine, and the other run already uses every core.
+    const args = ['--maxWorkers=25%', '--no-cache'];
+    let output = await this.#runVitest('site', files, args, { isCaptured: true });
+    const warnings = findWarnings(build.output);
+    if (warnings.length > 0) {
+      this.#count(FAILURE);
+      output += `\nThe build must not print warnings:\n${warnings.join('\n')}`;
+    }
+    return { isBuilt: true, output };
+  }
+
+  /** Returns the output, if it's captured. */
+  async #runVitest(name: string, files: string[], args: string[], how: NodeOptions) {
+    if (files.length === 0 || this.#hasBailed) return '';
+    const { shouldBail, vitestArgs = [] } = this.#run;
+    const file = join(this.#reports, `${name}.json`);
+    const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`];
+    const options = [...reporters, ...vitestArgs, ...args, ...(shouldBail ? ['--bail=1'] : [])];
+    const command = ['node_modules/vitest/vitest.mjs', 'run', ...options, ...files];
+    const { exitCode, output } = await this.#runPhase(name, command, how);
+    this.#addReport(file, exitCode, countVitest, readVitestFiles);
+    return output;
+  }
+
+  async #runPlaywright(projects: readonly string[]): Promise<void> {
+    if (projects.length === 0 || this.#hasBailed) return;
+    const { playwrightArgs, shouldBail } = this.#run;
+    const file = join(this.#reports, 'playwright.json');
+    const options = ['--reporter=list,json', ...projects.map((name) => `--project=${name}`)];
+    if (shouldBail) options.push('--max-failures=1');
+    const env = { PLAYWRIGHT_JSON_OUTPUT_FILE: file, QUORATE_TEST_PORT: String(await freePort()) };
+    const command = ['node_modules/@playwright/test/cli.js', 'test', ...options, ...playwrightArgs];
+    const { exitCode } = await this.#runPhase('browsers', command, { env });
+    this.#addReport(file, exitCode, countPlaywright, readPlaywrightFiles);
+  }
+
+  async #runPhase(name: string, args: string[], how: NodeOptions) {
+    const env = { ...this.#run.env, ...how.env };
+    const result = await runNode(args, { ...how, env, signal: this.#bail.signal });
+    this.outcome.phases.push(`${name} ${Math.round(result.seconds)} s`);
+    return result;
+  }
+
+  #addReport<Totals, Files>(
+    file: string,
+    exitCode: number | null,
+    count: (report: Totals) => Count,
+    readFiles: (report: Files) => FileResult[],
+  ): void {
+    if (this.#hasBailed) return;
+    try {
+      const report = JSON.parse(readFileSync(file, 'utf8')) as Totals & Files;
+      this.outcome.files.push(...readFiles(report));
+      this.#count(settle(count(report), exitCode));
+    } catch (error) {
+      console.log(`Couldn't read the test report: ${(error as Error).message}`);
+      this.#count(FAILURE);
+    }
+  }
+}

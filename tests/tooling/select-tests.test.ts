@@ -1,0 +1,218 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { posix } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import type { Project } from '../../scripts/testing/changed/dependents.ts';
+import { features, simulatorSpecs } from '../../scripts/testing/changed/feature-table.ts';
+import { readImportGraph } from '../../scripts/testing/changed/import-graph.ts';
+import { specName } from '../../scripts/testing/changed/select-browser-tests.ts';
+import { selectChecks } from '../../scripts/testing/changed/select-checks.ts';
+import { selectTests } from '../../scripts/testing/changed/select-tests.ts';
+import { listDeepTests } from '../../scripts/testing/deep/index.ts';
+import { hashProjectFiles } from '../../scripts/testing/project-files.ts';
+
+/** A small project with the real one's shape: each file's text, then what it imports. */
+const sources: Record<string, [text: string, ...imports: string[]]> = {
+  'content/leases.mdx': [''],
+  'content/glossary.mdx': [''],
+  'docs/cli.md': [''],
+  'labs/cluster/raft.ts': [''],
+  'labs/designer/findings.ts': [''],
+  'labs/host/node/node.ts': ['', 'labs/designer/findings.ts'],
+  'labs/incidents/catalogue/no-room.ts': [''],
+  'labs/incidents/index.ts': ['import.meta.glob', 'labs/incidents/catalogue/no-room.ts'],
+  'labs/lessons/checks.ts': [''],
+  'labs/lessons/index.ts': [
+    'import.meta.glob',
+    'labs/lessons/checks.ts',
+    'labs/lessons/leases/lesson.ts',
+    'labs/lessons/wish/lesson.ts',
+  ],
+  'labs/lessons/leases/lesson.ts': ['', 'labs/lessons/leases/shop.ts'],
+  'labs/lessons/leases/shop.ts': [''],
+  'labs/lessons/wish/lesson.ts': ['', 'labs/lessons/leases/shop.ts'],
+  'labs/lessons/wish/lesson.test.ts': ['', 'labs/lessons/wish/lesson.ts', 'tests/chapter-text.ts'],
+  'src/lab/sheet/Sheet.tsx': ['', 'src/lab/timeline/rewind.ts'],
+  'src/lab/timeline/rewind.ts': [''],
+  'src/lab/widgets/Menu.tsx': [''],
+  'tests/browser/designer.full.spec.ts': [''],
+  'tests/browser/pages.full.spec.ts': ['', 'tests/depth.ts'],
+  'tests/browser/reload.full.spec.ts': ["goto('/glossary/#pod')"],
+  'tests/browser/sheet.full.spec.ts': [''],
+  'tests/browser/timeline.full.spec.ts': [''],
+  'tests/built.test.ts': [`import './${'built-site.mjs'}'`],
+  'tests/causes.test.ts': ["import { allIncidents } process.env['QUORATE_INCIDENT']"],
+  'tests/chapter-text.ts': ["readdirSync('content')"],
+  'tests/cli.test.ts': ["spawn('labs/host/node/node.ts'); read('docs/cli.md')"],
+  'tests/depth.ts': ["process.env['DEEP']"],
+  'tests/fixtures/known.json': [''],
+  'tests/lessons.test.ts': [
+    'import { selectedLessons }',
+    'labs/lessons/index.ts',
+    'tests/chapter-text.ts',
+  ],
+  'tests/opens-leases.test.ts': ["findLesson('leases')", 'labs/lessons/index.ts'],
+  'tests/raft.test.ts': ["from 'fast-check'; new URL('fixtures/'); 'leases'"],
+  'tests/rewind.test.ts': ['', 'src/lab/timeline/rewind.ts'],
+  'tests/setup.ts': ["process.env['DEEP']", 'labs/cluster/raft.ts'],
+  'tests/unknown/data.json': [''],
+};
+
+const project: Project = {
+  files: Object.keys(sources),
+  imports: new Map(
+    Object.entries(sources).flatMap(([file, [, ...imports]]) =>
+      /\.(tsx?|mdx)$/.test(file) ? [[file, imports]] : [],
+    ),
+  ),
+  read: (file) => sources[file]![0],
+};
+
+const shortName = (file: string): string => posix.basename(file).split('.')[0]!;
+
+function select(...changed: string[]) {
+  const { nodeTests, specs, ...rest } = selectTests(changed, project);
+  return { ...rest, node: nodeTests.map(shortName).sort(), specs: specs.map(shortName) };
+}
+
+const everyNodeTest = project.files
+  .filter((file) => file.endsWith('.test.ts'))
+  .map(shortName)
+  .sort();
+const everySpec = ['designer', 'pages', 'reload', 'sheet', 'timeline'];
+
+describe('a change to', () => {
+  test('a lesson runs the tests of that lab, its users and its page', () => {
+    expect(select('labs/lessons/leases/lesson.ts')).toMatchObject({
+      node: ['built', 'lessons', 'opens-leases'],
+      labs: ['leases'],
+      specs: ['pages'],
+      pages: ['/leases/'],
+    });
+  });
+
+  test('a file that two lessons import runs both', () => {
+    const { labs, node } = select('labs/lessons/leases/shop.ts');
+    expect(labs).toEqual(['leases', 'wish']);
+    expect(node).toContain('lesson');
+  });
+
+  test('a page runs its lab and the specs that visit it, but no other lesson’s tests', () => {
+    expect(select('content/leases.mdx')).toMatchObject({
+      node: ['built', 'lessons'],
+      labs: ['leases'],
+    });
+    expect(select('content/glossary.mdx')).toMatchObject({ labs: [], specs: ['pages', 'reload'] });
+  });
+
+  test('a lesson and the code that all lessons share runs every lab', () => {
+    for (const shared of ['labs/lessons/checks.ts', 'tests/chapter-text.ts']) {
+      expect(select('labs/lessons/leases/lesson.ts', shared).labs, shared).toBeUndefined();
+    }
+  });
+
+  test('an incident runs only that incident', () => {
+    expect(select('labs/incidents/catalogue/no-room.ts')).toMatchObject({
+      node: ['built', 'causes'],
+      incidents: ['no-room'],
+      pages: ['/incidents/no-room/'],
+    });
+  });
+
+  test('code that the setup file loads runs every Node test', () => {
+    expect(select('labs/cluster/raft.ts')).toMatchObject({
+      node: everyNodeTest,
+      labs: undefined,
+      incidents: undefined,
+      specs: ['reload'],
+    });
+  });
+
+  test('a program’s imports runs the tests that start it', () => {
+    expect(select('labs/designer/findings.ts')).toMatchObject({
+      node: ['built', 'cli'],
+      specs: ['designer'],
+    });
+  });
+
+  test('a UI feature runs its specs, and those of the features that import the file', () => {
+    expect(select('src/lab/timeline/rewind.ts')).toMatchObject({
+      node: ['built', 'rewind'],
+      specs: ['sheet', 'timeline'],
+    });
+  });
+
+  test('UI code that isn’t in the table runs every spec and page', () => {
+    expect(select('src/lab/widgets/Menu.tsx')).toMatchObject({
+      specs: everySpec,
+      pages: undefined,
+    });
+  });
+
+  test('a fixture or a manual page runs only the tests that read it', () => {
+    expect(select('tests/fixtures/known.json')).toMatchObject({ node: ['raft'], specs: [] });
+    expect(select('tests/fixtures/deleted.json').node).toEqual(['raft']);
+    expect(select('docs/cli.md')).toMatchObject({ node: ['cli'], specs: [] });
+  });
+
+  test('code that the page checks import runs them on every page', () => {
+    expect(select('tests/depth.ts')).toMatchObject({ specs: ['pages'], pages: undefined });
+  });
+
+  test.each([
+    'package-lock.json',
+    'vitest.config.ts',
+    'scripts/testing/run-tests.ts',
+    'new-folder/a.ts',
+    'tests/unknown/data.json',
+  ])('%s runs everything', (untraced) => {
+    expect(select('docs/cli.md', untraced)).toEqual({
+      node: everyNodeTest,
+      labs: undefined,
+      incidents: undefined,
+      specs: everySpec,
+      pages: undefined,
+      needsAllBrowsers: true,
+      untraced,
+    });
+  });
+});
+
+test.each([
+  ['docs/cli.md', false, ['format']],
+  ['labs/cluster/raft.ts', false, ['format', 'lint', 'types']],
+  ['src/lab/deleted.ts', false, ['lint', 'types', 'Astro types']],
+  ['content/leases.mdx', true, ['format', 'links', 'browsers', 'sizes']],
+  ['command/quorate.mjs', true, ['check']],
+])('a change to %s selects its checks', (file, hasSite, names) => {
+  const { onSite, onSource } = selectChecks([file], project, hasSite);
+  expect([...onSource, ...onSite].map(({ name }) => name)).toEqual(names);
+});
+
+test('the deep set has the files that read the depth or use random seeds', () => {
+  expect(listDeepTests(project).map(shortName).sort()).toEqual(['pages', 'raft']);
+});
+
+test('the feature table names only folders and specs that exist', () => {
+  const specs = readdirSync('tests/browser', { recursive: true, encoding: 'utf8' }).map((file) =>
+    specName(file.replaceAll('\\', '/')),
+  );
+  const named = [...simulatorSpecs, ...features.flatMap((feature) => feature.specs)];
+  expect(named.filter((name) => !specs.includes(name))).toEqual([]);
+  const folders = features.flatMap((feature) => feature.folders);
+  expect(folders.filter((folder) => !existsSync(`src/${folder}`))).toEqual([]);
+});
+
+test('the graph has the imports of pages, components and globs, but not of types', async () => {
+  const expected = {
+    'content/stacked.mdx': 'src/components/Run.astro',
+    'src/lab/Lab.astro': 'src/lab/loader.ts',
+    'labs/lessons/overload/lesson.ts': 'labs/lessons/overload/files/audit.sh',
+    'labs/lessons/index.ts': 'labs/lessons/quorum/lesson.ts',
+  };
+  const hashes = Object.entries(hashProjectFiles()).filter(([file]) => file in expected);
+  const graph = await readImportGraph(Object.fromEntries(hashes));
+  for (const [file, imported] of Object.entries(expected)) {
+    expect(graph.get(file), file).toContain(imported);
+  }
+  expect(graph.get('labs/lessons/index.ts')).not.toContain('labs/lessons/lesson.ts');
+});

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import {
+  formatSlowest,
+  readPlaywrightFiles,
+  readVitestFiles,
+} from '../../scripts/testing/file-results.ts';
+import { root } from '../../scripts/testing/project-files.ts';
+
+const testsOf = (status: string, duration: number) => ({
+  tests: [{ status, results: [{ duration }] }],
+});
+
+test('the ten slowest files of both runners are listed, slowest first', () => {
+  const node = readVitestFiles({
+    testResults: Array.from({ length: 12 }, (_, at) => ({
+      name: `${root}tests/${at}.test.ts`,
+      status: 'passed',
+      startTime: 500,
+      endTime: 500 + at * 1_000,
+      assertionResults: [],
+    })),
+  });
+  const file = 'lab.spec.ts';
+  const group = { file, specs: [testsOf('unexpected', 4_500)] };
+  const browser = readPlaywrightFiles({
+    suites: [{ file, specs: [testsOf('expected', 6_000)], suites: [group] }],
+  });
+  expect(browser).toMatchObject([{ passed: 1, hasPassed: false }]);
+  const lines = formatSlowest([...node, ...browser]);
+  expect(lines.slice(0, 4)).toEqual([
+    'Slowest files:',
+    '    11.0 s  tests/11.test.ts',
+    '    10.5 s  tests/browser/lab.spec.ts',
+    '    10.0 s  tests/10.test.ts',
+  ]);
+  expect(lines).toHaveLength(11);
+});
