@@ -19,19 +19,25 @@ const knownStarlightViolation = {
  * first, because it would keep redrawing during the seconds that a scan takes.
  */
 export async function findViolations(page: Page, part = 'html'): Promise<string[]> {
-  // AxeBuilder would inject the unminified source twice per scan, so it gets a stub instead.
-  const isLoaded = await page.evaluate(() => 'axe' in globalThis);
-  if (!isLoaded) await page.evaluate(readFileSync(axeFile, 'utf8'));
   const dark = await findInTheme(page, part, 'dark', { runOnly: COLOUR_RULES });
   return [...dark, ...(await findInTheme(page, part, 'light'))];
+}
+
+/** A much faster scan: only the page's own text, without the color rules. */
+export function findMarkupViolations(page: Page): Promise<string[]> {
+  const rules = Object.fromEntries(COLOUR_RULES.map((id) => [id, { enabled: false }]));
+  return findInTheme(page, 'main', 'light', { rules });
 }
 
 async function findInTheme(
   page: Page,
   part: string,
   colorScheme: 'light' | 'dark',
-  rules: { runOnly?: string[] } = {},
+  rules: Parameters<AxeBuilder['options']>[0] = {},
 ): Promise<string[]> {
+  // AxeBuilder would inject the unminified source twice per scan, so it gets a stub instead.
+  const isLoaded = await page.evaluate(() => 'axe' in globalThis);
+  if (!isLoaded) await page.evaluate(readFileSync(axeFile, 'utf8'));
   await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
   // The page would switch by itself, but only on its next frame, and a busy browser can stall.
   await page.evaluate((theme) => (document.documentElement.dataset['theme'] = theme), colorScheme);

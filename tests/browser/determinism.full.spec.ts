@@ -14,6 +14,7 @@ import type { Page } from '@playwright/test';
 import type { Fault, LabReply, ProfileName } from '../../labs/host/protocol/protocol.ts';
 import type { LessonText } from '../../labs/lessons/steps.ts';
 import { labsOf, parts } from '../../src/chapters.ts';
+import { byDepth } from '../depth.ts';
 import { scriptLesson } from '../simulation/determinism-script.ts';
 import { expect, test } from './fixtures.ts';
 import type { PlayedRun, Run } from './play-in-node.ts';
@@ -36,7 +37,10 @@ for (const lab of parts.flatMap(({ pages }) => pages.flatMap(labsOf))) {
 /** Labs with the same profile use the same worker, so the first of each is enough. */
 const kinds = new Map(lessons.toReversed().map((lesson) => [lesson.profile, lesson]));
 
-for (const lesson of process.env['DEEP'] === '1' ? lessons : kinds.values()) {
+const ci = [...kinds.values()];
+const deep = lessons.filter((lesson, at) => at % 4 === 0 || ci.includes(lesson));
+
+for (const lesson of byDepth({ ci, deep, all: lessons })) {
   const where = kinds.get(lesson.profile) === lesson ? inFirefoxToo : {};
   const { id } = lesson;
   test(`${id}: the browser replays the solution identically`, where, async ({ page }) => {

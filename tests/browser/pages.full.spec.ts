@@ -2,7 +2,8 @@
 // log no errors, fit a phone, have legible figures, and pass axe in both themes.
 import type { Page } from '@playwright/test';
 import { readPages } from '../../scripts/site/built-site.mjs';
-import { findViolations } from './accessibility.ts';
+import { byDepth, isDeep } from '../depth.ts';
+import { findMarkupViolations, findViolations } from './accessibility.ts';
 import { findFigureFlaws } from './figure-flaws.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
@@ -11,19 +12,37 @@ import { LabPage } from './lab-page.ts';
 const isSkippedIncident = (address: string): boolean =>
   /^\/incidents\/./.test(address) && address !== '/incidents/node-not-ready/';
 
+/** `npm run test:changed` names the pages to check. */
+const only = process.env['QUORATE_PAGES']?.split(',');
+
 // Skips the 404 page, which returns 404 by design, and team pages, which follow their own rules.
 const pages = readPages().filter(
   ({ address, redirect }) =>
     redirect === undefined &&
     address !== '/404.html' &&
     !address.startsWith('/team/') &&
-    !isSkippedIncident(address),
+    (only?.includes(address) ?? !isSkippedIncident(address)),
 );
 
-/** All labs share one layout, so only the labs on these pages are opened, unless DEEP=1. */
+/** All labs share one layout, so only the labs on these pages are opened, except with `--all`. */
 const opened = ['/', '/quorum/', '/wish/', '/balancer/', '/names/', '/playground/'];
 const isOpened = (address: string): boolean =>
-  process.env['DEEP'] === '1' || opened.includes(address);
+  byDepth({ ci: false, deep: false, all: true }) || opened.includes(address);
+
+/**
+ * Pages share their frame and colors, which take most of a scan's time. So CI scans one page of
+ * each kind whole, and only the markup of the others. Those get the whole scan when they change,
+ * and in the deep set.
+ */
+const scannedInCi = [
+  ...opened,
+  ...['/start/', '/essentials/', '/essentials/high-availability/', '/external/', '/paths/on-call/'],
+  ...['/incidents/', '/incidents/node-not-ready/', '/rehearse/', '/rehearse/restore-etcd/'],
+  ...['/designer/', '/create/', '/lab/', '/your-manifests/', '/progress/', '/cka/', '/glossary/'],
+  ...['/reference/kube-apiserver/', '/reference/troubleshooting/', '/hosting/'],
+];
+const isScannedWhole = (address: string): boolean =>
+  isDeep || only !== undefined || scannedInCi.includes(address);
 
 /** This page repeats the other pages' text, and axe would take a minute to scan it. */
 const repeated = '/print/';
@@ -55,10 +74,15 @@ for (const { address } of pages) {
     }
 
     if (isOpened(address)) await openLab(page);
-    if (address !== repeated) check(await findViolations(page)).toEqual([]);
+    const scan = isScannedWhole(address) ? findViolations : findMarkupViolations;
+    if (address !== repeated) check(await scan(page)).toEqual([]);
     check(problems).toEqual([]);
   });
 }
+
+test('the pages that CI scans whole exist', () => {
+  expect(readPages().map(({ address }) => address)).toEqual(expect.arrayContaining(scannedInCi));
+});
 
 test('the theme follows the system’s', async ({ page }) => {
   await page.goto('/start/');

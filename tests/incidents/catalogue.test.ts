@@ -5,7 +5,7 @@ import type { Shortcut } from '../../labs/incidents/incident.ts';
 import { allIncidents } from '../../labs/incidents/index.ts';
 import { standardShortcuts, standardShortcutsFor } from '../../labs/incidents/standard-checks.ts';
 import { readReleased } from '../../scripts/released/files.ts';
-import { CAUSE_SHARD_COUNT } from './causes.ts';
+import { allCauses, CAUSE_SHARD_COUNT, THOROUGH_IN_CI } from './causes.ts';
 
 const incidents = allIncidents().filter(({ id }) => !id.startsWith('team/'));
 const causes = incidents.flatMap((incident) => incident.causes);
@@ -73,6 +73,15 @@ test('every shard of the causes has a test file', () => {
   for (let part = 1; part <= CAUSE_SHARD_COUNT; part++) {
     expect(linesOf(`causes-${part}.full.test.ts`)).toContain(`proveCauseShard(${part});`);
   }
+});
+
+test('the causes that CI tests thoroughly exist, and have every kind of fix', () => {
+  const chosen = allCauses.filter(({ name }) => THOROUGH_IN_CI.includes(name));
+  expect(chosen.map(({ name }) => name).sort()).toEqual(THOROUGH_IN_CI.toSorted());
+  const all = chosen.map(({ incident, index }) => incident.causes[index]!);
+  const verdicts = all.flatMap(({ wrongFixes }) => wrongFixes.map(({ verdict }) => verdict));
+  expect(new Set(verdicts)).toEqual(new Set(['failed', 'refused', 'relapsed']));
+  expect(all.flatMap(({ otherFixes = [] }) => otherFixes)).not.toEqual([]);
 });
 
 test('only the course’s incidents refuse leftover credentials', () => {

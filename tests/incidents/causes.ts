@@ -1,28 +1,54 @@
 /* Divides the causes among test files, so that they run in parallel and each runs once. */
 import { allIncidents } from '../../labs/incidents/index.ts';
+import { byDepth, isDeep } from '../depth.ts';
 import { proveCause } from './prove.ts';
 
 /** The causes in the quick set. */
 const SAMPLE = ['node-not-ready/kubelet-disabled', 'kubectl-fails-at-random/no-check'];
 export const CAUSE_SHARD_COUNT = 6;
 
-const causes = allIncidents().flatMap((incident) =>
+/**
+ * CI runs every cause's evidence and reference fix, but the long wait and the other fixes only for
+ * these. They cover each kind of verdict, and faults that time could heal: back-offs, evictions,
+ * garbage collection and leader elections.
+ */
+export const THOROUGH_IN_CI = [
+  ...SAMPLE,
+  'api-down-after-storage-outage/two-members-lost',
+  'certificate-errors/missed-node',
+  'kubectl-down/wrong-etcd-port',
+  'no-recovery-after-power-cut/webhook-blocks-itself',
+  'nothing-resolves/forwarding-loop',
+  'pods-evicted/disk-full',
+  'scale-up-ignored/binding-deleted',
+  'timeouts-since-deploy/kube-proxy-disconnected',
+];
+
+/** `test:lab` and `test:changed` name incidents, or `INCIDENT/CAUSE`, with commas between them. */
+const named = process.env['QUORATE_INCIDENT']?.split(',');
+
+export const allCauses = allIncidents().flatMap((incident) =>
   incident.causes.map(({ id }, index) => ({ incident, index, name: `${incident.id}/${id}` })),
 );
 
-/** Tests the causes in `SAMPLE`, or every cause of the incident named by `QUORATE_INCIDENT`. */
+/** Tests the causes in `SAMPLE`, or every cause of the named incidents. */
 export function proveSample(): void {
-  const only = process.env['QUORATE_INCIDENT'];
-  const chosen = causes.filter(({ incident, name }) =>
-    only === undefined ? SAMPLE.includes(name) : [incident.id, name].includes(only),
+  const chosen = allCauses.filter(({ incident, name }) =>
+    named ? named.includes(incident.id) || named.includes(name) : SAMPLE.includes(name),
   );
-  for (const { incident, index } of chosen) proveCause(incident, index);
+  for (const cause of chosen) prove(cause);
 }
 
-/** Tests one shard of the causes that aren't in `SAMPLE`. `part` starts at 1. */
+/** Tests one shard of the causes that `proveSample` leaves. `part` starts at 1. */
 export function proveCauseShard(part: number): void {
-  const rest = causes.filter(({ name }) => !SAMPLE.includes(name));
-  for (const [at, { incident, index }] of rest.entries()) {
-    if (at % CAUSE_SHARD_COUNT === part - 1) proveCause(incident, index);
-  }
+  const rest = named ? [] : allCauses.filter(({ name }) => !SAMPLE.includes(name));
+  for (const [at, cause] of rest.entries()) if (at % CAUSE_SHARD_COUNT === part - 1) prove(cause);
+}
+
+function prove({ incident, index, name }: (typeof allCauses)[number]): void {
+  const isOfTeam = name.startsWith('team/');
+  proveCause(incident, index, {
+    isThorough: isDeep || named !== undefined || isOfTeam || THOROUGH_IN_CI.includes(name),
+    startingHost: named ? 'each' : byDepth<number | 'each'>({ ci: 0, deep: 1, all: 'each' }),
+  });
 }

@@ -1,4 +1,4 @@
-/* The tests that every cause must pass. `QUORATE_INCIDENT=NAME` selects one incident. */
+/* The tests that every cause must pass. */
 import { describe, expect, test } from 'vitest';
 import type { Sample } from '../../labs/host/protocol/incident.ts';
 import { findDistraction } from '../../labs/incidents/distractions.ts';
@@ -12,17 +12,25 @@ const TIMEOUT_MS = 240_000;
 /** How long the fault must last without a fix. The check's own two-minute wait makes it ten. */
 const UNATTENDED_SECONDS = 8 * 60;
 
-/**
- * The reference fix runs on a cause's first host and the other fixes on its second, so a normal run
- * covers both. `DEEP=1` runs each on every host.
- */
-export function proveCause(incident: NamedIncident, index: number): void {
+export interface Thoroughness {
+  /** Whether the fault is left alone for ten minutes, and the wrong and alternative fixes run. */
+  readonly isThorough: boolean;
+  /** The reference fix runs on one of a cause's hosts and the other fixes on the next ones. */
+  readonly startingHost: number | 'each';
+}
+
+export function proveCause(
+  incident: NamedIncident,
+  index: number,
+  { isThorough, startingHost }: Thoroughness,
+): void {
   const { hosts = [''], id, otherFixes = [], wrongFixes } = incident.causes[index]!;
   const open = (host: number) => Attempt.open(incident, codeFor(incident, index, host));
-  for (const host of process.env['DEEP'] ? hosts.keys() : [0]) {
+  for (const host of startingHost === 'each' ? hosts.keys() : [startingHost % hosts.length]) {
     describe(`${incident.id}: ${id} ${hosts[host]}`.trim(), { timeout: TIMEOUT_MS }, () => {
       test('shows its symptom and evidence, stays broken, and the fix passes', async () =>
-        proveReferenceFix(await open(host)));
+        proveReferenceFix(await open(host), isThorough ? UNATTENDED_SECONDS : 0));
+      if (!isThorough) return;
       for (const [at, { verdict }] of wrongFixes.entries()) {
         test(`wrong fix number ${at + 1} is ${verdict}`, async () => {
           const attempt = await open(host + 1);
@@ -44,7 +52,7 @@ export function proveCause(incident: NamedIncident, index: number): void {
   }
 }
 
-function proveReferenceFix(attempt: Attempt): void {
+function proveReferenceFix(attempt: Attempt, unattendedSeconds: number): void {
   const { run } = attempt;
   const { evidence, fix, impact } = run.scenario.cause;
   const { api, customers } = run.status;
@@ -54,8 +62,8 @@ function proveReferenceFix(attempt: Attempt): void {
   for (const { run: line, shows } of evidence) {
     expect(attempt.type(line).output, line).toContain(shows);
   }
-  attempt.wait(UNATTENDED_SECONDS);
-  expect(attempt.check(), 'after ten minutes without a fix').toMatch(/^failed: /);
+  attempt.wait(unattendedSeconds);
+  expect(attempt.check(), 'without a fix').toMatch(/^failed: /);
   // A team's incident may predate `intermittent`, and must keep passing.
   if (!run.scenario.incident.id.startsWith('team/')) {
     const { downtimeSeconds } = run.setbacks;

@@ -5,15 +5,33 @@ import { playStep } from '../../labs/host/steps/play-step.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { usesKubeadm } from '../../labs/host/repair/baseline.ts';
 import { viewMember } from '../../labs/host/repair/members.ts';
+import { findLesson } from '../../labs/lessons/index.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
 import { objectAt } from '../../labs/observers/objects.ts';
-import { selectedLessons, explainUnpassedStep } from './selected-lessons.ts';
+import { byDepth, isDeep } from '../depth.ts';
+import { areLabsNamed, selectedLessons, explainUnpassedStep } from './selected-lessons.ts';
 import { applyAction, pickDisturbances } from './disturbances.ts';
 import { essentialActions, leaveOut } from './essential-action.ts';
 import { attempt } from './your-turn.ts';
 
-const isDeep = process.env['DEEP'] === '1';
-const SEEDS = isDeep ? 24 : 1;
+const SEEDS = byDepth({ ci: 1, deep: 2, all: 24 });
+
+/**
+ * The labs that CI runs: one of each kind of cluster and repair. The others run in the deep set,
+ * and whenever `test:changed` or `test:lab` names them.
+ */
+const IN_CI = [
+  'quorum',
+  'wish',
+  'kubelet',
+  'storage',
+  'stacked',
+  'backup',
+  'webhooks',
+  'build-stacked',
+  'certificates',
+  'essentials-worker-nodes',
+];
 
 /** How long a fault gets to take effect before the step is solved. */
 const SETTLE_US = 12 * SECOND;
@@ -25,7 +43,15 @@ const WRITEBACK_US = 30 * SECOND;
  * *Solve this step* must work whatever the reader did before, both in a fresh cluster (as after a
  * reload) and in a broken one. It must also keep the reader's own objects.
  */
-const withSteps = selectedLessons.filter(({ words }) => words.steps.length > 0);
+const withSteps = selectedLessons.filter(
+  ({ words: { id, steps } }) =>
+    steps.length > 0 && (isDeep || areLabsNamed || IN_CI.includes(id) || id.startsWith('team/')),
+);
+
+test('the labs chosen for CI exist', () => {
+  expect(IN_CI.filter((id) => findLesson(id) === undefined)).toEqual([]);
+});
+
 describe.each(withSteps)('the lab $words.id', (lesson) => {
   const ids = lesson.words.steps.map(({ id }) => id);
 

@@ -6,6 +6,7 @@ import { readDocument } from '../../labs/host/markdown/read-document.ts';
 import { decodeLabFileLink, encodeLabFile } from '../../labs/host/protocol/lab-file-link.ts';
 import type { LabDocument, TextNode } from '../../labs/host/protocol/lab-file.ts';
 import { findPublishedUrl, isExternalLink } from '../../src/lab/markdown/lab-urls.ts';
+import { byDepth } from '../depth.ts';
 import { examples, fence, frontmatter } from './lab-files.ts';
 
 function documentOf(...lines: string[]): LabDocument {
@@ -234,7 +235,7 @@ describe('a link', () => {
         typeof decoded === 'string' ? expect.stringMatching(/^This link/) : source,
       );
     });
-    await fc.assert(property, { seed: 1, numRuns: process.env['DEEP'] === '1' ? 20_000 : 300 });
+    await fc.assert(property, { seed: 1, numRuns: byDepth({ ci: 300, deep: 4_000, all: 20_000 }) });
   });
 });
 

@@ -7,6 +7,7 @@ import { RegexProgram } from '../../labs/shell/regex/program.ts';
 import { compileLinear } from '../../labs/shell/regex/re2.ts';
 import { Regex } from '../../labs/shell/regex/regex.ts';
 import { parseRegex } from '../../labs/shell/regex/syntax.ts';
+import { byDepth } from '../depth.ts';
 import { makeMachine, runBash, Sink } from './run.ts';
 
 const ATOMS =
@@ -63,7 +64,7 @@ describe('the regex engine', () => {
           expectSameMatches(source, flags, text);
         },
       ),
-      { numRuns: process.env['DEEP'] === '1' ? 10_000 : 500 },
+      { numRuns: byDepth({ ci: 500, deep: 3_000, all: 10_000 }) },
     );
   });
 

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
+import { byDepth } from '../depth.ts';
 import { formatFailure } from './failure.ts';
 import { simulate } from './simulation.ts';
 
-/** The number of seeds for both cluster sizes together. `npm run test:deep` sets DEEP. */
-const SEEDS = process.env['DEEP'] === '1' ? 4_000 : 300;
+/** The number of seeds for both cluster sizes together. */
+const SEEDS = byDepth({ ci: 300, deep: 600, all: 4_000 });
 const SEEDS_PER_TEST = 20;
 
 /** Declares the tests for one cluster size, so that each size can run in its own Vitest worker. */

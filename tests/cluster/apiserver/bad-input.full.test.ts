@@ -7,11 +7,12 @@ import {
   type RestOptions,
 } from '../../../labs/cluster/client/rest/rest.ts';
 import { never, wait, type Process } from '../../../labs/cluster/kernel/index.ts';
+import { byDepth } from '../../depth.ts';
 import { ApiLab } from './harness.ts';
 import { operations, selector, corruptedJson } from './malformed-input.ts';
 import { validObjects } from './valid-objects.ts';
 
-const INPUTS = process.env['DEEP'] === '1' ? 20_000 : 1_000;
+const INPUTS = byDepth({ ci: 1_000, deep: 4_000, all: 20_000 });
 /** How many runs may leave their object behind. Many more would reach the lab's storage limit. */
 const LEFTOVER_RUNS = 1_000;
 

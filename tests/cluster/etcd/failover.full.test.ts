@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { Random } from '../../../labs/cluster/kernel/index.ts';
+import { byDepth } from '../../depth.ts';
 import { TestCluster } from './harness.ts';
 
-const isDeep = process.env['DEEP'] === '1';
+const hasFreshTrials = byDepth({ ci: false, deep: false, all: true });
 
 interface Row {
   readonly what: string;
@@ -37,8 +38,8 @@ const kills: readonly Row[] = [
 /** How many medians to simulate. The accepted interval excludes `OUTSIDE_PERCENT` of them. */
 const MEDIANS = 1_000;
 const OUTSIDE_PERCENT = 5;
-/** Unless DEEP=1, medians are resampled from a pool of this many trials, to save time. */
-const POOL = 240;
+/** Without fresh trials, medians are resampled from a pool of this many trials, to save time. */
+const POOL = byDepth({ ci: 240, deep: 2_400, all: 0 });
 
 /** Returns the seconds from signalling the leader until there is a new one. */
 function electionTime({ signal, heartbeatMs, electionMs }: Omit<Row, 'recorded'>, seed: number) {
@@ -60,18 +61,18 @@ function median(times: readonly number[]): number {
 }
 
 /**
- * Returns medians of simulated samples, each as large as the recorded sample. A deep run uses fresh
+ * Returns medians of simulated samples, each as large as the recorded sample. `--all` uses fresh
  * trials for every sample; otherwise samples are drawn from a shared pool.
  */
 function simulatedMedians(row: Row): number[] {
   const size = row.recorded.length;
-  const trials = Array.from({ length: isDeep ? MEDIANS * size : POOL }, (_, seed) =>
+  const trials = Array.from({ length: hasFreshTrials ? MEDIANS * size : POOL }, (_, seed) =>
     electionTime(row, seed + 1),
   );
   const random = new Random(row.what);
   return Array.from({ length: MEDIANS }, (_, at) =>
     median(
-      isDeep
+      hasFreshTrials
         ? trials.slice(at * size, (at + 1) * size)
         : Array.from({ length: size }, () => random.pick(trials)),
     ),
@@ -92,7 +93,7 @@ describe('failover after a leader is killed takes as long as in real etcd', () =
 
 it('a leader hands over within 50 ms of SIGTERM', () => {
   const row = { what: '', signal: 'SIGTERM', heartbeatMs: 100, electionMs: 1_000 } as const;
-  for (let seed = 1; seed <= (isDeep ? 1_000 : 20); seed++) {
+  for (let seed = 1; seed <= byDepth({ ci: 20, deep: 1_000, all: 1_000 }); seed++) {
     expect(electionTime(row, seed)).toBeLessThan(0.05);
   }
 });

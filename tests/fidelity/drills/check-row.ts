@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../labs/cluster/kernel/index.ts';
+import { byDepth } from '../../depth.ts';
 import { compare, compareKinds } from './comparison.ts';
 import { drill } from './drill.ts';
 import { measures, summarize, type SummariesByProbe } from './measures.ts';
@@ -25,9 +26,10 @@ export interface DrillFacts {
   readonly servesAgainWithinS: number;
 }
 
-/** Normally a few seeds check the invariants. `npm run test:deep` also checks distributions. */
-const IS_DEEP = process.env['DEEP'] === '1';
-const SEEDS = IS_DEEP ? 200 : 8;
+/** A few seeds check the invariants. Comparing distributions takes this many. */
+const DISTRIBUTION_SEEDS = 200;
+/** Each takes a minute, so the deep run compares these, and `--all` the others too. */
+const COMPARED_IN_DEEP = ['both: 1 apiserver', 'external: etcd leader', 'stacked: a whole node'];
 /** A cluster counts as working if no request fails in this period before the repair. */
 const QUIET_S = 5;
 /** The most that the probes' own delay adds to a failed request's duration. */
@@ -36,17 +38,19 @@ const LATENESS_S = 0.03;
 export function testDrillRow(name: string, facts: DrillFacts): void {
   const row = findRows(name)[0]!;
   const recordings = recordingsOf(row);
-  test(`the drill "${row.name}" behaves as recorded, over ${SEEDS} seeds`, () => {
-    const drills = drillAll(row, recordings[0]!.windowUs);
+  const isCompared = byDepth({ ci: false, deep: COMPARED_IN_DEEP.includes(name), all: true });
+  const seeds = isCompared ? DISTRIBUTION_SEEDS : 8;
+  test(`the drill "${row.name}" behaves as recorded, over ${seeds} seeds`, () => {
+    const drills = drillAll(row, recordings[0]!.windowUs, seeds);
     for (const summaries of drills) checkFacts(summaries, facts, recordings);
     const late = drills.filter((one) => servesAgainAfterS(one) > facts.servesAgainWithinS);
-    expect(late.length).toBeLessThanOrEqual(Math.floor(SEEDS / 100));
-    if (IS_DEEP) expect(unexplained(row, recordings, drills)).toEqual([]);
+    expect(late.length).toBeLessThanOrEqual(Math.floor(seeds / 100));
+    if (isCompared) expect(unexplained(row, recordings, drills)).toEqual([]);
   });
 }
 
-function drillAll(row: Row, windowUs: number): SummariesByProbe[] {
-  return Array.from({ length: SEEDS }, (_, at) => summarize(drill(row, windowUs, `${at + 1}`)));
+function drillAll(row: Row, windowUs: number, seeds: number): SummariesByProbe[] {
+  return Array.from({ length: seeds }, (_, at) => summarize(drill(row, windowUs, `${at + 1}`)));
 }
 
 function checkFacts(

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
+import { byDepth } from '../../depth.ts';
 import { formatFailure } from '../failure.ts';
 import { simulate, type Outcome } from './simulation.ts';
 
-/** The number of seeds, odd and even together. `npm run test:deep` sets DEEP. */
-const SEEDS = process.env['DEEP'] === '1' ? 180 : 14;
+/** The number of seeds, odd and even together. */
+const SEEDS = byDepth({ ci: 14, deep: 100, all: 180 });
 const SEEDS_PER_TEST = 4;
 /**
  * Only one seed in ten makes a node Unknown, so the test expects that only after this many runs.

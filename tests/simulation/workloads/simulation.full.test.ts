@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
+import { byDepth } from '../../depth.ts';
 import { formatFailure, formatRerunCommand } from '../failure.ts';
 import { runAsPrinted } from '../run-as-printed.ts';
 import { simulate } from './simulation.ts';
 
-/** Three seeds in `npm run test:full`, 500 in `npm run test:deep`. */
-const SEEDS = process.env['DEEP'] === '1' ? 500 : 3;
+const SEEDS = byDepth({ ci: 3, deep: 40, all: 500 });
 const SEEDS_PER_TEST = 5;
 /** How many writes an idle cluster makes in the length of a run. */
 const QUIET_WRITES = 400;
