@@ -12,6 +12,11 @@ import { LabPage } from './lab-page.ts';
 const isSkippedIncident = (address: string): boolean =>
   /^\/incidents\/./.test(address) && address !== '/incidents/node-not-ready/';
 
+/** Rehearsals share one too. CI visits a runbook's and a change's, and the deep set all of them. */
+const rehearsalsInCi = ['/rehearse/restore-etcd/', '/rehearse/rotate-ca/'];
+const isSkippedRehearsal = (address: string): boolean =>
+  !isDeep && /^\/rehearse\/./.test(address) && !rehearsalsInCi.includes(address);
+
 /** `npm run test:changed` names the pages to check. */
 const only = process.env['QUORATE_PAGES']?.split(',');
 
@@ -21,7 +26,7 @@ const pages = readPages().filter(
     redirect === undefined &&
     address !== '/404.html' &&
     !address.startsWith('/team/') &&
-    (only?.includes(address) ?? !isSkippedIncident(address)),
+    (only?.includes(address) ?? !(isSkippedIncident(address) || isSkippedRehearsal(address))),
 );
 
 /** All labs share one layout, so only the labs on these pages are opened, except with `--all`. */
@@ -37,7 +42,7 @@ const isOpened = (address: string): boolean =>
 const scannedInCi = [
   ...opened,
   ...['/start/', '/essentials/', '/essentials/high-availability/', '/external/', '/paths/on-call/'],
-  ...['/incidents/', '/incidents/node-not-ready/', '/rehearse/', '/rehearse/restore-etcd/'],
+  ...['/incidents/', '/incidents/node-not-ready/', '/rehearse/', ...rehearsalsInCi],
   ...['/designer/', '/create/', '/lab/', '/your-manifests/', '/progress/', '/cka/', '/glossary/'],
   ...['/reference/kube-apiserver/', '/reference/troubleshooting/', '/hosting/'],
 ];

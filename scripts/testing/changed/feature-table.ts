@@ -68,7 +68,11 @@ export const features: readonly Feature[] = [
   { folders: ['lab/trace'], specs: ['reading', 'trace'] },
   { folders: ['lab/webcontainer'], specs: webContainer },
   { folders: ['offline'], specs: ['offline'] },
-  { folders: ['rehearsals'], specs: [], pages: ['/rehearse/'] },
+  {
+    folders: ['rehearsals'],
+    specs: [],
+    pages: ['/rehearse/', '/rehearse/restore-etcd/', '/rehearse/rotate-ca/'],
+  },
 ];
 
 /** For a change to the simulator. Node tests cover its behavior, and these its use in a worker. */
