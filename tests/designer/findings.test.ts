@@ -63,7 +63,7 @@ test('a single point of failure comes with a design that removes it', () => {
   ]);
 });
 
-test('a workload is reported once, for its likeliest failures, ahead of less likely findings', () => {
+test('a workload is reported once, for its likeliest failures', () => {
   const lost = { workloads: [hit('majority')] };
   expect(
     list({
