@@ -1,6 +1,6 @@
 // Everything that a machine can check without running the course: types, lint, format, floors and
-// tidy rules, and the links and sizes of the build. All of it runs even when some of it fails, so
-// that one run names every failure.
+// tidy rules, and the build's links, browser support and sizes. All of it runs even when some of it
+// fails, so that one run names every failure.
 //
 // The site is packed and exported below a base path, because a link that works there works
 // everywhere. Without a team folder, it uses tests/team/kept, written for earlier releases.
@@ -21,6 +21,9 @@ const LARGE_HEAP = ['--min-semi-space-size=64', '--max-semi-space-size=128'];
 const TYPESCRIPT = process.features.typescript ? [] : ['--experimental-strip-types'];
 
 const SIZE_ADVICE = 'The limits are in scripts/sizes.ts. See docs/performance.md.';
+const BROWSER_ADVICE =
+  'Use an older feature, or guard this one. scripts/browsers/check-scripts.ts and check-styles.ts' +
+  ' say what counts as a guard.';
 
 const types = { name: 'types', args: ['scripts/astro.mjs', 'check'] };
 const onSource = [
@@ -40,6 +43,7 @@ const onBuild = [
     args: ['node_modules/vitest/vitest.mjs', 'run', 'tests/tidy', ...skipped],
   },
   { name: 'links', args: ['scripts/links.mjs'] },
+  { name: 'browsers', args: ['scripts/browsers/check.ts'], advice: BROWSER_ADVICE },
   // A team's labs are bundled into the workers, and may be any size.
   ...(hasTeam ? [] : [{ name: 'sizes', args: ['scripts/sizes.ts'], advice: SIZE_ADVICE }]),
 ];
@@ -49,6 +53,7 @@ const ownEnv = {
   ...process.env,
   QUORATE_BASE: '/learn/k8s/',
   QUORATE_DIST: site,
+  QUORATE_PACK: packed,
   QUORATE_TEAM: hasTeam ? teamFolder : 'tests/team/kept',
 };
 

@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { RELEASES } from '../labs/host/protocol/seed.ts';
+import { buildTarget } from './browsers/supported.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const folder = join(root, 'labs/host/records/releases');
@@ -28,7 +29,7 @@ async function freeze(commit: string, source: string): Promise<void> {
     bundle: true,
     minify: true,
     packages: 'external',
-    target: ['safari17', 'firefox125', 'chrome114'],
+    target: buildTarget,
     // CommonJS inside a function, so that the caller can supply the npm packages.
     format: 'cjs',
     banner: {

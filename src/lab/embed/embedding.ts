@@ -3,6 +3,7 @@
  * text as well. Head.astro sets `data-embed` before the first paint, and styles/embed.css hides the
  * rest of the site.
  */
+import { parseUrl } from '../../parse-url.ts';
 
 export type Embedding = 'lab' | 'chapter';
 
@@ -35,5 +36,5 @@ export function embedderOrigin(): string | undefined {
 }
 
 function originOf(address: string): string | undefined {
-  return /^https?:/.test(address) && URL.canParse(address) ? new URL(address).origin : undefined;
+  return /^https?:/.test(address) ? parseUrl(address)?.origin : undefined;
 }

@@ -2,6 +2,7 @@
 import { encodeLabFile } from '../../../labs/host/protocol/lab-file-link.ts';
 import type { LabSource } from '../../../labs/host/protocol/lab-file.ts';
 import { linkTo } from '../../link-to.ts';
+import { parseUrl } from '../../parse-url.ts';
 import type { PublishedLab } from './published-lab.ts';
 
 /** The encoded file in this page's URL, if there is one. */
@@ -21,5 +22,5 @@ export function findPublishedUrl(url: string, urls: PublishedLab['urls'] = {}): 
 
 /** Any other scheme, such as `javascript:` or `data:`, could run a script when it's followed. */
 export function isExternalLink(url: string): boolean {
-  return /^(?:https?:\/\/|mailto:)/i.test(url) && URL.canParse(url);
+  return /^(?:https?:\/\/|mailto:)/i.test(url) && parseUrl(url) !== undefined;
 }

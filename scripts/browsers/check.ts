@@ -1,0 +1,26 @@
+// Compares the site's scripts and styles with the browsers in supported.ts. It needs a built site:
+//
+//     npx -c "node scripts/browsers/check.ts"
+import { readFileSync } from 'node:fs';
+import { dist, listFiles, readPages } from '../site/built-site.mjs';
+import { readBrowserCode } from './browser-code.ts';
+import { checkScripts } from './check-scripts.ts';
+import { checkStyles } from './check-styles.ts';
+
+const code = readBrowserCode();
+const styles = new Set(
+  listFiles(dist, '_astro/')
+    .filter((file) => file.endsWith('.css'))
+    .map((file) => readFileSync(dist + file, 'utf8')),
+);
+for (const { html } of readPages()) {
+  for (const [, css = ''] of html.matchAll(/<style\b[^>]*>(.*?)<\/style>/gs)) styles.add(css);
+  // The build writes this one from a string: see scripts/site/early-worker.mjs.
+  const [, early] = /<script data-worker=[^>]*>(.*?)<\/script>/s.exec(html) ?? [];
+  if (early !== undefined) code.set('early-worker.js', early);
+}
+
+const findings = new Set([...checkScripts(code), ...[...styles].flatMap(checkStyles)]);
+for (const finding of findings) console.log(finding);
+if (findings.size > 0) process.exitCode = 1;
+else console.log(`The supported browsers run ${code.size} scripts and ${styles.size} stylesheets.`);
