@@ -3,6 +3,9 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'astro/config';
 import preact from '@astrojs/preact';
 import starlight from '@astrojs/starlight';
+import { buildTarget, clientTarget } from './scripts/browsers/supported.ts';
+import { BundledPackages } from './scripts/licenses/bundled-packages.ts';
+import { siteNotices } from './scripts/licenses/site-notices.ts';
 import { compressedAssets } from './scripts/site/compressed-assets.ts';
 import { diagramFiles } from './scripts/site/diagram-files.mjs';
 import { earlyWorker } from './scripts/site/early-worker.mjs';
@@ -48,6 +51,7 @@ const markdownPackages = [
 ];
 
 const own = useOwnSettings();
+const bundled = new BundledPackages();
 
 /**
  * The engine chunk holds what a worker imports statically. It also takes the helpers that lessons
@@ -139,6 +143,7 @@ export default defineConfig({
     figureScenes(),
     earlyWorker(),
     diagramFiles(),
+    siteNotices(bundled),
     webServerFiles(),
     teamLinks(),
     compressedAssets(),
@@ -159,7 +164,7 @@ export default defineConfig({
         `${quickJs}/ffi`,
       ],
     },
-    plugins: [labProgram(), labChunks(), lazySearch()],
+    plugins: [labProgram([bundled.plugin()]), labChunks(), lazySearch(), clientTarget()],
     worker: {
       format: 'es',
       rolldownOptions: {
@@ -175,8 +180,7 @@ export default defineConfig({
       },
     },
     build: {
-      // The oldest browsers that have what the course uses, the popover of its menus above all.
-      target: ['safari17', 'firefox125', 'chrome114'],
+      target: buildTarget,
       // Astro marks every .mdx page with a directive of its own, which the bundler would report.
       rolldownOptions: { checks: { moduleLevelDirective: false } },
     },

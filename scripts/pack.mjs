@@ -43,9 +43,14 @@ async function pack() {
 
   // These need packages of the build.
   const { bundleLab } = await import('./site/lab-program.mjs');
-  writeFileSync(`${packed}lab.mjs`, await bundleLab('node'));
-  writeFileSync(`${packed}run.mjs`, await bundleLab('runner'));
-  writeFileSync(`${packed}reader.mjs`, await bundleLab('node', 'reader'));
+  const { BundledPackages } = await import('./licenses/bundled-packages.ts');
+  const { formatNotices, NOTICES_FILE } = await import('./licenses/notices.ts');
+  const bundled = new BundledPackages();
+  const plugins = [bundled.plugin()];
+  writeFileSync(`${packed}lab.mjs`, await bundleLab('node', 'node', plugins));
+  writeFileSync(`${packed}run.mjs`, await bundleLab('runner', 'runner', plugins));
+  writeFileSync(`${packed}reader.mjs`, await bundleLab('node', 'reader', plugins));
+  writeFileSync(packed + NOTICES_FILE, formatNotices(bundled));
   const { readOwnSettings } = await import('./site/own-settings.mjs');
   writeFileSync(`${packed}settings.json`, JSON.stringify(readOwnSettings()));
 }

@@ -10,8 +10,8 @@ import { teamAlias } from '../team/team.mjs';
 
 const name = 'virtual:lab-program';
 
-/** @returns {import('vite').Plugin} */
-export function labProgram() {
+/** @param {import('vite').Plugin[]} plugins  for both bundles @returns {import('vite').Plugin} */
+export function labProgram(plugins) {
   return {
     name: 'quorate:lab-program',
     resolveId: (id) => (id === name ? `\0${name}` : undefined),
@@ -21,8 +21,8 @@ export function labProgram() {
       // Rendering a page never starts a WebContainer.
       if (consumer === 'server') return 'export default undefined;';
       const programs = {
-        'lab.mjs': await bundleLab('webcontainer'),
-        'run.mjs': await bundleLab('webcontainer', 'run'),
+        'lab.mjs': await bundleLab('webcontainer', 'webcontainer', plugins),
+        'run.mjs': await bundleLab('webcontainer', 'run', plugins),
       };
       const source = JSON.stringify(programs);
       if (command === 'serve') return `export default async () => (${source});`;
@@ -47,12 +47,14 @@ function formatLoader(url) {
 /**
  * A program of labs/host as one module that imports nothing but what Node has.
  * @param {'webcontainer' | 'node' | 'runner'} host @param {string} file  in that folder
+ * @param {import('vite').Plugin[]} plugins
  */
-export async function bundleLab(host, file = host) {
+export async function bundleLab(host, file = host, plugins = []) {
   const entry = fileURLToPath(new URL(`../../labs/host/${host}/${file}.ts`, import.meta.url));
   const result = await build({
     configFile: false,
     logLevel: 'warn',
+    plugins,
     resolve: { alias: teamAlias },
     ssr: { noExternal: true },
     build: {
