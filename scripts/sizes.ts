@@ -11,20 +11,26 @@ export interface Download {
   readonly files: readonly (readonly [name: string, bytes: number])[];
 }
 
+/** With gzip. `npm run bench` checks these too. */
+export const firstAnswerLimitsKb = { stacked: 655, quorum: 380 };
+
 function measureDownloads(): Download[] {
   const stacked = firstAnswer('stacked', 'gzip');
   // A worker's chunks are named `name-HASH.js`, and the page's `name.HASH.js`.
   const inWorker = stacked.files.filter(([file]) => /\/[\w-]+-[\w-]{8}\.js$/.test(file));
   return [
-    { ...stacked, limitKb: 655 },
+    { ...stacked, limitKb: firstAnswerLimitsKb.stacked },
     { ...firstAnswer('stacked', 'Brotli'), limitKb: 545 },
     { name: `${stacked.name}, worker only`, files: inWorker, limitKb: 500 },
-    { ...firstAnswer('quorum', 'gzip'), limitKb: 380 },
+    { ...firstAnswer('quorum', 'gzip'), limitKb: firstAnswerLimitsKb.quorum },
     { ...heaviestTextPage(), limitKb: 10 },
   ];
 }
 
-function firstAnswer(chapter: Chapter, encoding: 'gzip' | 'Brotli'): Omit<Download, 'limitKb'> {
+export function firstAnswer(
+  chapter: Chapter,
+  encoding: 'gzip' | 'Brotli',
+): Omit<Download, 'limitKb'> {
   const suffix = encoding === 'gzip' ? '.gz' : '.br';
   const scripts = firstAnswerScripts(dist, chapter);
   return {
@@ -59,7 +65,7 @@ function weigh(name: string, code: Buffer | string): [string, number] {
   return [name, gzipSync(code, { level: 9 }).length];
 }
 
-function totalKb(files: Download['files']): number {
+export function totalKb(files: Download['files']): number {
   return files.reduce((sum, [, bytes]) => sum + bytes, 0) / 1_000;
 }
 

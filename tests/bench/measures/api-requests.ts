@@ -1,7 +1,6 @@
 import type { RestClient } from '../../../labs/cluster/client/rest/rest.ts';
 import { ApiLab } from '../../cluster/apiserver/harness.ts';
-import { median } from './median.ts';
-import { timeOf } from './reference.ts';
+import { perSecond, repeatedCostOf, type Cost } from './cost.ts';
 
 /** Takes a sequence number, so that each request can use a different object. */
 type Request = (number: number) => Parameters<RestClient['request']>;
@@ -32,7 +31,7 @@ const requests: Readonly<Record<'create' | 'patch' | 'list', Request>> = {
  * Sequential requests per real second from one client, through TLS, authorization, admission,
  * validation and etcd.
  */
-export function requestsPerSecond(kind: keyof typeof requests): number {
+export function requestsPerSecond(kind: keyof typeof requests): Cost {
   const lab = new ApiLab('bench').start();
   for (let at = 0; at < OBJECTS; at++) {
     lab.request('POST', CONFIG_MAPS, { body: body(`old-${at}`) });
@@ -46,6 +45,5 @@ export function requestsPerSecond(kind: keyof typeof requests): number {
       }
     });
   };
-  const speeds = Array.from({ length: RUNS }, () => REQUESTS / (timeOf(ask) / 1_000));
-  return Math.round(median(speeds));
+  return perSecond(REQUESTS, repeatedCostOf(RUNS, ask));
 }

@@ -4,8 +4,8 @@ import { findLesson } from '../../../labs/lessons/index.ts';
 import type { Lesson } from '../../../labs/lessons/lesson.ts';
 import { stackedTopology } from '../../../labs/topology/spec.ts';
 import type { Scene } from '../../../labs/observers/scene-shape.ts';
+import { costOf, type Cost } from './cost.ts';
 import { heapUsed } from './heap.ts';
-import { timeOf } from './reference.ts';
 
 const WORKERS = 10;
 /** All pods must start within this many simulated seconds. */
@@ -22,18 +22,17 @@ export function countRunning({ machines }: Pick<Scene, 'machines'>): number {
   return userPods.reduce((sum, { count }) => sum + count, 0);
 }
 
-/** Milliseconds from creating the Deployment until all replicas run. */
-export async function deploymentTime(replicas: number): Promise<number> {
-  return Math.round((await deploy(replicas)).tookMs);
-}
-
-/** Heap size in MB after garbage collection, with all replicas running. */
-export async function deploymentMemory(replicas: number): Promise<number> {
-  const { session } = await deploy(replicas);
+/**
+ * The cost from creating the Deployment until all replicas run, and then the heap size in MB after
+ * garbage collection. The heap includes every on-demand module, which a browser fetches only when
+ * it's used.
+ */
+export async function deployment(replicas: number): Promise<Cost & { memory: number }> {
+  const { session, cost } = await deploy(replicas);
   const bytes = heapUsed();
   // Using the session here keeps it from being garbage-collected before the measurement.
   if (countRunning(session.takeScene()) !== replicas) throw new Error('pods have ended');
-  return Math.round(bytes / 100_000) / 10;
+  return { ...cost, memory: Math.round(bytes / 100_000) / 10 };
 }
 
 /**
@@ -42,21 +41,21 @@ export async function deploymentMemory(replicas: number): Promise<number> {
  */
 export async function deploymentGrowth(few: number, many: number): Promise<number> {
   await deploy(few);
-  const amongFew = (await deploy(few)).tookMs / few;
-  const amongMany = (await deploy(many)).tookMs / many;
+  const amongFew = (await deploy(few)).cost.time / few;
+  const amongMany = (await deploy(many)).cost.time / many;
   return Math.round((amongMany / amongFew) * 100) / 100;
 }
 
-async function deploy(replicas: number): Promise<{ session: Session; tookMs: number }> {
+async function deploy(replicas: number): Promise<{ session: Session; cost: Cost }> {
   const session = await openSession({ lesson });
   const { cluster } = session;
   cluster.runLine(cluster.machine('workstation'), createCommand(replicas));
   const running = (): number => countRunning(session.takeScene());
-  const tookMs = timeOf(() => {
+  const cost = costOf(() => {
     for (let second = 0; second < SECONDS_MAX && running() < replicas; second++) {
       session.advance(session.nowUs + 1_000_000, Number.MAX_SAFE_INTEGER);
     }
   });
   if (running() !== replicas) throw new Error(`${running()} of ${replicas} pods are running`);
-  return { session, tookMs };
+  return { session, cost };
 }

@@ -2,8 +2,8 @@ import { EtcdClient, Watch } from '../../../labs/cluster/client/etcd/index.ts';
 import type { Program } from '../../../labs/cluster/kernel/index.ts';
 import { Store } from '../../../labs/cluster/etcd/mvcc/index.ts';
 import { TestCluster } from '../../cluster/etcd/harness.ts';
+import { costOf, perSecond, type Cost } from './cost.ts';
 import { heapUsed } from './heap.ts';
-import { timeOf } from './reference.ts';
 
 const WATCHERS = 1_000;
 const WRITES = 100;
@@ -12,7 +12,7 @@ const KEYS = 100_000;
 /**
  * Watch events delivered per real second, with one member, 1,000 watches on one key and 100 writes.
  */
-export function watchFanOut(): number {
+export function watchFanOut(): Cost {
   const cluster = new TestCluster('fan-out', new Map(), 'hosts');
   cluster.start();
   cluster.runFor(3);
@@ -39,12 +39,12 @@ export function watchFanOut(): number {
   };
   cluster.spawn(watchers, ['watchers']);
   cluster.runFor(1);
-  const tookMs = timeOf(() => {
+  const cost = costOf(() => {
     cluster.spawn(writer, ['writer']);
     cluster.runFor(3);
   });
   if (arrived !== WATCHERS * WRITES) throw new Error(`${arrived} events arrived`);
-  return Math.round(arrived / (tookMs / 1_000));
+  return perSecond(arrived, cost);
 }
 
 /** Heap bytes per key, in a store of 100,000 ten-character keys and values. */

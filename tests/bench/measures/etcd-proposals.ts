@@ -2,8 +2,7 @@ import { EtcdClient } from '../../../labs/cluster/client/etcd/index.ts';
 import { RpcError } from '../../../labs/cluster/net/grpc/grpc.ts';
 import type { Program } from '../../../labs/cluster/kernel/index.ts';
 import { TestCluster } from '../../cluster/etcd/harness.ts';
-import { median } from './median.ts';
-import { timeOf } from './reference.ts';
+import { perSecond, repeatedCostOf, type Cost } from './cost.ts';
 
 const WRITERS = 16;
 const WRITES = 125;
@@ -22,7 +21,7 @@ function elected(members: number): TestCluster {
 }
 
 /** Writes committed per real second, with 16 clients sending 2,000 writes to the leader. */
-export function proposalsPerSecond(members: number): number {
+export function proposalsPerSecond(members: number): Cost {
   const cluster = elected(members);
   const endpoints = [`http://127.0.0.1:${23_791 + cluster.members.indexOf(cluster.leader!)}`];
   let done = 0;
@@ -35,27 +34,21 @@ export function proposalsPerSecond(members: number): number {
     client.close();
     return 0;
   };
-  const speeds = Array.from({ length: RUNS }, () => {
+  const cost = repeatedCostOf(RUNS, () => {
     done = 0;
-    const tookMs = timeOf(() => {
-      const writers = Array.from(
-        { length: WRITERS },
-        (_, at) => cluster.spawn(writer, [`writer-${at}`]).process,
-      );
-      cluster.runUntil(() => writers.every(({ state }) => state === 'exited'), 60);
-    });
+    const writers = Array.from(
+      { length: WRITERS },
+      (_, at) => cluster.spawn(writer, [`writer-${at}`]).process,
+    );
+    cluster.runUntil(() => writers.every(({ state }) => state === 'exited'), 60);
     if (done !== WRITERS * WRITES) throw new Error(`${done} writes were answered`);
-    return done / (tookMs / 1_000);
   });
-  return Math.round(median(speeds));
+  return perSecond(done, cost);
 }
 
-/** The real milliseconds that it takes to simulate one idle hour. */
-export function idleHourMs(members: number): number {
+/** The real milliseconds that it takes to simulate one idle hour. Counts are for ten minutes. */
+export function idleHour(members: number): Cost {
   const cluster = elected(members);
-  const costs = Array.from(
-    { length: RUNS },
-    () => (timeOf(() => cluster.runFor(IDLE_S)) * HOUR_S) / IDLE_S,
-  );
-  return Math.round(median(costs));
+  const cost = repeatedCostOf(RUNS, () => cluster.runFor(IDLE_S));
+  return { ...cost, time: (cost.time * HOUR_S) / IDLE_S };
 }

@@ -1,18 +1,11 @@
 // What a reader waits for: from navigation until the first command's output is on the screen.
 import { gzipSync } from 'node:zlib';
+import { firstCommands, type Chapter } from './first-commands.ts';
 import { newWindow, PROMPT, withChromium, type BrowserSite } from './lab-in-chromium.ts';
 import { median } from './median.ts';
 import { slownessOf } from './reference.ts';
 
 const RUNS = 9;
-
-/** Each `answer` is text that only the cluster prints, so the command's echo can't match it. */
-const firstCommands = {
-  stacked: { command: 'kubectl get nodes', answer: 'control-plane' },
-  quorum: { command: 'etcdctl member list', answer: 'started' },
-} as const;
-
-export type Chapter = keyof typeof firstCommands;
 
 export interface Visit {
   readonly ms: number;

@@ -12,6 +12,8 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 export const PROMPT = 'root@workstation:~#';
 /** Chromium loads an internal page with each new window. Waiting keeps that out of the results. */
 const WINDOW_SETTLES_MS = 1_000;
+/** Generous, so that a busy machine gives a slow figure rather than an error. */
+const TIMEOUT_MS = 240_000;
 
 export interface BrowserSite {
   readonly browser: Browser;
@@ -53,6 +55,7 @@ export async function withSite<T>(
 /** A desktop window with an empty cache. */
 export async function newWindow({ browser }: BrowserSite): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
+  page.setDefaultTimeout(TIMEOUT_MS);
   await page.waitForTimeout(WINDOW_SETTLES_MS);
   return page;
 }

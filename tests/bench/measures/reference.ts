@@ -1,7 +1,8 @@
 /*
  * Timings vary by a factor of two between machines, and with the load on one machine. So each
  * benchmark also times a fixed workload that uses no project code, and scales its result to the
- * reference machine that the limits were set for.
+ * reference machine that the targets were set for. That removes only part of the noise, so no
+ * scaled time fails a run by itself.
  */
 import type { Page } from '@playwright/test';
 import { median } from './median.ts';
@@ -25,14 +26,8 @@ export function timeOf(run: () => void): number {
   return stop();
 }
 
-/** `timeOf` for work that waits for promises. */
-export async function timeOfAsync(run: () => Promise<void>): Promise<number> {
-  const stop = startTimer();
-  await run();
-  return stop();
-}
-
-function startTimer(): () => number {
+/** Starts measuring as `timeOf` does, and returns a function that stops. */
+export function startTimer(): () => number {
   const samples = Array.from({ length: SAMPLES }, () => work(cpuMs));
   const startMs = cpuMs();
   return () => {

@@ -1,4 +1,7 @@
-/* The waits that show a progress bar, as CPU time from the request until the lab is ready. */
+/*
+ * The waits that show a progress bar, from the request until the lab is ready. `reopen` and
+ * `rewind` record their run in the same process, so they measure code that is already compiled.
+ */
 import { MINUTE } from '../../../labs/cluster/kernel/index.ts';
 import { openSession } from '../../../labs/host/open-session.ts';
 import { parts } from '../../../labs/host/parts.ts';
@@ -6,12 +9,38 @@ import type { LabReply, OpenRequest, Recording } from '../../../labs/host/protoc
 import { LabServer } from '../../../labs/host/server/lab-server.ts';
 import { playStep } from '../../../labs/host/steps/play-step.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
-import { timeOfAsync } from './reference.ts';
+import { words } from '../../../labs/lessons/stacked/steps.ts';
+import { actionsOf } from '../../../src/lab/timeline/actions.ts';
+import { costOfAsync, totalSteps, type Cost } from './cost.ts';
+import { isProfiling } from './profiler.ts';
 
 type Saved = Pick<Recording, 'endUs' | 'passed' | 'record' | 'seed'>;
 
+/** About the speed of a replay on the reference machine. */
+const STEPS_PER_MS = 200;
+
+export async function reopen(): Promise<Cost> {
+  const { endUs, passed, record, seed } = await recordSolvedLab('stacked', 33);
+  return openingCost({ lesson: 'stacked', seed, passed, replay: { record, endUs } });
+}
+
+export async function rewind(): Promise<Cost> {
+  const { record, seed } = await recordSolvedLab('stacked', 15);
+  const { atUs, before } = actionsOf(record).at(-1)!;
+  const replay = { record: record.slice(0, before), endUs: atUs };
+  return openingCost({
+    lesson: 'stacked',
+    seed,
+    replay: { ...replay, rechecksSteps: true, isHidden: true },
+  });
+}
+
+export function openStepLink(): Promise<Cost> {
+  return openingCost({ lesson: words.id, step: words.steps.at(-1)!.id });
+}
+
 /** Solves every step of a lesson at even intervals, like a reader who takes `minutes` over it. */
-export async function recordSolvedLab(id: string, minutes: number): Promise<Saved> {
+async function recordSolvedLab(id: string, minutes: number): Promise<Saved> {
   const lesson = findLesson(id)!;
   const session = await openSession({ lesson });
   const { steps } = lesson.words;
@@ -26,8 +55,10 @@ export async function recordSolvedLab(id: string, minutes: number): Promise<Save
   return saved;
 }
 
-/** Milliseconds until the lab is ready, including the replies that a worker would post. */
-export async function openingTime(request: Omit<OpenRequest, 'type'>): Promise<number> {
+/** The cost until the lab is ready, including the replies that a worker would post. */
+function openingCost(request: Omit<OpenRequest, 'type'>): Promise<Cost> {
+  // The clock decides how often the lab reports, so a real one would make call counts vary.
+  const now = isProfiling() ? () => totalSteps() / STEPS_PER_MS : () => performance.now();
   const open = (): Promise<void> =>
     new Promise((resolve, reject) => {
       const receive = (reply: LabReply): void => {
@@ -35,8 +66,8 @@ export async function openingTime(request: Omit<OpenRequest, 'type'>): Promise<n
         if (reply.type === 'crash') reject(new Error(reply.message));
         if (reply.type === 'boot' && reply.state === 'ready') resolve();
       };
-      const clock = { now: () => performance.now(), later: () => undefined };
+      const clock = { now, later: () => undefined };
       new LabServer(clock, receive, parts).receive({ type: 'open', ...request });
     });
-  return Math.round(await timeOfAsync(open));
+  return costOfAsync(open);
 }

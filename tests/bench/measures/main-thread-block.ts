@@ -1,12 +1,8 @@
-import { openLab, withChromium } from './measures/lab-in-chromium.ts';
-import { longestTask, startTracing } from './measures/longest-task.ts';
-
-export const name = 'longest block of the main thread, while a lab opens and for ten seconds after';
-export const unit = 'ms';
-export const limit = 50;
+import { openLab, withChromium } from './lab-in-chromium.ts';
+import { longestTask, startTracing } from './longest-task.ts';
 
 /** Uses Chromium's trace to find the longest main-thread task after the lab starts opening. */
-export function measure(): Promise<number> {
+export function mainThreadBlock(): Promise<number> {
   return withChromium(async (place) => {
     const { browser } = place;
     const first = await openLab(place, 'quorum');

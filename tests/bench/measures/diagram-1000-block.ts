@@ -1,9 +1,5 @@
-import { newWindow, PROMPT, withChromium, type BrowserSite } from './measures/lab-in-chromium.ts';
-import { longestTask, startTracing } from './measures/longest-task.ts';
-
-export const name = 'longest block of the main thread while scaling to 1,000 pods, in any view';
-export const unit = 'ms';
-export const limit = 50;
+import { newWindow, PROMPT, withChromium, type BrowserSite } from './lab-in-chromium.ts';
+import { longestTask, startTracing } from './longest-task.ts';
 
 const VIEWS = ['Architecture', 'Workloads', 'Network'];
 const TIMEOUT_MS = 240_000;
@@ -17,7 +13,7 @@ const SCALE = [
   'kubectl wait deployment/shop --for=jsonpath={.status.replicas}=1000 --timeout=5m',
 ].join(' && ');
 
-export function measure(): Promise<number> {
+export function diagramBlock(): Promise<number> {
   return withChromium(async (place) => {
     let longestMs = 0;
     for (const view of VIEWS) longestMs = Math.max(longestMs, await measureView(place, view));

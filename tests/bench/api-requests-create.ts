@@ -1,6 +1,0 @@
-import { requestsPerSecond } from './measures/api-requests.ts';
-
-export const name = 'API server: requests in a real second, each of which makes an object';
-export const unit = '1/s';
-
-export const measure = (): number => requestsPerSecond('create');

@@ -1,6 +1,0 @@
-import { deploymentMemory } from './measures/deployment.ts';
-
-export const name = 'a Deployment of 1,000 pods on 10 workers: heap after a collection';
-export const unit = 'MB';
-
-export const measure = (): Promise<number> => deploymentMemory(1_000);

@@ -1,0 +1,44 @@
+/* The types of the benchmark's tables, node-workloads.ts and site-workloads.ts. */
+
+export interface Figure {
+  /** What `npm run bench -- WORD` matches, and the figure's key in baseline.json. */
+  readonly id: string;
+  readonly name: string;
+  readonly unit: string;
+  /** Which of its workload's readings this is. */
+  readonly reading: string;
+  /** Fails the run above this value. Only for figures that don't depend on the machine's load. */
+  readonly budget?: number;
+  /** Fails the run at more than this much above the figure's value in baseline.json. */
+  readonly marginPercent?: number;
+  /** For times. A missed target is reported, and doesn't fail the run. */
+  readonly target?: number;
+  /** More is better, so the target is a minimum. */
+  readonly isRate?: boolean;
+  /** The figure is read in a second, profiled process: see measures/profiler.ts. */
+  readonly isProfiled?: boolean;
+  /** The value changes with V8's object layout, so the baseline holds for one version of Node. */
+  readonly dependsOnNode?: boolean;
+  /** `--against` compares the figure by default, or only if a word selects it. */
+  readonly compare?: 'always' | 'if-selected';
+}
+
+export type Readings = Readonly<Record<string, number>>;
+
+/** Something to run in a process of its own, and the figures that the run gives. */
+export interface Workload {
+  readonly id: string;
+  readonly figures: readonly Figure[];
+  readonly needsSite?: boolean;
+  /** Imports its code when called, so that the tables load without the simulator. */
+  readonly measure: () => Promise<Readings>;
+}
+
+/** A workload with one figure. */
+export function single(figure: Omit<Figure, 'reading'>, measure: () => Promise<number>): Workload {
+  return {
+    id: figure.id,
+    figures: [{ ...figure, reading: 'value' }],
+    measure: async () => ({ value: await measure() }),
+  };
+}

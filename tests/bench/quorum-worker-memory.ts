@@ -1,7 +1,0 @@
-import { workerMemory } from './measures/worker-memory.ts';
-
-export const name = 'first lab: heap of the idle worker after a collection';
-export const unit = 'MB';
-export const limit = 60;
-
-export const measure = (): Promise<number> => workerMemory('quorum');

@@ -1,0 +1,81 @@
+/* `--against`: compares times with another checkout, on this machine and under the same load. */
+import type { Figure, Workload } from '../figure.ts';
+import { gzippedKilobytes, isWorkerScript, visit, type Visit } from '../measures/first-answer.ts';
+import type { Chapter } from '../measures/first-commands.ts';
+import { withChromium, withSite } from '../measures/lab-in-chromium.ts';
+import { median } from '../measures/median.ts';
+import { buildSite, root, withCheckout } from './checkouts.ts';
+import { measure, valueOf } from './measure.ts';
+import { measurePairs, type Side } from './pairs.ts';
+import { judgePairs, type Pair, type Verdict } from './verdict.ts';
+
+export function compare(workloads: Workload[], against: string, runs: number): Promise<Verdict[]> {
+  const needsSite = workloads.some((workload) => workload.needsSite);
+  return withCheckout(against, needsSite, async (checkout) => {
+    const verdicts: Verdict[] = [];
+    let isBuilt: boolean | undefined;
+    for (const workload of workloads) {
+      for (const figure of workload.figures) {
+        try {
+          if (!workload.needsSite) verdicts.push(await inNode(workload, figure, checkout, runs));
+          else if ((isBuilt ??= buildSite(root))) {
+            verdicts.push(await firstAnswer(figure, checkout, runs));
+          } else throw new Error('the site failed to build');
+        } catch (error) {
+          verdicts.push({ id: figure.id, status: 'failed', note: (error as Error).message });
+        }
+      }
+    }
+    return verdicts;
+  });
+}
+
+async function inNode(workload: Workload, figure: Figure, checkout: string, runs: number) {
+  // Both sides load through the same module hook, so that they differ only in their code.
+  const sample = (side: Side): number =>
+    valueOf(figure, measure(workload, { checkout: side === 'ours' ? root : checkout }));
+  return report(figure, await measurePairs(figure, runs, sample));
+}
+
+/** Both builds share one browser, so the times aren't scaled to the reference machine. */
+function firstAnswer(figure: Figure, checkout: string, runs: number): Promise<Verdict> {
+  const chapter = figure.id.replace('-first-answer-time', '') as Chapter;
+  return withChromium((ours) =>
+    withSite(checkout, async (origin) => {
+      const sites = { ours, theirs: { ...ours, origin } };
+      // These visits also warm the browser up.
+      const first = [await visit(sites.ours, chapter), await visit(sites.theirs, chapter)] as const;
+      const sample = async (side: Side): Promise<number> => (await visit(sites[side], chapter)).ms;
+      const name = `/${chapter}/: navigation to first answered command`;
+      const verdict = report({ ...figure, name }, await measurePairs(figure, runs, sample));
+      await printSizes(`/${chapter}/: gzipped JavaScript before it`, first, () => true);
+      await printSizes(`/${chapter}/: the worker's share of that`, first, isWorkerScript);
+      return verdict;
+    }),
+  );
+}
+
+async function printSizes(
+  name: string,
+  [ours, theirs]: readonly [Visit, Visit],
+  isCounted: (url: string) => boolean,
+): Promise<void> {
+  const size = ({ scripts }: Visit): Promise<number> => gzippedKilobytes(scripts.filter(isCounted));
+  console.log(JSON.stringify(comparison(name, 'kB', await size(ours), await size(theirs))));
+}
+
+function report(figure: Figure, pairs: readonly Pair[]): Verdict {
+  const typical = (side: Side): number => {
+    const value = median(pairs.map((pair) => pair[side]));
+    return value >= 100 ? Math.round(value) : Math.round(value * 100) / 100;
+  };
+  const verdict = judgePairs(figure, pairs);
+  const { id, slowdown, status } = verdict;
+  const line = comparison(figure.name, figure.unit, typical('ours'), typical('theirs'));
+  console.log(JSON.stringify({ ...line, slowdown, pairs: pairs.length, id, status }));
+  return verdict;
+}
+
+function comparison(name: string, unit: string, value: number, against: number) {
+  return { name, value, against, unit, changePercent: Math.round((value / against - 1) * 100) };
+}
