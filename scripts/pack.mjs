@@ -20,6 +20,10 @@ if (isPacking) {
   const isOld = Number(process.versions.node.split('.')[0]) < 24;
   if (isOld && existsSync(brought)) {
     process.exitCode = spawnSync(brought, process.argv.slice(1), { stdio: 'inherit' }).status ?? 1;
+  } else if (!process.features.typescript) {
+    // Node 22 needs a flag for TypeScript before 22.18.
+    const args = ['--experimental-strip-types', ...process.argv.slice(1)];
+    process.exitCode = spawnSync(process.execPath, args, { stdio: 'inherit' }).status ?? 1;
   } else {
     await pack();
   }
