@@ -42,7 +42,9 @@ const sources: Record<string, [text: string, ...imports: string[]]> = {
   'tests/built.test.ts': [`import './${'built-site.mjs'}'`],
   'tests/causes.test.ts': ["import { allIncidents } process.env['QUORATE_INCIDENT']"],
   'tests/chapter-text.ts': ["readdirSync('content')"],
-  'tests/cli.test.ts': ["spawn('labs/host/node/node.ts'); read('docs/cli.md')"],
+  'tests/cli.test.ts': [
+    "spawn('labs/host/node/node.ts'); read('docs/cli.md', 'tests/lessons.test.ts')",
+  ],
   'tests/depth.ts': ["process.env['DEEP']"],
   'tests/fixtures/known.json': [''],
   'tests/lessons.test.ts': [
@@ -83,7 +85,7 @@ const everySpec = ['designer', 'pages', 'reload', 'sheet', 'timeline'];
 describe('a change to', () => {
   test('a lesson runs the tests of that lab, its users and its page', () => {
     expect(select('labs/lessons/leases/lesson.ts')).toMatchObject({
-      node: ['built', 'lessons', 'opens-leases'],
+      node: ['built', 'cli', 'lessons', 'opens-leases'],
       labs: ['leases'],
       specs: ['pages'],
       pages: ['/leases/'],
@@ -98,7 +100,7 @@ describe('a change to', () => {
 
   test('a page runs its lab and the specs that visit it, but no other lesson’s tests', () => {
     expect(select('content/leases.mdx')).toMatchObject({
-      node: ['built', 'lessons'],
+      node: ['built', 'cli', 'lessons'],
       labs: ['leases'],
     });
     expect(select('content/glossary.mdx')).toMatchObject({ labs: [], specs: ['pages', 'reload'] });
@@ -108,6 +110,11 @@ describe('a change to', () => {
     for (const shared of ['labs/lessons/checks.ts', 'tests/chapter-text.ts']) {
       expect(select('labs/lessons/leases/lesson.ts', shared).labs, shared).toBeUndefined();
     }
+  });
+
+  test('a lesson and unrelated code still runs only that lab', () => {
+    const changed = ['labs/lessons/leases/lesson.ts', 'labs/designer/findings.ts', 'docs/cli.md'];
+    expect(select(...changed).labs).toEqual(['leases']);
   });
 
   test('an incident runs only that incident', () => {

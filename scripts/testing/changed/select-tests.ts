@@ -86,7 +86,9 @@ export function selectTests(changed: readonly string[], project: Project): Selec
   const affectsEveryLab = ({ index, narrowableLoop }: LabKind): boolean =>
     imported.has(SETUP) ||
     imported.has(index) ||
-    [...dependents.of(findTestCode(narrowableLoop, project))].some((file) => fromShared.has(file));
+    findTestCode(narrowableLoop, project)
+      .flatMap((file) => [file, ...dependents.importersOf(file)])
+      .some((file) => fromShared.has(file));
   return {
     nodeTests: [...selected].filter((file) => allTests.includes(file)),
     labs: affectsEveryLab(LESSONS) ? undefined : labs,
