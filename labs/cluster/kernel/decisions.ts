@@ -12,7 +12,7 @@ export type Decision = readonly [key: string, value: string];
  */
 export const DECISIONS_PER_KIND_MAX = 200;
 
-/** During a replay, other candidates wait at most this long for the recorded winner to campaign. */
+/** During a replay, how long other candidates wait by default for the recorded winner to campaign. */
 const WINNER_WAIT_US = 10 * SECOND;
 /** An election with more failed attempts than this isn't recorded. */
 const ATTEMPTS_MAX = 16;
@@ -79,9 +79,9 @@ export class Decisions {
 
   /**
    * Whether a candidate may try to win the election now. During a replay, this returns false for
-   * candidates that have to wait for the recorded winner.
+   * candidates that have to wait for the recorded winner, which they do for at most `waitUs`.
    */
-  mayStand(key: string, candidate: string): boolean {
+  mayStand(key: string, candidate: string, waitUs = WINNER_WAIT_US): boolean {
     const { nowUs } = this.#clock;
     const saved = this.#expected.get(this.#numbered(key));
     let election = this.#elections.get(key);
@@ -97,7 +97,7 @@ export class Decisions {
     }
     const [winner, ...lostAtUs] = saved.split(' ');
     if (candidate === winner || lostAtUs.includes(String(nowUs))) return true;
-    election.heldUntilUs ??= nowUs + WINNER_WAIT_US;
+    election.heldUntilUs ??= nowUs + waitUs;
     return nowUs >= election.heldUntilUs;
   }
 

@@ -40,6 +40,11 @@ export const electionTimes: ElectionTimes = {
 };
 /** client-go's `JitterFactor` of 1.2, expressed in tenths. */
 const JITTER_TENTHS = 12;
+/**
+ * How long a replay waits for the recorded winner of a Lease's first election. If that candidate
+ * starts before its API server, it may exit and come back only after a 10-second back-off.
+ */
+const FIRST_WINNER_WAIT_US = 20 * SECOND;
 
 /** Returns an error message if the times are invalid. Source: client-go `NewLeaderElector` */
 export function checkElectionTimes(times: ElectionTimes): string | undefined {
@@ -159,7 +164,7 @@ export class LeaderElector {
     }
     const current = yield* leases.get(name);
     if (isStatus(current) && current.code === 404)
-      return this.#mayTake() && (yield* this.#create());
+      return this.#mayTake(FIRST_WINNER_WAIT_US) && (yield* this.#create());
     if (isFailure(current)) {
       this.#logError('Error retrieving lease lock', current);
       return false;
@@ -180,9 +185,11 @@ export class LeaderElector {
    * Whether this candidate may take the Lease. When a saved lab is replayed, the original winner
    * gets to go first, so that the election has the same result.
    */
-  #mayTake(): boolean {
+  #mayTake(waitUs?: number): boolean {
     const { host, kernel } = this.#process;
-    return this.isLeader || kernel.decisions.mayStand(`lease/${this.#options.name}`, host.name);
+    return (
+      this.isLeader || kernel.decisions.mayStand(`lease/${this.#options.name}`, host.name, waitUs)
+    );
   }
 
   *#create(): Task<boolean> {
