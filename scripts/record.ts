@@ -1,16 +1,13 @@
 // `npm run record` adds whatever is missing to labs/lessons/*/released/: URLs and anchors,
-// questions, steps, starting clusters and a saved lab. It never changes or removes an entry.
+// questions, steps, starting clusters and samples. It never changes or removes an entry.
 // `npm run record -- NAME...` also saves a sample of those lessons as this commit plays them.
-import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import { lessons } from '../labs/lessons/index.ts';
-import type { Lesson } from '../labs/lessons/lesson.ts';
 import { playgrounds } from '../labs/lessons/playground/lesson.ts';
-import { makeSample } from '../tests/host/records/make-samples.ts';
 import { recordAddresses } from './addresses.mjs';
-import { fileOfLab, readLines, readReleased, root, writeText } from './released/files.ts';
+import { fileOfLab, readLines, readReleased, writeText } from './released/files.ts';
 import { compareLines, formatEditions, formatRevisions } from './released/lab-lines.ts';
 import { recordQuestions } from './released/questions.ts';
+import { recordSamples } from './released/samples.ts';
 import { readPages } from './site/built-site.mjs';
 
 const lists = [
@@ -38,14 +35,6 @@ function fileOfLine(line: string, name: string): string {
   return fileOfLab(line.split(' ')[0]!, name);
 }
 
-async function recordSample(lesson: Lesson): Promise<void> {
-  const commit = execFileSync('git', ['rev-parse', '--short', 'HEAD'], { encoding: 'utf8' }).trim();
-  const file = fileOfLab(lesson.words.id, `samples/${commit}.json`);
-  if (existsSync(root + file)) return;
-  writeText(file, `${JSON.stringify(await makeSample(lesson, commit), null, 2)}\n`);
-  console.log(`Saved ${file}.`);
-}
-
 async function record(named: readonly string[]): Promise<void> {
   const pages = readPages();
   console.log(`URLs and anchors added: ${recordAddresses(pages)}`);
@@ -57,11 +46,7 @@ async function record(named: readonly string[]): Promise<void> {
     }
     console.log(`Lines added to ${name}: ${added.length}`);
   }
-  for (const lesson of lessons) {
-    const { id } = lesson.words;
-    const hasSample = existsSync(root + fileOfLab(id, 'samples'));
-    if (!hasSample || named.includes(id)) await recordSample(lesson);
-  }
+  await recordSamples(named);
 }
 
 const named = process.argv.slice(2);

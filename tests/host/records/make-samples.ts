@@ -5,16 +5,8 @@ import type { Session } from '../../../labs/host/session.ts';
 import type { Lesson } from '../../../labs/lessons/lesson.ts';
 import { writeLink } from '../../../src/lab/records/lab-link.ts';
 import { RECORD_FORMAT } from '../../../src/lab/records/record-format.ts';
+import type { Sample } from './sample-files.ts';
 import { run, wait } from './terminal.ts';
-
-export interface Sample {
-  readonly build: string;
-  readonly lesson: string;
-  readonly link: string;
-  readonly commands: readonly { readonly line: string; readonly code: number }[];
-  /** Commands to run after the replay, with the output they had in the original lab. */
-  readonly answers: readonly { readonly ask: string; readonly answer: string }[];
-}
 
 /**
  * Types a pod name and a ClusterIP copied from the screen. Returns the commands to run after a
@@ -31,23 +23,39 @@ function typeGeneratedValues(session: Session): string[] {
   return ['kubectl get pods -l typed=yes -o name 2>/dev/null | wc -l'];
 }
 
-export async function makeSample(lesson: Lesson, build: string): Promise<Sample> {
-  const { id, profile, steps } = lesson.words;
-  const session = await openSession({ lesson });
-  for (const step of steps) {
+/** Solves a lesson's first `count` steps, with a pause before each. */
+export function solveSteps(session: Session, count = Infinity): void {
+  for (const step of session.lesson.words.steps.slice(0, count)) {
     wait(session, 2.3);
     playStep(session, step.id);
     session.checkSteps();
   }
+}
+
+export async function makeSample(lesson: Lesson, build: string): Promise<Sample> {
+  const { firstTerminal, id, profile } = lesson.words;
+  const session = await openSession({ lesson });
+  solveSteps(session);
   const questions = profile === 'etcd' ? ['etcdctl get "" --prefix'] : typeGeneratedValues(session);
-  const file = { machine: lesson.words.firstTerminal, path: '/root/saved/note.txt' };
+  const file = { machine: firstTerminal, path: '/root/saved/note.txt' };
   session.input({ type: 'write-file', ...file, text: 'saved in the Files pane ✓\n' });
   questions.push(`cat ${file.path}`);
   session.input({ type: 'fault', fault: { kind: 'jump-calendar', days: 2 } });
   questions.push('date +%F');
+  return saveSession(session, `/${id}/`, build, questions);
+}
+
+/** Makes the session's link, and then runs `questions` for their answers. */
+export async function saveSession(
+  session: Session,
+  page: string,
+  build: string,
+  questions: readonly string[] = [],
+): Promise<Sample> {
+  const { id } = session.lesson.words;
   const { record: inputs, ...rest } = session.recording(0);
   const head = { ...rest, format: RECORD_FORMAT, build, stamp: '', count: inputs.length } as const;
-  const link = await writeLink(`/${id}/`, id, { head, inputs });
+  const link = await writeLink(page, id, { head, inputs });
   const commands = session.commands.map(({ line, code }) => ({ line, code }));
   const answers = questions.map((ask) => ({ ask, answer: run(session, ask) }));
   return { build, lesson: id, link, commands, answers };

@@ -1,52 +1,20 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { basename } from 'node:path';
-import { expect } from 'vitest';
-import { findIncidentLab } from '../../../labs/host/incident/find-lab.ts';
-import { openSession } from '../../../labs/host/open-session.ts';
-import { parts } from '../../../labs/host/parts.ts';
-import type { Replay } from '../../../labs/host/protocol/protocol.ts';
-import { startMigration } from '../../../labs/host/records/start-migration.ts';
-import { playRecord } from '../../../labs/host/replay.ts';
-import type { Lab, Session } from '../../../labs/host/session.ts';
-import { findLesson } from '../../../labs/lessons/index.ts';
-import { listReleased } from '../../../scripts/released/files.ts';
-import { readLink, readMark } from '../../../src/lab/records/lab-link.ts';
+import { expect, it } from 'vitest';
+import type { Session } from '../../../labs/host/session.ts';
+import { isSelected } from '../../lessons/selected-lessons.ts';
 import { onDisturbedEngine } from './disturbed-engine.ts';
-import type { Sample } from './make-samples.ts';
+import { observeOutcome, type Outcome } from './outcome.ts';
+import { companionOf, readJson, type Sample } from './sample-files.ts';
+import { disturbedSamples, frozenSamples, sampleFiles } from './sample-sets.ts';
+import {
+  needsMigration,
+  readSavedLab,
+  replaySavedLab,
+  runMigration,
+  withMigration,
+  type MigrationOutput,
+  type SavedLab,
+} from './saved-lab.ts';
 import { run } from './terminal.ts';
-
-/** Samples that cover one scenario, such as typing a pod IP, instead of a whole lesson. */
-const SCENARIOS = 'tests/host/records/samples';
-
-/** Each sample's file, by `COMMIT/NAME`. */
-const files = new Map<string, string>();
-for (const commit of readdirSync(SCENARIOS)) {
-  for (const file of readdirSync(`${SCENARIOS}/${commit}`)) {
-    files.set(`${commit}/${basename(file, '.json')}`, `${SCENARIOS}/${commit}/${file}`);
-  }
-}
-for (const folder of listReleased('samples')) {
-  const lesson = folder.split('/').at(-3);
-  for (const file of readdirSync(folder)) {
-    files.set(`${basename(file, '.json')}/${lesson}`, `${folder}/${file}`);
-  }
-}
-
-export const samples = [...files.keys()].sort();
-
-/** One of each kind runs in `npm test`, the others in `npm run test:full`. */
-export const quickSamples = [
-  '49e033c/quorum',
-  '49e033c/wish',
-  '9da4934/service-ip',
-  'd78f7ba/quorum',
-  'fc912e0/quorum',
-];
-
-/** The other samples, in two halves so that they use two cores. */
-export function fullSamples(half: 0 | 1): string[] {
-  return samples.filter((name) => !quickSamples.includes(name)).filter((_, at) => at % 2 === half);
-}
 
 /**
  * For each sample, a command whose saved exit status depended on a race, so a replay can't
@@ -54,43 +22,57 @@ export function fullSamples(half: 0 | 1): string[] {
  * about it.
  */
 const RACES: Readonly<Record<string, string>> = {
-  // These timed out because kube-proxy was still backing off after an API server outage.
+  // These timed out because kube-proxy was still backing off after an API server outage. Each of
+  // its watches draws a random delay, which no record stores.
+  '4eab422/essentials-single-node': 'ssh worker-2 curl -sSf -m 3 -o /dev/null 10.99.214.29',
   'b6f1e498/apiserver': 'ssh worker-2 curl -sSf -m 3 -o /dev/null 10.107.104.60',
   'b6f1e498/tunnel': 'ssh worker-2 curl -sSf -m 3 -o /dev/null 10.100.183.101',
 };
 
-const VARIANTS = process.env['DEEP'] === '1' ? ['a', 'b', 'c'] : ['a'];
+const isDeep = process.env['DEEP'] === '1';
 
-/**
- * Opens a sample as the page would, first on the current simulator and then with changed timing.
- */
-export async function expectSampleOpens(name: string): Promise<void> {
-  const text = readFileSync(files.get(name)!, 'utf8');
-  const sample = { ...(JSON.parse(text) as Sample), race: RACES[name] };
-  const record = await readLink(sample.lesson, readMark(sample.link)!);
-  if (typeof record === 'string') throw new Error(record);
-  const { head, inputs } = record;
-  const lab = findLesson(sample.lesson) ?? findIncidentLab(sample.lesson)!;
-  const saved = { ...head, record: inputs, isOfOtherBuild: true };
-  const { migration, seed = head.seed! } = (await startMigration(lab, head.seed, parts)) ?? {};
-  const replay = (await migration?.migrate(saved)) ?? saved;
-  await expectRestored(sample, lab, seed, replay, 'today’s engine');
-  for (const variant of VARIANTS) {
-    await onDisturbedEngine(variant, () =>
-      expectRestored(sample, lab, seed, replay, `disturbed engine ${variant}`),
+interface Expected extends Sample {
+  readonly outcome: Outcome;
+  readonly race: string | undefined;
+}
+
+/** Declares a test for each sample. With `QUORATE_LAB`, those of other labs are skipped. */
+export function testSamples(names: readonly string[]): void {
+  for (const name of names) {
+    const { lesson } = readJson<Sample>(sampleFiles.get(name)!);
+    it.runIf(isSelected(lesson))(`the saved lab ${name} is fully restored`, () =>
+      expectSampleOpens(name),
     );
   }
 }
 
-async function expectRestored(
-  sample: Sample & { readonly race: string | undefined },
-  lesson: Lab,
-  seed: string,
-  replay: Replay,
-  engine: string,
-): Promise<void> {
-  const session = await openSession({ lesson, seed });
-  const report = await playRecord(session, replay);
+/** Opens a sample on the current simulator, and then with changed timing. */
+async function expectSampleOpens(name: string): Promise<void> {
+  const file = sampleFiles.get(name)!;
+  const outcome = readJson<Outcome>(companionOf(file, 'outcomes'));
+  const expected = { ...readJson<Sample>(file), outcome, race: RACES[name] };
+  let saved = await readSavedLab(expected);
+  const steps = saved.lab.words.steps.map(({ id }) => id);
+  expect(steps, 'The reader’s passed steps').toEqual(expect.arrayContaining([...saved.passed]));
+  if (needsMigration(saved)) {
+    const stored = readJson<MigrationOutput>(companionOf(file, 'migrations'));
+    if (isDeep || frozenSamples.includes(name)) {
+      expect(await runMigration(saved), 'The frozen build’s output').toEqual(stored);
+    }
+    saved = withMigration(saved, stored);
+  }
+  await expectRestored(expected, saved, 'today’s engine');
+  const variants = isDeep ? ['a', 'b', 'c'] : (disturbedSamples[name] ?? []);
+  for (const variant of variants) {
+    await onDisturbedEngine(variant, () =>
+      expectRestored(expected, saved, `disturbed engine ${variant}`),
+    );
+  }
+}
+
+async function expectRestored(sample: Expected, saved: SavedLab, engine: string): Promise<void> {
+  const { report, session } = await replaySavedLab(saved);
+  const outcome = observeOutcome(session);
   const answers = sample.answers.map(({ ask }) => ({ ask, answer: askLab(session, ask) }));
   const commands = sample.commands.map(({ line }, at) => ({
     line,
@@ -99,8 +81,9 @@ async function expectRestored(
   const raced = commands.find(
     ({ line, code }, at) => line === sample.race && code !== sample.commands[at]!.code,
   );
-  const expected = sample.commands.map((saved) => (saved.line === raced?.line ? raced : saved));
+  const expected = sample.commands.map((one) => (one.line === raced?.line ? raced : one));
   expect(commands, engine).toEqual(expected);
+  expect(outcome, engine).toEqual(sample.outcome);
   expect(answers, engine).toEqual(sample.answers);
   expect(report.divergence?.saved.line, engine).toBe(raced?.line);
   expect(report.isUnmigrated, engine).toBeUndefined();

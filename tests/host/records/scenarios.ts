@@ -1,0 +1,171 @@
+// Labs that `npm run record` saves besides whole lessons. Each is saved once, so to change one, add
+// another with a new name.
+import { findIncidentLab } from '../../../labs/host/incident/find-lab.ts';
+import { compileLab } from '../../../labs/host/markdown/index.ts';
+import { openSession } from '../../../labs/host/open-session.ts';
+import { parseIncidentLabId } from '../../../labs/host/protocol/attempt.ts';
+import { encodeLabFile } from '../../../labs/host/protocol/lab-file-link.ts';
+import type { Session } from '../../../labs/host/session.ts';
+import { findLesson } from '../../../labs/lessons/index.ts';
+import { saveSession, solveSteps } from './make-samples.ts';
+import type { Sample } from './sample-files.ts';
+import { readMarkdown } from './saved-lab.ts';
+import { run, wait } from './terminal.ts';
+
+export interface Scenario {
+  /** A lab's id, or the `cluster` settings of a small Markdown lab. */
+  readonly lab: string | { readonly cluster: string };
+  /** The default is the latest. */
+  readonly generation?: number;
+  /** How many of the lab's steps to solve first. */
+  readonly steps?: number;
+  /** Commands to type, and pauses in seconds. */
+  readonly lines?: readonly (string | number)[];
+}
+
+const SMALL = 'controlPlanes: 1, workers: 1';
+const MANIFESTS = '/etc/kubernetes/manifests';
+
+const MOVED_ETCD = JSON.stringify({
+  apiVersion: 'kubeadm.k8s.io/v1beta4',
+  kind: 'ClusterConfiguration',
+  etcd: {
+    local: { extraArgs: [{ name: 'advertise-client-urls', value: 'https://10.0.0.21:2379' }] },
+  },
+});
+
+export const scenarios: Readonly<Record<string, Scenario>> = {
+  'halfway-stacked': { lab: 'stacked', steps: 4 },
+  'halfway-upgrade': { lab: 'upgrade', steps: 2 },
+  'halfway-webhooks': { lab: 'webhooks', steps: 3 },
+  'upgrade-incident': {
+    lab: 'incident/upgrade-unfinished/100000',
+    lines: [
+      'incident hint',
+      "ssh cp-1 'apt-get install -y --allow-change-held-packages kubeadm && apt-mark hold kubeadm'",
+      "ssh cp-1 'kubeadm upgrade apply $(kubeadm version -o short) --yes'",
+      'incident check',
+    ],
+  },
+  'markdown-link': { lab: { cluster: SMALL }, steps: 1 },
+  'markdown-link-1-35': { lab: { cluster: `${SMALL}, version: '1.35'` }, steps: 1 },
+
+  // The rest exercise the flags of earlier generations: see flag-samples.ts.
+  'generation-1': {
+    lab: 'kubelet',
+    generation: 1,
+    lines: [
+      "ssh worker-1 'echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf'",
+      'kubectl get configmap kubeadm-config -n kube-system',
+      'kubectl get configmap kube-proxy -n kube-system -o yaml | grep mode',
+      'kubectl get role kube-proxy -n kube-system',
+      'kubectl get deployment coredns -n kube-system',
+      'kubectl get --raw /metrics > metrics.txt',
+      'ssh cp-1 openssl x509 -noout -subject ' +
+        '-in /etc/kubernetes/pki/apiserver-kubelet-client.crt | grep cluster-admins',
+      'ssh worker-2 systemctl stop kubelet',
+      'kubectl wait node worker-2 --for=condition=Ready=Unknown --timeout=2m && sleep 2 && ' +
+        'kubectl describe node worker-2 | grep NoExecute',
+      `ssh cp-1 'mv ${MANIFESTS}/kube-apiserver.yaml /root/; sleep 15; pgrep kube-apiserver'`,
+      `echo '${MOVED_ETCD}' | ssh cp-1 'cat > kubeadm.yaml'`,
+      'ssh cp-1 kubeadm init phase control-plane apiserver --config kubeadm.yaml',
+      `ssh cp-1 grep etcd-servers=https://127.0.0.1 ${MANIFESTS}/kube-apiserver.yaml`,
+    ],
+  },
+  'generation-1-kubeadm': {
+    lab: 'playground/empty-3-2',
+    generation: 1,
+    lines: [
+      "ssh cp-1 'apt-get update && apt-get install -y kubelet kubeadm kubectl'",
+      "ssh worker-1 'apt-get update && apt-get install -y kubelet kubeadm kubectl'",
+      'ssh cp-1 kubeadm init --pod-network-cidr 10.244.0.0/16 --skip-phases addon/kube-proxy',
+      'mkdir -p ~/.kube && scp cp-1:/etc/kubernetes/admin.conf ~/.kube/config',
+      'kubectl get configmap kubeadm-config -n kube-system -o yaml | grep disabled',
+      'ssh worker-1 $(ssh cp-1 kubeadm token create --print-join-command)',
+      10,
+      `ssh cp-1 mv ${MANIFESTS}/kube-controller-manager.yaml /root/`,
+      'kubectl delete node worker-1 && ssh worker-1 systemctl restart kubelet',
+      10,
+      'kubectl get node worker-1 -o yaml | grep node.kubernetes.io/not-ready',
+    ],
+  },
+  'generation-1-back-off': {
+    lab: 'incident/no-new-pods/100000',
+    generation: 1,
+    lines: [300, 'kubectl create priorityclass production --value=100000', 'incident check'],
+  },
+  'generation-1-incident': {
+    lab: 'incident/admin-forbidden/100000',
+    generation: 1,
+    lines: [
+      'ssh cp-1 find /var -size +500M | grep .',
+      'ssh cp-1 kubectl --kubeconfig /etc/kubernetes/super-admin.conf create clusterrolebinding ' +
+        'kubeadm:cluster-admins --clusterrole=cluster-admin --group=kubeadm:cluster-admins',
+      'kubectl create clusterrolebinding on-call --clusterrole=edit --user=kim',
+      'ssh worker-1 systemctl disable kubelet',
+      'incident check',
+    ],
+  },
+  'generation-2': {
+    lab: { cluster: SMALL },
+    generation: 2,
+    lines: ['ssh worker-1 ls /sys/fs/bpf', 'ssh cp-1 reboot', 45, 'ssh cp-1 uptime', 60],
+  },
+  'generation-2-incident': {
+    lab: 'incident/kubelet-restart-no-help/100000',
+    generation: 2,
+    lines: [
+      "for n in 1 2; do ssh worker-$n 'cp /usr/bin/kubelet /usr/local/bin/'; done",
+      'ssh $(kubectl get nodes | grep NotReady | cut -d" " -f1) systemctl restart kubelet',
+      'incident check',
+    ],
+  },
+};
+
+const markdownOf = (cluster: string): string => `---
+cluster: { ${cluster} }
+---
+
+# Deploy nginx
+
+## Create a Deployment
+
+\`\`\`sh
+kubectl create deployment web --image=nginx
+\`\`\`
+
+\`\`\`sh check
+kubectl get deployment web
+\`\`\`
+`;
+
+export async function makeScenarioSample(scenario: Scenario, build: string): Promise<Sample> {
+  const { generation, lab } = scenario;
+  const tag = generation === undefined ? {} : { generation };
+  if (typeof lab === 'string') {
+    const lesson = findLesson(lab) ?? findIncidentLab(lab)!;
+    const topology = { ...lesson.topology, ...tag };
+    const session = await openSession({ lesson: { ...lesson, topology } });
+    return saveSession(play(session, scenario), pageOf(lab), build);
+  }
+  const { file, source } = readMarkdown({ name: 'lab', text: markdownOf(lab.cluster), ...tag });
+  const session = await openSession({ lesson: compileLab(file) });
+  const sample = await saveSession(play(session, scenario), '/lab/', build);
+  return { ...sample, link: sample.link.replace('#', `#md=${await encodeLabFile(source)}&`) };
+}
+
+function play(session: Session, { lines = [], steps = 0 }: Scenario): Session {
+  solveSteps(session, steps);
+  for (const line of lines) {
+    wait(session, typeof line === 'number' ? line : 2.3);
+    if (typeof line === 'string') run(session, line);
+  }
+  wait(session, 20);
+  return session;
+}
+
+function pageOf(lab: string): string {
+  const attempt = parseIncidentLabId(lab);
+  if (attempt) return `/incidents/${attempt.incident}/?attempt=${attempt.code}`;
+  return lab.includes('/') ? `/${lab.replace('/', '/?topology=')}` : `/${lab}/`;
+}
