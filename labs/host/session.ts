@@ -41,6 +41,7 @@ import { formatSeed, type Seed } from './protocol/seed.ts';
 import { InputLog, ReferenceFinder, startingCluster, type PromptId } from './records/index.ts';
 import type { Migration } from './records/releases/index.ts';
 import { viewLab } from './steps/lab-view.ts';
+import { withOwnVersions } from './steps/own-versions.ts';
 import { runCheck, StepList } from './steps/step-list.ts';
 import { TrafficBuffer } from './reporter/traffic-buffer.ts';
 import type { RepairContext } from './repair/repair-context.ts';
@@ -94,8 +95,8 @@ export class Session {
   readonly #traffic = new TrafficBuffer();
 
   constructor({ lesson, profile, seed, migration, passed = [] }: SessionOptions) {
-    this.lesson = lesson;
     const start = startingCluster(lesson, seed);
+    this.lesson = withOwnVersions(lesson, start.topology);
     this.#start = start;
     this.migration = migration;
     this.cluster = new Cluster(start.topology, start.base, profile, start);

@@ -145,6 +145,11 @@ export interface Incident {
   readonly topology?: TopologySpec;
   /** 1 has etcd 3.5, and 2 has etcd 3.6. Default: 1 for a team's incident, or else the latest */
   readonly clusterGeneration?: number;
+  /**
+   * If the incident names Kubernetes versions: the latest one that it assumes, such as `v1.36.3`.
+   * An attempt then gets those of its own generation.
+   */
+  readonly writtenFor?: string;
   /** Shell lines that finish setting up the healthy cluster, after the shop is deployed. */
   readonly setup?: readonly string[];
   /** The kubeconfig on the workstation for the monitor's API requests. Default: the admin's */

@@ -1,5 +1,5 @@
 /* Validates an incident's file at run time, because Node strips types without checking them. */
-import { isGeneration, LATEST_GENERATION } from '../topology/generations.ts';
+import { checkWrittenFor, isGeneration, LATEST_GENERATION } from '../topology/generations.ts';
 import { machinesOf } from '../topology/spec.ts';
 import { components, difficulties, type Cause, type Incident, type Link } from './incident.ts';
 import { topologyOf } from './shop.ts';
@@ -19,6 +19,7 @@ const INCIDENT_FIELDS: Record<keyof Incident, 1> = {
   components: 1,
   topology: 1,
   clusterGeneration: 1,
+  writtenFor: 1,
   setup: 1,
   apiKubeconfig: 1,
   retry: 1,
@@ -59,6 +60,7 @@ export function findProblem(incident: Incident): string | undefined {
   const topology = topologyOf(incident);
   const hosts = (topology.machines ?? []).map(({ name }) => name);
   const { causes } = incident;
+  const unknownVersion = checkWrittenFor(incident.writtenFor);
   const problem = firstUnmet([
     ...knownFields(incident, { ...INCIDENT_FIELDS, id: 1 }),
     ...textRules(incident, ['title', 'ticket']),
@@ -76,6 +78,7 @@ export function findProblem(incident: Incident): string | undefined {
       isGeneration(incident.clusterGeneration ?? LATEST_GENERATION),
       `\`clusterGeneration\` must be a whole number from 1 to ${LATEST_GENERATION}`,
     ],
+    [unknownVersion === undefined, unknownVersion ?? ''],
     linkRule('chapter', incident.chapter),
     ...checkRules(incident),
     listRule('causes', causes),

@@ -1,4 +1,4 @@
-import { isGeneration, LATEST_GENERATION } from '../topology/generations.ts';
+import { checkWrittenFor, isGeneration, LATEST_GENERATION } from '../topology/generations.ts';
 import type { Lesson } from './lesson.ts';
 
 /**
@@ -6,7 +6,7 @@ import type { Lesson } from './lesson.ts';
  * this validation, a step with no check would pass automatically, and a check with a misspelled ID
  * would never run.
  */
-export function findFault({ words, topology, checks, starts }: Lesson): string {
+export function findFault({ words, topology, checks, starts, writtenFor }: Lesson): string {
   const ids = words.steps.map(({ id }) => id);
   const steps = ids.length > 0 ? `The steps are ${ids.join(', ')}.` : 'There are no steps.';
   const twice = ids.find((id, at) => ids.indexOf(id) !== at);
@@ -23,6 +23,8 @@ export function findFault({ words, topology, checks, starts }: Lesson): string {
   if (!isGeneration(topology.generation ?? LATEST_GENERATION)) {
     return `\`clusterGeneration\` must be a whole number from 1 to ${LATEST_GENERATION}.`;
   }
+  const unknownVersion = checkWrittenFor(writtenFor);
+  if (unknownVersion !== undefined) return `${unknownVersion}.`;
   const machines = topology.machines.map(({ name }) => name);
   if (machines.includes(words.firstTerminal)) return '';
   return `\`firstTerminal\` is '${words.firstTerminal}'. The hosts are ${machines.join(', ')}.`;

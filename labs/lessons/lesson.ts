@@ -53,6 +53,8 @@ export interface LabView {
   readonly file?: (host: string, path: string) => string | undefined;
   /** When a file was last written, in seconds, comparable to the timestamps in API objects. */
   readonly modifiedAt?: (host: string, path: string) => number | undefined;
+  /** The Kubernetes releases of the lab's generation, oldest first. */
+  readonly versions?: readonly string[];
   /** In a Markdown lab: the message of a step whose shell check hasn't passed yet. */
   readonly shellCheck?: (step: string) => string | undefined;
 }
@@ -74,6 +76,11 @@ export interface Lesson {
   readonly topology: TopologySpec;
   /** The clusters this lesson started with in earlier releases, oldest first, for saved labs. */
   readonly earlierRevisions?: readonly Revision[];
+  /**
+   * If solutions and `starts` name Kubernetes versions: the latest one that they assume, such as
+   * `v1.36.3`. The solver then types those of the lab's own generation.
+   */
+  readonly writtenFor?: string;
   /** The check for each step, by step ID. */
   readonly checks: Readonly<Record<string, Check>>;
   /**

@@ -1,5 +1,5 @@
 /* The frontmatter's `cluster`: a playground's name, or the size and layout of a cluster. */
-import { KUBERNETES_VERSIONS } from '../cluster/machine/index.ts';
+import { defaultSettings } from '../cluster/kernel/index.ts';
 import { NAME_RULE, SIZE_LIMITS, type ClusterSize } from '../lessons/playground/cluster-name.ts';
 import { findPlayground, playgrounds, sizedTopology } from '../lessons/playground/lesson.ts';
 import {
@@ -109,9 +109,10 @@ function readZones(topology: TopologySpec, zones: Field | undefined): TopologySp
 function readVersion(topology: TopologySpec, field: Field | undefined): TopologySpec {
   if (field === undefined) return topology;
   const wanted = `v${field.text().replace(/^v/, '')}`;
-  const version = KUBERNETES_VERSIONS.find(
+  const { kubernetes } = defaultSettings;
+  const version = kubernetes.find(
     (known) => known === wanted || known.replace(/\.\d+$/, '') === wanted,
   );
   if (version !== undefined) return withVersion(topology, version);
-  return field.fail(`The lab has Kubernetes ${KUBERNETES_VERSIONS.join(' and ')}, not ${wanted}.`);
+  return field.fail(`The lab has Kubernetes ${kubernetes.join(' and ')}, not ${wanted}.`);
 }

@@ -6,7 +6,6 @@
  * labs/host/markdown/ runs. Every mistake is thrown as a `LabFileError` with a line number.
  */
 import { sha256Hex } from '../cluster/encoding/public-key.ts';
-import { LATEST_VERSION } from '../cluster/machine/index.ts';
 import type { TopologySpec } from '../topology/spec.ts';
 import { findElements, type Element, type LineRange } from './elements.ts';
 import { readFrontmatter } from './frontmatter.ts';
@@ -79,7 +78,7 @@ export function readLabFile(
   const files = collectFiles(sections);
   const hidden = [...titleHeading, ...omitted, ...sections.flatMap((section) => section.hidden)];
   const visibleText = withoutHidden(shown, lineCount, hidden);
-  const { generation, version = LATEST_VERSION } = topology;
+  const { generation, version } = topology;
   const id = `markdown/${sha256Hex(new TextEncoder().encode(version + text)).slice(0, 16)}`;
   const cluster = { topology, version, generation, files, setup };
   return { id, title, isIncident, ...cluster, visibleText, warnings, ...outline };

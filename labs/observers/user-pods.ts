@@ -25,6 +25,6 @@ export function userPodsOn(
     const name = pod.replace(GENERATED_SUFFIX, '');
     counts.set(name, (counts.get(name) ?? 0) + 1);
   }
-  if (generationOf(topology).alwaysHasCoreDns) counts.delete('coredns');
+  for (const addon of generationOf(topology).addons) counts.delete(addon);
   return [...counts].map(([name, count]) => ({ name, count }));
 }

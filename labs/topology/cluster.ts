@@ -94,9 +94,8 @@ export class Cluster {
     compatibility: Compatibility = {},
   ) {
     this.kernel = new Kernel(seed, compatibility.isSequential);
-    const generation = generationOf(topology);
-    const taintsNewNodes = generation.taintsNewNodes && topology.isEmpty === true;
-    this.kernel.settings = { ...generation, taintsNewNodes, listScale: topology.listScale };
+    const { isEmpty, listScale } = topology;
+    this.kernel.settings = { ...generationOf(topology), isEmpty, listScale };
     this.topology = topology;
     this.#profile = profile;
     this.#isFormat1 = compatibility.hasFormat1Manifests ?? false;

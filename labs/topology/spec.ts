@@ -28,7 +28,10 @@ export interface TopologySpec {
   readonly virtual?: VirtualAddress;
   /** True if CoreDNS runs even in generations 1 and 2. Read it with `hasCoreDns`. */
   readonly hasNames?: true;
-  /** The Kubernetes release, such as `v1.35.7`. The default is the latest that the lab has. */
+  /**
+   * The Kubernetes release: one such as `v1.35.7`, or the generation's `previous` one. The default
+   * is the generation's latest. Read it with `versionOf`.
+   */
   readonly version?: string;
   /** See generations.ts. The default is the one for new labs. */
   readonly generation?: number;
@@ -170,7 +173,7 @@ export function withCoreDns(topology: TopologySpec): TopologySpec {
   return { ...topology, hasNames: true };
 }
 
-/** The same cluster at one of `KUBERNETES_VERSIONS`. */
+/** The same cluster at another of its generation's Kubernetes releases, or the `previous` one. */
 export function withVersion(topology: TopologySpec, version: string): TopologySpec {
   return { ...topology, version };
 }

@@ -16,8 +16,10 @@ export function formatEditions({ words: { id, steps } }: Lesson): string[] {
 /** One line for each starting cluster that the lesson has had, with its hash. */
 export function formatRevisions(lesson: Lesson): string[] {
   return [...(lesson.earlierRevisions ?? []), lesson].map(({ seed, topology }, at) => {
-    // The recorded hashes use the field's released name.
-    const text = JSON.stringify([seed, topology]).replace('"profile":', '"outfit":');
+    // The recorded hashes use the field's released name, and the first generation's version.
+    const text = JSON.stringify([seed, topology])
+      .replace('"profile":', '"outfit":')
+      .replace('"version":"previous"', '"version":"v1.35.7"');
     const hash = createHash('sha256').update(text).digest('hex');
     return `${lesson.words.id} ${at + 1} ${hash.slice(0, 12)}`;
   });

@@ -55,11 +55,11 @@ const addedIn36: FlagTable = {
     warning-apply-duration warning-unary-request-duration watch-progress-notify-interval`,
 };
 
-/** Every flag of etcd v3.5.30. Taken from `etcd --help` and its errors for invalid values. */
-export const etcdFlags = joinFlags(shared, removedIn36);
-
-/** Every flag of each release. For v3.6.8, see server/embed/config.go `AddFlags`. */
+/**
+ * Every flag of each release. Those of v3.5.30 are taken from `etcd --help` and its errors for
+ * invalid values. For v3.6.8, see server/embed/config.go `AddFlags`.
+ */
 export const etcdFlagTables: Readonly<Record<EtcdReleaseName, FlagTable>> = {
-  '3.5': etcdFlags,
+  '3.5': joinFlags(shared, removedIn36),
   '3.6': joinFlags(shared, addedIn36),
 };

@@ -76,4 +76,5 @@ export {
   type Timers,
   type Wait,
 } from './wait.ts';
-export type { ClusterSettings } from './settings.ts';
+export { generations, type Generation } from './generations.ts';
+export { defaultSettings, type ClusterSettings } from './settings.ts';

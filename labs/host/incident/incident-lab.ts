@@ -1,6 +1,8 @@
 import type { Cause, NamedIncident, Scenario } from '../../incidents/incident.ts';
 import { topologyOf } from '../../incidents/shop.ts';
 import { FIRST_GENERATION, LATEST_GENERATION } from '../../topology/generations.ts';
+import { shiftVersions } from '../../topology/shift-versions.ts';
+import type { TopologySpec } from '../../topology/spec.ts';
 import { causeNumberOf, hostIndexOf, incidentLabId, isAttemptCode } from '../protocol/attempt.ts';
 import type { Lab } from '../session.ts';
 import { IncidentRun } from './incident-run.ts';
@@ -26,7 +28,8 @@ export function incidentLab(incident: NamedIncident, attempt: string): Lab {
     checks: {},
     starts: {},
     incident,
-    startIncident: (cluster, between) => IncidentRun.start(cluster, scenario, between),
+    startIncident: (cluster, between) =>
+      IncidentRun.start(cluster, withOwnVersions(scenario, cluster.topology), between),
   };
 }
 
@@ -38,6 +41,12 @@ export function scenarioOf(incident: NamedIncident, attempt: string): Scenario {
   const cause = incident.causes[causeNumber - 1]!;
   const host = cause.hosts?.[hostIndexOf(attempt, cause.hosts.length)];
   return { incident, attempt, causeNumber, cause: host ? withHost(cause, host) : cause };
+}
+
+/** A saved attempt may be on another generation than the one that the incident was written for. */
+function withOwnVersions(scenario: Scenario, topology: TopologySpec): Scenario {
+  const { writtenFor } = scenario.incident;
+  return writtenFor === undefined ? scenario : shiftVersions(scenario, writtenFor, topology);
 }
 
 function withHost(cause: Cause, host: string): Cause {

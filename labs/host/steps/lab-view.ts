@@ -10,6 +10,7 @@ export function viewLab(cluster: Cluster, commands: readonly CommandRecord[]): L
   return {
     scene: takeScene(cluster),
     commands,
+    versions: cluster.kernel.settings.kubernetes,
     object: (key) => objectAt(cluster, key),
     objects: (prefix) => objectsAt(cluster, prefix),
     canConnect: (from, to, port) =>

@@ -1,10 +1,11 @@
-import { LATEST_VERSION as NEW, PREVIOUS_VERSION as OLD } from '../../cluster/machine/index.ts';
 import { stackedTopology, withKubeadm, withVersion } from '../../topology/spec.ts';
 import type { Incident } from '../incident.ts';
 import { holds } from '../lines/objects.ts';
 import { restartService } from '../lines/restarts.ts';
 import { workers } from '../lines/workers.ts';
 
+const OLD = 'v1.35.7';
+const NEW = 'v1.36.3';
 const OTHER_WORKER = '$(echo {host} | tr 12 21)';
 const PACKAGE_VERSION = `${NEW.slice(1)}-1.1`;
 const nodes = ['cp-1', ...workers];
@@ -54,7 +55,8 @@ export const incident: Incident = {
     'hold, so that routine OS updates leave them alone.',
   difficulty: 'medium',
   components: ['kube-apiserver', 'kubelet'],
-  topology: withKubeadm(withVersion(stackedTopology(1, 2), OLD)),
+  topology: withKubeadm(withVersion(stackedTopology(1, 2), 'previous')),
+  writtenFor: NEW,
   setup: nodes.map((host) => on(host, SWITCH_REPOSITORY)),
   expectations: [
     {

@@ -5,7 +5,6 @@
  * therefore includes the topology, as in `playground/etcd-5`. Besides the listed topologies, any
  * name that spells out a size works (see cluster-name.ts).
  */
-import { PREVIOUS_VERSION } from '../../cluster/machine/index.ts';
 import {
   etcdTopology,
   externalTopology,
@@ -36,7 +35,7 @@ const prebuilt = [
 const topologies: readonly TopologySpec[] = [
   ...prebuilt.map(withKubeadm),
   {
-    ...withKubeadm(withVersion(stackedTopology(3, 2), PREVIOUS_VERSION)),
+    ...withKubeadm(withVersion(stackedTopology(3, 2), 'previous')),
     name: 'stacked-3-2-previous',
   },
   { ...withStorage(withKubeadm(zonedTopology(3, 6))), name: 'manifests', isForManifests: true },

@@ -3,7 +3,6 @@
  * the latest, while a service on the workstation calls the shop and logs each result. The checks
  * read the versions from the API and the nodes' packages, and the failures from that log.
  */
-import { PREVIOUS_VERSION } from '../../cluster/machine/packages.ts';
 import {
   stackedTopology,
   withFiles,
@@ -22,6 +21,7 @@ import {
   checkStaticPods,
   checkWorker,
   hasNewVersion,
+  newMinor,
 } from './nodes.ts';
 import { DEPLOY_SHOP, isTrafficRunning, shopFiles, START_TRAFFIC } from './shop.ts';
 import { words } from './steps.ts';
@@ -42,7 +42,7 @@ const after = (step: string, check: Check): Start =>
 
 const [switchRepository, installKubeadm] = solutionOf('plan');
 const switched = ensure(
-  (view) => NODES.every((node) => view.file?.(node, SOURCES)?.includes('v1.36')),
+  (view) => NODES.every((node) => view.file?.(node, SOURCES)?.includes(`v${newMinor(view)}`)),
   switchRepository!,
 );
 const installed = ensure((view) => !checkPackage(view, 'cp-1', 'kubeadm'), installKubeadm!);
@@ -66,11 +66,12 @@ const noBudget = ensure(
 );
 const kubeletsDone = [...controlPlaneDone, after('kubelets', checkKubelets), ...serving, noBudget];
 
-const cluster = withVersion(withKubeadm(stackedTopology(3, 2)), PREVIOUS_VERSION);
+const cluster = withVersion(withKubeadm(stackedTopology(3, 2)), 'previous');
 
 export const lesson: Lesson = {
   words,
   seed: 'upgrade-1',
+  writtenFor: 'v1.36.3',
   topology: withSetup(
     withFiles(cluster, shopFiles),
     'kubectl delete -f web.yaml --wait=false && rm web.yaml',

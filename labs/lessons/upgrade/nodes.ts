@@ -1,5 +1,5 @@
 /* Checks each node's upgrade. A `check` function returns what is left to do, if anything. */
-import { LATEST_VERSION, packagedBinary } from '../../cluster/machine/packages.ts';
+import { minorOf, packagedBinary } from '../../cluster/machine/packages.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
 import { findObject, succeeded } from '../checks.ts';
 import type { CommandRecord, LabView } from '../lesson.ts';
@@ -9,15 +9,22 @@ import { countShopPods } from './shop.ts';
 const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 const UPGRADE_NODE = /kubeadm\s+upgrade\s+node\b/;
 
+const newVersion = ({ versions }: LabView): string => versions!.at(-1)!;
+
+/** The upgrade's target, such as `1.36`. */
+export const newMinor = (view: LabView): string => `1.${minorOf(newVersion(view))}`;
+
 export function checkPackage(view: LabView, node: string, name: string): string | undefined {
-  const isNew = view.file?.(node, `/usr/bin/${name}`) === packagedBinary(LATEST_VERSION);
-  return isNew ? undefined : `\`${node}\` doesn’t have the 1.36 \`${name}\` package yet.`;
+  const isNew = view.file?.(node, `/usr/bin/${name}`) === packagedBinary(newVersion(view));
+  return isNew
+    ? undefined
+    : `\`${node}\` doesn’t have the ${newMinor(view)} \`${name}\` package yet.`;
 }
 
 /** True if a field of an object in `kube-system`, such as an image, names the new version. */
 export function hasNewVersion(view: LabView, object: string, field: string): boolean {
   const found = findObject(view, `/registry/${object.replace('/', '/kube-system/')}`);
-  return found !== undefined && String(fieldOf(found, field)).includes(LATEST_VERSION);
+  return found !== undefined && String(fieldOf(found, field)).includes(newVersion(view));
 }
 
 export function checkStaticPods(view: LabView, node: string): string | undefined {
@@ -25,13 +32,16 @@ export function checkStaticPods(view: LabView, node: string): string | undefined
     (name) => !hasNewVersion(view, `pods/${name}-${node}`, 'spec.containers.0.image'),
   );
   if (old === undefined) return undefined;
-  return checkPackage(view, node, 'kubeadm') ?? `\`${old}\` on \`${node}\` isn’t at 1.36 yet.`;
+  return (
+    checkPackage(view, node, 'kubeadm') ??
+    `\`${old}\` on \`${node}\` isn’t at ${newMinor(view)} yet.`
+  );
 }
 
 export function checkKubelet(view: LabView, name: string): string | undefined {
   const node = findObject(view, `/registry/minions/${name}`);
   if (node === undefined) return `There is no node \`${name}\`.`;
-  if (fieldOf(node, 'status.nodeInfo.kubeletVersion') !== LATEST_VERSION) {
+  if (fieldOf(node, 'status.nodeInfo.kubeletVersion') !== newVersion(view)) {
     // A restarted kubelet takes a moment to update its Node.
     const restart = `\`${name}\` still reports the old kubelet. Restart it if you haven’t yet.`;
     return checkPackage(view, name, 'kubelet') ?? restart;

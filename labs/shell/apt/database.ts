@@ -1,7 +1,6 @@
 import type { Task } from '../../cluster/kernel/index.ts';
 import {
   KUBERNETES_PACKAGES,
-  KUBERNETES_VERSIONS,
   minorOf,
   parentPath,
   type FileError,
@@ -56,7 +55,7 @@ export function indexPath(release: string): string {
 }
 
 /** Parses the sources files. Returns apt's error message if a line is invalid. */
-export function readSources({ files }: Machine): Source[] | string {
+export function readSources({ files, kernel }: Machine): Source[] | string {
   const parts = (files.list(`${SOURCES}.d`) ?? []).filter((name) => name.endsWith('.list'));
   const sources: Source[] = [];
   for (const path of [SOURCES, ...parts.map((name) => `${SOURCES}.d/${name}`)]) {
@@ -73,7 +72,9 @@ export function readSources({ files }: Machine): Source[] | string {
       }
       const url = address.replace(/\/$/, '');
       const keyring = /signed-by=(\S+)/.exec(options?.[1] ?? '')?.[1];
-      const release = KUBERNETES_VERSIONS.find((one) => repositoryOf(one) === url && suite === '/');
+      const release = kernel.settings.kubernetes.find(
+        (one) => repositoryOf(one) === url && suite === '/',
+      );
       if (type === 'deb') sources.push({ url, suite, keyring, release });
     }
   }
@@ -84,10 +85,12 @@ export function readSources({ files }: Machine): Source[] | string {
  * Reads the state of each package. A version is only available if its repository is in the sources
  * and `apt-get update` has downloaded the repository's index.
  */
-export function readPackages({ files }: Machine, sources: readonly Source[]): Package[] {
-  const available = KUBERNETES_VERSIONS.filter(
-    (release) => sources.some((one) => one.release === release) && files.isFile(indexPath(release)),
-  )
+export function readPackages({ files, kernel }: Machine, sources: readonly Source[]): Package[] {
+  const available = kernel.settings.kubernetes
+    .filter(
+      (release) =>
+        sources.some((one) => one.release === release) && files.isFile(indexPath(release)),
+    )
     .map(debianVersion)
     .toReversed();
   const stanzas = (files.read(STATUS_PATH) ?? '').split('\n\n');

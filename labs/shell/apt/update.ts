@@ -1,10 +1,5 @@
 import { MILLISECOND, sleep, type Task } from '../../cluster/kernel/index.ts';
-import {
-  fileErrorTexts,
-  KUBERNETES_PACKAGES,
-  KUBERNETES_VERSIONS,
-  minorOf,
-} from '../../cluster/machine/index.ts';
+import { fileErrorTexts, KUBERNETES_PACKAGES, minorOf } from '../../cluster/machine/index.ts';
 import {
   debianVersion,
   indexPath,
@@ -33,7 +28,7 @@ export function* update(invocation: Invocation): Task<number> {
     const { keyring, release, url } = source;
     count += 1;
     if (release === undefined) {
-      errors.push(describeUnknown(source));
+      errors.push(describeUnknown(source, machine.kernel.settings.kubernetes));
       yield* print(`Err:${count} ${nameOf(source)} InRelease\n  Not available in this lab\n`);
       continue;
     }
@@ -70,8 +65,8 @@ function nameOf({ url, suite }: Source): string {
   return `${url} ${suite === '/' ? '' : suite}`;
 }
 
-function describeUnknown(source: Source): string {
-  const minors = KUBERNETES_VERSIONS.map((release) => `v1.${minorOf(release)}`).join(' and ');
+function describeUnknown(source: Source, releases: readonly string[]): string {
+  const minors = releases.map((release) => `v1.${minorOf(release)}`).join(' and ');
   return (
     `E: The repository '${nameOf(source)} Release' does not have a Release file.\n` +
     `N: This lab has only the pkgs.k8s.io repositories for ${minors}.`

@@ -1,15 +1,15 @@
-import { LATEST_VERSION } from '../../cluster/machine/index.ts';
 import {
   defaultClusterConfiguration,
   defaultNodeConfiguration,
   PKI_DIR,
 } from '../../shell/kubeadm/config/defaults.ts';
 import type { ClusterConfiguration, NodeConfiguration } from '../../shell/kubeadm/config/types.ts';
+import { versionOf } from '../generations.ts';
 import { isStacked, machinesOf, type MachineSpec, type TopologySpec } from '../spec.ts';
 
 /** The kubeadm configuration that would have built a topology. */
 export function clusterConfiguration(topology: TopologySpec): ClusterConfiguration {
-  const defaults = defaultClusterConfiguration(topology.version ?? LATEST_VERSION);
+  const defaults = defaultClusterConfiguration(versionOf(topology));
   const { virtual } = topology;
   const balancers = machinesOf(topology, 'balancer');
   const endpoint = virtual ?? balancers[0] ?? machinesOf(topology, 'control-plane')[0];
@@ -46,7 +46,8 @@ export function nodeConfiguration(machine: MachineSpec, topology: TopologySpec):
 
 /**
  * A configuration with local etcd, which kubeadm's guide uses to issue etcd hosts' certificates.
+ * Nothing that is made from it names a Kubernetes version.
  */
 export function etcdHostConfiguration({ name, address }: MachineSpec): NodeConfiguration {
-  return defaultNodeConfiguration(defaultClusterConfiguration(LATEST_VERSION), name, address);
+  return defaultNodeConfiguration(defaultClusterConfiguration(''), name, address);
 }

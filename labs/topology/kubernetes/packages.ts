@@ -1,10 +1,10 @@
 import {
   KUBERNETES_PACKAGES,
-  LATEST_VERSION,
   minorOf,
   packagedBinary,
   type Binaries,
 } from '../../cluster/machine/index.ts';
+import { versionOf } from '../generations.ts';
 import type { MachineFiles } from '../profiles/machine-files.ts';
 import type { MachineSpec, TopologySpec } from '../spec.ts';
 
@@ -15,13 +15,13 @@ export function binariesOf({ isSpare, role }: MachineSpec, topology: TopologySpe
   const isNode = role === 'control-plane' || role === 'worker';
   if (topology.isEmpty ? role === 'workstation' : !isNode) return {};
   const isEmpty = topology.isEmpty || isSpare;
-  const text = isEmpty ? undefined : packagedBinary(topology.version ?? LATEST_VERSION);
+  const text = isEmpty ? undefined : packagedBinary(versionOf(topology));
   return Object.fromEntries(KUBERNETES_PACKAGES.map((name) => [`/usr/bin/${name}`, text]));
 }
 
 /** The package repository of the cluster's minor version, as the installation guide sets it up. */
-export function repositoryFiles({ version = LATEST_VERSION }: TopologySpec): MachineFiles {
-  const url = `https://pkgs.k8s.io/core:/stable:/v1.${minorOf(version)}/deb/`;
+export function repositoryFiles(topology: TopologySpec): MachineFiles {
+  const url = `https://pkgs.k8s.io/core:/stable:/v1.${minorOf(versionOf(topology))}/deb/`;
   return {
     [APT_KEYRING]: 'isv:kubernetes OBS Project\n',
     '/etc/apt/sources.list.d/kubernetes.list': `deb [signed-by=${APT_KEYRING}] ${url} /\n`,
@@ -30,7 +30,7 @@ export function repositoryFiles({ version = LATEST_VERSION }: TopologySpec): Mac
 
 /** The files that apt writes when kubeadm, kubelet and kubectl are installed and put on hold. */
 export function packageFiles(topology: TopologySpec): MachineFiles {
-  const { version = LATEST_VERSION } = topology;
+  const version = versionOf(topology);
   const stanzas = (status: string): string =>
     KUBERNETES_PACKAGES.map(
       (name) => `Package: ${name}\n${status}Version: ${version.slice(1)}-1.1\n\n`,

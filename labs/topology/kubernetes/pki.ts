@@ -4,7 +4,6 @@
  */
 import { decodeCertificates, type Subject } from '../../cluster/api/index.ts';
 import { EPOCH_SECONDS, hash32 } from '../../cluster/kernel/index.ts';
-import { LATEST_VERSION } from '../../cluster/machine/index.ts';
 import {
   defaultClusterConfiguration,
   defaultNodeConfiguration,
@@ -28,7 +27,8 @@ import type { TopologySpec } from '../spec.ts';
 /** When the certificates were issued, in Unix seconds: ten minutes before the lab opens. */
 const BUILT_SECONDS = EPOCH_SECONDS - 600;
 
-const defaults = defaultClusterConfiguration(LATEST_VERSION);
+/** Certificates don't depend on the Kubernetes version. */
+const defaults = defaultClusterConfiguration('');
 
 function issuance(file: string): SigningInputs {
   const half = (label: string, basis: number): string =>

@@ -62,21 +62,27 @@ function imagesOf(machine: Machine): ImageTable {
   ]);
 }
 
-const nodeRegistry = {
-  ...registry,
-  names: [...registry.names, ...componentImages.keys()],
-  find: (name: string) => componentImages.get(name) ?? registry.find(name),
-};
+/** A later generation's releases don't exist for a saved lab. */
+function registryOf({ kernel }: Machine) {
+  const isOffered = (name: string): boolean =>
+    kernel.settings.kubernetes.includes(name.split(':')[1]!);
+  const offered = new Map([...componentImages].filter(([name]) => isOffered(name)));
+  return {
+    ...registry,
+    names: [...registry.names, ...offered.keys()],
+    find: (name: string) => offered.get(name) ?? registry.find(name),
+  };
+}
 
 const nodePrograms = new Map<string, Program>([
-  ['/usr/bin/containerd', makeContainerd(imagesOf, nodeRegistry)],
+  ['/usr/bin/containerd', makeContainerd(imagesOf, registryOf)],
   ['/usr/bin/kubelet', kubelet],
 ]);
 
 /** On an empty host, pods have no network until the reader installs a CNI plugin. */
 const emptyHostPrograms = new Map<string, Program>([
   ...nodePrograms,
-  ['/usr/bin/containerd', makeContainerd(imagesOf, nodeRegistry, { hasCniTemplate: false })],
+  ['/usr/bin/containerd', makeContainerd(imagesOf, registryOf, { hasCniTemplate: false })],
 ]);
 
 /**

@@ -5,8 +5,8 @@ import { parsePolicy } from '../../../labs/cluster/apiserver/audit/read-policy.t
 import { makeAttributes } from '../../../labs/cluster/apiserver/authorization/attributes.ts';
 import { Traffic } from '../../../labs/cluster/apiserver/metrics/traffic.ts';
 import { SECOND, sleep } from '../../../labs/cluster/kernel/index.ts';
-import { auditedLab, extendedLab, LOG, POLICY } from './audited-lab.ts';
-import { ApiLab } from './harness.ts';
+import { auditedLab, extendedLab, inertLab, LOG, POLICY } from './audited-lab.ts';
+import type { ApiLab } from './harness.ts';
 
 const HEAD = 'apiVersion: audit.k8s.io/v1\nkind: Policy\n';
 const METADATA = `${HEAD}omitStages: [RequestReceived]\nrules:\n- level: Metadata\n`;
@@ -67,7 +67,7 @@ test.each([
 });
 
 test('before generation 4, there is no audit log and no /metrics', () => {
-  const lab = new ApiLab('old');
+  const lab = inertLab('old');
   lab.node.machine.files.write(POLICY, 'nonsense');
   lab.extraFlags = [`--audit-policy-file=${POLICY}`, `--audit-log-path=${LOG}`];
   expect(lab.start().request('GET', '/metrics').status).toBe(501);

@@ -1,12 +1,20 @@
+import { generations } from '../../../labs/cluster/kernel/index.ts';
 import { ApiLab } from './harness.ts';
 
 export const POLICY = '/etc/policy.yaml';
 export const LOG = '/var/log/audit/audit.log';
 
-/** A generation 4 control plane that hasn't started yet. */
+/** A generation 3 control plane, which has no API extensions. It hasn't started yet. */
+export function inertLab(seed: string): ApiLab {
+  const lab = new ApiLab(seed);
+  lab.kernel.settings = generations[2]!;
+  return lab;
+}
+
+/** A control plane that hasn't started yet. */
 export function extendedLab(settings: { readonly listScale?: number } = {}): ApiLab {
   const lab = new ApiLab('audit');
-  lab.kernel.settings = { ...lab.kernel.settings, hasApiExtensions: true, ...settings };
+  lab.kernel.settings = { ...lab.kernel.settings, ...settings };
   return lab;
 }
 

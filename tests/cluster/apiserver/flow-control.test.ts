@@ -12,7 +12,7 @@ import { errorOf, ResourceClient } from '../../../labs/cluster/client/rest/resou
 import { RestClient } from '../../../labs/cluster/client/rest/rest.ts';
 import { never, SECOND, wait, type Process } from '../../../labs/cluster/kernel/index.ts';
 import type { HttpStream } from '../../../labs/cluster/net/http/http.ts';
-import { extendedLab } from './audited-lab.ts';
+import { extendedLab, inertLab } from './audited-lab.ts';
 import { ApiLab } from './harness.ts';
 import { samples } from './inert-objects.ts';
 
@@ -63,7 +63,7 @@ const levelOf = (lab: ApiLab, name = 'small') =>
 const metrics = (lab: ApiLab): string => lab.request('GET', '/metrics').body;
 
 test('before generation 4 the kinds and flags are inert, and say so', () => {
-  const lab = new ApiLab('inert');
+  const lab = inertLab('inert');
   lab.extraFlags = ['--max-requests-inflight=-1'];
   lab.start();
   expect(lab.node.log.text).toContain('This lab does not model --max-requests-inflight: ignored');
@@ -84,7 +84,6 @@ test('before generation 4 the kinds and flags are inert, and say so', () => {
 
 test('the first request for a FlowSchema starts flow control on every API server', () => {
   const lab = new ApiLab('start', 2);
-  lab.kernel.settings = extendedLab().kernel.settings;
   lab.start();
   const counts = () => lab.nodes.map((node) => lab.view(node)!.priorityLevels?.length);
   expect(counts()).toEqual([undefined, undefined]);

@@ -227,7 +227,7 @@ describe('a member', () => {
     const refused = cluster.run(etcd, short);
     expect(refused.code).toBe(1);
     expect(refused.stderr).toContain('"msg":"failed to verify flags"');
-    expect(cluster.run(etcd, ['etcd', '--version']).stdout).toContain('etcd Version: 3.5.30\n');
+    expect(cluster.run(etcd, ['etcd', '--version']).stdout).toContain('etcd Version: 3.6.8\n');
   });
 
   it('enforces --max-txn-ops', () => {

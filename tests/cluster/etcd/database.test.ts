@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { sha256 } from '../../../labs/cluster/encoding/sha256.ts';
 import { shellPrograms } from '../../shell/run.ts';
-import { TestCluster, type TestMember } from './harness.ts';
+import { TestCluster, type LoopbackOptions, type TestMember } from './harness.ts';
 
 const bash = shellPrograms.get('/bin/bash')!;
 const ENDPOINTS = [0, 1, 2].map((at) => `http://127.0.0.1:${23_791 + at}`);
@@ -14,8 +14,8 @@ function run(cluster: TestCluster, line: string, endpoint = ENDPOINTS[0]!): stri
   return stdout + stderr.replace(/^\{.*\n/gm, '');
 }
 
-function started(seed: string): TestCluster {
-  const cluster = new TestCluster(seed, shellPrograms, 'loopback');
+function started(seed: string, shape: Partial<LoopbackOptions> = {}): TestCluster {
+  const cluster = new TestCluster(seed, shellPrograms, 'loopback', shape);
   cluster.start();
   cluster.runFor(5);
   return cluster;
@@ -31,49 +31,65 @@ describe('SHA-256', () => {
   });
 });
 
-describe('a snapshot', () => {
-  it('has the same hash and revision from every member', () => {
-    const cluster = started('same');
-    run(cluster, 'etcdctl put a 1; etcdctl put b 2; etcdctl del a; etcdctl lease grant 60');
-    cluster.runFor(0.5);
-    const statuses = ENDPOINTS.map((endpoint, at) => {
-      const saved = run(cluster, `etcdctl snapshot save s${at}.db`, endpoint);
-      expect(saved).toBe(`Snapshot saved at s${at}.db\n`);
-      return run(cluster, `etcdutl snapshot status s${at}.db`);
+/** What each release adds to the same output. */
+const releases = [
+  { release: '3.5', afterSave: '', afterStatus: '', argument: '' },
+  {
+    release: '3.6',
+    afterSave: 'Server version 3.6.0\n',
+    afterStatus: ', 3.6.0',
+    argument: ' <filename>',
+  },
+] as const;
+
+describe.each(releases)(
+  'a snapshot of etcd $release',
+  ({ release, afterSave, afterStatus, argument }) => {
+    it('has the same hash and revision from every member', () => {
+      const cluster = started('same', { release });
+      run(cluster, 'etcdctl put a 1; etcdctl put b 2; etcdctl del a; etcdctl lease grant 60');
+      cluster.runFor(0.5);
+      const statuses = ENDPOINTS.map((endpoint, at) => {
+        const saved = run(cluster, `etcdctl snapshot save s${at}.db`, endpoint);
+        expect(saved).toBe(`Snapshot saved at s${at}.db\n${afterSave}`);
+        return run(cluster, `etcdutl snapshot status s${at}.db`);
+      });
+      expect(statuses[0]).toMatch(new RegExp(`^[0-9a-f]{6,8}, 4, \\d+, 20 kB${afterStatus}\n$`));
+      expect(new Set(statuses).size).toBe(1);
+      run(cluster, 'etcdctl put c 3; etcdctl snapshot save later.db');
+      expect(run(cluster, 'etcdutl snapshot status later.db')).not.toBe(statuses[0]);
+      expect(run(cluster, 'stat -c %s later.db')).toBe(`${20_480 + 32}\n`);
     });
-    expect(statuses[0]).toMatch(/^[0-9a-f]{6,8}, 4, \d+, 20 kB\n$/);
-    expect(new Set(statuses).size).toBe(1);
-    run(cluster, 'etcdctl put c 3; etcdctl snapshot save later.db');
-    expect(run(cluster, 'etcdutl snapshot status later.db')).not.toBe(statuses[0]);
-    expect(run(cluster, 'stat -c %s later.db')).toBe(`${20_480 + 32}\n`);
-  });
 
-  it('can be saved from a member that has no leader, but not a dead one', () => {
-    const cluster = started('alone');
-    const [first] = cluster.members;
-    for (const other of cluster.members.slice(1)) other.process!.signal('SIGKILL');
-    cluster.runFor(3);
-    expect(run(cluster, 'etcdctl snapshot save s.db')).toBe('Snapshot saved at s.db\n');
-    first!.process!.signal('SIGKILL');
-    const late = run(cluster, 'etcdctl --command-timeout=2s snapshot save t.db; ls t.db*');
-    expect(late).toContain('context deadline exceeded');
-    expect(late).toContain("cannot access 't.db*'");
-  });
+    it('can be saved from a member that has no leader, but not a dead one', () => {
+      const cluster = started('alone', { release });
+      const [first] = cluster.members;
+      for (const other of cluster.members.slice(1)) other.process!.signal('SIGKILL');
+      cluster.runFor(3);
+      expect(run(cluster, 'etcdctl snapshot save s.db')).toBe(
+        `Snapshot saved at s.db\n${afterSave}`,
+      );
+      first!.process!.signal('SIGKILL');
+      const late = run(cluster, 'etcdctl --command-timeout=2s snapshot save t.db; ls t.db*');
+      expect(late).toContain('context deadline exceeded');
+      expect(late).toContain("cannot access 't.db*'");
+    });
 
-  it('command reports a missing or invalid file, and rejects extra arguments', () => {
-    const cluster = started('none');
-    expect(run(cluster, 'etcdutl snapshot status nowhere')).toBe(
-      'Error: stat nowhere: no such file or directory\n',
-    );
-    expect(run(cluster, 'echo x > f; etcdutl snapshot status f; echo $?')).toBe(
-      '1\nError: invalid database\n',
-    );
-    expect(run(cluster, 'etcdctl snapshot save a b; echo $?')).toBe(
-      '128\nError: snapshot save expects one argument\n',
-    );
-    expect(cluster.kernel.panics).toEqual([]);
-  });
-});
+    it('command reports a missing or invalid file, and rejects extra arguments', () => {
+      const cluster = started('none', { release });
+      expect(run(cluster, 'etcdutl snapshot status nowhere')).toBe(
+        'Error: stat nowhere: no such file or directory\n',
+      );
+      expect(run(cluster, 'echo x > f; etcdutl snapshot status f; echo $?')).toBe(
+        '1\nError: invalid database\n',
+      );
+      expect(run(cluster, 'etcdctl snapshot save a b; echo $?')).toBe(
+        `128\nError: snapshot save expects one argument${argument}\n`,
+      );
+      expect(cluster.kernel.panics).toEqual([]);
+    });
+  },
+);
 
 describe('a restored cluster', () => {
   /** Stops every member, replaces its data directory from the snapshot, and restarts it. */
@@ -141,19 +157,26 @@ describe('a restored cluster', () => {
     expect(run(cluster, 'etcdctl get a; etcdctl get b; etcdctl put a 2')).toBe('a\n1\nOK\n');
   });
 
-  it('can’t be made from a corrupt snapshot, or in a non-empty data directory', () => {
-    const cluster = started('refused');
-    run(cluster, 'etcdctl snapshot save s.db');
-    const restoreTo = (file: string): string =>
-      run(cluster, `etcdutl snapshot restore ${file} --data-dir d 2>&1 | tail -1; rm -rf d`);
-    run(cluster, 'sed s/revision/reversion/ s.db > t.db; (cat s.db; printf x) > u.db');
-    expect(restoreTo('t.db')).toMatch(/^Error: (expected sha256 \[[\d ]+\], got|snapshot missing)/);
-    expect(restoreTo('u.db')).toBe('Error: snapshot missing hash but --skip-hash-check=false\n');
-    expect(restoreTo('v.db')).toBe('Error: open v.db: no such file or directory\n');
-    const twice =
-      'for i in 1 2; do etcdctl snapshot restore s.db --name default; done 2>&1 | tail -1';
-    expect(run(cluster, twice)).toBe(
-      'Error: data-dir "default.etcd" not empty or could not be read\n',
-    );
-  });
+  it.each([
+    ['3.5', 'etcdctl snapshot restore s.db'],
+    ['3.6', 'etcdutl snapshot restore s.db --data-dir default.etcd'],
+  ] as const)(
+    'can’t be made from a corrupt snapshot, or in a non-empty data directory (%s)',
+    (release, command) => {
+      const cluster = started('refused', { release });
+      run(cluster, 'etcdctl snapshot save s.db');
+      const restoreTo = (file: string): string =>
+        run(cluster, `etcdutl snapshot restore ${file} --data-dir d 2>&1 | tail -1; rm -rf d`);
+      run(cluster, 'sed s/revision/reversion/ s.db > t.db; (cat s.db; printf x) > u.db');
+      expect(restoreTo('t.db')).toMatch(
+        /^Error: (expected sha256 \[[\d ]+\], got|snapshot missing)/,
+      );
+      expect(restoreTo('u.db')).toBe('Error: snapshot missing hash but --skip-hash-check=false\n');
+      expect(restoreTo('v.db')).toBe('Error: open v.db: no such file or directory\n');
+      const twice = `for i in 1 2; do ${command} --name default; done 2>&1 | tail -1`;
+      expect(run(cluster, twice)).toBe(
+        'Error: data-dir "default.etcd" not empty or could not be read\n',
+      );
+    },
+  );
 });

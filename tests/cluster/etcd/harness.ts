@@ -54,6 +54,7 @@ export interface LoopbackOptions {
   /** The parent of the data directories, which are named after the members. */
   readonly dataFolder: string;
   readonly flags: readonly string[];
+  /** The default is the one that a new lab gets. */
   readonly release?: Kernel['settings']['etcd'];
 }
 
@@ -78,7 +79,7 @@ export class TestCluster {
     shape: Partial<LoopbackOptions> = {},
   ) {
     this.kernel = new Kernel(seed);
-    this.kernel.settings = { ...this.kernel.settings, etcd: shape.release ?? '3.5' };
+    if (shape.release) this.kernel.settings = { ...this.kernel.settings, etcd: shape.release };
     const all = new Map([...etcdPrograms, ...programs]);
     const { clientPort, peerPort, dataFolder, flags, ...others } = { ...REFERENCE, ...shape };
     const names = layout === 'hosts' ? ['etcd-1', 'etcd-2', 'etcd-3'] : others.names;

@@ -77,7 +77,8 @@ class Recording {
   readonly #from = new Map<TestMember, number>();
 
   constructor(shape: Partial<LoopbackOptions> = {}) {
-    this.cluster = new TestCluster('log', shellPrograms, 'loopback', shape);
+    // The recordings are of etcd 3.5.
+    this.cluster = new TestCluster('log', shellPrograms, 'loopback', { ...shape, release: '3.5' });
     this.cluster.start();
     this.cluster.runFor(8);
   }

@@ -219,7 +219,9 @@ describe('a learner', () => {
     );
     expect(mixed.some(({ stderr }) => stderr.includes('not supported for learner'))).toBe(true);
     expect(mixed.map(({ code }) => code)).toEqual(Array(8).fill(0));
-    expect(run(cluster, 'endpoint status', 3).stdout).toMatch(/, false, true, \d+, \d+, \d+, $/m);
+    expect(run(cluster, 'endpoint status', 3).stdout).toMatch(
+      /, false, true, \d+, \d+, \d+, , , false$/m,
+    );
     const toLearner = run(cluster, `move-leader ${id}`);
     expect(toLearner.stderr).toContain('Error: etcdserver: bad leader transferee\n');
     // Only the leader knows whether the learner has caught up, but a follower forwards the request.

@@ -3,15 +3,18 @@ import { apiserverPrograms } from '../../../labs/cluster/apiserver/apiserver.ts'
 import { apiserverFlags } from '../../../labs/cluster/apiserver/flag-table.ts';
 import { controllerManagerPrograms } from '../../../labs/cluster/controllers/index.ts';
 import { controllerManagerFlags } from '../../../labs/cluster/controllers/flag-table.ts';
-import { etcdFlags } from '../../../labs/cluster/etcd/flag-table.ts';
+import { etcdFlagTables } from '../../../labs/cluster/etcd/flag-table.ts';
 import { listFlags, type FlagType } from '../../../labs/cluster/flags/index.ts';
 import { kubelet } from '../../../labs/cluster/kubelet/index.ts';
 import { kubeletFlags } from '../../../labs/cluster/kubelet/flag-table.ts';
-import type { Program } from '../../../labs/cluster/kernel/index.ts';
+import { generations, type Program } from '../../../labs/cluster/kernel/index.ts';
 import { etcdPrograms } from '../../../labs/cluster/etcd/index.ts';
 import { TestCluster, type RunResult } from '../etcd/harness.ts';
 
 const machine = new TestCluster('flags', new Map(), 'hosts');
+/** The first generation has etcd 3.5, and no audit logs. */
+const early = new TestCluster('flags', new Map(), 'hosts');
+early.kernel.settings = generations[0]!;
 
 /** Runs a daemon on a host that has none of the files it needs, so it exits on its own. */
 function run(program: Program, ...argv: string[]): RunResult {
@@ -26,7 +29,8 @@ const daemons = [
   { name: 'kube-apiserver', program: apiserver, table: apiserverFlags },
   { name: 'kube-controller-manager', program: manager, table: controllerManagerFlags },
   { name: 'kubelet', program: kubelet, table: kubeletFlags },
-  { name: 'etcd', program: etcd, table: etcdFlags },
+  { name: 'etcd', program: etcd, table: etcdFlagTables['3.6'], version: '3.6.8' },
+  { name: 'etcd', program: etcd, table: etcdFlagTables['3.5'], version: '3.5.30', host: early },
 ];
 
 /** A valid value for each flag type. */
@@ -44,37 +48,46 @@ const values: Readonly<Record<FlagType, string>> = {
   version: 'false',
 };
 
-describe.each(daemons)('the $name daemon', ({ name, program, table }) => {
-  const all = listFlags(table);
+describe.each(daemons)(
+  'the $name daemon (%#)',
+  ({ host = machine, name, program, table, version }) => {
+    const start = (...words: string[]): RunResult => host.run(program, [name, ...words]);
+    const all = listFlags(table);
 
-  it('accepts every flag of the real program', () => {
-    expect(new Set(all.map((flag) => flag.name)).size).toBe(all.length);
-    expect(all.length).toBeGreaterThan(100);
-    const words = all
-      .filter((flag) => flag.name !== 'help')
-      .map((flag) => `--${flag.name}=${values[flag.type]}`);
-    const { stdout, code } = run(program, name, ...words, '--version');
-    expect({ stdout, code }).toMatchObject({
-      stdout: expect.stringMatching(/^(Kubernetes v1\.36\.3\n|etcd Version: 3\.5\.30\n)/),
-      code: 0,
+    it('accepts every flag of the real program', () => {
+      expect(new Set(all.map((flag) => flag.name)).size).toBe(all.length);
+      expect(all.length).toBeGreaterThan(100);
+      // etcd checks the names of its gates before it looks at --version.
+      const valueOf = (flag: string): string | undefined =>
+        name === 'etcd' && flag === 'feature-gates' ? 'InitialCorruptCheck=true' : undefined;
+      const words = all
+        .filter((flag) => flag.name !== 'help')
+        .map((flag) => `--${flag.name}=${valueOf(flag.name) ?? values[flag.type]}`);
+      const { stdout, code } = start(...words, '--version');
+      expect(stdout.split('\n')[0]).toBe(
+        version ? `etcd Version: ${version}` : 'Kubernetes v1.36.3',
+      );
+      expect(code).toBe(0);
     });
-  });
 
-  it('exits on an unknown flag', () => {
-    const { stderr, code } = run(program, name, '--no-such-flag=1');
-    const why = name === 'etcd' ? 'flag provided but not defined: -' : 'unknown flag: --';
-    expect(stderr).toContain(`${why}no-such-flag`);
-    expect(code).toBe(name === 'etcd' ? 2 : 1);
-  });
+    it('exits on an unknown flag', () => {
+      const { stderr, code } = start('--no-such-flag=1');
+      const why = name === 'etcd' ? 'flag provided but not defined: -' : 'unknown flag: --';
+      expect(stderr).toContain(`${why}no-such-flag`);
+      expect(code).toBe(name === 'etcd' ? 2 : 1);
+    });
 
-  it('lists its flags when asked for help', () => {
-    expect(run(program, name, '--help').stdout).toContain(`--${all[0]!.name}`);
-  });
-});
+    it('lists its flags when asked for help', () => {
+      expect(start('--help').stdout).toContain(`--${all[0]!.name}`);
+    });
+  },
+);
 
 it('a flag that isn’t modelled is logged as ignored', () => {
   const goaway = ['--goaway-chance=0.01', '--audit-policy-file=/etc/kubernetes/audit.yaml'];
-  expect(run(apiserver, 'kube-apiserver', '--allow_privileged=true', ...goaway).stderr).toContain(
+  const argv = ['kube-apiserver', '--allow_privileged=true', ...goaway];
+  expect(run(apiserver, ...argv).stderr).toContain(' does not model --goaway-chance: ignored\n');
+  expect(early.run(apiserver, argv).stderr).toContain(
     ' lab] This lab does not model --goaway-chance, --audit-policy-file: ignored\n',
   );
   expect(run(manager, 'kube-controller-manager', '--concurrent-gc-syncs=100').stderr).toContain(

@@ -5,7 +5,7 @@ import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { LATEST_VERSION } from '../../../labs/cluster/machine/index.ts';
+import { defaultSettings } from '../../../labs/cluster/kernel/index.ts';
 import {
   DEFAULT_DESIGN,
   hostsOf,
@@ -71,7 +71,8 @@ test('every design has the simulator’s addresses, zones and version', () => {
       expect((node.controlPlane ?? node).localAPIEndpoint?.advertiseAddress).toBe(
         role === 'worker' ? undefined : address,
       );
-      if (node.kind === 'InitConfiguration') expect(cluster.kubernetesVersion).toBe(LATEST_VERSION);
+      if (node.kind === 'InitConfiguration')
+        expect(cluster.kubernetesVersion).toBe(defaultSettings.kubernetes.at(-1));
     }
     expect(files['kubeadm/cp-1.yaml']!.match(/https:.*:2379/g) ?? []).toEqual(
       machinesOf(topology, 'etcd').map(({ address }) => `https://${address}:2379`),

@@ -3,12 +3,13 @@
  * the share of kubeadm commands and of lines that match.
  */
 import { readFileSync } from 'node:fs';
-import { KUBERNETES_VERSIONS, LATEST_VERSION } from '../../../labs/cluster/machine/index.ts';
+import { defaultSettings } from '../../../labs/cluster/kernel/index.ts';
 import { CNI_PATH } from '../../../labs/topology/kubernetes/cni.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 import { comparableLines, parseRecording, type RecordedCommand } from './recording.ts';
 
-const OLDER = KUBERNETES_VERSIONS[0]!;
+const OLDER = defaultSettings.kubernetes.at(-2)!;
+const LATEST_VERSION = defaultSettings.kubernetes.at(-1)!;
 
 /** The files of each group were recorded on the same hosts, one after another. */
 const offline = [

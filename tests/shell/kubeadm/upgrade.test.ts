@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { PREVIOUS_VERSION } from '../../../labs/cluster/machine/packages.ts';
 import { lesson } from '../../../labs/lessons/upgrade/lesson.ts';
 import { checkSkew } from '../../../labs/shell/kubeadm/commands/upgrade/policy.ts';
 import {
@@ -30,7 +29,7 @@ const say = (line: string): string =>
 const tags = (): string => say(`cat ${MANIFESTS}/kube-* | grep -o 'v1\\.3.' | xargs`);
 
 function open(topology: TopologySpec): void {
-  lab.openLesson({ ...lesson, topology: withVersion(withKubeadm(topology), PREVIOUS_VERSION) });
+  lab.openLesson({ ...lesson, topology: withVersion(withKubeadm(topology), 'previous') });
   lab.run('! on cp-1');
 }
 

@@ -52,9 +52,10 @@ export function selectPlugins(
   };
 }
 
-/** The enabled plugins that run in this cluster. See `taintsNewNodes` in kernel/settings.ts. */
+/** The enabled plugins that run here. A prebuilt cluster starts with a CNI, so it needs no taint. */
 export function activePlugins({ enabled }: PluginSelection, kernel: Kernel): ReadonlySet<string> {
   const active = new Set(enabled);
-  if (!kernel.settings.taintsNewNodes) active.delete('TaintNodesByCondition');
+  const { isEmpty, taintsNewNodes } = kernel.settings;
+  if (!isEmpty || !taintsNewNodes) active.delete('TaintNodesByCondition');
   return active;
 }

@@ -2,7 +2,7 @@ import type { Probe } from '../../api/index.ts';
 import { describeDialError, dialTls } from '../../net/tls/tls.ts';
 import { dialHttp, HttpLink, isStreamEnd } from '../../net/http/http.ts';
 import { after, select, type Process, type Task } from '../../kernel/index.ts';
-import { machineOf } from '../../machine/index.ts';
+import { latestVersion, machineOf, minorOf } from '../../machine/index.ts';
 import type { ProbeOutcome } from './probe.ts';
 
 type HttpGet = NonNullable<Probe['httpGet']>;
@@ -35,7 +35,10 @@ export function* probeHttp(
   const deadlineUs = process.nowUs + timeoutUs;
   const link = yield* dial(process, address, port, scheme === 'HTTPS', timeoutUs);
   if (typeof link === 'string') return fail(link);
-  const headers = { 'user-agent': 'kube-probe/1.36', accept: '*/*' };
+  const headers = {
+    'user-agent': `kube-probe/1.${minorOf(latestVersion(process))}`,
+    accept: '*/*',
+  };
   const request = { method: 'GET', path, headers };
   const stream = link.open(`http/GET ${path}`, { request, isEnd: true });
   try {

@@ -34,12 +34,12 @@ interface Stores {
 
 /**
  * Creates the program `/usr/bin/containerd`. The `delivered` images are preinstalled on each
- * machine, and others are pulled from `registry`. If `hasCniTemplate` is true, containerd writes
+ * machine, and others are pulled from its registry. If `hasCniTemplate` is true, containerd writes
  * the CNI configuration itself. Otherwise a network add-on has to write it.
  */
 export function makeContainerd(
   delivered: ImageTable | ((machine: Machine) => ImageTable),
-  registry?: Registry,
+  registryOf?: (machine: Machine) => Registry,
   { hasCniTemplate = true } = {},
 ): Program {
   const storesOf = new WeakMap<Host, Stores>();
@@ -56,7 +56,7 @@ export function makeContainerd(
       containers: new ContainerStore(machine),
       images: new ImageStore(
         typeof delivered === 'function' ? delivered(machine) : delivered,
-        registry,
+        registryOf?.(machine),
         process.kernel.settings.hasApiExtensions,
       ),
     };

@@ -9,7 +9,6 @@ import { restConfigOf } from '../../../cluster/client/rest/kubeconfig.ts';
 import { isFailure } from '../../../cluster/client/rest/resource.ts';
 import type { RestClient } from '../../../cluster/client/rest/rest.ts';
 import { MILLISECOND, MINUTE, sleep, type Task } from '../../../cluster/kernel/index.ts';
-import { installedVersion } from '../../../cluster/machine/packages.ts';
 import { KubeadmError, type Context } from '../cli/command.ts';
 import { defaultNodeConfiguration, KUBERNETES_DIR, MANIFESTS_DIR } from '../config/defaults.ts';
 import { completeCluster } from '../config/init.ts';
@@ -45,7 +44,7 @@ export function* fetchClusterConfiguration(
   if (documents instanceof KubeadmError) return documents.wrap(failure);
   const document = documents.ClusterConfiguration;
   if (document === undefined) return new KubeadmError(`${failure}: Object 'Kind' is missing`);
-  return completeCluster(document, installedVersion(context.machine, 'kubeadm'));
+  return completeCluster(document, context.machine);
 }
 
 /** Fetches the cluster's configuration, and adds this node's name, taints and API endpoint. */

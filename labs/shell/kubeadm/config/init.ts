@@ -5,7 +5,7 @@ import { applyMergePatch, type Json } from '../../../cluster/api/index.ts';
 import { parseOneYaml } from '../../../cluster/encoding/yaml/yaml.ts';
 import type { Task } from '../../../cluster/kernel/index.ts';
 import { formatKlogLine } from '../../../cluster/logging/klog.ts';
-import { installedVersion, KUBERNETES_VERSIONS, minorOf } from '../../../cluster/machine/index.ts';
+import { installedVersion, minorOf, type Machine } from '../../../cluster/machine/index.ts';
 import { formatYaml } from '../../kubectl/printers/yaml.ts';
 import { KubeadmError, type Context } from '../cli/command.ts';
 import { checkMixedFlags, givenFlag, listFlag } from '../cli/flags.ts';
@@ -49,8 +49,7 @@ export function* completeInit(
 ): Task<InitConfiguration | KubeadmError> {
   const { machine, process } = context;
   const init = documents.InitConfiguration ?? {};
-  const own = installedVersion(machine, 'kubeadm');
-  const cluster = completeCluster(documents.ClusterConfiguration ?? {}, own);
+  const cluster = completeCluster(documents.ClusterConfiguration ?? {}, machine);
   if (cluster instanceof KubeadmError) return cluster;
   const node = defaultNodeConfiguration(cluster, machine.name, machine.addresses[0]!);
   const endpoint = { ...node.localAPIEndpoint, ...init.localAPIEndpoint };
@@ -90,12 +89,11 @@ export function mergeYaml(text: string, fields: Json): string {
   return typeof parsed === 'string' ? text : formatYaml(applyMergePatch(parsed.value, fields));
 }
 
-/** @param own - the version of kubeadm itself */
 export function completeCluster(
   document: ClusterDocument,
-  own: string,
+  machine: Machine,
 ): ClusterConfiguration | KubeadmError {
-  const version = resolveVersion(document.kubernetesVersion ?? 'stable-1', own);
+  const version = resolveVersion(document.kubernetesVersion ?? 'stable-1', machine);
   if (version instanceof KubeadmError) return version;
   const defaults = defaultClusterConfiguration(version);
   const certSANs = document.apiServer?.certSANs?.map((name) => name.toLowerCase());
@@ -114,11 +112,13 @@ export function completeCluster(
 }
 
 /** Resolves a label such as `stable-1` to a version locally. Real kubeadm asks dl.k8s.io. */
-function resolveVersion(label: string, own: string): string | KubeadmError {
+function resolveVersion(label: string, machine: Machine): string | KubeadmError {
+  const own = installedVersion(machine, 'kubeadm');
+  const { kubernetes } = machine.kernel.settings;
   if (/^(stable|latest)(-1)?$/.test(label)) return own;
   const minor = /^(?:stable|latest)-(1\.\d+)$/.exec(label)?.[1];
   const version = minor
-    ? (KUBERNETES_VERSIONS.find((one) => one.startsWith(`v${minor}.`)) ?? `v${minor}.0`)
+    ? (kubernetes.find((one) => one.startsWith(`v${minor}.`)) ?? `v${minor}.0`)
     : label.replace(/^v?/, 'v');
   if (!/^v\d+\.\d+\.\d+([-+][\w.+-]+)?$/.test(version)) {
     return new KubeadmError(

@@ -5,12 +5,7 @@ import { isFailure } from '../../../../cluster/client/rest/resource.ts';
 import type { RestClient } from '../../../../cluster/client/rest/rest.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { formatKlogLine } from '../../../../cluster/logging/klog.ts';
-import {
-  installedVersion,
-  KUBERNETES_VERSIONS,
-  LATEST_VERSION,
-  minorOf,
-} from '../../../../cluster/machine/packages.ts';
+import { installedVersion, latestVersion, minorOf } from '../../../../cluster/machine/packages.ts';
 import { KubeadmError, type Command, type Context } from '../../cli/command.ts';
 import { isFlagSet } from '../../cli/flags.ts';
 import { resource } from '../../cluster/client.ts';
@@ -72,16 +67,16 @@ function* printPlan(
   const own = installedVersion(context.machine, 'kubeadm');
   yield* report(`Cluster version: ${current.slice(1)}`);
   yield* report(`kubeadm version: ${own}`);
-  if (chosen === undefined && minorOf(own) < minorOf(LATEST_VERSION)) {
+  const latest = latestVersion(process);
+  if (chosen === undefined && minorOf(own) < minorOf(latest)) {
     const text =
-      `remote version is much newer: ${LATEST_VERSION}; ` +
-      `falling back to: stable-1.${minorOf(own)}`;
+      `remote version is much newer: ${latest}; ` + `falling back to: stable-1.${minorOf(own)}`;
     yield* process.warn(formatKlogLine(process, 'I', 'version.go:260', text));
   }
-  const stable = chosen ?? latestPatchOf(own);
+  const stable = chosen ?? latestPatchOf(own, context);
   yield* report(`Target version: ${stable}`);
   const series = `version in the v1.${minorOf(current)} series`;
-  const patch = chosen ?? latestPatchOf(current);
+  const patch = chosen ?? latestPatchOf(current, context);
   if (!isOlder(stable, current)) yield* report(`Latest ${series}: ${patch}`);
   const offers = [
     ...(isOlder(current, patch) ? [{ description: series, version: patch }] : []),
@@ -136,6 +131,7 @@ function newestOf(servers: readonly NodeVersion[]): string {
   return versions.reduce((newest, one) => (isOlder(newest, one) ? one : newest), 'v0.0.0');
 }
 
-function latestPatchOf(version: string): string {
-  return KUBERNETES_VERSIONS.findLast((one) => minorOf(one) === minorOf(version)) ?? version;
+function latestPatchOf(version: string, { process }: Context): string {
+  const { kubernetes } = process.kernel.settings;
+  return kubernetes.findLast((one) => minorOf(one) === minorOf(version)) ?? version;
 }

@@ -1,0 +1,131 @@
+/**
+ * A generation is what every starting cluster has in common: its Kubernetes versions, its etcd and
+ * its add-ons. A lab keeps the one that it started with, so never edit a released one. Append
+ * another.
+ *
+ * A correction needs a flag here only if it would change an exit status, step or verdict that a
+ * reader could have saved. tests/host/records/flag-samples.ts names such a saved lab for each flag.
+ * See docs/compatibility.md.
+ */
+export interface Generation {
+  /**
+   * The releases that have packages and images: one for each minor version, oldest first. Clusters
+   * start on the last. A generation only appends to them, since a Markdown lab may name any.
+   */
+  readonly kubernetes: readonly string[];
+  /** The release of etcd, etcdctl and etcdutl, which also decides the manifest kubeadm writes. */
+  readonly etcd: '3.5' | '3.6';
+  /**
+   * What every prebuilt cluster with a pod network runs besides kube-proxy. These pods don't count
+   * among a host's `userPods`.
+   */
+  readonly addons: readonly 'coredns'[];
+
+  /** Whether hosts have the paths that install scripts write to, such as /etc/sysctl.d. */
+  readonly hasInstallPaths: boolean;
+  /** Whether prebuilt clusters have kubeadm's ConfigMaps and RBAC even without `hasKubeadm`. */
+  readonly hasKubeadmObjects: boolean;
+  /** Whether the kube-proxy ConfigMap has the commonly edited settings, such as `mode`. */
+  readonly hasFullKubeProxy: boolean;
+  /**
+   * Whether the API server reaches kubelets as an administrator, as before kubeadm 1.36.1, rather
+   * than with a ClusterRoleBinding of its own.
+   */
+  readonly hasAdminKubeletClient: boolean;
+  /** Whether a node's NoExecute taint follows its Unknown status one health check (5 s) later. */
+  readonly hasLateNoExecute: boolean;
+  /** Whether a stopping API server waits for open watches until it's killed, as a real one does. */
+  readonly apiServerAwaitsWatches: boolean;
+  /** How long a host that is shutting down waits for its last processes before it kills them. */
+  readonly shutdownTimeoutSeconds: number;
+  /** Whether admission taints new nodes as not ready, in a cluster that the reader builds. */
+  readonly taintsNewNodes: boolean;
+  /** Whether kube-system has kube-proxy's Role and RoleBinding, and the API server's ConfigMaps. */
+  readonly hasAllDefaultObjects: boolean;
+  /**
+   * Whether kubeadm puts `extraArgs` after its default flags, instead of sorting them all, and
+   * points the API server at a local etcd's `advertise-client-urls`.
+   */
+  readonly appendsExtraArgs: boolean;
+  /** Whether `kubeadm init` stores a skipped add-on as disabled, so upgrades leave it out. */
+  readonly disablesSkippedAddons: boolean;
+  /**
+   * Whether clusters for manifests have node agents' host paths, such as /sys/fs/bpf, and
+   * `placeholders on` also replaces the built-in images that a pod configures.
+   */
+  readonly runsRealInstalls: boolean;
+  /**
+   * Whether webhooks, APIServices, FlowSchemas, metrics and the audit flags work. Without it, such
+   * objects are stored with a warning that they have no effect.
+   */
+  readonly hasApiExtensions?: true;
+
+  /** Whether an incident's check waits for back-offs. */
+  readonly checkAwaitsBackOffs: boolean;
+  /** Whether an incident's check reboots every host that the reader changed. */
+  readonly checkRebootsHosts: boolean;
+  /** Whether the check in the course's incidents compares the cluster with its healthy state. */
+  readonly checkFindsSideEffects: boolean;
+  /**
+   * Whether the check in the course's incidents refuses a workaround that leaves the cause, and a
+   * result's time leaves out the checks.
+   */
+  readonly checkRefusesWorkarounds: boolean;
+  /** Whether the hosts in the course's hard incidents run a harmless, suspicious service. */
+  readonly hasDistractions: boolean;
+}
+
+const first: Generation = {
+  kubernetes: ['v1.35.7', 'v1.36.3'],
+  etcd: '3.5',
+  addons: [],
+  hasInstallPaths: false,
+  hasKubeadmObjects: false,
+  hasFullKubeProxy: false,
+  hasAdminKubeletClient: true,
+  hasLateNoExecute: true,
+  apiServerAwaitsWatches: false,
+  shutdownTimeoutSeconds: 90,
+  taintsNewNodes: false,
+  hasAllDefaultObjects: false,
+  appendsExtraArgs: false,
+  disablesSkippedAddons: false,
+  runsRealInstalls: false,
+  checkAwaitsBackOffs: false,
+  checkRebootsHosts: false,
+  checkFindsSideEffects: false,
+  checkRefusesWorkarounds: false,
+  hasDistractions: false,
+};
+
+const second: Generation = {
+  ...first,
+  etcd: '3.6',
+  hasInstallPaths: true,
+  hasKubeadmObjects: true,
+  hasFullKubeProxy: true,
+  hasAdminKubeletClient: false,
+  hasLateNoExecute: false,
+  apiServerAwaitsWatches: true,
+  taintsNewNodes: true,
+  checkAwaitsBackOffs: true,
+  checkRebootsHosts: true,
+  checkFindsSideEffects: true,
+  hasDistractions: true,
+};
+
+const third: Generation = {
+  ...second,
+  addons: ['coredns'],
+  shutdownTimeoutSeconds: 10,
+  hasAllDefaultObjects: true,
+  appendsExtraArgs: true,
+  disablesSkippedAddons: true,
+  runsRealInstalls: true,
+  checkRefusesWorkarounds: true,
+};
+
+const fourth: Generation = { ...third, hasApiExtensions: true };
+
+/** Numbered from 1. */
+export const generations: readonly Generation[] = [first, second, third, fourth];
