@@ -1,0 +1,31 @@
+import type { Generation } from '../../../labs/cluster/kernel/index.ts';
+
+/** A generation's data. Its other properties are flags, each of which keeps an old behaviour. */
+export const DATA = ['kubernetes', 'etcd', 'addons'] as const;
+
+export type Flag = Exclude<keyof Generation, (typeof DATA)[number]>;
+
+/**
+ * Why each flag exists: a sample, and part of a command in it that exits with another status if the
+ * correction applies to every generation. scenarios.ts has the labs that were saved.
+ */
+export const flagSamples: Readonly<Record<Flag, readonly [sample: string, command: string]>> = {
+  hasInstallPaths: ['aca8c186/generation-1', '/etc/sysctl.d'],
+  hasKubeadmObjects: ['aca8c186/generation-1', 'configmap kubeadm-config'],
+  hasFullKubeProxy: ['aca8c186/generation-1', 'grep mode'],
+  hasAdminKubeletClient: ['aca8c186/generation-1', 'grep cluster-admins'],
+  hasLateNoExecute: ['aca8c186/generation-1', 'grep NoExecute'],
+  apiServerAwaitsWatches: ['aca8c186/generation-1', 'pgrep kube-apiserver'],
+  hasAllDefaultObjects: ['aca8c186/generation-1', 'role kube-proxy'],
+  appendsExtraArgs: ['aca8c186/generation-1', 'grep etcd-servers'],
+  hasApiExtensions: ['aca8c186/generation-1', '/metrics'],
+  taintsNewNodes: ['aca8c186/generation-1-kubeadm', 'not-ready'],
+  disablesSkippedAddons: ['aca8c186/generation-1-kubeadm', 'grep disabled'],
+  checkAwaitsBackOffs: ['aca8c186/generation-1-back-off', 'incident check'],
+  checkRebootsHosts: ['aca8c186/generation-1-incident', 'incident check'],
+  checkFindsSideEffects: ['aca8c186/generation-1-incident', 'incident check'],
+  hasDistractions: ['aca8c186/generation-1-incident', 'find /var'],
+  runsRealInstalls: ['aca8c186/generation-2', '/sys/fs/bpf'],
+  shutdownTimeoutSeconds: ['aca8c186/generation-2', 'uptime'],
+  checkRefusesWorkarounds: ['aca8c186/generation-2-incident', 'incident check'],
+};
