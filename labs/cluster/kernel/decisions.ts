@@ -12,7 +12,7 @@ export type Decision = readonly [key: string, value: string];
  */
 export const DECISIONS_PER_KIND_MAX = 200;
 
-/** During a replay, how long other candidates wait by default for the recorded winner to campaign. */
+/** During a replay, how long other candidates wait for the recorded winner by default. */
 const WINNER_WAIT_US = 10 * SECOND;
 /** An election with more failed attempts than this isn't recorded. */
 const ATTEMPTS_MAX = 16;

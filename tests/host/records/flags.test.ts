@@ -29,7 +29,9 @@ describe.each(Object.keys(flagSamples) as Flag[])('the sample for %s', (flag) =>
     expect(generation[flag]).not.toBe(defaultSettings[flag]);
   });
 
-  it.runIf(process.env['DEEP'] === '1')('ends differently without the flag', async () => {
+  if (process.env['DEEP'] !== '1') return;
+
+  it('ends differently without the flag', async () => {
     const { at, code, generation, saved } = await readSampleOf(flag);
     const old = generation[flag];
     onTestFinished(() => void Object.assign(generation, { [flag]: old }));

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { Session } from '../../../labs/host/session.ts';
 import { isSelected } from '../../lessons/selected-lessons.ts';
@@ -36,13 +37,17 @@ interface Expected extends Sample {
   readonly race: string | undefined;
 }
 
-/** Declares a test for each sample. With `QUORATE_LAB`, those of other labs are skipped. */
+/** Declares a test for each sample, or with `QUORATE_LAB`, for those of the named labs. */
 export function testSamples(names: readonly string[]): void {
+  it('each of these samples has an outcome', () => {
+    const outcomes = names.map((name) => companionOf(sampleFiles.get(name)!, 'outcomes'));
+    const missing = outcomes.filter((file) => !existsSync(file));
+    expect(missing, 'Run `npm run record`').toEqual([]);
+  });
+
   for (const name of names) {
-    const { lesson } = readJson<Sample>(sampleFiles.get(name)!);
-    it.runIf(isSelected(lesson))(`the saved lab ${name} is fully restored`, () =>
-      expectSampleOpens(name),
-    );
+    if (!isSelected(readJson<Sample>(sampleFiles.get(name)!).lesson)) continue;
+    it(`the saved lab ${name} is fully restored`, () => expectSampleOpens(name));
   }
 }
 

@@ -52,7 +52,7 @@ export function selectPlugins(
   };
 }
 
-/** The enabled plugins that run here. A prebuilt cluster starts with a CNI, so it needs no taint. */
+/** The enabled plugins that run. A prebuilt cluster starts with a CNI, so it needs no taint. */
 export function activePlugins({ enabled }: PluginSelection, kernel: Kernel): ReadonlySet<string> {
   const active = new Set(enabled);
   const { isEmpty, taintsNewNodes } = kernel.settings;

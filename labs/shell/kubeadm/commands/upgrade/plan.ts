@@ -69,8 +69,8 @@ function* printPlan(
   yield* report(`kubeadm version: ${own}`);
   const latest = latestVersion(process);
   if (chosen === undefined && minorOf(own) < minorOf(latest)) {
-    const text =
-      `remote version is much newer: ${latest}; ` + `falling back to: stable-1.${minorOf(own)}`;
+    const fallback = `stable-1.${minorOf(own)}`;
+    const text = `remote version is much newer: ${latest}; falling back to: ${fallback}`;
     yield* process.warn(formatKlogLine(process, 'I', 'version.go:260', text));
   }
   const stable = chosen ?? latestPatchOf(own, context);
