@@ -46,7 +46,7 @@ function judgeCount(figure: Figure, value: number, baseline: Baseline, node: num
   const limit = Math.min(budget, Math.ceil((recorded * (100 + marginPercent)) / 100));
   const percent = Math.abs((value / recorded - 1) * 100).toFixed(1);
   const side = value > recorded ? 'above' : 'below';
-  const change = `${format(value)} ${unit} is ${percent}% ${side} its baseline, ${format(recorded)}`;
+  const change = `${format(value)} ${unit}: ${percent}% ${side} its baseline, ${format(recorded)}`;
   const isComparable = !dependsOnNode || node === baseline.node;
   if (value > limit) {
     return isComparable
