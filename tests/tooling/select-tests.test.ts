@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { posix } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Project } from '../../scripts/testing/changed/dependents.ts';
 import { features, simulatorSpecs } from '../../scripts/testing/changed/feature-table.ts';
 import { readImportGraph } from '../../scripts/testing/changed/import-graph.ts';
@@ -217,7 +217,10 @@ test('the graph has the imports of pages, components and globs, but not of types
     'labs/lessons/index.ts': 'labs/lessons/quorum/lesson.ts',
   };
   const hashes = Object.entries(hashProjectFiles()).filter(([file]) => file in expected);
+  vi.stubEnv('NODE_ENV', undefined);
+  onTestFinished(() => void vi.unstubAllEnvs());
   const graph = await readImportGraph(Object.fromEntries(hashes));
+  expect(process.env['NODE_ENV'], 'the build inherits this').toBeUndefined();
   for (const [file, imported] of Object.entries(expected)) {
     expect(graph.get(file), file).toContain(imported);
   }

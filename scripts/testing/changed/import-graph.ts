@@ -35,6 +35,8 @@ export async function readImportGraph(hashes: FileHashes): Promise<ImportGraph> 
       cache[file]?.hash !== hashes[file] ||
       readFileSync(root + file, 'utf8').includes('import.meta.glob'),
   );
+  // Vitest sets NODE_ENV and more, which would turn the site's build into a development build.
+  const env = { ...process.env };
   const vitest = await createVitest(
     'test',
     { root, watch: false },
@@ -50,6 +52,8 @@ export async function readImportGraph(hashes: FileHashes): Promise<ImportGraph> 
     cache[file] = { hash: hashes[file]!, imports: imports.map((path) => path.slice(root.length)) };
   }
   await vitest.close();
+  for (const name of Object.keys(process.env)) delete process.env[name];
+  Object.assign(process.env, env);
   mkdirSync(dirname(CACHE_FILE), { recursive: true });
   writeFileSync(CACHE_FILE, JSON.stringify(cache));
   return new Map(modules.map((file) => [file, cache[file]?.imports ?? []]));
