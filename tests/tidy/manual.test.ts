@@ -8,6 +8,9 @@ const inDocs = readdirSync('docs').filter((file) => file.endsWith('.md'));
 const pages = ['README.md', 'CONTRIBUTING.md', ...inDocs.map((file) => `docs/${file}`)];
 const sources = readSources();
 
+/** Every change has to keep the whole manual true, so a longer one makes each change cost more. */
+const WORDS_MAX = 20_000;
+
 /** The first group of each match in a page, outside its fenced code. */
 function findAll(page: string, pattern: RegExp): string[] {
   const text = readFileSync(page, 'utf8').replaceAll(/^```.*?^```/gms, '');
@@ -58,4 +61,10 @@ test('the pages that comments, messages and templates name exist', () => {
   );
   expect(mentions).toContainEqual({ path: 'scripts/new/incident.ts', link: 'docs/incidents.md' });
   expect(mentions.filter(({ link }) => !resolves('README.md', link))).toEqual([]);
+});
+
+test('the manual is within its word budget, counted as `wc -w` does', () => {
+  const words = pages.flatMap((page) => readFileSync(page, 'utf8').match(/\S+/g) ?? []);
+  const advice = 'Shorten a page, or move a rule beside the code that it governs';
+  expect(words.length, advice).toBeLessThanOrEqual(WORDS_MAX);
 });
