@@ -33,7 +33,7 @@ const built = await runInTurn([
 ]);
 const checked = await Promise.all([
   runInTurn([checks.types, checks.astroTypes, ...checks.siteChecks]),
-  runInTurn([checks.lint, checks.formatOf(['.']), rules]),
+  runInTurn([checks.lint, checks.prettierOn(['.']), rules]),
 ]);
 for (const folder of [site, packed]) rmSync(folder, { recursive: true, force: true });
 

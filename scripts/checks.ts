@@ -42,7 +42,7 @@ export const lint: Check = {
   args: ['node_modules/oxlint/bin/oxlint', '--deny-warnings'],
 };
 
-export function formatOf(paths: readonly string[]): Check {
+export function prettierOn(paths: readonly string[]): Check {
   const options = ['--check', '--cache', '--ignore-unknown', '--log-level=warn'];
   return {
     name: 'format',

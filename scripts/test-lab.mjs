@@ -49,7 +49,7 @@ if (process.argv.slice(2).some(isMarkdownPath)) {
   );
   const time = own.length > 0 ? 'a minute' : '30 seconds';
   console.log(`Testing ${name} and its page. This takes about ${time}.\n`);
-  run([...files, ...own], { QUORATE_LAB: name });
+  run([...files, ...own], { QUORATE_LAB: name, QUORATE_THOROUGH: name });
 }
 
 /** @param {string[]} files @param {Record<string, string>} variables */

@@ -7,7 +7,7 @@ import { root, UsageError } from './testing/project-files.ts';
 import { runTests, type Outcome } from './testing/run-tests.ts';
 import { listNodeTests, quickBrowserTests } from './testing/test-sets.mjs';
 
-const flag = { type: 'boolean', default: false } as const;
+const flag = { type: 'boolean' } as const;
 const options = {
   all: flag,
   bail: flag,
@@ -39,10 +39,19 @@ try {
 
 /** Returns nothing if the tests were only listed. */
 async function run(): Promise<Outcome | undefined> {
-  const unknown = Object.keys(flags).find((name) => !(name in options));
+  const own = flags.changed
+    ? ['changed', 'list', 'since']
+    : flags.deep
+      ? ['deep', 'all', 'restart']
+      : ['full'];
+  const unknown = Object.keys(flags).find((name) => ![...own, 'bail', 'no-build'].includes(name));
+  if (flags.deep && unknown !== undefined) {
+    throw new UsageError('Usage: npm run test:deep -- [--all] [--restart] [--bail] [--no-build]');
+  }
   if (flags.changed) {
-    if (unknown !== undefined || flags.since === true) {
-      const usage = 'npm run test:changed -- [--since COMMIT | FILE...] [--list] [--bail]';
+    if (unknown !== undefined || flags.since === true || (flags.since && positionals.length > 0)) {
+      const usage =
+        'npm run test:changed -- [--since COMMIT | FILE...] [--list] [--bail] [--no-build]';
       throw new UsageError(`Usage: ${usage}`);
     }
     const { testChanged } = await import('./testing/changed/index.ts');

@@ -4,6 +4,6 @@ import '../labs/host/modules/preload.ts';
 
 freezeSharedValues();
 
-// A fixed seed, so that a test fails only because the code changed. `npm run test:deep` uses random
-// seeds, and prints the seed of any failure.
-if (process.env['DEEP'] !== '1') fc.configureGlobal({ seed: 1 });
+// A fixed seed, so that a test fails only because the code changed. `npm run test:deep` picks a
+// new one for each run.
+fc.configureGlobal({ seed: Number(process.env['FUZZ_SEED']) || 1 });

@@ -58,7 +58,7 @@ class Runner {
     const { failed, notices, projects } = checkBrowsers([...browsers]);
     for (const notice of notices) console.log(notice);
     this.outcome.notices.push(...notices);
-    // The type checks run beside the build, so they can't wait for it to write these.
+    // The type checks need Astro's declarations, and start before the build has written them.
     if (checks && !existsSync(`${root}.astro/types.d.ts`)) {
       await runNode(['scripts/astro.mjs', 'sync'], { isCaptured: true });
     }

@@ -2,7 +2,7 @@
 // log no errors, fit a phone, have legible figures, and pass axe in both themes.
 import type { Page } from '@playwright/test';
 import { readPages } from '../../scripts/site/built-site.mjs';
-import { byDepth, isDeep } from '../depth.ts';
+import { byDepth, isDeep, isThorough } from '../depth.ts';
 import { findMarkupViolations, findViolations } from './accessibility.ts';
 import { findFigureFlaws } from './figure-flaws.ts';
 import { expect, test } from './fixtures.ts';
@@ -47,7 +47,7 @@ const scannedInCi = [
   ...['/reference/kube-apiserver/', '/reference/troubleshooting/', '/hosting/'],
 ];
 const isScannedWhole = (address: string): boolean =>
-  isDeep || only !== undefined || scannedInCi.includes(address);
+  isThorough(address) || only !== undefined || scannedInCi.includes(address);
 
 /** This page repeats the other pages' text, and axe would take a minute to scan it. */
 const repeated = '/print/';

@@ -9,8 +9,8 @@ import { playRecord } from '../../labs/host/replay.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { findLesson, lessons } from '../../labs/lessons/index.ts';
-import { isDeep } from '../depth.ts';
-import { areLabsNamed, isSelected } from '../lessons/selected-lessons.ts';
+import { isThorough } from '../depth.ts';
+import { isSelected } from '../lessons/selected-lessons.ts';
 
 const ALL = Number.MAX_SAFE_INTEGER;
 const quorum = findLesson('quorum')!;
@@ -113,7 +113,7 @@ describe('a record', () => {
 });
 
 describe('in another build with twice the network latency', () => {
-  for (const lesson of lessons.filter((_, at) => isDeep || areLabsNamed || at % 6 === 0)) {
+  for (const lesson of lessons.filter(({ words }, at) => isThorough(words.id) || at % 6 === 0)) {
     if (!isSelected(lesson.words.id)) continue;
     it(`the steps of ${lesson.words.id} still pass`, async () => {
       const session = await openSession({ lesson });

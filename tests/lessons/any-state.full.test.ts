@@ -8,8 +8,8 @@ import { viewMember } from '../../labs/host/repair/members.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import type { Lesson } from '../../labs/lessons/lesson.ts';
 import { objectAt } from '../../labs/observers/objects.ts';
-import { byDepth, isDeep } from '../depth.ts';
-import { areLabsNamed, selectedLessons, explainUnpassedStep } from './selected-lessons.ts';
+import { byDepth, isDeep, isThorough } from '../depth.ts';
+import { selectedLessons, explainUnpassedStep } from './selected-lessons.ts';
 import { applyAction, pickDisturbances } from './disturbances.ts';
 import { essentialActions, leaveOut } from './essential-action.ts';
 import { attempt } from './your-turn.ts';
@@ -45,7 +45,7 @@ const WRITEBACK_US = 30 * SECOND;
  */
 const withSteps = selectedLessons.filter(
   ({ words: { id, steps } }) =>
-    steps.length > 0 && (isDeep || areLabsNamed || IN_CI.includes(id) || id.startsWith('team/')),
+    steps.length > 0 && (isThorough(id) || IN_CI.includes(id) || id.startsWith('team/')),
 );
 
 test('the labs chosen for CI exist', () => {

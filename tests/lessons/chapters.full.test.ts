@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import { isDeep } from '../depth.ts';
+import { isThorough } from '../depth.ts';
 import { followText } from './chapter-reader.ts';
 import { readChapters } from './chapter-text.ts';
-import { areLabsNamed, isSelected } from './selected-lessons.ts';
+import { isSelected } from './selected-lessons.ts';
 import { attempt } from './your-turn.ts';
 
 /** Steps that the reader does in the diagram, because the host isn't known until the lab runs. */
@@ -15,9 +15,11 @@ const diagramSteps: Readonly<Record<string, readonly string[]>> = { leases: ['ho
  * commands. It must also pass every step except the unguided task, which only its own solution may
  * pass.
  */
-const triesBoth = isDeep || areLabsNamed;
 const chapters = readChapters()
-  .map((chapter, at) => ({ ...chapter, pauses: triesBoth ? [0, 20] : [(at % 2) * 20] }))
+  .map((chapter, at) => ({
+    ...chapter,
+    pauses: isThorough(chapter.lab) ? [0, 20] : [(at % 2) * 20],
+  }))
   .filter(({ lab }) => isSelected(lab));
 
 describe.each(chapters)('the chapter $name', ({ name, lab, actions, pauses }) => {

@@ -13,9 +13,6 @@ export const selectedLessons: readonly Lesson[] = names?.flatMap(
 
 export const isSelected = (lab: string): boolean => names?.includes(lab) ?? true;
 
-/** A named lab gets the tests that CI runs only for some labs. */
-export const areLabsNamed = names !== undefined;
-
 /** Tells the lab's author why a solution didn't pass its step. Returns '' if it did. */
 export function explainUnpassedStep(session: Session, id: string): string {
   const step = session.checkSteps().find((one) => one.id === id);

@@ -29,6 +29,13 @@ test('a deep run resumes after it was killed in the middle of a write, and again
   expect(progress.resume(hashes, testsOf).size).toBe(0);
 });
 
+test('it keeps its seed when it resumes', () => {
+  const { path, progress } = startRun();
+  const later = Object.assign(new Progress(path), { seed: 'another' });
+  later.resume(hashes, testsOf);
+  expect(later.seed).toBe(progress.seed);
+});
+
 test('it repeats the files that an edited, new or deleted file affects', () => {
   const { progress } = startRun();
   for (const name of 'abcd') progress.add(`test of ${name}.ts`, 1);

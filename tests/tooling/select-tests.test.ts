@@ -2,7 +2,11 @@ import { existsSync, readdirSync } from 'node:fs';
 import { posix } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Project } from '../../scripts/testing/changed/dependents.ts';
-import { features, simulatorSpecs } from '../../scripts/testing/changed/feature-table.ts';
+import {
+  features,
+  sharedSpecs,
+  simulatorSpecs,
+} from '../../scripts/testing/changed/feature-table.ts';
 import { readImportGraph } from '../../scripts/testing/changed/import-graph.ts';
 import { specName } from '../../scripts/testing/changed/select-browser-tests.ts';
 import { selectChecks } from '../../scripts/testing/changed/select-checks.ts';
@@ -31,13 +35,16 @@ const sources: Record<string, [text: string, ...imports: string[]]> = {
   'labs/lessons/leases/shop.ts': [''],
   'labs/lessons/wish/lesson.ts': ['', 'labs/lessons/leases/shop.ts'],
   'labs/lessons/wish/lesson.test.ts': ['', 'labs/lessons/wish/lesson.ts', 'tests/chapter-text.ts'],
+  'playwright.config.ts': ['', 'scripts/chromium.mjs'],
+  'scripts/chromium.mjs': [''],
+  'src/rehearsals/compose.ts': ["from 'node:fs'; read('src/rehearsals')"],
   'src/lab/sheet/Sheet.tsx': ['', 'src/lab/timeline/rewind.ts'],
   'src/lab/timeline/rewind.ts': [''],
   'src/lab/widgets/Menu.tsx': [''],
   'tests/browser/designer.full.spec.ts': [''],
   'tests/browser/pages.full.spec.ts': ['', 'tests/depth.ts'],
   'tests/browser/reload.full.spec.ts': ["goto('/glossary/#pod')"],
-  'tests/browser/sheet.full.spec.ts': [''],
+  'tests/browser/sheet.full.spec.ts': ['', 'labs/lessons/wish/lesson.ts'],
   'tests/browser/timeline.full.spec.ts': [''],
   'tests/built.test.ts': [`import './${'built-site.mjs'}'`],
   'tests/causes.test.ts': ["import { allIncidents } process.env['QUORATE_INCIDENT']"],
@@ -54,7 +61,7 @@ const sources: Record<string, [text: string, ...imports: string[]]> = {
   ],
   'tests/opens-leases.test.ts': ["findLesson('leases')", 'labs/lessons/index.ts'],
   'tests/raft.test.ts': ["from 'fast-check'; new URL('fixtures/'); 'leases'"],
-  'tests/rewind.test.ts': ['', 'src/lab/timeline/rewind.ts'],
+  'tests/rewind.test.ts': ['', 'src/lab/timeline/rewind.ts', 'src/rehearsals/compose.ts'],
   'tests/setup.ts': ["process.env['DEEP']", 'labs/cluster/raft.ts'],
   'tests/unknown/data.json': [''],
 };
@@ -115,6 +122,23 @@ describe('a change to', () => {
   test('a lesson and unrelated code still runs only that lab', () => {
     const changed = ['labs/lessons/leases/lesson.ts', 'labs/designer/findings.ts', 'docs/cli.md'];
     expect(select(...changed).labs).toEqual(['leases']);
+  });
+
+  test('a lab and the simulator still tests that lab thoroughly', () => {
+    const labs = ['content/leases.mdx', 'labs/incidents/catalogue/no-room.ts'];
+    expect(select(...labs, 'labs/cluster/raft.ts')).toMatchObject({
+      labs: undefined,
+      thorough: ['leases', 'incident/no-room', '/leases/'],
+    });
+  });
+
+  test('a file that code in src/ reads runs the tests of that code', () => {
+    expect(select('src/rehearsals/new.md').node).toEqual(['built', 'rewind']);
+  });
+
+  test('a file that a spec or Playwright’s configuration imports runs those specs', () => {
+    expect(select('labs/lessons/wish/lesson.ts').specs).toEqual(['sheet']);
+    expect(select('scripts/chromium.mjs').specs).toEqual(everySpec);
   });
 
   test('an incident runs only that incident', () => {
@@ -179,6 +203,7 @@ describe('a change to', () => {
       specs: everySpec,
       pages: undefined,
       needsAllBrowsers: true,
+      thorough: [],
       untraced,
     });
   });
@@ -195,16 +220,24 @@ test.each([
   expect([...onSource, ...onSite].map(({ name }) => name)).toEqual(names);
 });
 
+test('the tests nearest to a change come first', () => {
+  expect(selectTests(['labs/cluster/raft.ts'], project).nodeTests[0]).toBe('tests/raft.test.ts');
+});
+
 test('the deep set has the files that read the depth or use random seeds', () => {
   expect(listDeepTests(project).map(shortName).sort()).toEqual(['pages', 'raft']);
 });
 
-test('the feature table names only folders and specs that exist', () => {
-  const specs = readdirSync('tests/browser', { recursive: true, encoding: 'utf8' }).map((file) =>
-    specName(file.replaceAll('\\', '/')),
-  );
-  const named = [...simulatorSpecs, ...features.flatMap((feature) => feature.specs)];
-  expect(named.filter((name) => !specs.includes(name))).toEqual([]);
+test('the feature table names every spec, and only folders and specs that exist', () => {
+  const specs = readdirSync('tests/browser', { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.spec.ts'))
+    .map((file) => specName(file.replaceAll('\\', '/')));
+  const named = [
+    ...sharedSpecs,
+    ...simulatorSpecs.flatMap(([, names]) => names),
+    ...features.flatMap((feature) => feature.specs),
+  ];
+  expect(new Set(named)).toEqual(new Set(specs));
   const folders = features.flatMap((feature) => feature.folders);
   expect(folders.filter((folder) => !existsSync(`src/${folder}`))).toEqual([]);
 });

@@ -8,16 +8,19 @@ export interface Project {
   readonly read: (file: string) => string;
 }
 
-/** A lesson's folder or an incident's file. The first group or the second has its name. */
-export const LAB =
-  /^labs\/(?:lessons\/(?!landing\/|playground\/)([^/]+)\/|incidents\/catalogue\/(.+)\.ts$)/;
+/** The simulator imports the landing and playground lessons itself, so they're shared code. */
+const LESSON_FOLDER = /lessons\/(?!landing\/|playground\/)(?<lesson>[^/]+)\//;
+const INCIDENT_FILE = /incidents\/catalogue\/(?<incident>.+)\.ts$/;
+export const LAB = new RegExp(`^labs/(?:${LESSON_FOLDER.source}|${INCIDENT_FILE.source})`);
 
-/** The start of a string that isn't imported. In `docs/${name}.md`, that's the folder. */
+/** A string that may be a path, apart from imports. A template counts up to its first `${`. */
 const STRING = /(?<!from |import |import\()['"`]([\w.][\w./-]*)/g;
 /** Code that reads or starts other files. */
 const READS_FILES = /^(?:tests|scripts|command)\/|\.test\.ts$|^astro\./;
 /** The test tooling names many files without using them. */
 const ONLY_NAMES_FILES = /^scripts\/testing\/|^tests\/(?:sequencer|tooling\/)/;
+
+const isInSrc = (file: string): boolean => file.startsWith('src/');
 
 export class Dependents {
   readonly #importers = new Map<string, string[]>();
@@ -30,7 +33,9 @@ export class Dependents {
       const listsLabs = !LAB.test(file) && read(file).includes('import.meta.glob');
       for (const one of imported)
         if (!(listsLabs && LAB.test(one))) add(this.#importers, one, file);
-      if (!READS_FILES.test(file) || ONLY_NAMES_FILES.test(file)) continue;
+      const readsFiles =
+        READS_FILES.test(file) || (isInSrc(file) && read(file).includes('node:fs'));
+      if (!readsFiles || ONLY_NAMES_FILES.test(file)) continue;
       for (const path of findPaths(file, read(file))) add(this.#readers, path, file);
     }
   }
@@ -45,7 +50,7 @@ export class Dependents {
     return parts.flatMap((_, at) => this.#readers.get(parts.slice(0, at + 1).join('/')) ?? []);
   }
 
-  /** These files, and everything that imports or starts them. The nearest come first. */
+  /** These files, and everything that imports them or names their path. The nearest come first. */
   of(files: Iterable<string>): Set<string> {
     const found = new Set(files);
     for (const file of found) {
@@ -56,8 +61,8 @@ export class Dependents {
     return found;
   }
 
-  /** The same, but also through code that reads a whole folder. */
-  includingReaders(files: readonly string[]): Set<string> {
+  /** Like `of`, but also through the code that names a folder above one of these files. */
+  withFolderReaders(files: readonly string[]): Set<string> {
     return this.of([...files, ...files.flatMap((file) => this.readersOf(file))]);
   }
 }

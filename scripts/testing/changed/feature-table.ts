@@ -29,7 +29,7 @@ export const features: readonly Feature[] = [
   },
   {
     folders: ['components/quiz'],
-    specs: ['embed', 'paths', 'reading', 'reload'],
+    specs: ['embed', 'paths', 'progress', 'reading', 'reload'],
     pages: ['/wish/'],
   },
   {
@@ -53,7 +53,10 @@ export const features: readonly Feature[] = [
   { folders: ['lab/create'], specs: ['create'], pages: ['/create/'] },
   { folders: ['lab/embed'], specs: ['embed', 'incident', 'markdown-lab'] },
   { folders: ['lab/files'], specs: ['files', 'timeline', 'write-scheduler'] },
-  { folders: ['lab/inspector'], specs: ['every-control', 'stacked'] },
+  {
+    folders: ['lab/inspector'],
+    specs: ['every-control', 'incident', 'lab', 'manifests', 'stacked'],
+  },
   { folders: ['lab/manifests'], specs: ['manifests'], pages: ['/your-manifests/'] },
   { folders: ['lab/markdown'], specs: ['create', 'markdown-lab', 'team-labs'], pages: ['/lab/'] },
   { folders: ['lab/narration'], specs: ['every-control', 'lab'] },
@@ -62,7 +65,10 @@ export const features: readonly Feature[] = [
   { folders: ['lab/ring'], specs: ['lab', 'sheet'], pages: ['/quorum/'] },
   { folders: ['lab/sheet'], specs: ['sheet'] },
   { folders: ['lab/steps'], specs: ['every-control', 'lab', 'reading', 'step-address'] },
-  { folders: ['lab/terminal'], specs: ['files', 'lab', 'loading', 'sheet', 'viewport'] },
+  {
+    folders: ['lab/terminal'],
+    specs: ['every-control', 'files', 'lab', 'loading', 'sheet', 'viewport', 'workspace'],
+  },
   { folders: ['lab/time'], specs: ['every-control', 'lab'] },
   { folders: ['lab/timeline'], specs: ['every-control', 'timeline'] },
   { folders: ['lab/trace'], specs: ['reading', 'trace'] },
@@ -75,8 +81,20 @@ export const features: readonly Feature[] = [
   },
 ];
 
-/** For a change to the simulator. Node tests cover its behavior, and these its use in a worker. */
-export const simulatorSpecs = ['determinism', 'every-control', 'lab-link', 'loading', 'reload'];
+/** Node tests cover the simulator's behavior. These specs cover its use in a page. */
+export const simulatorSpecs: readonly (readonly [path: RegExp, specs: readonly string[]])[] = [
+  [/^labs\/(?!designer\/)/, ['determinism', 'every-control', 'lab-link', 'loading', 'reload']],
+  [/^labs\/(?:designer|host\/drill)\//, ['designer']],
+  [/^labs\/(?:incidents|host\/incident)\//, ['incident']],
+  [/^labs\/(?:host\/)?markdown\//, ['create', 'markdown-lab']],
+  [/^labs\/lessons\/playground\//, ['manifests', 'playground']],
+  [/^labs\/lessons\/landing\//, ['front-pages']],
+  [/^labs\/(?:shell\/node|host\/quickjs)\//, ['policy', 'write-operator', 'write-scheduler']],
+  [/^labs\/shell\/kubeadm\//, ['kubeadm']],
+];
 
-/** Code in labs/ that runs only in a browser, or that the page itself calls. */
+/** Code in labs/ that runs only in a browser, so a change to it runs every spec. */
 export const browserOnlyFolders = ['labs/host/worker/', 'labs/host/webcontainer/'];
+
+/** Specs that belong to no feature: they run for shared code, or for the pages that they visit. */
+export const sharedSpecs = ['definitions', 'fixtures', 'pages', 'webkit/fixtures', 'webkit/labs'];

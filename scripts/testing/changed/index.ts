@@ -56,11 +56,13 @@ function findFiles(path: string, all: readonly string[]): string[] {
   return found;
 }
 
-function narrowingOf({ incidents, labs, nodeTests, pages }: Selection): Record<string, string> {
+function narrowingOf(selection: Selection): Record<string, string> {
+  const { incidents, labs, nodeTests, pages, thorough } = selection;
   return {
     ...(labs && { QUORATE_LAB: labs.join() }),
     ...(incidents && { QUORATE_INCIDENT: incidents.join() }),
     ...(pages && { QUORATE_PAGES: pages.join() }),
+    QUORATE_THOROUGH: thorough.join(),
     QUORATE_FIRST: nodeTests.slice(0, 20).join(),
   };
 }

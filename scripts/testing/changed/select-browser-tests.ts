@@ -29,6 +29,10 @@ export function allBrowserTests({ files }: Project): BrowserTests {
   return { specs: files.filter(isSpec), pages: undefined, needsAllBrowsers: true };
 }
 
+export function addressOf(slug: string): string {
+  return slug === 'index' ? '/' : `/${slug}/`;
+}
+
 export function specName(file: string): string {
   return file.replace(/^tests\/browser\/|(?:\.full)?\.spec\.ts$/g, '');
 }
@@ -40,22 +44,23 @@ export function selectBrowserTests(
 ): BrowserTests {
   const all = allBrowserTests(project);
   const code = inSite.filter((file) => !file.startsWith('content/') && !LAB.test(file));
-  if (code.some(affectsEveryPage)) return all;
+  const tools = dependents.of(changed.filter((file) => /^(?:scripts|tests)\//.test(file)));
+  const isConfigChanged = tools.has('playwright.config.ts') || tools.has('astro.config.mjs');
+  if (isConfigChanged || code.some(affectsEveryPage)) return all;
 
   // A feature's tests cover the code that it imports from other folders too.
   const importers = code.flatMap((file) => dependents.importersOf(file));
   const touched = [...code, ...importers].flatMap((file) => featureOf(file) ?? []);
   const names = touched.flatMap(({ specs }) => specs);
-  if (code.some((file) => /^labs\/(?:designer|host\/drill)\//.test(file))) names.push('designer');
-  if (code.some((file) => /^labs\/(?!designer\/)/.test(file))) names.push(...simulatorSpecs);
-  if (code.some((file) => /^labs\/(?:host\/)?incidents?\//.test(file))) names.push('incident');
-  if (code.some((file) => /^labs\/(?:host\/)?markdown\//.test(file))) names.push('markdown-lab');
+  for (const [path, specs] of simulatorSpecs) {
+    if (code.some((file) => path.test(file))) names.push(...specs);
+  }
 
   const labPages = project.files
     .flatMap((file) => /^content\/(.+)\.mdx$/.exec(file)?.[1] ?? [])
     .filter((slug) => labsOf(slug).some((lab) => lessons.includes(lab)));
   const addresses = [...slugs, ...labPages, ...incidents.map((name) => `incidents/${name}`)].map(
-    (slug) => (slug === 'index' ? '/' : `/${slug}/`),
+    addressOf,
   );
   const browserCode = project.files.filter((file) => /^tests\/browser\/.*\.ts$/.test(file));
   const visitors = browserCode.filter(
@@ -63,7 +68,11 @@ export function selectBrowserTests(
   );
 
   const edited = dependents.of(changed.filter((file) => file.startsWith('tests/')));
-  const reached = new Set([...edited, ...dependents.of(visitors)]);
+  const reached = new Set([
+    ...edited,
+    ...dependents.of(visitors),
+    ...changed.flatMap((file) => dependents.importersOf(file)),
+  ]);
   const pages = [...new Set([...addresses, ...touched.flatMap((one) => one.pages ?? [])])];
   return {
     specs: all.specs.filter(

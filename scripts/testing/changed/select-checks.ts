@@ -1,5 +1,5 @@
 // Decides which parts of `npm run check` a change can affect.
-import { astroTypes, formatOf, lint, siteChecks, types, type Check } from '../../checks.ts';
+import { astroTypes, lint, prettierOn, siteChecks, types, type Check } from '../../checks.ts';
 import { Dependents, type Project } from './dependents.ts';
 
 export interface SelectedChecks {
@@ -34,7 +34,7 @@ export function selectChecks(
   );
   return {
     onSource: [
-      ...(present.length > 0 ? [formatOf(present)] : []),
+      ...(present.length > 0 ? [prettierOn(present)] : []),
       ...(code.length > 0 ? [lint, types] : []),
       ...(reachesAstro ? [astroTypes] : []),
     ],

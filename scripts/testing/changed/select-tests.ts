@@ -2,14 +2,21 @@
 import { labsOf } from '../../../src/chapters.ts';
 import { readsSite, setOf } from '../test-sets.mjs';
 import { Dependents, LAB, type Project } from './dependents.ts';
-import { allBrowserTests, selectBrowserTests, type BrowserTests } from './select-browser-tests.ts';
+import {
+  addressOf,
+  allBrowserTests,
+  selectBrowserTests,
+  type BrowserTests,
+} from './select-browser-tests.ts';
 
 export interface Selection extends BrowserTests {
   /** The nearest to the change come first. */
   readonly nodeTests: readonly string[];
-  /** The labs that tests of every lab have to run. Undefined means all of them. */
+  /** The labs that per-lab tests are limited to. Undefined means no limit. */
   readonly labs: readonly string[] | undefined;
   readonly incidents: readonly string[] | undefined;
+  /** The changed labs, incidents and pages. They get the checks that CI only samples. */
+  readonly thorough: readonly string[];
   /** A changed file whose effect can't be traced, which therefore selected every test. */
   readonly untraced?: string;
 }
@@ -41,44 +48,51 @@ const INCIDENTS: LabKind = {
   narrowableLoop: /\['QUORATE_INCIDENT'\]/,
 };
 
+/** Matches test code that opens a lab by its name. */
 const OPENS_LABS = /\b(?:findLesson|\w+Incident|open\w*)\((?!\{ lesson\b)|lesson: '|node\.ts'/;
 
 const isNodeTest = (file: string): boolean => file.endsWith('.test.ts');
-/** A slow test that reads the site only uses a page as a fixture. */
+/** Whether it tests the built site. The slow tests that read it only use a page as a fixture. */
 const isSiteTest = (file: string, { read }: Project): boolean =>
   setOf(file) === 'quick' && readsSite(read(file));
 
 export function selectTests(changed: readonly string[], project: Project): Selection {
   const dependents = new Dependents(project);
   const allTests = project.files.filter(isNodeTest);
-  const untraced = changed.find((file) => !isTraceable(file, dependents));
-  if (untraced !== undefined) {
-    const everything = { nodeTests: allTests, labs: undefined, incidents: undefined };
-    return { ...everything, ...allBrowserTests(project), untraced };
-  }
-
   const inSite = changed.filter((file) => !OUTSIDE_SITE.test(file));
   const slugs = changed.flatMap((file) => PAGE.exec(file)?.[1] ?? []);
   const inLabs = changed.filter((file) => LAB.test(file) && !isNodeTest(file));
   const isLesson = (name: string): boolean => project.imports.has(`labs/lessons/${name}/lesson.ts`);
-  const lessons = namesIn(dependents.of(inLabs), 1).filter(isLesson);
+  const lessons = namesIn(dependents.of(inLabs), 'lesson').filter(isLesson);
+  // A changed page is tested on its lab, even if the lesson's code is the same.
   const labs = [...new Set([...lessons, ...slugs.flatMap(labsOf).filter(isLesson)])];
-  const incidents = namesIn(dependents.of(inLabs), 2);
+  const incidents = namesIn(dependents.of(inLabs), 'incident');
+  const thorough = [
+    ...labs,
+    ...incidents.map((name) => `incident/${name}`),
+    ...slugs.map(addressOf),
+  ];
+
+  const untraced = changed.find((file) => !isTraceable(file, dependents));
+  if (untraced !== undefined) {
+    const everything = { nodeTests: allTests, labs: undefined, incidents: undefined };
+    return { ...everything, ...allBrowserTests(project), thorough, untraced };
+  }
 
   const imported = dependents.of(changed);
-  const fromShared = dependents.includingReaders(
+  const fromShared = dependents.withFolderReaders(
     changed.filter((file) => !inLabs.includes(file) && !PAGE.test(file)),
   );
   // A lesson's own tests may read every page, but they use only their own.
-  const fromReaders = [...dependents.includingReaders(changed)].filter(
-    (file) => !LAB.test(file) || labs.includes(LAB.exec(file)![1]!),
+  const fromReaders = [...dependents.withFolderReaders(changed)].filter(
+    (file) => !LAB.test(file) || labs.includes(namesIn([file], 'lesson')[0]!),
   );
   const selected = new Set([
     ...imported,
-    ...fromShared,
-    ...fromReaders,
     ...findLabTests(LESSONS, lessons, dependents, project),
     ...findLabTests(INCIDENTS, incidents, dependents, project),
+    ...fromShared,
+    ...fromReaders,
     ...allTests.filter(
       (file) => imported.has(SETUP) || (inSite.length > 0 && isSiteTest(file, project)),
     ),
@@ -90,9 +104,13 @@ export function selectTests(changed: readonly string[], project: Project): Selec
       .flatMap((file) => [file, ...dependents.importersOf(file)])
       .some((file) => fromShared.has(file));
   return {
-    nodeTests: [...selected].filter((file) => allTests.includes(file)),
+    nodeTests: sortByNearness(
+      [...selected].filter((file) => allTests.includes(file)),
+      changed,
+    ),
     labs: affectsEveryLab(LESSONS) ? undefined : labs,
     incidents: affectsEveryLab(INCIDENTS) ? undefined : incidents,
+    thorough,
     ...selectBrowserTests({ changed, inSite, lessons, incidents, slugs }, dependents, project),
   };
 }
@@ -106,8 +124,17 @@ function isTraceable(file: string, dependents: Dependents): boolean {
   return users.some((user) => !user.startsWith('tests/tidy/'));
 }
 
-function namesIn(files: Iterable<string>, group: 1 | 2): string[] {
-  return [...new Set([...files].flatMap((file) => LAB.exec(file)?.[group] ?? []))].sort();
+/** tests/ mirrors the source, so a test is nearer the more of a changed file's path it shares. */
+function sortByNearness(tests: readonly string[], changed: readonly string[]): string[] {
+  const partsOf = (file: string): string[] => file.split('.')[0]!.split('/').slice(1);
+  const changedParts = new Set(changed.flatMap(partsOf));
+  const nearness = (file: string): number =>
+    partsOf(file).filter((part) => changedParts.has(part)).length;
+  return tests.toSorted((a, b) => nearness(b) - nearness(a));
+}
+
+function namesIn(files: Iterable<string>, kind: 'lesson' | 'incident'): string[] {
+  return [...new Set([...files].flatMap((file) => LAB.exec(file)?.groups?.[kind] ?? []))].sort();
 }
 
 /** Finds the tests that go through every lab, and those that open one of these by name. */
@@ -118,7 +145,7 @@ function findLabTests(
   project: Project,
 ): string[] {
   if (names.length === 0) return [];
-  // This file hands the labs to the loops, and unrelated functions to other tests.
+  // selected-lessons.ts isn't a loop itself, and many tests import its other functions.
   const loops = findTestCode(loop, project).filter(
     (file) => !file.endsWith('/selected-lessons.ts'),
   );
@@ -128,7 +155,7 @@ function findLabTests(
     OPENS_LABS.test(project.read(file)),
   );
   const transcripts = findTestCode(new RegExp(`^! open ${name}\\b`, 'm'), project);
-  return [...dependents.of([...loops, ...naming]), ...dependents.includingReaders(transcripts)];
+  return [...dependents.of([...loops, ...naming]), ...dependents.withFolderReaders(transcripts)];
 }
 
 function findTestCode(pattern: RegExp, { files, read }: Project): string[] {

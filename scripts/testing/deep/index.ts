@@ -34,11 +34,17 @@ export async function testDeep(options: Options): Promise<Outcome> {
     const count = `${all.length - left.length} of ${all.length} files`;
     console.log(`Resuming: ${count} have passed. To run them again, add \`-- --restart\`.`);
   }
+  console.log(`FUZZ_SEED=${progress.seed}`);
   const specs = left.filter((file) => file.endsWith('.spec.ts'));
   const nodeTests = left.filter((file) => !specs.includes(file));
   const outcome = await runTests({
     nodeTests,
-    env: { DEEP: '1', QUORATE_PROGRESS_FILE: progressFile, ...(isExhaustive && { DEEP_ALL: '1' }) },
+    env: {
+      DEEP: '1',
+      FUZZ_SEED: progress.seed,
+      QUORATE_PROGRESS_FILE: progressFile,
+      ...(isExhaustive && { DEEP_ALL: '1' }),
+    },
     vitestArgs: [`--reporter=${REPORTER}`],
     browsers: specs.length > 0 ? ['chromium', 'firefox', 'webkit'] : [],
     playwrightArgs: specs,
@@ -53,7 +59,7 @@ export async function testDeep(options: Options): Promise<Outcome> {
   return { ...outcome, counts: [...outcome.counts, ...earlier] };
 }
 
-/** The other files would only repeat what CI runs. fast-check gets a random seed in deep runs. */
+/** The files that depend on the depth, or on fast-check's seed. Others would only repeat CI. */
 export function listDeepTests(project: Project): string[] {
   const deepCode = project.files.filter(
     (file) =>

@@ -11,9 +11,13 @@ import {
 import { dirname } from 'node:path';
 import type { FileHashes } from '../project-files.ts';
 
-type Line = { readonly hashes: FileHashes } | { readonly file: string; readonly passed: number };
+type Line =
+  | { readonly hashes: FileHashes; readonly seed: string }
+  | { readonly file: string; readonly passed: number };
 
 export class Progress {
+  /** The fuzzers' seed. A resumed run keeps it, so that a rerun can't hide a failure. */
+  seed = process.env['FUZZ_SEED'] ?? String(Date.now());
   readonly #path: string;
 
   constructor(path: string) {
@@ -31,6 +35,7 @@ export class Progress {
     const [first, ...rest] = this.#read();
     const passes = new Map<string, number>();
     if (first !== undefined && 'hashes' in first) {
+      this.seed = first.seed;
       const files = Object.keys({ ...first.hashes, ...hashes });
       const affected = findAffected(files.filter((file) => first.hashes[file] !== hashes[file]));
       for (const line of rest) {
@@ -38,7 +43,7 @@ export class Progress {
       }
     }
     mkdirSync(dirname(this.#path), { recursive: true });
-    writeFileSync(this.#path, `${JSON.stringify({ hashes })}\n`);
+    writeFileSync(this.#path, `${JSON.stringify({ hashes, seed: this.seed })}\n`);
     for (const [file, passed] of passes) this.add(file, passed);
     return passes;
   }
