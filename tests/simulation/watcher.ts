@@ -1,4 +1,4 @@
-import type { Program } from '../../labs/cluster/kernel/index.ts';
+import { SECOND, sleep, type Program } from '../../labs/cluster/kernel/index.ts';
 import { EtcdClient, Watch } from '../../labs/cluster/client/etcd/index.ts';
 import type { Change } from './history.ts';
 
@@ -9,11 +9,22 @@ import type { Change } from './history.ts';
 export function watcherProgram(endpoints: readonly string[], received: Change[]): Program {
   return function* (process) {
     const client = new EtcdClient(process, { endpoints });
-    const watch = new Watch(client, { key: '\0', range_end: '\0', start_revision: 1 }, false);
+    let revision = 0;
+    const open = (): Watch =>
+      new Watch(client, { key: '\0', range_end: '\0', start_revision: revision + 1 }, false);
+    let watch = open();
     for (;;) {
       const response = yield* watch.receive();
-      if ('error' in response) throw new Error(`the watch has ended: ${response.error}`);
+      if ('error' in response) {
+        // In etcd 3.6, a learner's refusal is final, so the client library doesn't try again.
+        const isRefused = response.error.endsWith('rpc not supported for learner');
+        if (!isRefused) throw new Error(`the watch has ended: ${response.error}`);
+        yield* sleep(SECOND / 10);
+        watch = open();
+        continue;
+      }
       for (const { kv, type } of response.events) {
+        revision = kv.mod_revision;
         if (type === 'PUT')
           received.push({ revision: kv.mod_revision, key: kv.key, value: kv.value });
       }
