@@ -61,7 +61,7 @@ const sizes: Check = {
 export const siteChecks: readonly Check[] = [
   { name: 'links', args: ['scripts/links.mjs'] },
   {
-    name: 'browsers',
+    name: 'browser support',
     args: ['scripts/browsers/check.ts'],
     advice:
       'Use an older feature, or guard this one. scripts/browsers/check-scripts.ts and' +

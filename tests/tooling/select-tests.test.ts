@@ -213,7 +213,7 @@ test.each([
   ['docs/cli.md', false, ['format']],
   ['labs/cluster/raft.ts', false, ['format', 'lint', 'types']],
   ['src/lab/deleted.ts', false, ['lint', 'types', 'Astro types']],
-  ['content/leases.mdx', true, ['format', 'links', 'browsers', 'sizes']],
+  ['content/leases.mdx', true, ['format', 'links', 'browser support', 'sizes']],
   ['command/quorate.mjs', true, ['check']],
 ])('a change to %s selects its checks', (file, hasSite, names) => {
   const { onSite, onSource } = selectChecks([file], project, hasSite);
