@@ -1,4 +1,5 @@
 /* Checks each node's upgrade. A `check` function returns what is left to do, if anything. */
+import { defaultSettings } from '../../cluster/kernel/index.ts';
 import { minorOf, packagedBinary } from '../../cluster/machine/packages.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
 import { findObject, succeeded } from '../checks.ts';
@@ -9,7 +10,7 @@ import { countShopPods } from './shop.ts';
 const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 const UPGRADE_NODE = /kubeadm\s+upgrade\s+node\b/;
 
-const newVersion = ({ versions }: LabView): string => versions!.at(-1)!;
+const newVersion = ({ versions = defaultSettings.kubernetes }: LabView): string => versions.at(-1)!;
 
 /** The upgrade's target, such as `1.36`. */
 export const newMinor = (view: LabView): string => `1.${minorOf(newVersion(view))}`;
