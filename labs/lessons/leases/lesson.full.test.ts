@@ -7,6 +7,12 @@ import { lesson } from './lesson.ts';
 testNearMisses(lesson, [
   { step: 'holder', command: 'kubectl get leases', advice: 'Add `-n kube-system`' },
   {
+    // The first step has already listed the Leases, which mustn't count.
+    step: 'two-elections',
+    command: 'ssh cp-1 etcdctl move-leader 74538ef5dc383e39',
+    advice: 'Now check the Lease',
+  },
+  {
     step: 'holder-off',
     poweredOff: ['cp-1'],
     command: 'sleep 25; kubectl get lease -A',
