@@ -16,5 +16,6 @@ export function shiftVersions<T>(data: T, writtenFor: string, topology: Topology
     const version = at === -1 ? undefined : all[at + shift];
     return version?.slice(1, patch ? undefined : version.lastIndexOf('.')) ?? found;
   };
-  return JSON.parse(JSON.stringify(data).replace(/(?<![\d.])1\.\d+(\.\d+)?/g, replace)) as T;
+  // A number straight after a colon is another image's tag, as in `busybox:1.36`.
+  return JSON.parse(JSON.stringify(data).replace(/(?<![\d.:])1\.\d+(\.\d+)?/g, replace)) as T;
 }

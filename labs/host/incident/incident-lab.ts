@@ -29,7 +29,7 @@ export function incidentLab(incident: NamedIncident, attempt: string): Lab {
     starts: {},
     incident,
     startIncident: (cluster, between) =>
-      IncidentRun.start(cluster, withOwnVersions(scenario, cluster.topology), between),
+      IncidentRun.start(cluster, shiftScenario(scenario, cluster.topology), between),
   };
 }
 
@@ -44,7 +44,7 @@ export function scenarioOf(incident: NamedIncident, attempt: string): Scenario {
 }
 
 /** A saved attempt may be on another generation than the one that the incident was written for. */
-function withOwnVersions(scenario: Scenario, topology: TopologySpec): Scenario {
+function shiftScenario(scenario: Scenario, topology: TopologySpec): Scenario {
   const { writtenFor } = scenario.incident;
   return writtenFor === undefined ? scenario : shiftVersions(scenario, writtenFor, topology);
 }

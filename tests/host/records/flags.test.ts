@@ -3,6 +3,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { defaultSettings, generations } from '../../../labs/cluster/kernel/index.ts';
 import { startingCluster } from '../../../labs/host/records/index.ts';
 import { generationOf } from '../../../labs/topology/generations.ts';
+import { isDeep } from '../../depth.ts';
 import { DATA, flagSamples, type Flag } from './flag-samples.ts';
 import { readJson, type Sample } from './sample-files.ts';
 import { sampleFiles } from './sample-sets.ts';
@@ -29,7 +30,7 @@ describe.each(Object.keys(flagSamples) as Flag[])('the sample for %s', (flag) =>
     expect(generation[flag]).not.toBe(defaultSettings[flag]);
   });
 
-  if (process.env['DEEP'] !== '1') return;
+  if (!isDeep) return;
 
   it('ends differently without the flag', async () => {
     const { at, code, generation, saved } = await readSampleOf(flag);

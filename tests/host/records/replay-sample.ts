@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { Session } from '../../../labs/host/session.ts';
+import { isDeep } from '../../depth.ts';
 import { isSelected } from '../../lessons/selected-lessons.ts';
 import { onDisturbedEngine } from './disturbed-engine.ts';
 import { observeOutcome, type Outcome } from './outcome.ts';
@@ -29,8 +30,6 @@ const RACES: Readonly<Record<string, string>> = {
   'b6f1e498/apiserver': 'ssh worker-2 curl -sSf -m 3 -o /dev/null 10.107.104.60',
   'b6f1e498/tunnel': 'ssh worker-2 curl -sSf -m 3 -o /dev/null 10.100.183.101',
 };
-
-const isDeep = process.env['DEEP'] === '1';
 
 interface Expected extends Sample {
   readonly outcome: Outcome;

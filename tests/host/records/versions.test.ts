@@ -87,7 +87,7 @@ describe('after a generation with a new version is appended', () => {
   it('text written for the new version is shifted back, and other numbers stay', () => {
     const textOf = (from: string, to: string): string =>
       `s/v1.${minorOf(from)}/v1.${minorOf(to)}/ kubeadm=${to.slice(1)}-1.1 ${from}. ` +
-      `10.1.${minorOf(next)}.2 1.${minorOf(next)}.99`;
+      `10.1.${minorOf(next)}.2 1.${minorOf(next)}.99 busybox:1.${minorOf(next)}`;
     expect(shiftVersions(textOf(latest, next), next, old)).toBe(textOf(previous, latest));
   });
 });
