@@ -6,11 +6,11 @@ export const isDeep = process.env['DEEP'] === '1';
 const isExhaustive = isDeep && process.env['DEEP_ALL'] === '1';
 
 /** Labs, `incident/NAME` and page addresses that `test:changed` or `test:lab` asks for. */
-const thorough = process.env['QUORATE_THOROUGH']?.split(',') ?? [];
+export const askedFor = process.env['QUORATE_THOROUGH']?.split(',') ?? [];
 
 /** Whether a lab or page gets the checks that CI runs only for a sample. */
 export function isThorough(name: string): boolean {
-  return isDeep || thorough.includes(name);
+  return isDeep || askedFor.includes(name);
 }
 
 /** Keep `deep` small enough for the whole deep run to finish within an hour. */

@@ -29,7 +29,7 @@ export function hashProjectFiles(): FileHashes {
 
 /**
  * The files that differ from where this branch left `since`, including new and deleted ones. By
- * default that's the upstream branch, so unpushed commits count, or HEAD if there is none.
+ * default that's the upstream branch, so unpushed commits count, or main if there is none.
  *
  * @throws if `since` isn't a commit.
  */
@@ -37,7 +37,7 @@ export function listChangedFiles(since?: string, checkout = root): string[] {
   const git = gitIn(checkout);
   const base =
     since === undefined
-      ? (git('merge-base', 'HEAD', '@{upstream}') ?? git('rev-parse', 'HEAD'))
+      ? ['@{upstream}', 'main', 'HEAD'].map((ref) => git('merge-base', 'HEAD', ref)).find(Boolean)
       : git('merge-base', '--end-of-options', 'HEAD', since);
   if (base === undefined) {
     throw new UsageError(`Git can't compare this checkout with '${since ?? 'HEAD'}'.`);

@@ -1,6 +1,6 @@
 /* Divides the causes among test files, so that they run in parallel and each runs once. */
 import { allIncidents } from '../../labs/incidents/index.ts';
-import { byDepth, isThorough } from '../depth.ts';
+import { askedFor, byDepth, isDeep } from '../depth.ts';
 import { proveCause } from './prove.ts';
 
 /** The causes in the quick set. */
@@ -46,9 +46,9 @@ export function proveCauseShard(part: number): void {
 }
 
 function prove({ incident, index, name }: (typeof allCauses)[number]): void {
-  const isAskedFor = named !== undefined || isThorough(`incident/${incident.id}`);
+  const isAskedFor = named !== undefined || askedFor.includes(`incident/${incident.id}`);
   proveCause(incident, index, {
-    isThorough: isAskedFor || name.startsWith('team/') || THOROUGH_IN_CI.includes(name),
-    startingHost: named ? 'each' : byDepth<number | 'each'>({ ci: 0, deep: 1, all: 'each' }),
+    isThorough: isAskedFor || isDeep || name.startsWith('team/') || THOROUGH_IN_CI.includes(name),
+    startingHost: isAskedFor ? 'each' : byDepth<number | 'each'>({ ci: 0, deep: 1, all: 'each' }),
   });
 }

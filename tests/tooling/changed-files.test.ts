@@ -16,7 +16,7 @@ test('the changed files are the uncommitted and unpushed ones, or those since a 
     git('add', '.');
     git('commit', '--quiet', '--no-gpg-sign', '--message=test');
   };
-  git('init', '--quiet');
+  git('init', '--quiet', '--initial-branch=main');
   write('.gitignore', 'ignored');
   commit('edited', 'old name', 'unchanged');
   git('branch', 'pushed');
@@ -30,5 +30,8 @@ test('the changed files are the uncommitted and unpushed ones, or those since a 
   expect(listChangedFiles('HEAD~1', cwd)).toEqual(['committed', ...uncommitted]);
   git('branch', '--quiet', '--set-upstream-to=pushed');
   expect(listChangedFiles(undefined, cwd)).toEqual(['committed', ...uncommitted]);
+  git('switch', '--quiet', '--create', 'local');
+  commit();
+  expect(listChangedFiles(undefined, cwd), 'on a branch without an upstream').toEqual(uncommitted);
   expect(() => listChangedFiles('nowhere', cwd)).toThrow("compare this checkout with 'nowhere'");
 });

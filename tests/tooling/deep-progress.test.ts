@@ -12,6 +12,7 @@ const testsOf = (changed: string[]): string[] => changed.map((file) => `test of 
 function startRun(): { path: string; progress: Progress } {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-deep-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
+  onTestFinished(() => void vi.unstubAllEnvs());
   const path = join(folder, 'cache/deep.jsonl');
   const progress = new Progress(path);
   expect(progress.resume(hashes, testsOf).size).toBe(0);
@@ -29,11 +30,15 @@ test('a deep run resumes after it was killed in the middle of a write, and again
   expect(progress.resume(hashes, testsOf).size).toBe(0);
 });
 
-test('it keeps its seed when it resumes', () => {
+test('it keeps its seed when it resumes, and starts over for another one', () => {
   const { path, progress } = startRun();
+  progress.add('test of a.ts', 3);
   const later = Object.assign(new Progress(path), { seed: 'another' });
   later.resume(hashes, testsOf);
   expect(later.seed).toBe(progress.seed);
+  vi.stubEnv('FUZZ_SEED', 'chosen');
+  const chosen = new Progress(path);
+  expect([chosen.resume(hashes, testsOf).size, chosen.seed]).toEqual([0, 'chosen']);
 });
 
 test('it repeats the files that an edited, new or deleted file affects', () => {
@@ -57,4 +62,6 @@ test('a file is saved only if all of its tests ran and passed', () => {
   end('interrupted', 'passed', 'passed', 'skipped');
   end('failed in a hook', 'failed', 'passed');
   expect([...progress.resume(hashes, testsOf)]).toEqual([['whole', 2]]);
+  reporter.onTestRunEnd([], [new Error('unhandled')]);
+  expect(progress.resume(hashes, testsOf).size).toBe(0);
 });

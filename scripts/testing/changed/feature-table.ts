@@ -93,8 +93,8 @@ export const simulatorSpecs: readonly (readonly [path: RegExp, specs: readonly s
   [/^labs\/shell\/kubeadm\//, ['kubeadm']],
 ];
 
-/** Code in labs/ that runs only in a browser, so a change to it runs every spec. */
-export const browserOnlyFolders = ['labs/host/worker/', 'labs/host/webcontainer/'];
+/** The code that hosts a lab for a page. A change to it runs every spec. */
+export const labHostFolders = ['labs/host/worker/', 'labs/host/webcontainer/'];
 
 /** Specs that belong to no feature: they run for shared code, or for the pages that they visit. */
 export const sharedSpecs = ['definitions', 'fixtures', 'pages', 'webkit/fixtures', 'webkit/labs'];

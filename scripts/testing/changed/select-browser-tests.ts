@@ -1,7 +1,7 @@
 // Decides which browser tests a change can affect, and which pages they have to visit.
 import { labsOf } from '../../../src/chapters.ts';
 import { LAB, type Dependents, type Project } from './dependents.ts';
-import { browserOnlyFolders, features, simulatorSpecs, type Feature } from './feature-table.ts';
+import { features, labHostFolders, simulatorSpecs, type Feature } from './feature-table.ts';
 
 export interface BrowserTests {
   readonly specs: readonly string[];
@@ -91,7 +91,7 @@ function featureOf(file: string): Feature | undefined {
 }
 
 function affectsEveryPage(file: string): boolean {
-  if (file.startsWith('labs/')) return browserOnlyFolders.some((one) => file.startsWith(one));
+  if (file.startsWith('labs/')) return labHostFolders.some((one) => file.startsWith(one));
   if (file.startsWith('src/')) return featureOf(file) === undefined;
   return /^(?:command|deploy|public|scripts\/(?:site|team))\/|^scripts\/astro\./.test(file);
 }

@@ -13,4 +13,9 @@ export default class ProgressReporter implements Reporter {
       this.#progress.add(module.relativeModuleId, passed);
     }
   }
+
+  /** An unhandled error may come from a file that has already been saved as passed. */
+  onTestRunEnd(_modules: unknown, unhandledErrors: readonly unknown[]): void {
+    if (unhandledErrors.length > 0) this.#progress.clear();
+  }
 }

@@ -34,7 +34,8 @@ export class Progress {
   ): ReadonlyMap<string, number> {
     const [first, ...rest] = this.#read();
     const passes = new Map<string, number>();
-    if (first !== undefined && 'hashes' in first) {
+    const wanted = process.env['FUZZ_SEED'];
+    if (first !== undefined && 'hashes' in first && first.seed === (wanted ?? first.seed)) {
       this.seed = first.seed;
       const files = Object.keys({ ...first.hashes, ...hashes });
       const affected = findAffected(files.filter((file) => first.hashes[file] !== hashes[file]));

@@ -29,6 +29,10 @@ export function updateBaseline(selected: readonly Workload[], all: readonly Work
   const isUpdated = ({ id }: Figure): boolean =>
     verdicts.some((verdict) => verdict.id === id && verdict.status === 'ok');
   const isForThisNode = figures.filter(({ dependsOnNode }) => dependsOnNode).every(isUpdated);
+  // One baseline can't mix the figures of two versions of V8.
+  for (const { dependsOnNode, id } of figures) {
+    if (dependsOnNode && !isForThisNode && old.node !== node) values[id] = old.values[id];
+  }
   const baseline = { node: isForThisNode ? node : old.node, values };
   writeFileSync(baselineFile, `${JSON.stringify(baseline, undefined, 2)}\n`);
   return verdicts;
