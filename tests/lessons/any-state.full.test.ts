@@ -30,6 +30,7 @@ const IN_CI = [
   'webhooks',
   'build-stacked',
   'certificates',
+  'upgrade',
   'essentials-worker-nodes',
 ];
 
@@ -104,8 +105,10 @@ async function expectActionsNeeded(
   lesson: Lesson,
   actions: Readonly<Record<string, string>>,
 ): Promise<void> {
-  const steps = lesson.words.steps.map((step) => ({ ...step }));
-  const session = await openSession({ lesson: { ...lesson, words: { ...lesson.words, steps } } });
+  const words = { ...lesson.words, steps: lesson.words.steps.map((step) => ({ ...step })) };
+  const session = await openSession({ lesson: { ...lesson, words } });
+  // A session may copy the steps again, to put in its own Kubernetes versions.
+  const steps = session.lesson.words.steps as typeof words.steps;
   const passed = (): string[] =>
     session.checkSteps().flatMap(({ id, state }) => (state === 'passed' ? [id] : []));
   for (const [at, step] of steps.entries()) {
