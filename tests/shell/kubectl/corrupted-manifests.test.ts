@@ -24,6 +24,9 @@ test('kubectl accepts a corrupted manifest or prints an error, and never panics'
       expect(stdout + stderr).toMatch(code === 0 ? /^/ : /\S/);
       expect(stderr).not.toMatch(/panic|InternalError/);
     }),
-    { numRuns: INPUTS },
+    {
+      numRuns: INPUTS,
+      examples: [['diff', '{"apiVersion":"v1","kind":"ConfigMap","metadata":"text"}']],
+    },
   );
 }, 3_600_000);

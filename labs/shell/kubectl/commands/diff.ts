@@ -81,6 +81,11 @@ function* writeBoth(session: Session, live: string, merged: string): Task<Failur
   const { files } = machineOf(session.process);
   const failures: Failure[] = [];
   for (const target of targets) {
+    // Without a name, the path would be that of the whole collection.
+    if (target.name === undefined) {
+      failures.push(new Failure('resource name may not be empty'));
+      continue;
+    }
     const found = yield* client.get<KubeObject>(targetPath(target));
     const before = found instanceof Failure && found.isNotFound ? undefined : found;
     const after =
