@@ -228,11 +228,12 @@ describe('a link', () => {
       insertion,
     ] as const;
     const property = fc.asyncProperty(...edit, async (at, removed, inserted) => {
-      const decoded = await decodeLabFileLink(
-        link.slice(0, at) + inserted + link.slice(at + removed),
-      );
+      const mutated = link.slice(0, at) + inserted + link.slice(at + removed);
+      const decoded = await decodeLabFileLink(mutated);
+      // An edit of the prefix can make a valid link of format 1, which means generation 1.
+      const same = mutated.startsWith('1.') ? { ...source, generation: 1 } : source;
       expect(decoded).toEqual(
-        typeof decoded === 'string' ? expect.stringMatching(/^This link/) : source,
+        typeof decoded === 'string' ? expect.stringMatching(/^This link/) : same,
       );
     });
     await fc.assert(property, { seed: 1, numRuns: byDepth({ ci: 300, deep: 4_000, all: 20_000 }) });

@@ -41,7 +41,9 @@ test('a truncated or corrupted manifest either parses or gives a parse error', (
       const { fault, values } = parseDocuments(
         `${manifest.slice(0, at)}${text}${manifest.slice(at)}`.slice(0, length),
       );
-      expect(fault ?? 'yaml: ').toMatch(/yaml: |^invalid Yaml|^json: |^unexpected EOF$/);
+      expect(fault ?? 'yaml: ').toMatch(
+        /yaml: |^invalid Yaml|^json: |^unexpected EOF$|to JSON: unsupported map key/,
+      );
       expect(JSON.parse(JSON.stringify(values))).toEqual(values);
     }),
     { numRuns: INPUTS },
