@@ -11,6 +11,8 @@
  * - `node=HOST`: the host for blocks such as "The node", and their `NODE=` and `FAILED=`.
  * - `fails`: the blocks are expected to exit with an error.
  *
+ * `<!-- partial NAME -->` inserts `partials/NAME.md`, which several rehearsals share.
+ *
  * A block's title decides where it runs. A missing heading or step, or an unknown title, fails
  * the build.
  */
@@ -30,6 +32,7 @@ const FOLDER = 'src/rehearsals';
 const DIAGNOSES = ['check-etcd-health', 'init-timeout'];
 const FRONTMATTER = /^title: '?(.*?)'?\ndescription: (.*)/m;
 const INCLUDE = /^<!-- include ([\w-]+)#([\w-]+)(.*) -->$/gm;
+const PARTIAL = /^<!-- partial ([\w-]+) -->$/gm;
 const REHEARSAL_LINK = /^\*\*\[Rehearse this\]\(.*?\n\n/ms;
 /** Every rehearsal's cluster has stacked etcd. */
 const OTHER_LAYOUT = 'systemd';
@@ -79,7 +82,10 @@ function readFolder(folder: string): Rehearsal[] {
 }
 
 export function composeLab(outline: string, readPage: (page: string) => string): string {
-  return outline.replaceAll(INCLUDE, (comment, page: string, anchor: string, words: string) => {
+  const whole = outline.replaceAll(PARTIAL, (_, name: string) =>
+    readFileSync(`${FOLDER}/partials/${name}.md`, 'utf8').trim(),
+  );
+  return whole.replaceAll(INCLUDE, (comment, page: string, anchor: string, words: string) => {
     const fail = (why: string): never => {
       throw new Error(`${comment}: ${why}`);
     };

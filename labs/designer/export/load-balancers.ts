@@ -1,6 +1,7 @@
 /*
  * HAProxy and keepalived configuration. The timings are those of balancer.ts and keepalived.ts in
- * labs/topology/kubernetes/, because a report's interruptions depend on them.
+ * labs/topology/kubernetes/, because a report's interruptions depend on them. Unlike the labs,
+ * which let readers notice a dead API server, the export moves clients away from it.
  *
  * Source: kubernetes/kubeadm docs/ha-considerations.md
  */
@@ -42,7 +43,9 @@ defaults
     log global
     option tcplog
     option dontlognull
-    retries 3
+    # If an API server doesn't accept the connection, try another one.
+    option redispatch
+    retries 1
     timeout connect 5s
     timeout check 5s
     # Watches and kubectl exec sessions can be idle for a long time.
@@ -67,7 +70,8 @@ backend apiserverbackend
     http-check connect ssl
     http-check send meth GET uri /healthz
     http-check expect status 200
-    default-server inter 2s fall 3 rise 2
+    # Without shutdown-sessions, a kubelet stays connected to a server that has lost its etcd.
+    default-server inter 2s fall 3 rise 2 on-marked-down shutdown-sessions
     # "verify none" affects only the health check. Clients' TLS passes through to the API server.
 ${servers.join('\n')}
 `;

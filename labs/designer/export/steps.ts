@@ -79,6 +79,8 @@ function startEtcd(design: Design): Step {
       ),
       "Issue each member's certificates and start it, then wait until each one reports healthy.",
       shell(start, forEach(members, [`ssh $host "timeout 300 sh -c '${health}'"`])),
+      "If one fails after five minutes, read that host's `journalctl -u kubelet`, and etcd's log " +
+        'in `/var/log/pods`. The members must be able to reach each other on port 2380.',
     ],
   };
 }

@@ -87,7 +87,17 @@ test('the load balancers have the simulator’s settings, which the results assu
     const files = filesOf(design);
     const topology = topologyOf(design);
     const haproxy = balancerFiles(topology)['/etc/haproxy/haproxy.cfg']!;
-    expect(missing(haproxy, files['haproxy/haproxy.cfg']!)).toEqual(['daemon', 'bind *:8404']);
+    const production = files['haproxy/haproxy.cfg']!;
+    // The labs leave these out on purpose, so that readers notice a dead API server.
+    const checks = 'default-server inter 2s fall 3 rise 2';
+    expect(missing(haproxy, production)).toEqual(['daemon', 'retries 3', 'bind *:8404', checks]);
+    expect(directives(production)).toEqual(
+      expect.arrayContaining([
+        'option redispatch',
+        'retries 1',
+        `${checks} on-marked-down shutdown-sessions`,
+      ]),
+    );
     for (const host of topology.virtual ? machinesOf(topology, 'balancer') : []) {
       const simulated = keepalivedFiles(host, topology);
       const exported = files[`keepalived/${host.name}/keepalived.conf`]!;

@@ -15,7 +15,7 @@ export interface Block {
 
 const TOKENS = /^#+ (?<heading>.*)|^(?<step>\d)\. |```sh(?<meta>.*)\n(?<code>[^]*?)```/gm;
 const TITLE = /title="(?<title>.*?)(?: \((?<variant>.*)\))?"/;
-const COMMANDS = /^\( [^]*?^\)$|^(?:.*(?:\\|&&)\n)*.+/gm;
+const COMMANDS = /^\( [^]*?^\)$|^\w+\(\) [({]$[^]*?^[)}]$|^(?:.*(?:\\|&&)\n)*.+/gm;
 
 export function readBlocks(page: 'runbooks' | 'kubeadm-runbooks'): Block[] {
   const path = new URL(`../../../content/reference/${page}.mdx`, import.meta.url);

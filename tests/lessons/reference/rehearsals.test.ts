@@ -12,7 +12,9 @@ test('every runbook starts with a link to a rehearsal that includes it and links
   const texts = new Map(readRehearsals().map(({ name, text }) => [name, text]));
   for (const page of ['runbooks', 'kubeadm-runbooks']) {
     const source = readFileSync(`content/reference/${page}.mdx`, 'utf8');
-    for (const [, heading, line] of source.matchAll(/^## (?!Before|Further)(.*)\n\n(.*)/gm)) {
+    for (const [, heading, line] of source.matchAll(
+      /^## (?!Before|If a wait|What this|Further)(.*)\n\n(.*)/gm,
+    )) {
       const name = /\(\/rehearse\/(.*?)\/\)/.exec(line!)?.[1] ?? '';
       expect(texts.get(name), heading).toContain(`[${heading}](/reference/${page}/#`);
       expect(texts.get(name)).toContain('```sh check');
@@ -46,6 +48,32 @@ test('the live status is hidden if the reader is asked to find the fault', () =>
   for (const { description, isStatusHidden, name } of readRehearsals()) {
     expect(isStatusHidden, name).toBe(description.startsWith('Find '));
   }
+});
+
+const procedures = [
+  ...['runbooks', 'kubeadm-runbooks'].map((name) => ({
+    name,
+    text: readFileSync(`content/reference/${name}.mdx`, 'utf8'),
+  })),
+  ...readChangeRehearsals(),
+];
+const RETRY = /^retry\(\) \{$[^]*?^\}$/m;
+const retry = RETRY.exec(readFileSync('src/rehearsals/partials/retry.md', 'utf8'))![0];
+
+test.each(procedures)('nothing in $name can wait forever', ({ text }) => {
+  const blocks = [...text.matchAll(/^( *)```sh(?! check).*\n([^]*?)```/gm)];
+  const code = blocks.map(([, indent, body]) => body!.replaceAll(RegExp(`^${indent}`, 'gm'), ''));
+  const script = code.join('');
+  if (/\bretry /.test(script)) {
+    expect(RETRY.exec(script)?.[0]).toBe(retry);
+    expect(text).toContain('#if-a-wait-gives-up)');
+  }
+  const lines = script.replace(RETRY, '').split('\n');
+  // The probe isn't a wait: it runs in the background until the reader stops it.
+  const loops = lines.filter((line) => /\b(while|until) .*; do/.test(line));
+  expect(loops.filter((line) => !line.includes('probe.stop'))).toEqual([]);
+  const waits = lines.filter((line) => /kubectl .*(rollout status|drain) /.test(line));
+  expect(waits.filter((line) => !line.includes('--timeout'))).toEqual([]);
 });
 
 const block = (info: string, value: string): string => fence(`sh ${info}`, `NODE=${value}`);

@@ -11,10 +11,13 @@ test('a single control-plane node is backed up and restored', () => {
   expectRestored(cluster);
 });
 
+/** A variable's or a function's, which can't fail. */
+const DEFINITION = /^(export )?[A-Z_]+=|^\w+\(\) /;
+
 // A shell runs every pasted command, whether or not the one before it failed.
 test('a pasted block never keeps running after one of its commands fails', () => {
   for (const { commands } of [...etcdBlocks, ...readBlocks('kubeadm-runbooks')]) {
-    for (const command of commands.slice(0, -1)) expect(command).toMatch(/^(export )?[A-Z_]+=/);
+    for (const command of commands.slice(0, -1)) expect(command).toMatch(DEFINITION);
     expect(commands.at(-1)).toMatch(/^\( set -euo pipefail\n|^[^(]/);
   }
 });
