@@ -43,7 +43,7 @@ export interface HealthyWorkload {
 /** The cluster before the failure. It's the same for every failure of a drill. */
 export interface Baseline {
   readonly judged: readonly HealthyWorkload[];
-  /** Workloads that were refused or never became ready. */
+  /** Workloads that were refused, never became ready, or can't be judged on this design. */
   readonly unjudged: readonly Unjudged[];
 }
 

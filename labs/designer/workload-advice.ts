@@ -31,6 +31,7 @@ export function adviseWorkload(
   const parts = [
     change,
     adviseReplicas(impact, level === 'zone', replicas, needed),
+    adviseConstraints(workers),
     replicas < needed && object?.metadata.annotations?.[AUTOSCALED]
       ? 'Set that as its autoscaler’s `minReplicas`.'
       : '',
@@ -91,16 +92,28 @@ function adviseReplicas(
   replicas: number,
   needed: number,
 ): string {
-  const key = isZonal ? 'topology.kubernetes.io/zone' : 'kubernetes.io/hostname';
-  // `DoNotSchedule` would leave a replacement Pending while the lost node still counts.
-  const constraint = `a \`ScheduleAnyway\` topology spread constraint on \`${key}\``;
   // With four replicas, one of three zones has half of them.
   const wanted = effect === 'majority' && isZonal && replicas === 4 ? 5 : needed;
   if (replicas < wanted) {
-    return `If the application supports it, run at least ${wanted} replicas with ${constraint}.`;
+    return `If the application supports it, run at least ${wanted} replicas.`;
   }
   const places = count(needed, isZonal ? 'zone' : 'node');
-  return `Spread its replicas over at least ${places}, with ${constraint}.`;
+  return `Spread its replicas over at least ${places}.`;
+}
+
+/** `DoNotSchedule` would leave a replacement Pending while the lost node still counts. */
+function adviseConstraints(design: Design): string {
+  const [zone, host] = ['`topology.kubernetes.io/zone`', '`kubernetes.io/hostname`'];
+  const why = 'because any constraint replaces the scheduler’s default spreading';
+  if (hostsOf(design, 'worker').every((worker) => worker.zone !== undefined)) {
+    const both = `both ${zone} and ${host}`;
+    return `Use \`ScheduleAnyway\` topology spread constraints on ${both}, ${why}.`;
+  }
+  // On a node without a zone label, a zone constraint would disable the other one too.
+  return (
+    `Use a \`ScheduleAnyway\` topology spread constraint on ${host}. If all your nodes have ` +
+    `zones, add one on ${zone} too, ${why}.`
+  );
 }
 
 /** The design with at least `needed` workers, in as many zones if `isZonal`. */

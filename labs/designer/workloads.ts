@@ -12,6 +12,8 @@ export interface Unjudged {
   readonly what: string;
   /** A sentence, with `code` in backticks. */
   readonly why: string;
+  /** Set if it has a verdict for everything but the loss or partition of a zone. */
+  readonly only?: 'zone';
 }
 
 export interface Workloads {
@@ -26,6 +28,7 @@ export interface Workloads {
   readonly needsStorage: boolean;
   /** True if one, other than a DaemonSet, tolerates the control plane's taint or names its node. */
   readonly mayUseControlPlane: boolean;
+  /** A workload that is also in `names` runs, but only to take up room. */
   readonly unjudged: readonly Unjudged[];
   /** What the reader should know about the files, such as an object that two of them define. */
   readonly warnings: readonly string[];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { PodDisruptionBudget } from '../../labs/cluster/api/index.ts';
-import { DEFAULT_DESIGN } from '../../labs/designer/design.ts';
+import { DEFAULT_DESIGN, spread } from '../../labs/designer/design.ts';
 import { findingsOf } from '../../labs/designer/findings.ts';
 import type { FailureResult } from '../../labs/designer/results.ts';
 import { adviseWorkload, mayBePinned } from '../../labs/designer/workload-advice.ts';
@@ -36,7 +36,11 @@ const claim = (mode: string): object =>
   object('v1', 'PersistentVolumeClaim', { spec: { accessModes: [mode] } });
 
 test.for([
-  ['nothing', read({}), /run at least 2 replicas with a `ScheduleAnyway` .*hostname`\.$/],
+  [
+    'nothing',
+    read({}),
+    /run at least 2 replicas\. Use a `ScheduleAnyway` .*hostname`\. If .*zone` too/,
+  ],
   ['a volume for one node', read(volume, claim('ReadWriteOnce')), /^More replicas won’t help/],
   ['a shared volume', read(volume, claim('ReadWriteMany')), /run at least 2 replicas/],
   [
@@ -60,6 +64,20 @@ test.for([
   const drill = { design: DEFAULT_DESIGN, workloads, results: [] };
   expect(adviseWorkload(drill, 'host', impact, 1).advice).toMatch(advice);
 });
+
+test.for(['host', 'zone', 'maintenance'] as const)(
+  '%s advice keeps both kinds of spreading',
+  (level) => {
+    const workloads = read({});
+    const impact = { workload: workloads.names[0]!, effect: 'down', why: '' } as const;
+    const drill = { design: spread(DEFAULT_DESIGN, 3), workloads, results: [] };
+    for (const replicas of [1, 3]) {
+      expect(adviseWorkload(drill, level, impact, replicas).advice).toContain(
+        'on both `topology.kubernetes.io/zone` and `kubernetes.io/hostname`',
+      );
+    }
+  },
+);
 
 test('a workload runs with its autoscaler’s minimum, and the report says so', () => {
   const spec = {

@@ -56,6 +56,24 @@ const objects = [
     ...prefer('worker-1'),
     tolerations: [{ operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 3_600 }],
   }),
+  workload('Deployment', 'sandboxed', 1, { runtimeClassName: 'kata' }, '0'),
+  workload('Deployment', 'picky', 1, prefer('pool-1'), '0'),
+  workload(
+    'Deployment',
+    'lucky',
+    3,
+    {
+      topologySpreadConstraints: [
+        {
+          maxSkew: 1,
+          topologyKey: 'kubernetes.io/hostname',
+          whenUnsatisfiable: 'ScheduleAnyway',
+          labelSelector: { matchLabels: { app: 'lucky' } },
+        },
+      ],
+    },
+    '0',
+  ),
   {
     apiVersion: 'policy/v1',
     kind: 'PodDisruptionBudget',
@@ -92,13 +110,21 @@ test('every workload has a verdict or a reason', () => {
     'agent',
     'big',
     'db',
+    'lucky',
     'patient',
     'pinned',
     'solo',
   ]);
   expect(unjudged).toEqual([
     { what: 'Deployment default/gpu', why: expect.stringContaining('gpu=yes') },
+    { what: 'Deployment default/picky', why: expect.stringContaining('hostname=pool-1') },
+    { what: 'Deployment default/lucky', why: expect.stringContaining('chance'), only: 'zone' },
   ]);
+  expect(workloads.unjudged).toMatchObject([{ what: 'Deployment default/sandboxed' }]);
+});
+
+test('surviving a zone by chance is no result', () => {
+  expect(effectsOf('zone/zone-a')).not.toHaveProperty('lucky');
 });
 
 test('a lost worker’s pods are replaced after the eviction, if they can be', () => {
@@ -115,6 +141,7 @@ test('a lost worker’s pods are replaced after the eviction, if they can be', (
     },
     big: { effect: 'degraded', hasNoRoom: true, why: expect.stringContaining('Insufficient cpu') },
     db: { effect: 'degraded', why: expect.stringContaining('StatefulSet doesn’t replace') },
+    lucky: expect.objectContaining({ effect: 'degraded' }),
   });
 });
 

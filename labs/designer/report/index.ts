@@ -9,11 +9,12 @@ import { failuresOf } from '../failures.ts';
 import { findingsOf, type Level } from '../findings.ts';
 import { count, formatList } from '../phrases.ts';
 import type { Drill, FailureResult, HealthyWorkload, WorkloadImpact } from '../results.ts';
-import { formatWorkload } from '../workloads.ts';
+import { formatWorkload, type Workloads } from '../workloads.ts';
 import { formatDiagram } from './diagram.ts';
 import { escapeText, formatBullets, formatTable } from './markdown.ts';
 import {
   assumptionsOf,
+  coverageOf,
   formatImpact,
   formatRecovery,
   formatWorkloadImpact,
@@ -84,7 +85,7 @@ function formatFindings(drill: Drill): string[] {
 }
 
 function formatFailures({ design, results, workloads }: Drill): string {
-  const hasPods = (results[0]?.baseline.judged.length ?? 0) > 0;
+  const hasPods = results.length > 0 && (workloads?.names.length ?? 0) > 0;
   const head = [
     'Failure',
     'API reads',
@@ -96,18 +97,27 @@ function formatFailures({ design, results, workloads }: Drill): string {
     const result = results.find(({ failure }) => failure.id === id);
     if (result === undefined) return [title, ...head.slice(1).map(() => 'Not run')];
     const api = [result.reads, result.writes].map(formatImpact);
-    return [title, ...api, ...(hasPods ? [countEffects(result)] : []), formatRecovery(result)];
+    return [
+      title,
+      ...api,
+      ...(hasPods ? [countEffects(result, workloads)] : []),
+      formatRecovery(result),
+    ];
   });
   return formatTable(head, rows);
 }
 
-function countEffects({ workloads }: FailureResult): string {
+function countEffects(result: FailureResult, manifests?: Workloads): string {
+  const { workloads } = result;
   const words = { down: 'down', majority: 'without majority', degraded: 'degraded' };
   const counts = EFFECTS.flatMap((effect) => {
     const { length } = workloads.filter((impact) => impact.effect === effect);
     return length > 0 ? `${length} ${words[effect]}` : [];
   });
-  return counts.join(', ') || 'Unaffected';
+  const { judged, unjudged } = coverageOf(result, manifests);
+  if (unjudged === 0) return counts.join(', ') || 'Unaffected';
+  if (counts.length === 0 && judged > 0) counts.push(`${judged} unaffected`);
+  return [...counts, `${unjudged} not judged`].join(', ');
 }
 
 function formatTitles(results: readonly FailureResult[]): string {
@@ -138,9 +148,13 @@ function formatJudged(
     const causes = results.filter((result) => same.some((hit) => hit.result === result));
     return escapeText(`${outcome} (${formatTitles(causes)}). ${impact.why}`);
   });
-  const placement = `${count(nodes.length, 'replica')} on ${formatList([...new Set(nodes)])}.`;
+  const isPartial = results[0]!.baseline.unjudged.some(({ only, what }) => only && what === name);
+  const gap = isPartial ? ' It wasn’t judged for zone failures.' : '';
+  const where = formatList([...new Set(nodes)]);
+  const placement = `${count(nodes.length, 'replica')} on ${where}.${gap}`;
+  const others = isPartial ? 'other failures' : 'failures';
   if (hits.length === 0)
-    return formatItem(name, `${placement} It kept serving in the failures that ran.`);
+    return formatItem(name, `${placement} It kept serving in the ${others} that ran.`);
   return `${formatItem(name, placement)}\n${formatBullets(outcomes)}`;
 }
 

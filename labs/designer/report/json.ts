@@ -25,7 +25,11 @@ export function formatJsonReport(drill: Drill): string {
       workload: formatWorkload(workload),
       nodes,
     })),
-    unjudged: unjudgedOf(drill).map(({ what, why }) => ({ what, why })),
+    unjudged: unjudgedOf(drill).map(({ only, what, why }) => ({
+      what,
+      why,
+      ...(only && { only }),
+    })),
     warnings: workloads?.warnings ?? [],
     assumptions: assumptionsOf(drill),
   };

@@ -1,10 +1,10 @@
 /* The wording that the page and the report share. Sentences have `code` in backticks. */
 import { hostsOf, zonesOf } from '../design.ts';
 import { failuresOf } from '../failures.ts';
-import { findingsOf, LEVELS, type Level } from '../findings.ts';
+import { findingsOf, levelOf, LEVELS, type Level } from '../findings.ts';
 import { count, formatList } from '../phrases.ts';
-import type { ApiImpact, Drill, FailureResult, WorkloadImpact } from '../results.ts';
-import type { Unjudged } from '../workloads.ts';
+import type { ApiImpact, Baseline, Drill, FailureResult, WorkloadImpact } from '../results.ts';
+import { formatWorkload, type Unjudged, type Workloads } from '../workloads.ts';
 
 const EFFECTS: Readonly<Record<WorkloadImpact['effect'], string>> = {
   down: 'Down',
@@ -50,6 +50,22 @@ export function unjudgedOf({ results, workloads }: Drill): Unjudged[] {
   return [...(workloads?.unjudged ?? []), ...distinct.values()];
 }
 
+/** How many workloads have a full verdict for one failure, and how many items have none. */
+export function coverageOf(
+  { baseline, failure }: FailureResult,
+  workloads?: Workloads,
+): { judged: number; unjudged: number } {
+  const gaps = baseline.unjudged.filter(({ only }) => !only || only === levelOf(failure));
+  const unjudged = gaps.length + (workloads?.unjudged.length ?? 0);
+  return { judged: countJudged(baseline, gaps), unjudged };
+}
+
+function countJudged({ judged }: Baseline, gaps: readonly Unjudged[]): number {
+  return judged.filter(
+    ({ workload }) => !gaps.some(({ what }) => what === formatWorkload(workload)),
+  ).length;
+}
+
 export function isFinished({ design, results, workloads }: Drill): boolean {
   const done = new Set(results.map(({ failure }) => failure.id));
   return failuresOf(design, workloads).every(({ id }) => done.has(id));
@@ -84,16 +100,19 @@ function describeFindings(drill: Drill): string {
   );
 }
 
-function describeSurvival({ results }: Drill): string {
+function describeSurvival(drill: Drill): string {
+  const { results } = drill;
   const longest = Math.max(
     ...results.flatMap(({ reads, writes }) => [reads.seconds, writes.seconds]),
   );
   const pause = longest > 0 ? `, with interruptions of up to ${formatDuration(longest)}` : '';
   const api = `The API survived the ${count(results.length, 'simulated failure')}${pause}.`;
-  const { length } = results[0]!.baseline.judged;
+  const unjudged = unjudgedOf(drill);
+  const length = countJudged(results[0]!.baseline, unjudged);
   if (length === 0) return api;
   const isShort = results.some(({ workloads }) => workloads.length > 0);
-  const served = `The ${count(length, 'simulated workload')} kept serving`;
+  const noun = unjudged.length > 0 ? 'judged workload' : 'simulated workload';
+  const served = `The ${count(length, noun)} kept serving`;
   return `${api} ${served}${isShort ? ', at times with fewer replicas' : ''}.`;
 }
 
@@ -112,7 +131,8 @@ function describeGaps(drill: Drill): string[] {
   const unjudged = unjudgedOf(drill);
   if (unjudged.length > 0) {
     const verb = unjudged.length === 1 ? 'wasn’t' : 'weren’t';
-    gaps.push(`${count(unjudged.length, 'item')} in the manifests ${verb} judged.`);
+    const scope = unjudged.every(({ only }) => only) ? ' for zone failures' : '';
+    gaps.push(`${count(unjudged.length, 'item')} in the manifests ${verb} judged${scope}.`);
   } else if (workloads === undefined)
     gaps.push('No manifests were added, so no workload is covered.');
   else if (workloads.names.length === 0) gaps.push('The manifests have no workloads.');

@@ -1,21 +1,34 @@
 import type { Baseline, HealthyWorkload } from '../../designer/results.ts';
-import { formatWorkload, type Unjudged, type WorkloadName } from '../../designer/workloads.ts';
+import {
+  formatWorkload,
+  type Unjudged,
+  type WorkloadName,
+  type Workloads,
+} from '../../designer/workloads.ts';
 import type { DrillCluster } from './drill-cluster.ts';
+import { findDoubts } from './placement-doubts.ts';
 
-/** Sorts the workloads into those that run, and those that don't or only partly. */
+/** Sorts the workloads into those with a verdict, and those with none or only a partial one. */
 export function findBaseline(
   lab: DrillCluster,
-  names: readonly WorkloadName[],
+  workloads: Workloads,
   servingNodesOf: (workload: WorkloadName) => string[],
 ): Baseline {
   const { availability = [] } = lab.readState();
   const judged: HealthyWorkload[] = [];
   const unjudged: Unjudged[] = [];
-  for (const workload of names) {
+  const doubts = findDoubts(lab.design, workloads);
+  for (const workload of workloads.names) {
     const what = formatWorkload(workload);
+    if (workloads.unjudged.some((one) => one.what === what)) continue;
     const state = availability.find((one) => formatWorkload(one) === what);
     const nodes = servingNodesOf(workload).toSorted();
     const reason = state?.waitingFor ? `: ${state.waitingFor}` : '';
+    const doubt = doubts.find((one) => one.what === what);
+    if (doubt && !doubt.only && nodes.length > 0) {
+      unjudged.push(doubt);
+      continue;
+    }
     if (nodes.length > 0) judged.push({ workload, desired: state?.desired ?? nodes.length, nodes });
     if (state === undefined) {
       if (nodes.length === 0)
@@ -27,7 +40,7 @@ export function findBaseline(
         `Only ${nodes.length} of its ${state.desired} replicas became ready${reason}. ` +
         'The results count only those.';
       unjudged.push({ what, why });
-    }
+    } else if (doubt) unjudged.push(doubt);
   }
   return { judged, unjudged };
 }

@@ -9,7 +9,9 @@
  * Left out: repairs, failures of one process or disk, and more than two failures at once.
  */
 import type { HostTask } from '../../cluster/kernel/index.ts';
-import type { FailureResult } from '../../designer/results.ts';
+import { levelOf } from '../../designer/findings.ts';
+import type { FailureResult, WorkloadImpact } from '../../designer/results.ts';
+import { formatWorkload } from '../../designer/workloads.ts';
 import type { Profile } from '../../topology/profiles/profiles.ts';
 import { ApiClient } from '../probe/api-client.ts';
 import type { FailureRequest } from '../protocol/drill.ts';
@@ -37,13 +39,19 @@ export function* runFailure(request: FailureRequest, profile: Profile): HostTask
   // Nothing is replaced without the API, so there's no point in waiting for it.
   const isApiDown = writes.verdict === 'down';
   if (!isApiDown) yield* watch.awaitRecovery();
-  const impacts = watch.impacts(isApiDown);
+  const { baseline } = watch;
+  // An outage shows a real risk, but the replicas that a lucky placement kept prove nothing.
+  const isLuck = ({ effect, hasNoRoom, workload }: WorkloadImpact): boolean =>
+    levelOf(failure) === 'zone' &&
+    effect === 'degraded' &&
+    !hasNoRoom &&
+    baseline.unjudged.some(({ only, what }) => only && what === formatWorkload(workload));
+  const impacts = watch.impacts(isApiDown).filter((impact) => !isLuck(impact));
   const worst = explainWorst(impacts, blockedDrains);
   // A few lost replicas are worth a sentence only if there's nothing to say about the API.
   const isSerious = impacts.some(({ effect }) => effect !== 'degraded');
   const why =
     apiWhy === API_UNINVOLVED ? (worst ?? apiWhy) : isSerious ? `${apiWhy} ${worst}` : apiWhy;
-  const { baseline } = watch;
   return {
     failure,
     lost,

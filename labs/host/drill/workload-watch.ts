@@ -63,7 +63,7 @@ export class WorkloadWatch {
     watch.#stableUs += 2 * longestPauseOf(workloads!) * SECOND;
     lab.onSecond = () => watch.#sample();
     yield* watch.settle();
-    watch.baseline = findBaseline(lab, names, (name) => watch.#servingNodes(name));
+    watch.baseline = findBaseline(lab, workloads!, (name) => watch.#servingNodes(name));
     const { availability = [] } = lab.readState();
     for (const { nodes, workload } of watch.baseline.judged) {
       const healthy = nodes.length;

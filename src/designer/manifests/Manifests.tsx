@@ -54,7 +54,10 @@ export default function Manifests({ manifests }: Props) {
 
 function summarize({ names, unjudged }: Workloads): string {
   const rest = unjudged.length > 0 ? `, and ${unjudged.length} that can’t be judged` : '';
-  return count(names.length, 'workload') + rest;
+  const judged = names.filter(
+    (name) => !unjudged.some(({ what }) => what === formatWorkload(name)),
+  );
+  return count(judged.length, 'workload') + rest;
 }
 
 function listNames({ names }: Workloads): string {

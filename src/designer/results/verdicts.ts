@@ -1,11 +1,13 @@
 /* The short answers in a row of the results. */
 import { count } from '../../../labs/designer/phrases.ts';
 import {
+  coverageOf,
   formatDuration,
   formatImpact,
   formatRecovery,
 } from '../../../labs/designer/report/text.ts';
 import type { ApiImpact, Drill, FailureResult } from '../../../labs/designer/results.ts';
+import type { Workloads } from '../../../labs/designer/workloads.ts';
 
 export interface Verdict {
   readonly text: string;
@@ -26,7 +28,7 @@ export function columnsOf({ workloads }: Drill): Column[] {
     { label: 'Recovers by itself', verdictsOf: (result) => [{ text: formatRecovery(result) }] },
   ];
   if (workloads === undefined) return columns;
-  const verdictsOf = (result: FailureResult) => judgeWorkloads(result, workloads.unjudged.length);
+  const verdictsOf = (result: FailureResult) => judgeWorkloads(result, workloads);
   return [...columns, { label: 'Workloads', verdictsOf }];
 }
 
@@ -44,8 +46,8 @@ function describeLongest({ workloads: [worst] }: FailureResult): string {
   return ` for up to ${formatDuration(worst.seconds).replaceAll(' ', '\u00a0')}`;
 }
 
-function judgeWorkloads(result: FailureResult, unread: number): Verdict[] {
-  const { baseline, blockedDrains, workloads } = result;
+function judgeWorkloads(result: FailureResult, manifests: Workloads): Verdict[] {
+  const { blockedDrains, workloads } = result;
   const having = (wanted: string): number =>
     workloads.filter(({ effect }) => effect === wanted).length;
   const drains = new Set(blockedDrains.map(({ node }) => node)).size;
@@ -63,11 +65,10 @@ function judgeWorkloads(result: FailureResult, unread: number): Verdict[] {
   const verdicts: Verdict[] = counts
     .filter(([amount]) => amount > 0)
     .map(([amount, format, tone]) => ({ text: format(amount), tone }));
-  const judged = baseline.judged.length;
+  const { judged, unjudged } = coverageOf(result, manifests);
   if (verdicts.length === 0 && judged > 0) {
     verdicts.push({ text: `${judged} unaffected`, tone: 'good' });
   }
-  const unjudged = unread + baseline.unjudged.length;
   if (unjudged > 0) verdicts.push({ text: `${unjudged} not judged`, tone: 'unknown' });
   return verdicts.length > 0 ? verdicts : [{ text: 'None found', tone: 'unknown' }];
 }

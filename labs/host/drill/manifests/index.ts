@@ -7,6 +7,7 @@
  *
  * documents.ts parses the files, and inventory.ts sorts their objects by kind. workload.ts and
  * pod.ts reduce each workload, and this file adds the objects that they depend on.
+ * omissions.ts finds the workloads that lose too much in the reduction to be judged.
  */
 import {
   isBudgetOf,

@@ -39,6 +39,8 @@ const USED_KINDS = [
   ...WORKLOAD_KINDS,
   ...['Namespace', 'PriorityClass', 'HorizontalPodAutoscaler'],
   ...['LimitRange', 'ResourceQuota', 'PodDisruptionBudget', 'PersistentVolumeClaim'],
+  // These aren't simulated, but decide whether a workload can be judged.
+  ...['Node', 'PersistentVolume', 'StorageClass', 'RuntimeClass'],
 ];
 const NOT_SIMULATED = new Map([
   ['Job', 'A Job runs to completion, so it has no availability to measure.'],
@@ -58,6 +60,8 @@ const LISTED_MAX = 5;
 
 export class Inventory {
   readonly #entries = new Map<string, Entry>();
+  /** The results of `list`, which is called for every claim. */
+  readonly #lists = new Map<string, readonly Entry[]>();
   /** By kind and reason. */
   readonly #unjudged = new Map<string, { kind: string; why: string; names: Set<string> }>();
   /** The subjects of each warning. */
@@ -71,8 +75,12 @@ export class Inventory {
     for (const one of found) this.#add(one);
   }
 
-  list(...kinds: readonly string[]): Entry[] {
-    return [...this.#entries.values()].filter(({ object }) => kinds.includes(object.kind));
+  list(...kinds: readonly string[]): readonly Entry[] {
+    const all =
+      this.#lists.get(kinds.join()) ??
+      [...this.#entries.values()].filter(({ object }) => kinds.includes(object.kind));
+    this.#lists.set(kinds.join(), all);
+    return all;
   }
 
   find(kind: string, namespace: string, name: string): Entry | undefined {

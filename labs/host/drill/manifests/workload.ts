@@ -12,6 +12,7 @@ import {
 import { AUTOSCALED, formatWorkload } from '../../../designer/workloads.ts';
 import { ManifestError, printable, USE_KUSTOMIZE } from './documents.ts';
 import { nameOf, WORKLOAD_KINDS, type Entry, type Inventory } from './inventory.ts';
+import { findOmission } from './omissions.ts';
 import { pick, reducePod, type Namespaces } from './pod.ts';
 
 export interface Workload {
@@ -68,6 +69,9 @@ export function reduceWorkloads(inventory: Inventory): Workload[] {
       inventory.warn('These ran with their autoscaler’s `minReplicas`', formatWorkload(name));
     }
     warnAboutOmissions(entry.object, template, inventory);
+    // It still runs, because it takes up room that the others can't use.
+    const omission = findOmission(entry.object, template.spec, inventory);
+    if (omission !== undefined) inventory.skip(name, omission);
     podsLeft -= pods;
     return [workload];
   });
@@ -207,9 +211,6 @@ function warnAboutOmissions(whole: KubeObject, template: PodTemplate, inventory:
   );
   if (marks.some(([key, value]) => INJECTION.test(key) && !/^(?:false|disabled)$/.test(value))) {
     warn('These may get an injected sidecar, whose requests weren’t counted');
-  }
-  if ('runtimeClassName' in template.spec) {
-    warn('These ran without their RuntimeClass, which can add overhead or restrict their nodes');
   }
   if (template.spec.containers.some(({ lifecycle }) => lifecycle?.preStop)) {
     warn(

@@ -86,13 +86,14 @@ export function explainFailure(
   const findings = findingsOf(drill).filter(
     ({ level }) => LEVELS.indexOf(level) <= LEVELS.indexOf(failOn),
   );
-  const unjudged = unjudgedOf(drill).filter(({ what }) => {
+  const unjudged = unjudgedOf(drill).filter(({ only, what }) => {
+    if (only === 'zone' && failOn === 'host') return false;
     const id = what.toLowerCase().replace(' ', '/');
     return !allowed.includes(id) && !allowed.includes(id.split('/')[0]!);
   });
   const reasons = [
     ...findings.map(({ title }) => title),
-    ...unjudged.map(({ what }) => `${what} wasn’t judged`),
+    ...unjudged.map(({ what, why }) => `${what} wasn’t judged. ${why}`.trim()),
   ];
   if (reasons.length === 0) return undefined;
   const advice = unjudged.length > 0 ? '\nTo accept what wasn’t judged, use --allow-unjudged.' : '';

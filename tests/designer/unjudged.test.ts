@@ -1,0 +1,204 @@
+// Workloads that a drill can run, but can't be right about.
+import { expect, test } from 'vitest';
+import { DEFAULT_DESIGN, spread, type Design } from '../../labs/designer/design.ts';
+import { formatReport } from '../../labs/designer/report/index.ts';
+import { formatJsonReport } from '../../labs/designer/report/json.ts';
+import type { Unjudged, Workloads } from '../../labs/designer/workloads.ts';
+import { readManifests } from '../../labs/host/drill/manifests/index.ts';
+import { findDoubts } from '../../labs/host/drill/placement-doubts.ts';
+import { explainFailure } from '../../labs/host/node/drill/options.ts';
+import { columnsOf } from '../../src/designer/results/verdicts.ts';
+import { makeDrill, manifests, zoned } from './fake-drill.ts';
+
+const HOST = 'kubernetes.io/hostname';
+const ZONE = 'topology.kubernetes.io/zone';
+const sixWorkers = spread({ ...DEFAULT_DESIGN, workers: 6 }, 3);
+const containers = [{ name: 'app', image: 'app' }];
+const labelSelector = { matchLabels: { app: 'web' } };
+
+function object(apiVersion: string, kind: string, name: string, rest = {}, metadata = {}): object {
+  return { apiVersion, kind, metadata: { name, ...metadata }, ...rest };
+}
+
+function app(pod = {}, spec = {}, name = 'web'): object {
+  const labels = { app: name };
+  const template = { metadata: { labels }, spec: { containers, ...pod } };
+  return object('apps/v1', 'StatefulSet', name, {
+    spec: { replicas: 2, selector: { matchLabels: labels }, template, ...spec },
+  });
+}
+
+function gapsOf(objects: readonly object[], design: Design = sixWorkers): Unjudged[] {
+  const bytes = new TextEncoder().encode(JSON.stringify(objects));
+  const { workloads } = readManifests({ files: [{ name: 'a', bytes }] }) as {
+    workloads: Workloads;
+  };
+  // It still runs, to take up room.
+  expect(workloads.names.map(({ name }) => name)).toContain('web');
+  return [...workloads.unjudged, ...findDoubts(design, workloads)];
+}
+
+const running = (label: string): object =>
+  object(
+    'v1',
+    'Pod',
+    'a',
+    { spec: { containers, nodeName: 'n1' } },
+    {
+      labels: { app: label },
+      ownerReferences: [{ kind: 'StatefulSet', name: 'web', controller: true }],
+    },
+  );
+const runtime = (rest = {}): object[] => [
+  app({ runtimeClassName: 'kata' }),
+  object('node.k8s.io/v1', 'RuntimeClass', 'kata', { handler: 'kata', ...rest }),
+];
+const disk = { storageClassName: 'disk' };
+const stateful = (spec: object): object =>
+  app({}, { volumeClaimTemplates: [{ metadata: { name: 'd' }, spec }] });
+const storageClass = (rest: object, metadata = {}): object =>
+  object('storage.k8s.io/v1', 'StorageClass', 'disk', { provisioner: 'a.io/b', ...rest }, metadata);
+const oneZone = { allowedTopologies: [{ matchLabelExpressions: [{ key: ZONE, values: ['a'] }] }] };
+const asDefault = { annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } };
+const term = (key: string, operator: string, ...values: string[]): object => ({
+  matchExpressions: [{ key, operator, values }],
+});
+const nodeAffinity = { required: { nodeSelectorTerms: [term(ZONE, 'In', 'zone-a')] } };
+const volume = (spec: object, metadata = {}): object =>
+  object('v1', 'PersistentVolume', 'pv', { spec }, metadata);
+const bound = object('v1', 'PersistentVolumeClaim', 'd-web-1', { spec: { volumeName: 'pv' } });
+const mounting = (source: object): object => app({ volumes: [{ name: 'd', ...source }] });
+const prefer = (preference: object): object =>
+  app({
+    affinity: {
+      nodeAffinity: {
+        preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, preference }],
+      },
+    },
+  });
+const demand = (one: object): object =>
+  app({
+    affinity: {
+      nodeAffinity: {
+        requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [one] },
+      },
+    },
+  });
+const podRule = (rule: string, topologyKey: string): object => ({
+  affinity: {
+    [rule]: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey, labelSelector }] },
+  },
+});
+const over = (...changes: object[]): object => ({
+  topologySpreadConstraints: changes.map((change) => ({
+    ...{ maxSkew: 1, topologyKey: HOST, whenUnsatisfiable: 'ScheduleAnyway', labelSelector },
+    ...change,
+  })),
+});
+
+test.for<[string, object[]]>([
+  ['already on nodes', [app(), running('web')]],
+  ['include Nodes', [app(), object('v1', 'Node', 'n1')]],
+  ['`allowedTopologies`', [stateful(disk), storageClass(oneZone)]],
+  ['`allowedTopologies`', [stateful({}), storageClass(oneZone, asDefault)]],
+  [
+    '`allowedTopologies`',
+    [mounting({ ephemeral: { volumeClaimTemplate: { spec: disk } } }), storageClass(oneZone)],
+  ],
+  ['`zone`', [stateful(disk), storageClass({ parameters: { zone: 'a' } })]],
+  [
+    'existing volumes',
+    [stateful(disk), storageClass({ provisioner: 'kubernetes.io/no-provisioner' })],
+  ],
+  ['certain nodes', [stateful(disk), volume({ ...disk, nodeAffinity })]],
+  ['certain nodes', [stateful(disk), bound, volume({ nodeAffinity })]],
+  ['certain nodes', [stateful(disk), volume(disk, { labels: { [ZONE]: 'a' } })]],
+  [
+    'certain nodes',
+    [stateful(disk), volume({ nodeAffinity, claimRef: { namespace: 'default', name: 'd-web-0' } })],
+  ],
+  ['`pv` isn’t in', [mounting({ persistentVolumeClaim: { claimName: 'd-web-1' } }), bound]],
+  ['`overhead`', runtime({ overhead: { podFixed: { cpu: '250m' } } })],
+  ['`scheduling`', runtime({ scheduling: { nodeSelector: { a: 'b' } } })],
+  ['`kata` isn’t in', [app({ runtimeClassName: 'kata' })]],
+  ['`pool`', [prefer(term('pool', 'In', 'fast'))]],
+  ['`spot`', [demand(term('spot', 'DoesNotExist'))]],
+  ['zone=eu-1a`', [demand(term(ZONE, 'NotIn', 'eu-1a'))]],
+  ['arch=arm64`', [prefer(term('kubernetes.io/arch', 'In', 'arm64'))]],
+  ['`rack`', [app(over({ topologyKey: 'rack' }))]],
+  ['`rack`', [app(podRule('podAntiAffinity', 'rack'))]],
+])('case %# isn’t judged: %s', ([why, objects]) => {
+  expect(gapsOf(objects)).toEqual([
+    { what: 'StatefulSet default/web', why: expect.stringContaining(why) },
+  ]);
+});
+
+test.for<[string, object[], Design?]>([
+  ['another workload’s pod', [app(), running('other')]],
+  ['an ordinary StorageClass', [stateful(disk), storageClass({})]],
+  ['a StorageClass that it doesn’t use', [stateful({}), storageClass(oneZone)]],
+  ['a volume of another class', [stateful(disk), volume({ nodeAffinity })]],
+  ['a volume that any node can mount', [stateful(disk), bound, volume({})]],
+  ['a RuntimeClass with only a handler', runtime()],
+  ['a list of platforms', [demand(term('kubernetes.io/arch', 'In', 'arm64', 'amd64'))]],
+  ['a zone of the design', [prefer(term(ZONE, 'In', 'zone-a'))]],
+  ['both constraints', [app(over({}, { topologyKey: ZONE }))]],
+  ['anti-affinity for zones', [app({ ...over({}), ...podRule('podAntiAffinity', ZONE) })]],
+  ['a hostname constraint and one worker per zone', [app(over({}))], zoned],
+  [
+    'a zone constraint and one worker',
+    [app(over({ topologyKey: ZONE }))],
+    { ...DEFAULT_DESIGN, workers: 1 },
+  ],
+  ['a hostname constraint and no zones', [app(over({}))], DEFAULT_DESIGN],
+])('a workload is judged with %s', ([, objects, design]) => {
+  expect(gapsOf(objects, design)).toEqual([]);
+});
+
+test.for([
+  over({}),
+  over({}, { topologyKey: ZONE, labelSelector: { matchLabels: { app: 'other' } } }),
+  over({ topologyKey: ZONE, whenUnsatisfiable: 'DoNotSchedule', maxSkew: 2 }),
+])('constraints %# leave the zones to chance', (pod) => {
+  expect(gapsOf([app(pod)])).toMatchObject([{ only: 'zone', why: expect.stringContaining(ZONE) }]);
+});
+
+test('pod affinity to an unjudged workload isn’t judged either', () => {
+  const [, gap] = gapsOf([
+    app(podRule('podAffinity', HOST), {}, 'cache'),
+    app({ runtimeClassName: 'kata' }),
+  ]);
+  expect(gap).toEqual({
+    what: 'StatefulSet default/cache',
+    why: expect.stringContaining('affinity to StatefulSet default/web'),
+  });
+});
+
+test('no output calls a workload clear for the zone failures that weren’t judged', () => {
+  const gap = { what: 'Deployment shop/web', why: 'It was lucky.', only: 'zone' } as const;
+  const healthy = makeDrill(zoned, manifests);
+  const results = healthy.results.map((one) => ({
+    ...one,
+    baseline: { ...one.baseline, unjudged: [gap] },
+  }));
+  const drill = { ...healthy, results };
+  const report = formatReport(drill);
+  expect(report).toContain('failures. 1 item in the manifests wasn’t judged for zone failures.');
+  expect(report).toContain('It wasn’t judged for zone failures. It kept serving in the other');
+  expect(report).toMatch(/^\| Lose zone-a .*\| 1 not judged /m);
+  expect(report).not.toMatch(/^\| Lose worker-1 .*not judged/m);
+  expect(JSON.parse(formatJsonReport(drill)).unjudged).toEqual([gap]);
+  const cells = ['host/worker-1', 'zone/zone-a', 'partition/zone-a'].map((id) =>
+    columnsOf(drill)
+      .at(-1)!
+      .verdictsOf(results.find(({ failure }) => failure.id === id)!)
+      .map(({ text }) => text)
+      .join(),
+  );
+  expect(cells).toEqual(['1 unaffected', '1 not judged', '1 not judged']);
+  const reasons = (['host', 'zone', 'maintenance'] as const).map((failOn) =>
+    explainFailure(drill, { allowed: [], failOn }),
+  );
+  const reason = expect.stringContaining('shop/web wasn’t judged. It was lucky.');
+  expect(reasons).toEqual([undefined, reason, reason]);
+});
