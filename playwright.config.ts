@@ -16,7 +16,8 @@ export default defineConfig({
   // Patient, for machines with much else to do: a test that passes does not wait.
   timeout: 120_000,
   expect: { timeout: 20_000 },
-  use: { baseURL: previewServer.url, screenshot: 'only-on-failure' },
+  // Without a limit of its own, a click on a disabled button takes all of a slow test's time.
+  use: { baseURL: previewServer.url, screenshot: 'only-on-failure', actionTimeout: 120_000 },
   webServer: [previewServer, staticServer, policyServer],
   // The slowest first, so that all workers have something to do until the end.
   projects: [

@@ -69,7 +69,11 @@ export class ContainerPage extends LabPage {
   async solveAll(steps: number): Promise<void> {
     await this.setSpeed(60);
     for (let step = 1; step <= steps; step++) {
-      await this.solve();
+      // A click in Firefox first centers its button, which scrolls the text back to another step.
+      await this.lab.getByRole('button', { name: 'More', exact: true }).press('Enter');
+      const solve = this.lab.locator('#q-more').getByRole('button', { name: 'Solve this step' });
+      await expect(solve).toBeEnabled();
+      await solve.press('Enter');
       await this.expectDone(step, 100_000);
       if (step < steps) await this.continueToNextStep();
     }
