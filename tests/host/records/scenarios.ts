@@ -7,7 +7,9 @@ import { parseIncidentLabId } from '../../../labs/host/protocol/attempt.ts';
 import { encodeLabFile } from '../../../labs/host/protocol/lab-file-link.ts';
 import type { Session } from '../../../labs/host/session.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
+import type { Fault } from '../../../labs/topology/fault.ts';
 import { saveSession, solveSteps } from './make-samples.ts';
+import { pageScenarios } from './page-scenarios.ts';
 import type { Sample } from './sample-files.ts';
 import { readMarkdown } from './saved-lab.ts';
 import { run, wait } from './terminal.ts';
@@ -19,8 +21,8 @@ export interface Scenario {
   readonly generation?: number;
   /** How many of the lab's steps to solve first. */
   readonly steps?: number;
-  /** Commands to type, and pauses in seconds. */
-  readonly lines?: readonly (string | number)[];
+  /** Commands to type, faults, and pauses in seconds. */
+  readonly lines?: readonly (string | Fault | number)[];
 }
 
 const SMALL = 'controlPlanes: 1, workers: 1';
@@ -49,6 +51,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   },
   'markdown-link': { lab: { cluster: SMALL }, steps: 1 },
   'markdown-link-1-35': { lab: { cluster: `${SMALL}, version: '1.35'` }, steps: 1 },
+  ...pageScenarios,
 
   // The rest exercise the flags of earlier generations: see flag-samples.ts.
   'generation-1': {
@@ -120,6 +123,15 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
       'incident check',
     ],
   },
+  'generation-4': {
+    lab: { cluster: SMALL },
+    generation: 4,
+    lines: [
+      `ssh cp-1 'mv ${MANIFESTS}/kube-apiserver.yaml /root/; systemctl reboot'`,
+      90,
+      `ssh cp-1 'mv ${MANIFESTS}/etcd.yaml /root/; sleep 20; pgrep -x etcd'`,
+    ],
+  },
 };
 
 const markdownOf = (cluster: string): string => `---
@@ -159,6 +171,7 @@ function play(session: Session, { lines = [], steps = 0 }: Scenario): Session {
   for (const line of lines) {
     wait(session, typeof line === 'number' ? line : 2.3);
     if (typeof line === 'string') run(session, line);
+    else if (typeof line === 'object') session.input({ type: 'fault', fault: line });
   }
   wait(session, 20);
   return session;
