@@ -59,6 +59,12 @@ export interface Generation {
    * objects are stored with a warning that they have no effect.
    */
   readonly hasApiExtensions?: true;
+  /** Whether a kubelet stops and replaces static pods only once it has listed its API pods. */
+  readonly kubeletAwaitsApi?: true;
+  /** Whether a kubelet whose heartbeats fail keeps a connection that still answers pings. */
+  readonly kubeletKeepsConnection?: true;
+  /** Whether etcd notices a silent peer only when TCP does, instead of after 5 s. */
+  readonly etcdAwaitsTcp?: true;
 
   /** Whether an incident's check waits for back-offs. */
   readonly checkAwaitsBackOffs: boolean;
@@ -127,5 +133,12 @@ const third: Generation = {
 
 const fourth: Generation = { ...third, hasApiExtensions: true };
 
+const fifth: Generation = {
+  ...fourth,
+  kubeletAwaitsApi: true,
+  kubeletKeepsConnection: true,
+  etcdAwaitsTcp: true,
+};
+
 /** Numbered from 1. */
-export const generations: readonly Generation[] = [first, second, third, fourth];
+export const generations: readonly Generation[] = [first, second, third, fourth, fifth];

@@ -42,6 +42,18 @@ export class ApiAccess {
   }
 }
 
+/**
+ * Runs after repeated heartbeat failures. A real kubelet closes only idle connections here, so it
+ * stays with an API server that is up but can't serve, even one that the load balancer has marked
+ * down. It leaves a silent connection to the HTTP/2 health check, which takes up to 25 s longer.
+ *
+ * Source: cmd/kubelet/app/server.go `buildKubeletClientConfig`
+ */
+export function* handleHeartbeatFailure({ kernel }: Process, client: RestClient): Task<void> {
+  if (kernel.settings.kubeletKeepsConnection) yield* client.closeIfSilent();
+  else client.close();
+}
+
 export interface CredentialContext {
   readonly process: Process;
   readonly settings: Settings;

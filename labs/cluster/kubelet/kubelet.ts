@@ -42,7 +42,12 @@ export interface KubeletView {
   readonly kind: 'kubelet';
   readonly hasLostNetwork: boolean;
   readonly hasDiskPressure: boolean;
+  /** True while it stops no static pods, because it hasn't listed its API pods yet. */
+  readonly awaitsApi: boolean;
   readonly pods: readonly {
+    readonly uid: string;
+    /** True if its manifest was removed or edited while `awaitsApi` was true. */
+    readonly isHeld: boolean;
     readonly name: string;
     readonly phase: string;
     readonly isReady: boolean;
@@ -158,6 +163,7 @@ function start(
     kind: 'kubelet',
     hasLostNetwork: health.hasLostNetwork,
     hasDiskPressure: context.pressure.conditions.includes('DiskPressure'),
+    awaitsApi: workers.awaitsApi,
     get pods() {
       return viewOf(workers);
     },
@@ -178,9 +184,11 @@ function start(
 function viewOf(workers: PodWorkers): KubeletView['pods'] {
   return workers.all
     .filter(({ isDone }) => !isDone)
-    .map(({ pod, status }) => {
+    .map(({ isHeld, pod, status }) => {
       const containers = status?.containerStatuses ?? [];
       return {
+        uid: pod.metadata.uid!,
+        isHeld,
         name: pod.metadata.name ?? '',
         phase: status?.phase ?? 'Pending',
         isReady: containers.length > 0 && containers.every(({ ready }) => ready),

@@ -3,6 +3,7 @@ import { failureText, isFailure, ResourceClient } from '../client/rest/resource.
 import type { RestClient } from '../client/rest/rest.ts';
 import { formatDuration } from '../logging/zap.ts';
 import { formatRfc3339, MILLISECOND, SECOND, sleep, type Task } from '../kernel/index.ts';
+import { handleHeartbeatFailure } from './api-access.ts';
 import type { KubeletContext } from './kubelet-context.ts';
 import type { Node } from '../api/index.ts';
 
@@ -58,7 +59,7 @@ export class NodeLease {
       const { log } = this.#context;
       log.error('controller.go:195', 'Failed to update lease', failureText(updated));
       if (isStatus(updated) && updated.reason === 'Conflict') yield* this.#ensure();
-      else if (tries > 0) this.#client.close();
+      else if (tries > 0) yield* handleHeartbeatFailure(this.#context.process, this.#client);
     }
     const what = 'Failed to update lease using latest lease, fallback to ensure lease';
     const err = `failed ${TRIES_MAX} attempts to update lease`;

@@ -2,6 +2,7 @@ import { nodeKind, type Node } from '../api/index.ts';
 import { failureText, isFailure, ResourceClient } from '../client/rest/resource.ts';
 import { RestError, type RestClient } from '../client/rest/rest.ts';
 import { MILLISECOND, MINUTE, SECOND, sleep, type Task } from '../kernel/index.ts';
+import { handleHeartbeatFailure } from './api-access.ts';
 import { connectRuntime, type KubeletContext } from './kubelet-context.ts';
 import { hasNodeChanged, makeNode, makeNodeStatus } from './node-object.ts';
 
@@ -103,7 +104,7 @@ export class NodeStatusReporter {
     for (let tries = 0; tries < TRIES_MAX; tries++) {
       const fault = yield* this.#tryUpdate(tries);
       if (fault === undefined) return true;
-      if (tries > 0) this.#client.close();
+      if (tries > 0) yield* handleHeartbeatFailure(this.#context.process, this.#client);
       const what = 'Error updating node status, will retry';
       this.#context.log.error('kubelet_node_status.go:548', what, fault);
     }

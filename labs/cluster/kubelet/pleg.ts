@@ -59,7 +59,7 @@ export class Pleg {
 
   #emit(uid: string, id: string, type: 'ContainerStarted' | 'ContainerDied'): void {
     const worker = this.#workers.find(uid);
-    if (!worker) return;
+    if (!worker || worker.isHeld) return;
     const raw = JSON.stringify({ ID: uid, Type: type, Data: id });
     const pod = podKey(worker.pod);
     this.#context.log.info('kubelet.go:2569', 'SyncLoop (PLEG): event for pod', {

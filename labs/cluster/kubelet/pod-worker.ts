@@ -41,6 +41,8 @@ export class PodWorker {
   readonly #startedUs: number;
   #status: PodStatus | undefined;
   #graceSeconds: number | undefined;
+  #isHeld = false;
+  #hasStarted = false;
   #isWoken = false;
   #isTerminated = false;
   #isExpired = false;
@@ -83,6 +85,11 @@ export class PodWorker {
     return this.#graceSeconds !== undefined;
   }
 
+  /** True while the pod is neither synced nor terminated: see `hold`. */
+  get isHeld(): boolean {
+    return this.#isHeld;
+  }
+
   get pod(): Pod {
     return this.#pod;
   }
@@ -119,6 +126,20 @@ export class PodWorker {
   }
 
   /**
+   * Stops syncing the pod without terminating it. Its containers keep running, but aren't
+   * restarted. A worker that is still waiting for its predecessor just ends.
+   */
+  hold(): void {
+    this.#isHeld = true;
+    if (!this.#hasStarted) this.#thread.cancel();
+  }
+
+  resume(): void {
+    this.#isHeld = false;
+    this.wake();
+  }
+
+  /**
    * Starts terminating the pod. Calling this again can shorten the grace period, but never extend
    * it.
    *
@@ -126,7 +147,7 @@ export class PodWorker {
    */
   terminate(graceSeconds = this.pod.spec.terminationGracePeriodSeconds ?? 30): void {
     this.#graceSeconds = Math.min(this.#graceSeconds ?? Infinity, Math.max(graceSeconds, 1));
-    this.wake();
+    this.resume();
   }
 
   /** Stops the pod's containers and marks the pod as Failed. The Pod object isn't deleted. */
@@ -137,9 +158,14 @@ export class PodWorker {
 
   *#run(predecessor: PodWorker | undefined): Task<void> {
     if (predecessor) yield* wait(predecessor.#thread.done);
+    this.#hasStarted = true;
     if (this.#graceSeconds === undefined) this.#prober.start();
     const placeholders = placeholdersOf(this.#context.process.kernel);
     while (this.#graceSeconds === undefined) {
+      if (this.#isHeld) {
+        yield* wait(this.#wake.changed);
+        continue;
+      }
       this.#isWoken = false;
       const wasOn = placeholders.isOn;
       const pauseUs = yield* this.#sync();
@@ -286,6 +312,7 @@ export class PodWorker {
   }
 
   #handleProbe(kind: ProbeKind, isSuccess: boolean): void {
+    if (this.#isHeld) return;
     const status = kind === 'readiness' ? readinessWord(isSuccess) : startupWord(isSuccess);
     if (kind !== 'liveness' || !isSuccess) {
       const pod = podKey(this.pod);

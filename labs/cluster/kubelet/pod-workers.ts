@@ -28,8 +28,11 @@ const ORPHAN_GRACE = 1;
  * only after every source has synced. Until the API server responds, the kubelet can't tell which
  * pods are orphans. Unlike upstream, this cleanup runs once, since no orphans can appear later.
  *
- * Source: pkg/kubelet/kubelet.go `syncLoopIteration`, `HandlePodAdditions` and related handlers;
- * kubelet_pods.go `HandlePodCleanups`
+ * The same guard covers a static pod whose manifest is removed or edited before then. It's held:
+ * not stopped, not restarted, and not replaced, since its successor waits for it to terminate.
+ *
+ * Source: pkg/kubelet/kubelet.go `syncLoopIteration`, `deletePod`, `HandlePodAdditions` and related
+ * handlers; kubelet_pods.go `HandlePodCleanups`; pod_workers.go `allowStaticPodStart`
  */
 export class PodWorkers {
   readonly #context: KubeletContext;
@@ -70,18 +73,22 @@ export class PodWorkers {
     const isOurs = ({ pod }: PodWorker): boolean => sourceOf(pod) === source;
     const removed = this.all.filter((one) => isOurs(one) && !wanted.has(one.pod.metadata.uid!));
     for (const worker of removed) this.#removed.add(worker);
-    const gone = removed.filter((worker) => !worker.isEnding);
+    const gone = removed.filter((worker) => !worker.isEnding && !worker.isHeld);
     // A pod that reappears during or after termination gets a new worker.
     const fresh = pods.filter(({ metadata: { uid, deletionTimestamp } }) => {
       const worker = this.#workers.get(uid!);
-      return worker === undefined || (worker.isEnding && deletionTimestamp === undefined);
+      if (worker === undefined || worker.isHeld) return true;
+      return worker.isEnding && deletionTimestamp === undefined;
     });
     this.#logPods(
       'SyncLoop REMOVE',
       source,
       gone.map(({ pod }) => pod),
     );
-    for (const worker of gone) worker.terminate();
+    for (const worker of gone) {
+      if (source === 'file' && this.awaitsApi) worker.hold();
+      else worker.terminate();
+    }
     const changed = pods.filter((pod) => this.#workers.get(pod.metadata.uid!)?.update(pod));
     this.#logPods('SyncLoop UPDATE', source, changed);
     this.#logPods('SyncLoop ADD', source, fresh);
@@ -111,6 +118,12 @@ export class PodWorkers {
       this.#isSettled = this.#hasActiveWorker(pod);
     } else if (worker.update(pod)) this.#logPods('SyncLoop UPDATE', 'api', [pod]);
     return true;
+  }
+
+  /** True until the API server has listed this node's pods. Never true in standalone mode. */
+  get awaitsApi(): boolean {
+    const { kubeletAwaitsApi } = this.#context.process.kernel.settings;
+    return kubeletAwaitsApi === true && this.#unsyncedSources.has('api');
   }
 
   #hasActiveWorker({ metadata }: Pod): boolean {
@@ -188,6 +201,12 @@ export class PodWorkers {
   }
 
   #add(pod: Pod): void {
+    const held = this.#workers.get(pod.metadata.uid!);
+    if (held?.isHeld && !held.isDone) {
+      this.#removed.delete(held);
+      held.resume();
+      return;
+    }
     // Drop a finished worker only once its pod is gone. While a finalizer keeps the pod in the API,
     // a pod without a worker would be mistaken for a new one.
     for (const [uid, worker] of this.#workers) {
@@ -201,7 +220,7 @@ export class PodWorkers {
     this.#workers.set(pod.metadata.uid!, worker);
   }
 
-  /** Terminates orphaned pods, which exist in the runtime but have no worker. */
+  /** Terminates held pods, and orphaned pods, which exist in the runtime but have no worker. */
   *#cleanUp(): Task<void> {
     const { log, process } = this.#context;
     let runtime = connectRuntime(this.#context);
@@ -209,6 +228,7 @@ export class PodWorkers {
       yield* sleep(CLEANUP_US - ((process.nowUs - process.startedAtUs) % CLEANUP_US));
       runtime = connectRuntime(this.#context);
     } while (typeof runtime === 'string');
+    for (const worker of this.all) if (worker.isHeld) worker.terminate();
     const { store } = runtime;
     const found = new Set([...store.sandboxes.values()].map(({ podUid }) => podUid));
     for (const podUID of found) {

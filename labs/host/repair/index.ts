@@ -32,6 +32,7 @@ import {
 import { isSettled } from './settled.ts';
 import type { RepairContext } from './repair-context.ts';
 import { findFirstUnmet, findStartActions } from './starts.ts';
+import { findStalePodActions, needsApiFirst } from './static-pods.ts';
 
 export { withRemainingJumps } from './starts.ts';
 
@@ -51,13 +52,15 @@ export function* findRepairActions(context: RepairContext): Generator<RepairActi
   // Set up whatever needs a working cluster before applying the conditions that break it.
   const unmade = findFirstUnmet(context);
   const isMade = unmade === -1;
-  const kept = needsEtcdQuorum(context) ? [] : isMade ? starts : starts.slice(0, unmade);
+  const needsHealth = needsEtcdQuorum(context) || needsApiFirst(context);
+  const kept = needsHealth ? [] : isMade ? starts : starts.slice(0, unmade);
   const leftAlone = starts.filter(({ kind }) => kind === 'left-alone');
   const toKeep = { ...context, starts: [...kept, ...leftAlone] };
   yield* findPowerActions(toKeep);
   yield* findUnfreezeActions(toKeep);
   yield* findNetworkActions(toKeep);
   yield* findResetActions(toKeep);
+  yield* findStalePodActions(toKeep);
   yield* findMemberActions(toKeep);
   yield* findFileActions(toKeep);
   yield* findServiceActions(toKeep);

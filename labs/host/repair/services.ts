@@ -1,4 +1,3 @@
-import type { KubeletView } from '../../cluster/kubelet/index.ts';
 import { baseName, type Machine } from '../../cluster/machine/index.ts';
 import { KUBELET_CONF } from '../../topology/empty-host.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
@@ -10,6 +9,7 @@ import {
   machinesToPowerOn,
   type RepairContext,
 } from './repair-context.ts';
+import { viewKubelet } from './static-pods.ts';
 
 const WANTS = /^\/etc\/systemd\/system\/multi-user\.target\.wants\/(.+)\.service$/;
 
@@ -69,8 +69,9 @@ export function* findServiceActions(context: RepairContext): Generator<RepairAct
 }
 
 /** A worker stays tainted for five minutes after its disk is freed, unless its kubelet restarts. */
-function hasLingeringTaint({ cluster }: RepairContext, { disk, name, systemd }: Machine): boolean {
-  const view = systemd.find('kubelet.service')?.mainProcess?.view?.() as KubeletView | undefined;
+function hasLingeringTaint({ cluster }: RepairContext, machine: Machine): boolean {
+  const { disk, name } = machine;
+  const view = viewKubelet(machine);
   const isWorker = cluster.topology.machines.some(
     (one) => one.name === name && one.role === 'worker',
   );

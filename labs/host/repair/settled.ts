@@ -6,12 +6,14 @@ import type {
 import { manifestPath } from '../../topology/static-pods.ts';
 import { enabledUnits } from './services.ts';
 import { isLeftAlone, managedMachines, type RepairContext } from './repair-context.ts';
+import { viewKubelet } from './static-pods.ts';
 
 /**
  * True once the cluster has converged:
  * - if a majority of etcd members are running, each knows the leader
  * - every API server that can reach etcd is ready, and the load balancer uses exactly those
  * - the controller manager and the scheduler each have one leader
+ * - the kubelet beside each ready API server has listed its pods, so it acts on manifest changes
  */
 export function isSettled(context: RepairContext): boolean {
   const machines = context.view.scene.machines.map((one) =>
@@ -27,7 +29,13 @@ export function isSettled(context: RepairContext): boolean {
   );
   const pods = machines.flatMap((machine) => machine.pods);
   const areOthersGone = pods.every((pod) => pod.hasManifest || pod.state === 'absent');
-  return isUp && areOthersGone && areMembersServing(machines) && areServersReady(machines);
+  const areKubeletsSynced = machines.every(
+    (one) =>
+      !one.pods.some(({ apiserver }) => apiserver?.isReady) ||
+      !viewKubelet(context.cluster.machine(one.name))?.awaitsApi,
+  );
+  const isSteady = isUp && areOthersGone && areKubeletsSynced;
+  return isSteady && areMembersServing(machines) && areServersReady(machines);
 }
 
 /** Ignores static pods that kubeadm hasn't set up, and unready ones on a `left-alone` host. */

@@ -191,7 +191,10 @@ describe('a member', () => {
     setCut(true);
     cluster.runFor(8);
     expect(old.log).toContain('stepped down to follower since quorum is not active');
-    expect(old.log).toContain('i/o timeout');
+    // Its streams fail only when TCP gives up on them.
+    expect(old.log).not.toContain('peer became inactive');
+    cluster.runFor(160);
+    expect(old.log).toContain('read: connection timed out');
     const next = cluster.members.find(
       (other) => other !== old && cluster.view(other)?.role === 'leader',
     );

@@ -53,7 +53,7 @@ class OneObjectServer<T extends object> {
       };
     };
     return {
-      close() {},
+      *closeIfSilent() {},
       *request(method: string, _path: string, options?: { body?: T }) {
         return answer(method, options?.body);
       },

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { podKind, type Pod } from '../../../labs/cluster/api/index.ts';
 import { ResourceClient } from '../../../labs/cluster/client/rest/resource.ts';
-import type { Task } from '../../../labs/cluster/kernel/index.ts';
+import type { Process, Task } from '../../../labs/cluster/kernel/index.ts';
 import type { Machine } from '../../../labs/cluster/machine/index.ts';
 import { SmallCluster } from './cluster.ts';
 
@@ -71,4 +71,44 @@ test('a restarted kubelet removes only the static pod whose manifest is gone', (
   expect(cluster.process('kube-controller-manager')).toBeUndefined();
   expect(cluster.process('kube-apiserver')).toBe(before);
   expect(names()).toEqual(['etcd-cp-1', 'kube-apiserver-cp-1']);
+});
+
+test('a kubelet stops and replaces no static pod until it has reached the API', () => {
+  const cluster = new SmallCluster();
+  const { files, systemd } = cluster.cp;
+  const [manager, apiServer] = ['kube-controller-manager', 'kube-apiserver'];
+  const pathOf = (name: string): string => `/etc/kubernetes/manifests/${name}.yaml`;
+  const original = files.read(pathOf(manager))!;
+  const after = (act: () => void): Process | undefined => {
+    act();
+    cluster.run(25);
+    return cluster.process(manager);
+  };
+  const edit = (level: number) => (): void =>
+    void files.write(pathOf(manager), original.replace('"--leader', `"--v=${level}","--leader`));
+  const remove = (): void => void files.remove(pathOf(manager));
+  const kill = (): void => void cluster.process(manager)!.signal('SIGKILL');
+  const restartKubelet = (): void => void systemd.request('restart', 'kubelet.service');
+  files.rename(pathOf(apiServer), '/srv/apiserver.yaml');
+
+  const first = after(() => undefined);
+  expect(first).toBeDefined();
+  expect(after(remove), 'it keeps running without its manifest').toBe(first);
+  expect(after(edit(1)), 'an edit doesn’t replace it').toBe(first);
+  expect(after(kill), 'once killed, it stays stopped').toBeUndefined();
+  const resumed = after(() => files.write(pathOf(manager), original));
+  expect(resumed, 'the original manifest brings it back').toBeDefined();
+
+  after(edit(2));
+  after(kill);
+  const edited = after(restartKubelet);
+  expect(edited?.argv, 'a new kubelet starts the edited manifest').toContain('--v=2');
+  after(remove);
+  expect(after(restartKubelet), 'a new kubelet leaves an orphan').toBe(edited);
+  expect(after(edit(2))).toBe(edited);
+
+  after(edit(3));
+  files.rename('/srv/apiserver.yaml', pathOf(apiServer));
+  cluster.until(() => cluster.process(manager)?.argv.includes('--v=3') === true, 90);
+  expect(edited!.state).toBe('exited');
 });

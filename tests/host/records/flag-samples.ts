@@ -28,4 +28,7 @@ export const flagSamples: Readonly<Record<Flag, readonly [sample: string, comman
   runsRealInstalls: ['aca8c186/generation-2', '/sys/fs/bpf'],
   shutdownTimeoutSeconds: ['aca8c186/generation-2', 'uptime'],
   checkRefusesWorkarounds: ['aca8c186/generation-2-incident', 'incident check'],
+  kubeletAwaitsApi: ['f550f549/generation-4', 'pgrep kube-scheduler'],
+  kubeletKeepsConnection: ['f550f549/generation-4', 'grep NotReady'],
+  etcdAwaitsTcp: ['f550f549/page-stacked', 'member add'],
 };

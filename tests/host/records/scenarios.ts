@@ -124,12 +124,15 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
     ],
   },
   'generation-4': {
-    lab: { cluster: SMALL },
+    lab: 'stacked',
     generation: 4,
     lines: [
-      `ssh cp-1 'mv ${MANIFESTS}/kube-apiserver.yaml /root/; systemctl reboot'`,
-      90,
-      `ssh cp-1 'mv ${MANIFESTS}/etcd.yaml /root/; sleep 20; pgrep -x etcd'`,
+      `ssh cp-2 mv ${MANIFESTS}/etcd.yaml /root/`,
+      65,
+      'kubectl get nodes | grep worker | grep NotReady',
+      'ssh cp-2 systemctl restart kubelet',
+      10,
+      `ssh cp-2 'mv ${MANIFESTS}/kube-scheduler.yaml /root/; sleep 20; pgrep kube-scheduler'`,
     ],
   },
 };

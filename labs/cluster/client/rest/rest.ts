@@ -155,6 +155,12 @@ export class RestClient {
     this.#link?.close();
   }
 
+  /** Closes the connection unless the server answers a ping within a second. */
+  *closeIfSilent(): Task<void> {
+    const link = this.#link;
+    if (link?.isUsable && !(yield* link.exchangePreface(SECOND))) link.close();
+  }
+
   *#attempt(
     method: Method,
     path: string,

@@ -15,6 +15,7 @@ import { PeerStatus } from './peer-status.ts';
 import { MEMBER_REMOVED, CLUSTER_MISMATCH, peerHeaders } from './peer-post.ts';
 import { Pipeline } from './pipeline.ts';
 import { Prober } from './prober.ts';
+import { Silence } from './silence.ts';
 import type { Id, Message, MessageOf } from '../raft/index.ts';
 
 export interface PeerContext extends PeerDialer {
@@ -55,7 +56,10 @@ export function traceNameOf({ type }: Message): string {
  * it dials for us to write ours. Both are long-lived and are redialled when lost.
  *
  * Messages are never queued. Each is sent immediately or dropped, and drops are reported to Raft.
- * Unlike in etcd, a read timeout also closes the writer.
+ *
+ * Streams that are silent for 5 s are closed and redialled, so a healed partition recovers at once,
+ * where etcd would wait for TCP to retransmit. But the peer's status and the log follow the streams
+ * that etcd would still hold: see silence.ts.
  *
  * @see etcd server/etcdserver/api/rafthttp: peer.go, stream.go
  */
@@ -65,6 +69,9 @@ export class Peer {
   readonly #pipeline: Pipeline;
   readonly status: PeerStatus;
   readonly prober: Prober;
+  readonly #silence = new Silence();
+  /** The streams that went silent, while etcd would still take them for open. */
+  #silent: Readonly<Record<'read' | 'write', HttpStream>> | undefined;
   #link: HttpLink | undefined;
   #writer: HttpStream | undefined;
   /** Real etcd has two writer streams per peer. This tracks which of them would be open. */
@@ -122,6 +129,7 @@ export class Peer {
   /** Starts writing to a stream that the peer dialled, replacing any previous one. */
   attach(writer: HttpStream): void {
     const { process, log, localId } = this.#context;
+    this.#silent = undefined;
     this.#writer?.link.close();
     this.#writer = writer;
     this.#lastSentUs = process.nowUs;
@@ -138,6 +146,8 @@ export class Peer {
   }
 
   send(message: Message): void {
+    this.#silence.wrote(message, this.#context.process.nowUs);
+    if (this.#silent) return;
     if (this.#writer?.send(traceNameOf(message), { data: message })) {
       this.#lastSentUs = this.#context.process.nowUs;
       return;
@@ -148,6 +158,13 @@ export class Peer {
 
   /** Runs on every tick to send link heartbeats and time out silent streams. */
   check(nowUs: number): void {
+    const timedOut = this.#silent && this.#silence.timedOut(nowUs);
+    if (timedOut) {
+      this.#endSilence(
+        timedOut,
+        timedOut === 'read' ? 'read: connection timed out' : 'i/o timeout',
+      );
+    }
     const silentUs = nowUs - this.#lastSentUs;
     if (this.#writer && silentUs >= LINK_HEARTBEAT_US) {
       if (this.#writer.send('raft/linkHeartbeat', {})) this.#lastSentUs = nowUs;
@@ -162,12 +179,16 @@ export class Peer {
     const { process } = this.#context;
     while (!this.#isStopped) {
       const dialledUs = process.nowUs;
+      this.#isTimedOut = false;
       const stream = yield* this.#dial();
-      if (typeof stream === 'string') {
-        this.status.deactivate(`failed to dial ${this.id} on ${STREAM_TYPES[0]} (${stream})`);
-      } else {
+      if (typeof stream !== 'string') {
         yield* this.#read(stream);
         this.#link?.close();
+      } else if (!this.#silent) {
+        this.status.deactivate(`failed to dial ${this.id} on ${STREAM_TYPES[0]} (${stream})`);
+      } else if (!this.#isTimedOut && !stream.endsWith('timeout')) {
+        // The host is back without its old connections, and resets them.
+        this.#endSilence('read', 'read: connection reset by peer');
       }
       yield* sleep(Math.max(0, dialledUs + REDIAL_US - process.nowUs));
     }
@@ -217,6 +238,8 @@ export class Peer {
   *#read(stream: HttpStream): Task<void> {
     const { process, receive } = this.#context;
     this.#isReading = true;
+    this.#silent = undefined;
+    this.#silence.heard(process.nowUs);
     this.status.activate();
     for (const type of STREAM_TYPES) {
       const half = { 'stream-reader-type': type };
@@ -224,6 +247,7 @@ export class Peer {
     }
     const take = ({ data }: Frame): void => {
       this.#lastReceivedUs = process.nowUs;
+      this.#silence.heard(process.nowUs);
       if (data !== undefined) receive(data as Message);
     };
     for (let frame = stream.poll(); frame; frame = stream.poll()) take(frame);
@@ -232,13 +256,27 @@ export class Peer {
     this.#readerSinceUs = undefined;
     if (this.#isStopped) return;
     this.#isReading = false;
+    if (this.#isTimedOut && this.#writer && process.kernel.settings.etcdAwaitsTcp) {
+      this.#silent = { read: stream, write: this.#writer };
+      this.#writer.link.close();
+      this.#writer = undefined;
+      return;
+    }
     const last = yield* stream.receive();
     const isGracefulClose = isStreamEnd(last) && last.end === 'reset';
     const lost = isGracefulClose ? 'EOF' : 'unexpected EOF';
     const error = this.#isTimedOut ? this.#timeoutText(stream) : lost;
     for (const type of STREAM_TYPES) this.#loseReader(type, error);
     if (this.#isTimedOut) this.#loseWriter(223, ...STREAM_TYPES);
-    this.#isTimedOut = false;
+  }
+
+  #endSilence(action: 'read' | 'write', why: string): void {
+    const { local, remote } = this.#silent![action].link.connection.ends;
+    const error = `${action} tcp ${local}->${remote}: ${why}`;
+    this.#silent = undefined;
+    if (action === 'read') for (const type of STREAM_TYPES) this.#loseReader(type, error);
+    else this.status.deactivate(`failed to write ${this.id} on ${STREAM_TYPES[0]} (${error})`);
+    this.#loseWriter(223, ...STREAM_TYPES);
   }
 
   #timeoutText(stream: HttpStream): string {
