@@ -6,6 +6,11 @@ const AWAIT_EXIT = 'while pgrep -x "etcd|kube-apiserver" >/dev/null; do sleep 2;
 const STOP_ALL =
   "for n in 1 2 3; do ssh cp-$n 'mkdir -p off; mv /etc/kubernetes/manifests/*.yaml off/'; done; " +
   `for n in 1 2 3; do ssh cp-$n '${AWAIT_EXIT}'; done`;
+/** Also works if the host rebooted during the outage, after which its kubelet stops no pods. */
+const STOP_IN_OUTAGE =
+  'systemctl stop kubelet; mkdir -p off; mv /etc/kubernetes/manifests/*.yaml off/; ' +
+  'while pkill -f "^(etcd|kube-(apiserver|controller-manager|scheduler)) "; do sleep 5; done; ' +
+  'systemctl start kubelet';
 const START_ALL = "for n in 1 2 3; do ssh cp-$n 'mv off/*.yaml /etc/kubernetes/manifests/'; done";
 
 /** Gives every member a new database, made from the snapshot. */
@@ -169,8 +174,7 @@ export const words: LessonText = {
         // After a failed restore the member may not answer, so fall back to its database file.
         "ssh cp-1 'timeout 20 etcdctl snapshot save survivor.db || " +
           "cp /var/lib/etcd/member/snap/db survivor.db'",
-        `ssh cp-1 'mkdir -p off; mv /etc/kubernetes/manifests/*.yaml off/; ${AWAIT_EXIT}; mv ` +
-          "/var/lib/etcd etcd-$(date +%s)'",
+        `ssh cp-1 '${STOP_IN_OUTAGE}; mv /var/lib/etcd etcd-$(date +%s)'`,
         'ssh cp-1 etcdutl snapshot restore survivor.db --skip-hash-check --bump-revision ' +
           '2000000000 --mark-compacted --data-dir /var/lib/etcd --name cp-1 --initial-cluster ' +
           'cp-1=https://10.0.0.21:2380 --initial-advertise-peer-urls https://10.0.0.21:2380',

@@ -2,9 +2,9 @@ import type { LessonText } from '../steps.ts';
 
 const PKI = '/etc/kubernetes/pki';
 const MANIFESTS = '/etc/kubernetes/manifests';
-const AWAIT_EXIT = 'while pgrep "^(etcd|kube-(api|contr|sched))" >/dev/null; do sleep 2; done';
-const STOP = `mkdir -p off; mv ${MANIFESTS}/*.yaml off/; ${AWAIT_EXIT}`;
-const RESTART = `${STOP}; mv off/*.yaml ${MANIFESTS}/`;
+/** Ends the processes itself: a kubelet that restarted after the expiry may stop no pods. */
+const STOP = 'while pkill "^(etcd|kube-(api|contr|sched))"; do sleep 5; done';
+const RESTART = `systemctl stop kubelet; ${STOP}; systemctl start kubelet`;
 
 export const words: LessonText = {
   id: 'certificates',

@@ -34,6 +34,15 @@ testWrongSolutions(lesson, [
 
 testSolveAfter(lesson, [
   {
+    what: 'restarting the kubelet during the outage',
+    step: 'mended',
+    runs: type(
+      `ssh cp-1 sed -i s/--etcd-servers=/--etcd-server=/ ${MANIFESTS}/kube-apiserver.yaml`,
+      'sleep 50',
+      'ssh cp-1 systemctl restart kubelet; sleep 10',
+    ),
+  },
+  {
     what: 'deleting the website’s pods',
     step: 'restarted',
     runs: type('kubectl delete pod web-1 web-2; sleep 5'),

@@ -3,6 +3,7 @@ import { GET_NODES, MANIFESTS, powerOn } from '../../../tests/lessons/commands.t
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
 import { openLab } from '../../../tests/lessons/step-cases.ts';
 import { startTask, testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { playStep } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
 
 test('listing the nodes too early counts once the cluster catches up', async () => {
@@ -36,7 +37,7 @@ test('listing the nodes too early counts once the cluster catches up', async () 
 });
 
 test('powering a node off and on doesn’t count as moving a manifest back', async () => {
-  const { run } = await openLab(lesson);
+  const { run, session } = await openLab(lesson);
   const power = (kind: 'power-off' | 'power-on') => ({ kind, machine: 'cp-3' });
   const cycle = [
     power('power-off'),
@@ -47,6 +48,14 @@ test('powering a node off and on doesn’t count as moving a manifest back', asy
     GET_NODES,
   ];
   expect(run('member-back', ...cycle)).toBe('No member has been stopped yet.');
+
+  // On the same cluster: a member that is added first costs the quorum, which Solve restores.
+  const add = 'ssh cp-1 etcdctl member add cp-4 --peer-urls=https://10.0.0.24:2380';
+  expect(run('replace', power('power-off'), 'sleep 20', add)).toContain('has four members');
+  run('replace', 'sleep 5; ssh cp-1 etcdctl endpoint health');
+  expect(session.commands.at(-1)!.code).toBe(1);
+  playStep(session, 'replace');
+  expect(run('replace')).toBe('passed');
 });
 
 const REMOVE_CP_3 = 'sleep 10; ssh cp-1 etcdctl member remove fba3f9d21c819624';
@@ -61,7 +70,7 @@ testAttempts(lesson, [
       powerOn('cp-3'),
       'sleep 20',
       "ssh cp-3 \"sed -i -e 's/state=new/state=existing/' -e 's,path: /var/lib/etcd,&-2,' " +
-        `${MANIFESTS}/etcd.yaml"; sleep 30`,
+        `${MANIFESTS}/etcd.yaml; systemctl restart kubelet"; sleep 30`,
       'ssh cp-1 etcdctl member promote $(ssh cp-1 etcdctl member list | grep cp-3 | cut -d, -f1)',
       'sleep 60',
     ],
@@ -81,7 +90,9 @@ test('the rejoin task reports each obstacle in turn until the member is back', a
   const fixFlag = onCp3(`sed -i s/state=new/state=existing/ ${MANIFESTS}/etcd.yaml`);
   expect(run(wipe, 'sleep 100', fixFlag)).toContain('delete it, even if you did that before');
   expect(run(onCp3(`mv ${MANIFESTS}/etcd.yaml .`), wipe)).toContain('has no manifest');
-  expect(run(onCp3(`mv etcd.yaml ${MANIFESTS}/`), 'sleep 200')).toBe('passed');
+  // cp-3 booted without an API server, so its kubelet doesn't start the edited manifest.
+  expect(run(onCp3(`mv etcd.yaml ${MANIFESTS}/`), 'sleep 60')).toContain('restart the kubelet');
+  expect(run(onCp3('systemctl restart kubelet'), 'sleep 100')).toBe('passed');
 });
 
 testKeyMoment(lesson, {

@@ -21,9 +21,15 @@ import {
 } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
-import { off, manifestMoved } from '../starts.ts';
+import { ensure, off, manifestMoved } from '../starts.ts';
 import { words } from './steps.ts';
 import { checkRejoined } from './your-turn.ts';
+
+/** Undoes a `member add` that came before the `member remove`, which costs the quorum. */
+const noFourthVoter = ensure(
+  ({ scene }) => countVoters(scene) <= 3,
+  "ssh cp-1 'etcdctl member remove $(etcdctl member list | grep unstarted | cut -d, -f1)'",
+);
 
 export const lesson: Lesson = {
   words,
@@ -45,7 +51,8 @@ export const lesson: Lesson = {
     'member-back': [manifestMoved('cp-2', 'etcd')],
     'two-machines': [off('cp-3')],
     back: [off('cp-2'), off('cp-3')],
-    'your-turn': [off('cp-3')],
+    replace: [noFourthVoter],
+    'your-turn': [noFourthVoter, off('cp-3')],
   },
 };
 
@@ -169,11 +176,25 @@ function hasLostOnlyMember(scene: Scene): boolean {
   );
 }
 
+function countVoters(scene: Scene): number {
+  return Math.max(0, ...staticPods(scene, 'etcd').map(({ etcd }) => etcd?.voters.length ?? 0));
+}
+
+/** etcd accepts a new member until it notices the failure, so a successful add proves nothing. */
 function checkReplace(view: LabView): string | undefined {
-  const added = view.commands.some(
+  const adds = view.commands.filter(
     (command) => succeeded(command, MEMBER_ADD) && countPoweredOff(command.scene) === 1,
   );
-  if (added) return undefined;
+  const isAfterRemoval = ({ line, scene }: CommandRecord): boolean =>
+    countVoters(scene) <= (line.includes('--learner') ? 2 : 3);
+  if (adds.some(isAfterRemoval)) return undefined;
+  if (countVoters(view.scene) > 3) {
+    return (
+      'etcd now has four members, so it needs three for a quorum. With all three nodes on, ' +
+      'remove the new member. Then start again, and remove the failed member first.'
+    );
+  }
+  if (adds.length > 0) return 'Remove the failed member first, then add the new one again.';
   const now = countPoweredOff(view.scene);
   if (now === 0) return 'Power off one control-plane node.';
   return now === 1 ? 'etcd hasn’t accepted a new member yet.' : 'Only one node should be off.';

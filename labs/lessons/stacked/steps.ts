@@ -145,8 +145,8 @@ export const words: LessonText = {
       view: 'architecture',
       highlight: ['cp-3'],
       text:
-        'Power off `cp-3` and delete its Node object. Then add an etcd member for its ' +
-        'replacement, `cp-4`, with the peer URL `https://10.0.0.24:2380`.',
+        'Power off `cp-3` and delete its Node object. Then replace its etcd member with ' +
+        'one for `cp-4`, with the peer URL `https://10.0.0.24:2380`.',
       hints: [
         'etcd’s member list is separate from the Node objects in Kubernetes.',
         'Remove the failed member with `etcdctl member remove`, then use `etcdctl member add`.',
@@ -160,7 +160,7 @@ export const words: LessonText = {
         'ssh cp-1 etcdctl member remove fba3f9d21c819624',
         'ssh cp-1 etcdctl member add cp-4 --peer-urls=https://10.0.0.24:2380',
       ],
-      done: 'etcd accepted the new member once the failed one was removed.',
+      done: 'you removed the failed member first, so etcd kept its quorum.',
     },
     {
       id: 'your-turn',
@@ -180,8 +180,8 @@ export const words: LessonText = {
           'its data directory, and `member add` prints the settings to start with.',
         'Remove `cp-4`, then run `etcdctl member add cp-3 ' +
           '--peer-urls=https://10.0.0.23:2380`. On `cp-3`, move `etcd.yaml` out, delete ' +
-          '`/var/lib/etcd/member`, set `--initial-cluster-state=existing` and move the manifest ' +
-          'back.',
+          '`/var/lib/etcd/member`, set `--initial-cluster-state=existing`, move the manifest ' +
+          'back and restart the kubelet.',
       ],
       solution: [
         "for id in $(ssh cp-1 etcdctl member list | grep -v 'cp-[12]' | cut -d, -f1); do ssh " +
@@ -192,7 +192,7 @@ export const words: LessonText = {
           "/var/lib/etcd/member'",
         'ssh cp-1 etcdctl member add cp-3 --peer-urls=https://10.0.0.23:2380',
         "ssh cp-3 'sed -i s/cluster-state=new/cluster-state=existing/ etcd.yaml; mv etcd.yaml " +
-          "/etc/kubernetes/manifests/'",
+          "/etc/kubernetes/manifests/; systemctl restart kubelet'",
         'sleep 60; kubectl get nodes',
       ],
     },
