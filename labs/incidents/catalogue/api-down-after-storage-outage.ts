@@ -8,6 +8,7 @@ import { editManifest } from '../lines/static-pods.ts';
 const BACKUP = '/var/backups/etcd/nightly.db';
 const MANIFESTS = '/etc/kubernetes/manifests';
 const PEERS = [1, 2, 3].map((n) => `cp-${n}=https://10.0.0.2${n}:2380`);
+const CONTROL_PLANE = '^(etcd|kube-(apiserver|controller-manager|scheduler)) ';
 const restart = failoverDrill('cp-1', 'etcd');
 
 const onEach = (hosts: string, line: string): string =>
@@ -49,13 +50,14 @@ function restore(snapshot: string): string[] {
       `/var/lib/etcd-restored --name cp-$n --initial-cluster ${PEERS.join(',')} ` +
       '--initial-cluster-token restored --initial-advertise-peer-urls https://10.0.0.2$n:2380 ' +
       '--bump-revision 1000000000 --mark-compacted; done',
-    onEach(API_SERVERS, `mkdir stopped && mv ${MANIFESTS}/*.yaml stopped/`),
-    onEach(API_SERVERS, 'while pgrep -x kube-apiserver || pgrep -x etcd; do sleep 2; done'),
+    // A kubelet that restarted during the outage stops no pods, so the processes are ended here.
+    onEach(API_SERVERS, `systemctl stop kubelet; mkdir stopped && mv ${MANIFESTS}/*.yaml stopped/`),
+    onEach(API_SERVERS, `while pkill -f "${CONTROL_PLANE}"; do sleep 5; done`),
     onEach(
       API_SERVERS,
       'mv /var/lib/etcd /var/lib/etcd-old && mv /var/lib/etcd-restored /var/lib/etcd',
     ),
-    onEach(API_SERVERS, `mv stopped/*.yaml ${MANIFESTS}/`),
+    onEach(API_SERVERS, `mv stopped/*.yaml ${MANIFESTS}/ && systemctl start kubelet`),
     'until kubectl get --raw /readyz; do sleep 5; done',
     onEach(`${API_SERVERS} worker-1 worker-2`, 'systemctl restart kubelet'),
     'kubectl -n kube-system rollout restart daemonset/kube-proxy deployment/coredns',

@@ -1,6 +1,11 @@
 import type { Evidence, Incident } from '../incident.ts';
 import { restartStaticPod } from '../lines/restarts.ts';
-import { containerLog, duplicateManifest, editManifest } from '../lines/static-pods.ts';
+import {
+  AFTER_KUBELET_RESTART,
+  containerLog,
+  duplicateManifest,
+  editManifest,
+} from '../lines/static-pods.ts';
 
 const PKI = '/etc/kubernetes/pki';
 const MANIFEST = '/etc/kubernetes/manifests/kube-apiserver.yaml';
@@ -12,6 +17,11 @@ const FIRST_HINT =
 const editApiServer = (script: string): string => editManifest('cp-1', 'kube-apiserver', script);
 const restart = restartStaticPod('cp-1', 'kube-apiserver');
 const impact = { customers: 'none', api: 'all' } as const;
+
+const RESTART_KUBELET = 'ssh cp-1 systemctl restart kubelet';
+const addRemovedFlag = editApiServer(
+  's/^    - --kubelet-client-certificate.*/    - --insecure-port=0\\n&/',
+);
 
 const apiServerExits: Evidence = {
   run: `${LIST_CONTAINERS} --name kube-apiserver`,
@@ -109,9 +119,7 @@ export const incident: Incident = {
       title: 'The API server was given a flag that no longer exists',
       inject: [
         {
-          run: editApiServer(
-            's/^    - --kubelet-client-certificate.*/    - --insecure-port=0\\n&/',
-          ),
+          run: addRemovedFlag,
           note: 'An old hardening script adds `--insecure-port=0` to the API server’s manifest.',
         },
       ],
@@ -135,7 +143,8 @@ export const incident: Incident = {
         'port is long gone, and Kubernetes 1.24 removed the flag. An unknown flag is a fatal ' +
         'error, so each new container exited at once.\n\n' +
         'The kubelet replaces a static pod as soon as its manifest changes. There’s no rolling ' +
-        'update, so the working API server was stopped before the broken one started.',
+        'update, so the working API server was stopped before the broken one started.' +
+        AFTER_KUBELET_RESTART,
       highlight: ['cp-1/kube-apiserver'],
       fix: [editApiServer('/--insecure-port/d')],
       restart,
@@ -146,7 +155,7 @@ export const incident: Incident = {
         title: 'kubernetes/kubernetes#106859, which removed the insecure address flags',
         url: 'https://github.com/kubernetes/kubernetes/pull/106859',
       },
-      wrongFixes: [{ run: ['ssh cp-1 systemctl restart kubelet'], verdict: 'failed' }],
+      wrongFixes: [{ run: [RESTART_KUBELET], verdict: 'failed' }],
     },
     {
       id: 'wrong-etcd-port',
@@ -181,7 +190,8 @@ export const incident: Incident = {
         'The API server can’t start without its storage. It dialed port 4001 for 20 seconds, ' +
         'then exited with `context deadline exceeded`. That last line looks the same whether ' +
         'etcd is down, unreachable or untrusted. The gRPC warnings above it give the address and ' +
-        'the reason. etcd itself was healthy throughout.',
+        'the reason. etcd itself was healthy throughout.' +
+        AFTER_KUBELET_RESTART,
       highlight: ['cp-1/kube-apiserver', 'cp-1/etcd'],
       fix: [editApiServer('s/127.0.0.1:4001/127.0.0.1:2379/')],
       restart,
@@ -240,7 +250,8 @@ export const incident: Incident = {
         'kubeadm gives etcd its own CA, so that a certificate from the cluster CA, such as a ' +
         'kubelet’s, can’t be used to read etcd directly. Both files are named `ca.crt`. With the ' +
         'wrong one, every TLS handshake with etcd failed, and the API server exited after 20 ' +
-        'seconds without storage.',
+        'seconds without storage.' +
+        AFTER_KUBELET_RESTART,
       highlight: ['cp-1/kube-apiserver', 'cp-1/etcd'],
       fix: [editApiServer('/--etcd-cafile/s,pki/ca.crt,pki/etcd/ca.crt,')],
       restart,
@@ -268,6 +279,78 @@ export const incident: Incident = {
           says: 'includes etcd’s CA',
         },
       ],
+    },
+    // Needs `kubeletAwaitsApi`. Only attempt codes made since generation 5 can select a fifth cause.
+    {
+      id: 'rebooted-during-outage',
+      title: 'After a reboot, the kubelet didn’t apply the corrected manifest',
+      inject: [
+        {
+          run: addRemovedFlag,
+          note: 'An old hardening script adds `--insecure-port=0` to the API server’s manifest.',
+        },
+        { run: 'sleep 60' },
+        {
+          run: { kind: 'reboot', machine: 'cp-1' },
+          note: 'The API is down, so someone reboots `cp-1`. It doesn’t help.',
+        },
+        { run: 'sleep 60' },
+        {
+          run: editApiServer('/--insecure-port/d'),
+          note: 'They find the bad flag and remove it, but no new API server starts.',
+        },
+      ],
+      pageAfterSeconds: 60,
+      impact,
+      hints: [
+        FIRST_HINT,
+        'Compare the last API server’s error with its manifest. When did a container last start?',
+        'The manifest is already correct, but the kubelet hasn’t reached an API server since ' +
+          '`cp-1` booted, so it replaces no static pods. Restart the kubelet.',
+      ],
+      evidence: [
+        {
+          run: containerLog('kube-apiserver'),
+          shows: 'unknown flag: --insecure-port',
+          note: 'The last API server rejected one of its flags.',
+        },
+        {
+          run: `ssh cp-1 'grep insecure-port ${MANIFEST} || echo not in the manifest'`,
+          shows: 'not in the manifest',
+          note: 'That flag is gone, so the container came from an earlier version of the file.',
+        },
+        {
+          run: `ssh cp-1 journalctl -u kubelet | grep -E 'Starting kubelet|SyncLoop (ADD|REM)' | tail -4`,
+          shows: 'SyncLoop REMOVE',
+          note: 'The kubelet started during the outage. It saw the edit, but started nothing.',
+        },
+      ],
+      explanation:
+        'A kubelet terminates no pods until it has heard from all of its pod sources, and the API ' +
+        'server is one of them. This one started while the API was down. It saw the corrected ' +
+        'manifest, but a static pod starts only after the previous pod with its name has ' +
+        'terminated. So the API server waited for the kubelet, which waited for the API ' +
+        'server.\n\n' +
+        'A restarted kubelet knows only the current manifest, and starts it. If the old ' +
+        'container were still running, you would have to stop that yourself too.',
+      highlight: ['cp-1/kubelet', 'cp-1/kube-apiserver'],
+      fix: [RESTART_KUBELET],
+      restart,
+      prevention:
+        'Read the container’s log before you reboot a control plane node. After a reboot or a ' +
+        'kubelet restart during an outage, use `crictl ps -a` to confirm that each manifest ' +
+        'change took effect.',
+      source: {
+        title: 'The kubelet’s source: deletePod waits until all sources are ready',
+        url: 'https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kubelet.go',
+      },
+      wrongFixes: [
+        {
+          run: [`ssh cp-1 'mv ${MANIFEST} . && sleep 30 && mv *.yaml ${MANIFEST}'`],
+          verdict: 'failed',
+        },
+      ],
+      otherFixes: [[{ kind: 'reboot', machine: 'cp-1' }]],
     },
   ],
 };

@@ -1,6 +1,11 @@
 import type { Incident } from '../incident.ts';
 import { restartStaticPod } from '../lines/restarts.ts';
-import { containerLog, duplicateManifest, editManifest } from '../lines/static-pods.ts';
+import {
+  AFTER_KUBELET_RESTART,
+  containerLog,
+  duplicateManifest,
+  editManifest,
+} from '../lines/static-pods.ts';
 
 const editApiServer = (script: string): string => editManifest('cp-1', 'kube-apiserver', script);
 /** CoreDNS needs the `kubernetes` Service, which works once kube-proxy's back-off is over. */
@@ -80,7 +85,8 @@ export const incident: Incident = {
         'the Services that it held in memory.\n\n' +
         'The restart erased that state. With no API server to list Services from, CoreDNS ' +
         'answered `SERVFAIL` for cluster names, and `storefront` could no longer find `shop`. ' +
-        'Once the API server is back, CoreDNS syncs on its own.',
+        'Once the API server is back, CoreDNS syncs on its own.' +
+        AFTER_KUBELET_RESTART,
       highlight: ['cp-1/kube-apiserver'],
       fix: [editApiServer('s/,PodSecurityPolicy//'), AWAIT_SERVICE],
       restart: restartStaticPod('cp-1', 'kube-apiserver'),

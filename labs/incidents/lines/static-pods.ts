@@ -14,6 +14,11 @@ export const duplicateManifest: Shortcut = {
     'override the real manifest. Move it out of that directory.',
 };
 
+/** Ends the explanation of a cause whose fix edits a manifest while the API is down. */
+export const AFTER_KUBELET_RESTART =
+  '\n\nIf the kubelet or the host has restarted during the outage, restart the kubelet again ' +
+  'after your edit. Until it has reached an API server, it replaces no static pods.';
+
 /** Runs a sed script on a static pod manifest. The script can't contain quotes. */
 export function editManifest(host: string, component: string, script: string): string {
   return `ssh ${host} "sed -i '${script}' /etc/kubernetes/manifests/${component}.yaml"`;
