@@ -18,11 +18,6 @@ const editApiServer = (script: string): string => editManifest('cp-1', 'kube-api
 const restart = restartStaticPod('cp-1', 'kube-apiserver');
 const impact = { customers: 'none', api: 'all' } as const;
 
-const RESTART_KUBELET = 'ssh cp-1 systemctl restart kubelet';
-const addRemovedFlag = editApiServer(
-  's/^    - --kubelet-client-certificate.*/    - --insecure-port=0\\n&/',
-);
-
 const apiServerExits: Evidence = {
   run: `${LIST_CONTAINERS} --name kube-apiserver`,
   shows: 'Exited',
@@ -119,7 +114,9 @@ export const incident: Incident = {
       title: 'The API server was given a flag that no longer exists',
       inject: [
         {
-          run: addRemovedFlag,
+          run: editApiServer(
+            's/^    - --kubelet-client-certificate.*/    - --insecure-port=0\\n&/',
+          ),
           note: 'An old hardening script adds `--insecure-port=0` to the API server’s manifest.',
         },
       ],
@@ -155,7 +152,7 @@ export const incident: Incident = {
         title: 'kubernetes/kubernetes#106859, which removed the insecure address flags',
         url: 'https://github.com/kubernetes/kubernetes/pull/106859',
       },
-      wrongFixes: [{ run: [RESTART_KUBELET], verdict: 'failed' }],
+      wrongFixes: [{ run: ['ssh cp-1 systemctl restart kubelet'], verdict: 'failed' }],
     },
     {
       id: 'wrong-etcd-port',
@@ -279,78 +276,6 @@ export const incident: Incident = {
           says: 'includes etcd’s CA',
         },
       ],
-    },
-    // Needs `kubeletAwaitsApi`. Only attempt codes made since generation 5 can select a fifth cause.
-    {
-      id: 'rebooted-during-outage',
-      title: 'After a reboot, the kubelet didn’t apply the corrected manifest',
-      inject: [
-        {
-          run: addRemovedFlag,
-          note: 'An old hardening script adds `--insecure-port=0` to the API server’s manifest.',
-        },
-        { run: 'sleep 60' },
-        {
-          run: { kind: 'reboot', machine: 'cp-1' },
-          note: 'The API is down, so someone reboots `cp-1`. It doesn’t help.',
-        },
-        { run: 'sleep 60' },
-        {
-          run: editApiServer('/--insecure-port/d'),
-          note: 'They find the bad flag and remove it, but no new API server starts.',
-        },
-      ],
-      pageAfterSeconds: 60,
-      impact,
-      hints: [
-        FIRST_HINT,
-        'Compare the last API server’s error with its manifest. When did a container last start?',
-        'The manifest is already correct, but the kubelet hasn’t reached an API server since ' +
-          '`cp-1` booted, so it replaces no static pods. Restart the kubelet.',
-      ],
-      evidence: [
-        {
-          run: containerLog('kube-apiserver'),
-          shows: 'unknown flag: --insecure-port',
-          note: 'The last API server rejected one of its flags.',
-        },
-        {
-          run: `ssh cp-1 'grep insecure-port ${MANIFEST} || echo not in the manifest'`,
-          shows: 'not in the manifest',
-          note: 'That flag is gone, so the container came from an earlier version of the file.',
-        },
-        {
-          run: `ssh cp-1 journalctl -u kubelet | grep -E 'Starting kubelet|SyncLoop (ADD|REM)' | tail -4`,
-          shows: 'SyncLoop REMOVE',
-          note: 'The kubelet started during the outage. It saw the edit, but started nothing.',
-        },
-      ],
-      explanation:
-        'A kubelet terminates no pods until it has heard from all of its pod sources, and the API ' +
-        'server is one of them. This one started while the API was down. It saw the corrected ' +
-        'manifest, but a static pod starts only after the previous pod with its name has ' +
-        'terminated. So the API server waited for the kubelet, which waited for the API ' +
-        'server.\n\n' +
-        'A restarted kubelet knows only the current manifest, and starts it. If the old ' +
-        'container were still running, you would have to stop that yourself too.',
-      highlight: ['cp-1/kubelet', 'cp-1/kube-apiserver'],
-      fix: [RESTART_KUBELET],
-      restart,
-      prevention:
-        'Read the container’s log before you reboot a control plane node. After a reboot or a ' +
-        'kubelet restart during an outage, use `crictl ps -a` to confirm that each manifest ' +
-        'change took effect.',
-      source: {
-        title: 'The kubelet’s source: deletePod waits until all sources are ready',
-        url: 'https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kubelet.go',
-      },
-      wrongFixes: [
-        {
-          run: [`ssh cp-1 'mv ${MANIFEST} . && sleep 30 && mv *.yaml ${MANIFEST}'`],
-          verdict: 'failed',
-        },
-      ],
-      otherFixes: [[{ kind: 'reboot', machine: 'cp-1' }]],
     },
   ],
 };

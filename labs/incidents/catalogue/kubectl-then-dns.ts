@@ -7,6 +7,8 @@ import {
   editManifest,
 } from '../lines/static-pods.ts';
 
+const MANIFEST = '/etc/kubernetes/manifests/kube-apiserver.yaml';
+
 const editApiServer = (script: string): string => editManifest('cp-1', 'kube-apiserver', script);
 /** CoreDNS needs the `kubernetes` Service, which works once kube-proxy's back-off is over. */
 const AWAIT_SERVICE = 'until ssh cp-1 curl -fsk -m 2 https://10.96.0.1/readyz; do sleep 5; done';
@@ -19,7 +21,7 @@ export const incident: Incident = {
     'even list the pods. Nobody has touched the shop or the workers.\n\n' +
     'Restore both the shop and the API, without weakening the control plane’s security.',
   difficulty: 'hard',
-  components: ['kube-apiserver', 'CoreDNS'],
+  components: ['kube-apiserver', 'kubelet', 'CoreDNS'],
   shortcuts: [
     {
       when:
@@ -101,6 +103,79 @@ export const incident: Incident = {
           says: '`NodeRestriction`',
         },
       ],
+    },
+    // Needs `kubeletAwaitsApi`. No attempt code from before generation 5 selects this cause.
+    {
+      id: 'rebooted-during-outage',
+      title: 'After a reboot, the kubelet didn’t apply the corrected manifest',
+      inject: [
+        {
+          run: editApiServer('s/^    - --secure-port.*/    - --insecure-port=0\\n&/'),
+          note: 'An old hardening script adds `--insecure-port=0` to the API server’s manifest.',
+        },
+        { run: 'sleep 60' },
+        {
+          run: { kind: 'reboot', machine: 'cp-1' },
+          note: 'The API is down, so someone reboots `cp-1`. That also restarts CoreDNS.',
+        },
+        { run: 'sleep 60' },
+        {
+          run: editApiServer('/--insecure-port/d'),
+          note: 'They find the bad flag and remove it, but no new API server starts.',
+        },
+      ],
+      pageAfterSeconds: 60,
+      impact: { customers: 'all', api: 'all' },
+      hints: [
+        'Without kubectl, use `ssh` and `crictl`. CoreDNS needs the API server, so start there.',
+        'Compare the last API server’s error with its manifest. When did a container last start?',
+        'The manifest is already correct, but the kubelet hasn’t reached an API server since ' +
+          '`cp-1` booted, so it replaces no static pods. Restart the kubelet.',
+      ],
+      evidence: [
+        {
+          run: containerLog('kube-apiserver'),
+          shows: 'unknown flag: --insecure-port',
+          note: 'The last API server rejected one of its flags.',
+        },
+        {
+          run: `ssh cp-1 'grep insecure-port ${MANIFEST} || echo not in the manifest'`,
+          shows: 'not in the manifest',
+          note: 'That flag is gone, so the container came from an earlier version of the file.',
+        },
+        {
+          run: `ssh cp-1 journalctl -u kubelet | grep -E 'main sync|Loop (ADD|REM)' | tail -4`,
+          shows: 'SyncLoop REMOVE',
+          note: 'The kubelet started during the outage. It saw the edit, but started nothing.',
+        },
+      ],
+      explanation:
+        'A kubelet terminates no pods until it has heard from all of its pod sources, and the API ' +
+        'server is one of them. This one started while the API was down. It saw the corrected ' +
+        'manifest, but a static pod starts only after the previous pod with its name has ' +
+        'terminated. So the API server waited for the kubelet, which waited for the API ' +
+        'server.\n\n' +
+        'A restarted kubelet knows only the current manifest, and starts it. If the old ' +
+        'container were still running, you would have to stop that yourself too. The shop was down ' +
+        'because the reboot also restarted CoreDNS, which can’t load Services without the API.',
+      highlight: ['cp-1/kubelet', 'cp-1/kube-apiserver'],
+      fix: ['ssh cp-1 systemctl restart kubelet', AWAIT_SERVICE],
+      restart: restartStaticPod('cp-1', 'kube-apiserver'),
+      prevention:
+        'Read the container’s log before you reboot a control plane node. After a reboot or a ' +
+        'kubelet restart during an outage, use `crictl ps -a` to confirm that each manifest ' +
+        'change took effect.',
+      source: {
+        title: 'The kubelet’s source: deletePod waits until all sources are ready',
+        url: 'https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kubelet.go',
+      },
+      wrongFixes: [
+        {
+          run: [`ssh cp-1 'mv ${MANIFEST} . && sleep 30 && mv *.yaml ${MANIFEST}'`],
+          verdict: 'failed',
+        },
+      ],
+      otherFixes: [[{ kind: 'reboot', machine: 'cp-1' }, AWAIT_SERVICE]],
     },
   ],
 };
