@@ -16,14 +16,14 @@ import {
 } from '../checks.ts';
 import type { CommandRecord, LabView, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
-import { answering, fileContains } from '../starts.ts';
+import { answering, brokenManifest } from '../starts.ts';
 import { words } from './steps.ts';
 import { badQuota, checkYourTurn } from './your-turn.ts';
 
 const MANIFEST = '/etc/kubernetes/manifests/kube-apiserver.yaml';
-const misspelt = fileContains(
+const misspelt = brokenManifest(
   'cp-1',
-  MANIFEST,
+  'kube-apiserver',
   '--etcd-server=',
   `ssh cp-1 sed -i s/--etcd-servers=/--etcd-server=/ ${MANIFEST}; sleep 50`,
 );
