@@ -72,13 +72,15 @@ export function readChangeRehearsals(): Rehearsal[] {
 function readFolder(folder: string): Rehearsal[] {
   const files = readdirSync(folder).filter((file) => file.endsWith('.md'));
   return files.map((file) => {
-    const readPage = (page: string): string =>
-      readFileSync(`content/reference/${page}.mdx`, 'utf8');
-    const text = composeLab(readFileSync(`${folder}/${file}`, 'utf8'), readPage);
+    const text = composeLab(readFileSync(`${folder}/${file}`, 'utf8'), readReferencePage);
     const [, title = '', description = ''] = FRONTMATTER.exec(text) ?? [];
     const name = file.replace(/\.md$/, '');
     return { name, title, description, text, isStatusHidden: DIAGNOSES.includes(name) };
   });
+}
+
+export function readReferencePage(page: string): string {
+  return readFileSync(`content/reference/${page}.mdx`, 'utf8');
 }
 
 export function composeLab(outline: string, readPage: (page: string) => string): string {

@@ -160,6 +160,8 @@ function checkPage(path: string, from: Location, target: string, to: Location, f
   }
   if ([protocol, lessonSteps, designer].some((allowed) => allowed.test(target))) return undefined;
   if (path.startsWith('src/figures/') && figureHost.test(target)) return undefined;
+  // This reads procedures while the site is built. No page loads it.
+  if (path.startsWith('src/tested/')) return undefined;
   if (path === questions[0] && target === questions[1]) return undefined;
   if (path === incidentList[0] && target === incidentList[1]) return undefined;
   return "from labs/, a page may import only the host's protocol and a lesson's steps.ts";

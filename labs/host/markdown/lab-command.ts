@@ -127,6 +127,27 @@ export function parseFault(
   name: string,
   words: readonly string[],
 ): Fault | string {
+  const target: FaultTarget = {
+    topology: cluster.topology,
+    skippedUs: cluster.kernel.calendar.skippedUs,
+    checkService: (host, service) => checkService(cluster.machine(host), service),
+  };
+  return parseFaultFor(target, name, words);
+}
+
+/** What a fault's arguments are checked against: a simulated cluster, or a real one. */
+interface FaultTarget {
+  readonly topology: Cluster['topology'];
+  /** How far the calendar has already jumped. */
+  readonly skippedUs: number;
+  readonly checkService: (host: string, service: string) => string | undefined;
+}
+
+export function parseFaultFor(
+  target: FaultTarget,
+  name: string,
+  words: readonly string[],
+): Fault | string {
   const subcommand = subcommands.get(aliases.get(name) ?? name);
   if (!subcommand) return `unknown fault "${name}". ${suggest(name, [...subcommands.keys()])}`;
   const { parameters, toFault } = subcommand;
@@ -139,8 +160,8 @@ export function parseFault(
   for (const [at, parameter] of parameters.entries()) {
     const problem =
       parameter === 'SERVICE'
-        ? checkService(cluster.machine(values[0]!), values[at]!)
-        : checkValue(cluster, parameter, values[at]!);
+        ? target.checkService(values[0]!, values[at]!)
+        : checkValue(target, parameter, values[at]!);
     if (problem !== undefined) return problem;
   }
   return { ...toFault(...values), ...(values.length < words.length && { isOneWay: true }) };
@@ -157,14 +178,14 @@ function checkService(
   return `${name} has no systemd unit, static pod or process named "${service}"`;
 }
 
-function checkValue(cluster: Cluster, parameter: Parameter, value: string): string | undefined {
+function checkValue(target: FaultTarget, parameter: Parameter, value: string): string | undefined {
   const number = /^\d+$/.test(value) ? Number(value) : NaN;
-  if (parameter === 'DAYS') return findJumpProblem(number, cluster.kernel.calendar.skippedUs);
+  if (parameter === 'DAYS') return findJumpProblem(number, target.skippedUs);
   if (parameter === 'MS' || parameter === 'PERCENT') {
     const max = parameter === 'MS' ? 60_000 : 100;
     return number <= max ? undefined : `${parameter} must be a whole number from 0 to ${max}`;
   }
-  const { machines } = cluster.topology;
+  const { machines } = target.topology;
   const names = machines.flatMap(({ name, zone }) => (parameter === 'HOST' ? name : (zone ?? [])));
   if (names.includes(value)) return undefined;
   const known = [...new Set(names)].join(', ') || 'none';

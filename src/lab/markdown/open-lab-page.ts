@@ -33,6 +33,8 @@ export async function openLabPage(container: HTMLElement): Promise<void> {
   const isCurrent = typeof current === 'object' && current.file.id === lab.file.id;
   const isEarlier = !isCurrent && listVersions(own?.id).some(([id]) => id === lab.words.id);
   const published = isCurrent || isEarlier ? own : undefined;
+  // Only today's text has been tested.
+  if (!isCurrent) document.querySelector('[data-tested]')?.remove();
   if (!published) showTitle(lab.words.title);
   const note = published
     ? h(UpdateNote, { lab, id: published.id, isEarlier })

@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import { testLab } from '../../../labs/host/markdown/test-lab.ts';
 import { openSession } from '../../../labs/host/open-session.ts';
 import { readChangeRehearsals, readRehearsals } from '../../../src/rehearsals/compose.ts';
+import { listProcedures } from '../../../src/tested/catalogue.ts';
+import { isDeep } from '../../depth.ts';
 import { describeError, fence, read } from '../../markdown/lab-files.ts';
 import { kubeadmBlocks } from './kubeadm-runbook.ts';
 
@@ -25,7 +27,12 @@ const beforehand: Record<string, string[]> = {
   'upgrade-cluster': [`${verifyUpgrade.commands[0]} > versions`, '! grep -F v1.36 versions'],
 };
 
-test.each([...readRehearsals(), ...readChangeRehearsals()])(
+// The published rehearsals already include a reboot, so CI leaves out the other starting states.
+const otherStates = listProcedures()
+  .filter(({ label, page }) => isDeep && label !== undefined && page !== 'designer')
+  .map(({ name, read: readProcedure }) => ({ name, text: readProcedure().text }));
+
+test.each([...readRehearsals(), ...readChangeRehearsals(), ...otherStates])(
   'the rehearsal $name passes',
   async ({ name, text }) => {
     const onControlPlane = (lines: string[] = []): string => fence('sh on=cp-1', ...lines);

@@ -1,0 +1,56 @@
+/* The procedures whose runs on a real cluster are recorded, and which the site's pages cite. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { readLabFile } from '../../labs/markdown/index.ts';
+import {
+  composeLab,
+  readChangeRehearsals,
+  readReferencePage,
+  readRehearsals,
+} from '../rehearsals/compose.ts';
+import { designProcedure, testedDesigns } from './exported-designs.ts';
+import { procedureOf, type Procedure } from './procedure.ts';
+import { applyState, startingStates } from './starting-states.ts';
+
+export interface Listed {
+  /** The argument of `npm run test:real`. */
+  readonly name: string;
+  /** A rehearsal's name, or `designer`. */
+  readonly page: string;
+  /** What sets it apart from the page's other procedures. */
+  readonly label?: string;
+  readonly read: () => Procedure;
+}
+
+/** Markdown labs named `REHEARSAL.NAME.md`, whose `description` is their label. */
+const SCENARIOS = 'src/tested/scenarios';
+
+export function listProcedures(): Listed[] {
+  const rehearsals = [...readRehearsals(), ...readChangeRehearsals()].flatMap(({ name, text }) => [
+    { name, page: name, read: () => readMarkdown(text) },
+    ...startingStates
+      .filter(({ rehearsal }) => rehearsal === name)
+      .map((state) => ({
+        name: `${name}:${state.name}`,
+        page: name,
+        label: state.label,
+        read: () => readMarkdown(applyState(state, text)),
+      })),
+  ]);
+  const designs = Object.entries(testedDesigns).map(([name, design]) => ({
+    name: `designer:${name}`,
+    page: 'designer',
+    label: `with ${name} etcd${design.loadBalancers > 1 ? ' and a virtual IP' : ''}`,
+    read: () => designProcedure(design),
+  }));
+  const scenarios = readdirSync(SCENARIOS).map((file) => {
+    const [page = '', name] = file.split('.');
+    const text = composeLab(readFileSync(`${SCENARIOS}/${file}`, 'utf8'), readReferencePage);
+    const label = /^description: (.*)/m.exec(text)![1]!;
+    return { name: `${page}:${name}`, page, label, read: () => readMarkdown(text) };
+  });
+  return [...rehearsals, ...scenarios, ...designs];
+}
+
+function readMarkdown(text: string): Procedure {
+  return procedureOf(readLabFile(new TextEncoder().encode(text), 'Lab'), text);
+}

@@ -1,0 +1,123 @@
+/* Follows a procedure on a real cluster, by the same rules as `quorate test`. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { explainFailure, quoteCommand } from '../../labs/host/markdown/failures.ts';
+import { LabFileError, type CheckBlock } from '../../labs/markdown/index.ts';
+import type { Entry, Procedure, Stage } from '../../src/tested/procedure.ts';
+import type { Faults } from './cluster/faults.ts';
+import type { RealCluster } from './cluster/real-cluster.ts';
+import { Terminal, type Ended } from './hosts/terminal.ts';
+import type { Substitutions } from './substitutions.ts';
+
+const PASS_TIMEOUT_MS = 600_000;
+const CHECK_INTERVAL_MS = 3_000;
+/** Three times the simulator's limit, because all hosts share the machine's CPUs. */
+const CHECK_TIMEOUT_S = 30;
+/** A check that hangs before its step has failed, so there's no need to wait for it. */
+const FIRST_CHECK_TIMEOUT_S = 5;
+
+export interface Context {
+  readonly cluster: RealCluster;
+  readonly faults: Faults;
+  readonly substitutions: Substitutions;
+  readonly pass: (part: string) => void;
+  readonly log: (text: string) => void;
+}
+
+interface CheckFailure {
+  readonly check: CheckBlock;
+  readonly host: string;
+  readonly output: string;
+}
+
+export class Follower {
+  readonly #context: Context;
+  readonly #terminals = new Map<string, Terminal>();
+
+  constructor(context: Context) {
+    this.#context = context;
+    for (const [name, host] of context.cluster.hosts) this.#terminals.set(name, new Terminal(host));
+  }
+
+  /** Throws a `LabFileError` at the first failure. */
+  async follow({ setup, stages, topology }: Procedure): Promise<void> {
+    const { cluster, pass, substitutions } = this.#context;
+    for (const [path, text] of Object.entries(topology.files ?? {})) {
+      await cluster.workstation.write(path, substitutions.apply(text));
+    }
+    const commands = [...(topology.past ?? []).map((text) => ({ line: 1, text })), ...setup];
+    for (const command of commands) {
+      await this.#judge({ ...command, host: 'workstation', mayFail: false }, async (text) => {
+        const { code, output } = await cluster.workstation.attempt(text);
+        return { outcome: code, output };
+      });
+    }
+    if (commands.length > 0) pass('Setup');
+    for (const stage of stages) {
+      await this.#followStage(stage);
+      pass(stage.title);
+    }
+  }
+
+  async #followStage({ actions, checks, title }: Stage): Promise<void> {
+    const { faults, log } = this.#context;
+    log(`## ${title}`);
+    if (checks.length > 0 && !(await this.#findFailure(checks, FIRST_CHECK_TIMEOUT_S))) {
+      throw new LabFileError(checks[0]!.line, `This check already passes before “${title}”.`);
+    }
+    for (const action of actions) {
+      if ('fault' in action) {
+        log(`! ${Object.values(action.fault).join(' ')}`);
+        await faults.apply(action.fault);
+      } else {
+        await this.#judge(action, (text) => this.#terminals.get(action.host)!.enter(text));
+      }
+    }
+    const deadlineMs = Date.now() + PASS_TIMEOUT_MS;
+    for (let failure; (failure = await this.#findFailure(checks, CHECK_TIMEOUT_S));) {
+      const { check, host, output } = failure;
+      log(`The check fails on ${host}: ${output.trim().split('\n').at(-1)}`);
+      if (Date.now() > deadlineMs) {
+        const message = `This check still fails on ${host} 10 minutes after its step’s commands.`;
+        throw new LabFileError(check.line, message, output);
+      }
+      await sleep(CHECK_INTERVAL_MS);
+    }
+  }
+
+  async #judge(entry: Entry, run: (text: string) => Promise<Ended>): Promise<void> {
+    const { log, substitutions } = this.#context;
+    const { host, line, mayFail, prints = '' } = entry;
+    const text = substitutions.apply(entry.text);
+    const startMs = Date.now();
+    log(`${host}$ ${text}`);
+    const { outcome, output } = await run(text);
+    log(`${output}… exit ${outcome}, ${((Date.now() - startMs) / 1_000).toFixed(1)} s`);
+    if (outcome === 'timeout') {
+      const message = `${quoteCommand(entry)} on ${host} was still running after 10 minutes.`;
+      throw new LabFileError(line, message, output);
+    }
+    if (outcome === 'off' || (outcome !== 0 && !mayFail)) {
+      throw new LabFileError(line, explainFailure(entry, host, outcome), output);
+    }
+    if (!output.includes(substitutions.apply(prints))) {
+      throw new LabFileError(line, `${quoteCommand(entry)} didn’t print “${prints}”.`, output);
+    }
+  }
+
+  async #findFailure(
+    checks: readonly CheckBlock[],
+    timeoutS: number,
+  ): Promise<CheckFailure | undefined> {
+    const { cluster, substitutions } = this.#context;
+    for (const check of checks) {
+      // `set -e` wouldn't do: it ignores a command that starts with `!`.
+      const lines = check.commands.map(({ text }) => `{ ${text}\n} || exit`);
+      const script = substitutions.apply(lines.join('\n'));
+      for (const host of check.hosts) {
+        const { code, output } = await cluster.hosts.get(host)!.attempt(script, { timeoutS });
+        if (code !== 0 || output.includes('command not found')) return { check, host, output };
+      }
+    }
+    return undefined;
+  }
+}

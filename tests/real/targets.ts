@@ -1,0 +1,92 @@
+/* Turns the command's arguments into procedures, and a procedure's line back into a file's. */
+import { existsSync, globSync, readFileSync } from 'node:fs';
+import { findLesson } from '../../labs/lessons/index.ts';
+import { readLabFile } from '../../labs/markdown/index.ts';
+import { decodeLabFile, normalizeText } from '../../labs/markdown/text.ts';
+import { composeLab, readReferencePage } from '../../src/rehearsals/compose.ts';
+import { listProcedures } from '../../src/tested/catalogue.ts';
+import { procedureOf, type Procedure, type Stage } from '../../src/tested/procedure.ts';
+import { readChapters, type Chapter } from '../lessons/chapter-text.ts';
+
+/** How many lines on either side tell apart two places that have the same command. */
+const CONTEXT_LINES = 12;
+
+export interface Target {
+  readonly name: string;
+  readonly read: () => Procedure;
+  /** The files that its text comes from. */
+  readonly sources: readonly string[];
+  /** Whether a page cites its runs. */
+  readonly isCited: boolean;
+}
+
+const shared = (): string[] =>
+  globSync(['content/reference/*runbooks.mdx', 'src/rehearsals/partials/*.md']);
+
+export function listTargets(): Target[] {
+  const cited = listProcedures().map(({ name, page, read }) => {
+    const scenario = `src/tested/scenarios/${name.replace(':', '.')}.md`;
+    const own = globSync([scenario, `src/rehearsals/**/${page}.md`]);
+    return { name, read, sources: own.length > 0 ? [...own, ...shared()] : [], isCited: true };
+  });
+  const chapters = readChapters().flatMap((chapter) => {
+    const path = `content/${chapter.name}.mdx`;
+    const read = (): Procedure => chapterProcedure(chapter, readFileSync(path, 'utf8'));
+    return existsSync(path) ? [{ name: chapter.name, read, sources: [path], isCited: false }] : [];
+  });
+  return [...cited, ...chapters];
+}
+
+/** Like a rehearsal, the file may include steps of the runbooks. */
+export function fileTarget(path: string): Target {
+  const read = (): Procedure => {
+    const text = composeLab(normalizeText(decodeLabFile(readFileSync(path))), readReferencePage);
+    return procedureOf(readLabFile(new TextEncoder().encode(text), path), text);
+  };
+  return { name: path, read, sources: [path, ...shared()], isCited: false };
+}
+
+function chapterProcedure({ actions, lab }: Chapter, text: string): Procedure {
+  const { topology, words } = findLesson(lab)!;
+  const lines = text.split('\n');
+  const tags = lines.flatMap((line, at) =>
+    /^\s*<(Run|Fault|OpenFile .* solution=)/.test(line) ? [at + 1] : [],
+  );
+  const entries: Stage['actions'] = actions.map((action, at) => {
+    const line = tags[at] ?? 1;
+    if ('fault' in action) return { line, fault: action.fault };
+    const { command, fails, machine: host = words.firstTerminal, prints } = action.run;
+    return {
+      line,
+      host,
+      text: command,
+      mayFail: fails !== undefined,
+      prints: fails ?? prints ?? '',
+    };
+  });
+  return {
+    topology,
+    text,
+    setup: [],
+    stages: [{ title: words.title, actions: entries, checks: [] }],
+  };
+}
+
+/** A rehearsal is put together from several files, so find the place that looks most like it. */
+export function locate({ name, sources }: Target, text: string, line: number): string {
+  const split = (whole: string): string[] => whole.split('\n').map((one) => one.trim());
+  const wanted = split(text);
+  let best = { score: 0, place: `${name}:${line}` };
+  for (const path of sources) {
+    const lines = split(normalizeText(decodeLabFile(readFileSync(path))));
+    for (const [at, found] of lines.entries()) {
+      if (found !== wanted[line - 1]) continue;
+      let score = 0;
+      for (let offset = -CONTEXT_LINES; offset <= CONTEXT_LINES; offset++) {
+        if (lines[at + offset] === wanted[line - 1 + offset]) score++;
+      }
+      if (score > best.score) best = { score, place: `${path}:${at + 1}` };
+    }
+  }
+  return best.place;
+}

@@ -1,0 +1,59 @@
+import { readdirSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { readLabFile } from '../../labs/markdown/index.ts';
+import { readReferencePage } from '../../src/rehearsals/compose.ts';
+import { listProcedures, type Listed } from '../../src/tested/catalogue.ts';
+import { claimOfRunbooks, findPassed } from '../../src/tested/claims.ts';
+import { fingerprintOf, procedureOf } from '../../src/tested/procedure.ts';
+import { pathOfRun, type RecordedRun } from '../../src/tested/recorded-runs.ts';
+
+const procedures = listProcedures();
+const removal = procedures.find(({ name }) => name === 'remove-node')!;
+const run: RecordedRun = {
+  fingerprint: fingerprintOf(removal.read()),
+  date: '2026-01-01',
+  versions: { Kubernetes: '1.0.0' },
+  substitutions: [],
+  seconds: 1,
+};
+
+function edited(old: string, replacement: string): Listed[] {
+  const text = removal.read().text.replace(old, replacement);
+  expect(text).not.toBe(removal.read().text);
+  const read = () => procedureOf(readLabFile(new TextEncoder().encode(text), 'Lab'), text);
+  return [{ ...removal, read }];
+}
+
+test('a page cites its recorded run, even after its prose has changed', () => {
+  const passed = findPassed(edited('is being retired', 'has\nto go'), () => run);
+  expect(passed).toMatchObject([{ page: 'remove-node', versions: run.versions }]);
+  expect(findPassed([removal], () => undefined)).toEqual([]);
+});
+
+test.each([
+  ['a command', 'kubeadm reset --force', 'kubeadm reset'],
+  ['a host', 'on=worker-2', 'on=worker-1'],
+  ['a check', "'Running.*worker-1'", 'Running'],
+  ['the setup', '--replicas=4', '--replicas=3'],
+  ['the cluster', 'controlPlanes: 1', 'controlPlanes: 3'],
+])('the claim disappears when %s changes', (_, old, replacement) => {
+  expect(findPassed(edited(old, replacement), () => run)).toEqual([]);
+});
+
+test('a page of runbooks lists the steps that no recorded run includes', () => {
+  const [text, found] = [readReferencePage('kubeadm-runbooks'), findPassed([removal], () => run)];
+  const { notRun, passed } = claimOfRunbooks(text, found);
+  expect(passed.map(({ page }) => page)).toEqual(['remove-node']);
+  expect(notRun.filter((place) => place.startsWith('Remove'))).toEqual(['Remove a node, step 2']);
+  expect(notRun).toContain('Renew certificates, step 3');
+
+  const page = text.replace('reset --force', 'reset');
+  expect(claimOfRunbooks(page, found).notRun).toContain('Remove a node, step 3');
+  expect(claimOfRunbooks(readReferencePage('runbooks'), found).passed).toEqual([]);
+});
+
+test('every starting state still applies, and every recorded run has its procedure', () => {
+  for (const { name, read } of procedures) expect(read().stages, name).not.toEqual([]);
+  const recorded = readdirSync('src/tested/runs').map((file) => `src/tested/runs/${file}`);
+  expect(procedures.map(({ name }) => pathOfRun(name))).toEqual(expect.arrayContaining(recorded));
+});
