@@ -11,6 +11,8 @@ interface Options {
   readonly flags: ReadonlySet<string>;
   readonly file: string | undefined;
   readonly pidFile: string | undefined;
+  /** The options that have no effect. */
+  readonly ignored: readonly string[];
 }
 
 /** Options that take a value. Only `-f` and `-p` have an effect. */
@@ -21,8 +23,11 @@ const plain = /^-(v|vv|d[a-zA-Z]*|V|D|W|Ws|q|c)$/;
 function parseOptions(words: readonly string[]): Options | 'usage' | 'no word' {
   const flags = new Set<string>();
   const values = new Map<string, string>();
+  const ignored: string[] = [];
   for (let at = 0; at < words.length; at++) {
     const word = words[at]!;
+    if (values.has(word)) ignored.push(`a second ${word}`);
+    else if (!/^-([fpvDWqc]|db)/.test(word)) ignored.push(word);
     if (valued.has(word)) {
       const value = words[++at];
       if (value === undefined) return 'no word';
@@ -30,7 +35,7 @@ function parseOptions(words: readonly string[]): Options | 'usage' | 'no word' {
     } else if (plain.test(word)) flags.add(word);
     else return 'usage';
   }
-  return { flags, file: values.get('-f'), pidFile: values.get('-p') };
+  return { flags, file: values.get('-f'), pidFile: values.get('-p'), ignored };
 }
 
 /**
@@ -53,6 +58,9 @@ export const haproxy: Program = function* (process, argv) {
     return 1;
   }
   const loader = new Loader(process, options.file);
+  for (const option of options.ignored) {
+    yield* loader.printDiagnostic('NOTICE', `${option} is not modelled in this lab.`);
+  }
   const parsed = yield* loader.read();
   if (parsed === undefined) return 1;
   if (options.flags.has('-c'))

@@ -21,7 +21,8 @@
  * statistics and the runtime API.
  *
  * Not modelled: HTTP inspection (HTTP mode also forwards bytes unchanged), ACLs, stick tables,
- * queues and limits, TLS termination, slow start and agent checks. Their keywords are accepted.
+ * queues and limits, TLS termination, slow start and agent checks. `unsimulated.ts` reports each
+ * line that asks for one of them.
  *
  * Sources: the HAProxy 2.6 manual, and the messages and timings of Debian 12's 2.6.12, observed
  * with dead, frozen, slow and misbehaving servers.

@@ -1,6 +1,6 @@
 /**
- * Splits one of the keyword lists below. The parser accepts every listed keyword, and ignores those
- * that have no handler.
+ * Splits one of the keyword lists below. The parser accepts every listed keyword, and
+ * unsimulated.ts reports those that have no effect.
  */
 const words = (text: string): readonly string[] => text.split(' ');
 

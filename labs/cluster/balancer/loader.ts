@@ -1,5 +1,5 @@
-import type { Process, Task } from '../kernel/index.ts';
-import { machineOf, resolvePath } from '../machine/index.ts';
+import { loadModule, type Process, type Task } from '../kernel/index.ts';
+import { isEdited, machineOf, resolvePath } from '../machine/index.ts';
 import { formatDiagnostic, type DiagnosticLevel } from './diagnostics.ts';
 import { parseConfiguration, type ParsedConfig } from './parse-configuration.ts';
 import { VERSION } from './version.ts';
@@ -21,14 +21,18 @@ export class Loader {
   /** Parses the file and prints its diagnostics. Returns undefined on a fatal error. */
   *read(): Task<ParsedConfig | undefined> {
     const machine = machineOf(this.#process);
-    const text = machine.files.read(resolvePath(this.#process.cwd, this.#path));
+    const path = resolvePath(this.#process.cwd, this.#path);
+    const text = machine.files.read(path);
     if (text === undefined) {
       const what = `Cannot open configuration file/directory ${this.#path}`;
       yield* this.printDiagnostic('ALERT', `config : ${what} : No such file or directory`);
       return undefined;
     }
     const parsed = parseConfiguration(machine, this.#path, text);
-    for (const diagnostic of parsed.diagnostics) {
+    const diagnostics = isEdited(machine.files, path)
+      ? (yield* loadModule('haproxy-notices')).reviewConfiguration(this.#path, text, parsed)
+      : parsed.diagnostics;
+    for (const diagnostic of diagnostics) {
       yield* this.printDiagnostic(diagnostic.level, `config : ${diagnostic.text}`);
     }
     return parsed.isFatal ? undefined : parsed;

@@ -238,7 +238,7 @@ const NO_WHAT =
   'strict-limits, insecure-fork-wanted and numa-cpu-mapping.';
 
 /** Splits a line into words. Quotes preserve spaces, and `#` starts a comment. */
-function splitLine(line: string): string[] {
+export function splitLine(line: string): string[] {
   return [...line.matchAll(/"([^"]*)"|'([^']*)'|(#.*)|([^\s#"']+)/g)]
     .filter(([, , , remark]) => remark === undefined)
     .map(([, double, single, , plain]) => double ?? single ?? plain ?? '');

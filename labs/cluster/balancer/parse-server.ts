@@ -18,7 +18,7 @@ export interface ServerLineError {
 /** Applies one keyword's value. Returns HAProxy's error message if the value is invalid. */
 type Setter = (settings: ServerSettings, value: string, server: string) => string | undefined;
 
-const flags: Readonly<Record<string, Partial<ServerSettings>>> = {
+export const flags: Readonly<Record<string, Partial<ServerSettings>>> = {
   check: { isChecked: true },
   'no-check': { isChecked: false },
   'check-ssl': { isCheckedOverTls: true },
@@ -31,7 +31,7 @@ const flags: Readonly<Record<string, Partial<ServerSettings>>> = {
   enabled: { isDisabled: false },
 };
 
-const setters: Readonly<Record<string, Setter>> = {
+export const setters: Readonly<Record<string, Setter>> = {
   inter: (settings, value, server) =>
     setTime(value, 'inter', server, (us) => (settings.interUs = us)),
   fastinter: (settings, value, server) =>

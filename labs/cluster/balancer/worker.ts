@@ -92,8 +92,10 @@ export class Worker {
     const loggerOf = ({ proxy }: { readonly proxy: Proxy }) => new Logger(writer, proxy.logs);
     const overview = this.#overviewOf(process);
     for (const frontend of this.#frontends) {
-      for (const { port } of frontend.proxy.binds) {
-        const listener = Listener.open(process, port);
+      for (const { address, port } of frontend.proxy.binds) {
+        // Only a statistics page on loopback keeps to its address: see unsimulated.ts.
+        const isLocal = frontend.proxy.stats && address === '127.0.0.1';
+        const listener = Listener.open(process, port, isLocal ? [address] : undefined);
         if (typeof listener === 'string') continue;
         this.#listeners.push(listener);
         process.go(this.#accept(overview, frontend, listener, loggerOf(frontend)));

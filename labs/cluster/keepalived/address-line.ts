@@ -46,7 +46,9 @@ export function parseAddressLine(
     prefixLength = value ?? 32;
   }
   if (!isAddress(address)) {
-    diagnostics.report(`VRRP parsed invalid IP ${whole}. skipping IP...`);
+    const isIPv6 = /^[\da-f]*:[\da-f]*:[\da-f:]*$/i.test(address);
+    const invalid = `VRRP parsed invalid IP ${whole}. skipping IP...`;
+    diagnostics.report(isIPv6 ? `This lab does not model IPv6: skipping ${whole}` : invalid);
     return;
   }
   for (let at = 1; at < words.length; at++) {
@@ -58,9 +60,8 @@ export function parseAddressLine(
       return;
     }
     if (valued.has(word)) at++;
-    else if (!plain.has(word)) {
-      diagnostics.report(`Unknown configuration entry '${word}' for ip address - ignoring`);
-    }
+    if (valued.has(word) || plain.has(word)) diagnostics.reportIgnored(`an address's ${word}`);
+    else diagnostics.report(`Unknown configuration entry '${word}' for ip address - ignoring`);
   }
   instance.addresses.push({ address, prefixLength });
 }

@@ -27,10 +27,19 @@ export class Diagnostics {
   }
 
   report(text: string, severity: Severity = 'error'): void {
-    const file = this.#file === undefined ? '' : `${this.#file}: `;
-    this.lines.push(this.line === 0 ? text : `(${file}Line ${this.line}) ${text}`);
+    this.#add(text);
     const isWorse = this.worst === undefined || ranks.indexOf(severity) > ranks.indexOf(this.worst);
     if (isWorse) this.worst = severity;
+  }
+
+  /** Says that a valid setting has no effect in the lab. It doesn't fail `--config-test`. */
+  reportIgnored(setting: string): void {
+    this.#add(`This lab does not model ${setting}: ignored`);
+  }
+
+  #add(text: string): void {
+    const file = this.#file === undefined ? '' : `${this.#file}: `;
+    this.lines.push(this.line === 0 ? text : `(${file}Line ${this.line}) ${text}`);
   }
 
   /** Adds a message for the journal only. `--config-test` doesn't print it. */

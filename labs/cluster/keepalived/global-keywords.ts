@@ -1,7 +1,7 @@
 import { SECOND } from '../kernel/index.ts';
 import type { GlobalSettings } from './configuration.ts';
 import type { Diagnostics } from './diagnostics.ts';
-import type { Keyword, Keywords } from './keyword-reader.ts';
+import { ignoredBlock, type Keyword, type Keywords } from './keyword-reader.ts';
 import { NumberParser } from './numbers.ts';
 
 const SECONDS_MAX = 4_294;
@@ -12,7 +12,7 @@ export const users = new Set(['root', 'nobody', 'daemon']);
 
 /** Keywords that are accepted but have no effect. */
 const ignoredKeywords = [
-  ...['router_id', 'process_name', 'vrrp_process_name', 'notification_email_from', 'smtp_server'],
+  ...['process_name', 'vrrp_process_name', 'notification_email_from', 'smtp_server'],
   ...['smtp_helo_name', 'smtp_connect_timeout', 'smtp_alert', 'no_email_faults', 'vrrp_iptables'],
   ...['dynamic_interfaces', 'default_interface', 'vrrp_mcast_group4', 'vrrp_mcast_group6'],
   ...['vrrp_garp_master_refresh', 'vrrp_garp_master_refresh_repeat', 'vrrp_garp_interval'],
@@ -43,16 +43,22 @@ export function globalKeywords(globals: GlobalSettings, diagnostics: Diagnostics
       if (value !== undefined) set(Math.max(value, 1));
     },
   });
-  const flag = (set: () => void): Keyword => ({ take: set });
-  const block: Keyword = { take: (words, reader) => reader.values(words, () => undefined) };
+  const flag = (set: () => void): Keyword => ({
+    take: ([name, value = 'true']) => {
+      set();
+      if (!/^(true|on|yes)$/.test(value)) diagnostics.reportIgnored(`"${value}" after ${name}`);
+    },
+  });
   return new Map<string, Keyword>([
     ...ignoredKeywords.map((name): [string, Keyword] => [name, {}]),
-    ['notification_email', block],
+    ['notification_email', ignoredBlock],
+    // It only names the host in notifications, which are reported.
+    ['router_id', { take: () => undefined }],
     ['script_user', { take: (words) => takeUser(globals, words, diagnostics) }],
     ['enable_script_security', flag(() => (globals.isScriptSecurityOn = true))],
     ['vrrp_version', { take: (words) => takeVersion(globals, words, diagnostics) }],
     ['vrrp_strict', flag(() => (globals.isStrict = true))],
-    ['max_auto_priority', flag(() => (globals.hasAutoPriority = true))],
+    ['max_auto_priority', { take: () => (globals.hasAutoPriority = true) }],
     ['log_unknown_vrids', flag(() => (globals.logsUnknownIds = true))],
     ['vrrp_startup_delay', { take: (words) => takeStartupDelay(globals, words, diagnostics) }],
     ['vrrp_garp_master_delay', delay((us) => (globals.garpDelayUs = us))],

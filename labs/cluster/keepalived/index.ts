@@ -20,7 +20,7 @@
  *
  * Not modelled: Linux Virtual Server (`virtual_server`), sync groups, BFD, virtual MAC addresses,
  * IPv6, tracked interfaces, files and processes, notify scripts, email, SNMP, `include`, and
- * configuration parameters and conditionals. Their keywords are accepted.
+ * configuration parameters and conditionals. Each use of one is reported.
  *
  * Sources: the code and `--config-test` output of Debian 12's keepalived 2.2.7; RFC 3768; RFC 5798.
  */

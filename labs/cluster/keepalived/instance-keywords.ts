@@ -8,7 +8,7 @@ import {
   type InstanceSettings,
 } from './configuration.ts';
 import type { Diagnostics } from './diagnostics.ts';
-import type { Keyword, KeywordReader, Keywords } from './keyword-reader.ts';
+import { ignoredBlock, type Keyword, type KeywordReader, type Keywords } from './keyword-reader.ts';
 import { NumberParser } from './numbers.ts';
 import { repeatKeywords } from './repeat-keywords.ts';
 import { parseTrackedScript } from './tracked-script.ts';
@@ -55,7 +55,7 @@ export function instanceKeyword(draft: ConfigDraft, diagnostics: Diagnostics): K
     take: (words, reader) => beginInstance(draft, words, diagnostics, reader),
     block: new Map<string, Keyword>([
       ...ignoredKeywords.map((name): [string, Keyword] => [name, {}]),
-      ...ignoredBlocks.map((name): [string, Keyword] => [name, values(() => undefined)]),
+      ...ignoredBlocks.map((name): [string, Keyword] => [name, ignoredBlock]),
       ...repeatKeywords(latest, diagnostics),
       ['state', text(scalar.state)],
       ['interface', text(scalar.interface)],
@@ -77,13 +77,19 @@ export function instanceKeyword(draft: ConfigDraft, diagnostics: Diagnostics): K
         {
           take: (words, reader) => {
             latest().isUnicastNamed = true;
-            reader.values(words, (line) => scalar.peer(latest(), line[0]!));
+            reader.values(words, ([address, ...options]) => {
+              scalar.peer(latest(), address!);
+              if (options.length > 0) diagnostics.reportIgnored(options.join(' '));
+            });
           },
         },
       ],
       ['virtual_ipaddress', values((it, line) => parseAddressLine(draft, it, line, diagnostics))],
       ['track_script', values((it, line) => parseTrackedScript(draft, it, line, diagnostics))],
-      ['track_interface', values((it, line) => void it.interfaces.push(line[0]!))],
+      [
+        'track_interface',
+        { ...values((it, [name]) => it.interfaces.push(name!)), isIgnored: true },
+      ],
       ['authentication', { block: authenticationKeywords(latest, diagnostics) }],
     ]),
   };

@@ -1,3 +1,4 @@
+import { describeUnmodelled } from '../flags/index.ts';
 import { NullStream, type Process, type Program, type Task } from '../kernel/index.ts';
 import { machineOf, resolvePath } from '../machine/index.ts';
 import { ParentProcess } from './parent.ts';
@@ -6,6 +7,8 @@ import { completeConfiguration, parseForProcess } from './read-configuration.ts'
 import { BANNER } from './version.ts';
 
 const DEFAULT_FILE = '/etc/keepalived/keepalived.conf';
+
+const SIMULATED = new Set(['config-test', 'dont-fork', 'help', 'log-detail', 'use-file']);
 
 /** The exit codes of `--config-test`, from `chk_exit_code` in lib/scheduler.h. */
 const testCodes = { fatal: 4, error: 5, security: 6 } as const;
@@ -27,6 +30,8 @@ export const keepalived: Program = function* (process, argv) {
     yield* process.warn(BANNER);
     return 0;
   }
+  const ignored = describeUnmodelled([...given.keys()].filter((name) => !SIMULATED.has(name)));
+  if (ignored) yield* process.warn(`${ignored}\n`);
   const file = given.get('use-file') ?? DEFAULT_FILE;
   if (given.has('config-test')) return yield* testFile(process, file);
   if (given.has('help')) {

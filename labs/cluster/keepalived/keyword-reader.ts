@@ -1,7 +1,7 @@
 import type { Diagnostics } from './diagnostics.ts';
 import type { LineReader } from './line-reader.ts';
 
-/** The handlers for one keyword. An empty object accepts the keyword and ignores it. */
+/** The handlers for one keyword. With neither `take` nor `block`, it's reported as ignored. */
 export interface Keyword {
   readonly take?: (words: readonly string[], reader: KeywordReader) => void;
   /** Called for every occurrence of the keyword, even if its block is skipped. */
@@ -12,7 +12,18 @@ export interface Keyword {
   readonly end?: () => void;
   /** The keyword belongs to another keepalived process, so it's skipped along with its block. */
   readonly isForeign?: boolean;
+  /** The keyword has no effect, although its block is read or skipped. */
+  readonly isIgnored?: boolean;
 }
+
+/** A block of values that has no effect. */
+export const ignoredBlock: Keyword = {
+  isIgnored: true,
+  take: (words, reader) => reader.values(words, () => undefined),
+};
+
+/** Includes, parameters and conditionals, which the real parser expands first. */
+const PREPROCESSED = /^(include[rmwba]?$|[$@~])/;
 
 export type Keywords = ReadonlyMap<string, Keyword>;
 
@@ -104,10 +115,13 @@ export class KeywordReader {
 
   #take(keyword: Keyword | undefined, words: readonly string[]): void {
     if (keyword === undefined) {
-      this.#diagnostics.report(`Unknown keyword '${words[0]}'`);
+      const what = PREPROCESSED.test(words[0]!) ? 'This lab does not model' : 'Unknown keyword';
+      this.#diagnostics.report(`${what} '${words[0]}'`);
       return;
     }
     keyword.meet?.();
+    const isHandled = keyword.take ?? keyword.block ?? keyword.isForeign;
+    if (keyword.isIgnored || !isHandled) this.#diagnostics.reportIgnored(words[0]!);
     if (keyword.isForeign) {
       this.#skipped = -1;
       return;

@@ -71,8 +71,9 @@ function rootKeywords(
   isReload: boolean,
 ): Keywords {
   const isVrrp = part === 'vrrp';
-  const accepted: Keyword = {};
-  const passedOver: Keyword = { isForeign: true };
+  // Every process reads these keywords, but one notice is enough.
+  const accepted: Keyword = { take: () => undefined, isIgnored: part === 'main' };
+  const passedOver: Keyword = { isForeign: true, isIgnored: part === 'main' };
   const globals: Keyword = {
     isForeign: part !== 'main' && !isReload,
     block: globalKeywords(draft.globals, diagnostics),

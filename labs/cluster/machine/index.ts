@@ -59,3 +59,4 @@ export { unitName, type UnitFileState } from './unit-store.ts';
 export { UnixSockets, type SocketError } from './unix-sockets.ts';
 export { canBePlaceholder, PLACEHOLDER_IMAGE_ID, placeholdersOf } from './placeholders.ts';
 export type { PlaceholderSwitch } from './placeholders.ts';
+export { describeUnreadFiles, isEdited } from './unread-files.ts';

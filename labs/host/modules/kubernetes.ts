@@ -26,6 +26,7 @@ export const kubernetesModules = {
   validators: () => import('../../cluster/api/kinds/validators.ts'),
   'finalize-namespace': () => import('../../cluster/controllers/namespace/finalize.ts'),
   'haproxy-stats': () => import('../../cluster/balancer/stats/index.ts'),
+  'haproxy-notices': () => import('../../cluster/balancer/unsimulated.ts'),
   'more-types': () => import('../../cluster/api/more-type-table.ts'),
   'more-kinds': () => import('../../cluster/api/rules/index.ts'),
   'storage-kinds': () => import('../../cluster/api/rules/storage.ts'),

@@ -5,6 +5,8 @@ import { haproxyPrograms } from '../../../labs/cluster/balancer/index.ts';
 import { didYouMean } from '../../../labs/cluster/balancer/word-match.ts';
 import { Kernel, NullStream, SECOND, Stream } from '../../../labs/cluster/kernel/index.ts';
 import { Machine } from '../../../labs/cluster/machine/index.ts';
+import { stockBalancerFiles } from '../../../labs/topology/kubernetes/balancer.ts';
+import { findLesson } from '../../../labs/lessons/index.ts';
 import { kubeadmConfiguration } from './kubeadm-configuration.ts';
 
 /** HAProxy 2.6.12's output for an edited file. Each change is a pattern and its replacement. */
@@ -15,6 +17,8 @@ interface Recorded {
   /** Omits the version and path lines, and has `PID` in place of the process ID. */
   readonly stderr: readonly string[];
 }
+
+const LAB_NOTICE = /^\[NOTICE\].* is not modelled in this lab/;
 
 function recorded<T>(name: string): T[] {
   return JSON.parse(readFileSync(new URL(`recorded/${name}.json`, import.meta.url), 'utf8')) as T[];
@@ -35,9 +39,10 @@ function run(text: string, argv: readonly string[]) {
     name: 'lb',
     addresses: ['10.0.0.10'],
     programs: haproxyPrograms,
-    files: { '/etc/haproxy/wrong.cfg': text },
   });
   machine.boot();
+  kernel.run(SECOND);
+  machine.install('/etc/haproxy/wrong.cfg', text);
   const [stdout, stderr] = [new Collector(), new Collector()];
   const process = machine.spawn({
     program: haproxyPrograms.get('/usr/sbin/haproxy')!,
@@ -45,7 +50,7 @@ function run(text: string, argv: readonly string[]) {
     cwd: '/etc/haproxy',
     streams: [new NullStream(), stdout, stderr],
   });
-  kernel.run(SECOND);
+  kernel.run(2 * SECOND);
   expect(kernel.panics).toEqual([]);
   const stderrLines = stderr.text.replaceAll(`(${process.pid})`, '(PID)').split('\n').slice(0, -1);
   return { code: process.exit?.code, stdout: stdout.text, said: stderrLines };
@@ -56,7 +61,8 @@ test.each(recorded<Recorded>('wrong-files').map((it) => ({ ...it, to: it.changes
   ({ changes, code, stdout, stderr }) => {
     let text = kubeadmConfiguration;
     for (const [from, to] of changes) text = text.replace(new RegExp(from, 'gm'), to);
-    const { said: stderrLines, ...rest } = run(text, ['-c', '-f', 'wrong.cfg']);
+    const { said, ...rest } = run(text, ['-c', '-f', 'wrong.cfg']);
+    const stderrLines = said.filter((line) => !LAB_NOTICE.test(line));
     expect(rest).toEqual({ code, stdout });
     expect(stderrLines.slice(0, 2)).toEqual(
       stderr.length === 0
@@ -140,4 +146,79 @@ test.each([
   const { code, said: stderrLines } = run(text, ['-c', '-f', 'wrong.cfg']);
   expect(code).toBe(0);
   expect(stderrLines.join('\n')).toContain(warning);
+});
+
+/** Checks the guide's configuration with `lines` added to the start of a section. */
+function check(section: string, lines: string) {
+  const text = kubeadmConfiguration.replace(new RegExp(`^${section}.*`, 'm'), `$&\n${lines}`);
+  const { code, said } = run(text, ['-c', '-f', 'wrong.cfg']);
+  const notices = said.flatMap((line) => /\] : (.* in this lab.*)/.exec(line)?.[1] ?? []);
+  return { code, notices, output: said.join('\n') };
+}
+
+test.each([
+  ['global', 'nbthread 4'],
+  ['global', 'log 10.0.0.9:514 local0'],
+  ['global', 'stats socket 127.0.0.1:9999'],
+  ['defaults', 'timeout tunnel 1h'],
+  ['defaults', 'option redispatch 2'],
+  ['frontend', 'tcp-request connection reject if !{ src 10.9.0.0/16 }'],
+  ['frontend', 'maxconn 10'],
+  ['frontend', 'use_backend apiserverbackend if TRUE'],
+  ['frontend', 'bind *:7443 accept-proxy', 'accept-proxy'],
+  ['backend', 'balance first'],
+  ['backend', 'option allbackups'],
+  ['backend', 'default-server maxconn 5 inter 1s', 'maxconn'],
+  ['backend', 'server extra 127.0.0.1:7004 check send-proxy', 'send-proxy'],
+  ['backend', 'server extra 127.0.0.1:7004 ssl verify none', 'ssl'],
+])('in %s, "%s" is accepted with a notice', (section, line, what = line) => {
+  const notices = [`'${what}' is not modelled in this lab: ignored.`];
+  expect(check(section, line)).toMatchObject({ code: 0, notices });
+});
+
+test('reports HTTP mode, a bind address and a sequence of check rules', () => {
+  expect(check('frontend', 'bind 10.0.0.10:7443').notices).toEqual([
+    expect.stringContaining('binding only to 10.0.0.10 is not modelled'),
+  ]);
+  const http = run(kubeadmConfiguration.replace(/mode +tcp/, 'mode http'), [
+    '-c',
+    '-f',
+    'wrong.cfg',
+  ]);
+  expect(http.said.join('\n')).toContain("lab: frontend 'apiserver' forwards TCP.");
+  expect(check('backend', 'http-check connect port 80').notices).toEqual([
+    expect.stringContaining('a sequence of check rules is not modelled'),
+  ]);
+});
+
+test.each([
+  ['frontend', 'bind *:7443 ssl crt /etc/haproxy/site.pem', 'ssl'],
+  ['global', 'tune.maxrewrite 1024', 'tune.maxrewrite'],
+  ['backend', 'default-server pool-max-conn 5', 'pool-max-conn'],
+  ['global', 'resolvers dns\nnameserver one 10.0.0.2:53\nglobal', 'resolvers'],
+])('in %s, "%s" is refused, but not as a typo', (section, lines, what) => {
+  const { code, notices, output } = check(section, lines);
+  expect(notices).toEqual([`'${what}' is not modelled in this lab: remove it.`]);
+  expect(output).not.toContain('unknown');
+  expect(code).toBe(1);
+});
+
+test('the recommended settings and the installed files cause no notices', () => {
+  const guide = `mode http\noption httplog\noption http-server-close
+    option forwardfor except 127.0.0.0/8\noption redispatch\nretries 1\ntimeout http-request 10s
+    timeout queue 20s\ntimeout http-keep-alive 10s`;
+  expect(check('defaults', guide).output).toBe('');
+  expect(check('backend', 'default-server on-marked-down shutdown-sessions').output).toBe('');
+  const files = stockBalancerFiles(findLesson('stacked')!.topology);
+  for (const name of ['haproxy.cfg', 'kubernetes.cfg.example']) {
+    expect(run(files[`/etc/haproxy/${name}`]!, ['-c', '-f', 'wrong.cfg']).said).toEqual([]);
+  }
+});
+
+test('reports command-line options that have no effect', () => {
+  const { said } = run(kubeadmConfiguration, ['-c', '-n', '5', '-f', 'a.cfg', '-f', 'wrong.cfg']);
+  expect(said).toEqual([
+    '[NOTICE]   (PID) : -n is not modelled in this lab.',
+    '[NOTICE]   (PID) : a second -f is not modelled in this lab.',
+  ]);
 });

@@ -101,7 +101,9 @@ test.each(recorded.map((it) => ({ ...it, what: it.changes.map(([, to]) => to).jo
   'matches the real keepalived’s output for $what',
   ({ changes, code, stderr }) => {
     const text = changes.reduce(change, good);
-    expect(run(text, ['-t', '-f', 'wrong.conf'])).toEqual({ code, stdout: '', stderr });
+    const result = run(text, ['-t', '-f', 'wrong.conf']);
+    const real = result.stderr.filter((line) => !/This lab does not model .*: ignored$/.test(line));
+    expect({ ...result, stderr: real }).toEqual({ code, stdout: '', stderr });
   },
 );
 
@@ -118,4 +120,29 @@ test('reports a missing file and bad options, and prints its version', () => {
   expect(output('-Z')).toEqual([1, 'Unknown option -Z']);
   expect(output('-f')).toEqual([1, 'Missing parameter for option -f']);
   expect(output('-v').slice(0, 2)).toEqual([0, 'Keepalived v2.2.7 (01/16,2022)']);
+});
+
+test.each([
+  ['router_id LVS_DEVEL', 'smtp_server 192.0.2.9', 'smtp_server'],
+  [
+    'router_id LVS_DEVEL',
+    'vrrp_lower_prio_no_advert false',
+    '"false" after vrrp_lower_prio_no_advert',
+  ],
+  ['priority 101', 'notify_master /bin/true', 'notify_master'],
+  ['priority 101', 'virtual_routes {\n192.0.2.0/24 dev eth0\n}', 'virtual_routes'],
+  ['192.0.2.100', '192.0.2.101 label eth0:1', "an address's label"],
+  ['File for keepalived', 'virtual_server 192.0.2.100 443 {\nlb_kind DR\n}', 'virtual_server'],
+])('after "%s", %j passes the test with one notice', (before, line, what) => {
+  const { code, stderr } = run(good.replace(before, `$&\n${line}`), ['-t', '-f', 'wrong.conf']);
+  const messages = stderr.map((message) => message.replace(/^\(.*?Line \d+\) /, ''));
+  expect(messages).toEqual([`This lab does not model ${what}: ignored`]);
+  expect(code).toBe(0);
+});
+
+test('a simulated configuration causes no notice, unlike an option without effect', () => {
+  expect(run(good, ['-t', '-f', 'wrong.conf']).stderr).toEqual([]);
+  expect(run(good, ['-t', '-R', '-f', 'wrong.conf']).stderr).toEqual([
+    'This lab does not model --dont-respawn: ignored',
+  ]);
 });
