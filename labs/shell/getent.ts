@@ -9,6 +9,7 @@
 import type { Process, Program, Task } from '../cluster/kernel/index.ts';
 import { processEnvironmentOf } from '../cluster/machine/index.ts';
 import { candidatesFor, lookUpHost, readResolverConfig } from '../cluster/net/dns/index.ts';
+import { warnOfResolverFiles } from './resolver-notices.ts';
 
 const TRY = "Try `getent --help' or `getent --usage' for more information.\n";
 const NOT_FOUND = 2;
@@ -43,6 +44,7 @@ export const getent: Program = function* (process, [, name, ...keys]) {
     yield* process.warn(refusal(name));
     return 1;
   }
+  if (name?.includes('hosts')) yield* warnOfResolverFiles(process, 'getent');
   let status = 0;
   for (const key of keys.length === 0 ? [undefined] : keys) {
     const lines = yield* database(process, key);

@@ -29,6 +29,7 @@ import { vimPrograms } from './vim/index.ts';
 import { watchPrograms } from './watch/index.ts';
 import { wget } from './wget/index.ts';
 
+export { suggestAlternative } from './bash/alternatives.ts';
 // sshd starts at boot, but serves no session until a client from this module connects.
 export { serveSession } from './ssh/session.ts';
 

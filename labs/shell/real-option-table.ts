@@ -6,13 +6,14 @@
 
 /** For each program: a dash and all short options as one word, then the long options. */
 export const realOptions: Readonly<Record<string, string>> = {
-  apt: `-Vbcdfmotu allow-insecure-repositories allow-releaseinfo-change allow-remove-essential
-    allow-unauthenticated arch-only auto-remove autoremove build compile config-file default-release
-    download-only fix-broken fix-missing force-yes full ignore-hold ignore-missing
-    install-recommends install-suggests just-print list-cleanup manual-installed mark-auto
-    names-only no-act no-all-versions no-download no-install-suggests no-remove no-upgrade option
-    print-uris recon show-progress show-upgraded target-release trivial-only verbose-versions
-    with-new-pkgs`,
+  apt: `-PVbcdfgimnoptu all-names allow-insecure-repositories allow-releaseinfo-change
+    allow-remove-essential allow-unauthenticated arch-only auto-remove autoremove build
+    build-profiles compile config-file default-release diff-only download-only dsc-only error-on
+    fix-broken fix-missing force-yes full generate host-architecture ignore-hold ignore-missing
+    important install-recommends install-suggests just-print list-cleanup manual-installed
+    mark-auto names-only no-act no-all-versions no-download no-install-suggests no-remove
+    no-upgrade only-source option print-uris recon recurse show-progress show-upgraded silent
+    solver tar-only target-release trivial-only verbose-versions with-new-pkgs with-source`,
   base64: '-diw decode ignore-garbage wrap',
   basename: '-asz multiple suffix zero',
   cat: `-AETbenstuv number number-nonblank show-all show-ends show-nonprinting show-tabs

@@ -3,6 +3,7 @@
  * silently, would teach the reader something false about the real program.
  */
 import type { Process, Task } from '../cluster/kernel/index.ts';
+import { describeUnreadFiles, machineOf } from '../cluster/machine/index.ts';
 import { ignoredOptions, realOptions } from './real-option-table.ts';
 
 const NOT_SIMULATED = 'is not simulated in this lab';
@@ -41,6 +42,17 @@ export function* warnIgnored(
     const letter = name.length === 1 ? name : /^\w/.exec(table[name] ?? '')?.[0];
     const shown = letter === undefined ? `--${name}` : `-${letter}`;
     yield* process.warn(`${program}: ${notSimulated(shown)}, so it has no effect\n`);
+  }
+}
+
+/** Warns about each edited file in `paths`, which the real program reads and the lab's doesn't. */
+export function* warnUnread(
+  process: Process,
+  prefix: string,
+  paths: readonly string[],
+): Task<void> {
+  for (const notice of describeUnreadFiles(machineOf(process).files, paths)) {
+    yield* process.warn(`${prefix}: ${notice}\n`);
   }
 }
 

@@ -72,3 +72,11 @@ test.each([
   expect(say(`${line}; echo $?`)).toMatch(/\n1\n$/);
   expect(say(line)).toContain(error);
 });
+
+test('a subject keeps the order of -subj, in the request and in the certificate', () => {
+  say('openssl req -new -key kim.key -subj /O=a/CN=sam/O=b -out sam.csr');
+  const subject = 'subject=O = a, CN = sam, O = b\n';
+  expect(say('openssl req -in sam.csr -noout -subject')).toBe(subject);
+  say('openssl x509 -req -in sam.csr -CA ca.crt -CAkey ca.key -out sam.crt');
+  expect(say('openssl x509 -in sam.crt -noout -subject')).toBe(subject);
+});

@@ -66,3 +66,40 @@ it('iptables doesn’t filter a host’s traffic to itself, as not-modelled.mdx 
     code: 0,
   });
 });
+
+it.each([
+  ['ps -o lstart', 'ps -o lstrat'],
+  ['ps -o pid:10', 'ps -o pdi:10'],
+  ['ps --sort=-nlwp', 'ps --sort=-nwlp'],
+  ['ps -x', 'ps -B'],
+  ['ip monitor', 'ip moniter'],
+  ['ip -js addr', 'ip -jx addr'],
+  ['ip addr show scope global', 'ip addr show eth9'],
+  ['find . -type f,d', 'find . -type x'],
+  ['find . -newerct today', 'find . -newest today'],
+  ['iptables -A INPUT -j RETURN', 'iptables -A INPUT -j RETRUN'],
+  ['iptables -A INPUT -p tcp --dport ssh -j DROP', 'iptables -A INPUT -p tcp --dport shh -j DROP'],
+  ['iptables -A INPUT -s 10.0.0.0/255.0.0.0 -j DROP', 'iptables -A INPUT -s 10.0.0.0/33 -j DROP'],
+  ['apt-get --quiet=2 update', 'apt-get --quite=2 update'],
+  ['apt-get --no-upgradable update', 'apt-get --no-thanks update'],
+  ['apt-cache stats', 'apt-cache stast'],
+  ['sha1sum', 'sha2sum'],
+  ['systemctl preset-all', 'systemctl preset-al'],
+  ['tc -j qdisc', 'tc -x qdisc'],
+  ['tc qdisc add dev eth0 root tbf rate 1mbit', 'tc qdisc add dev eth0 root tfb rate 1mbit'],
+  ['ip addr add fe80::1/64 dev eth0', 'ip addr add 10.0.0/24 dev eth0'],
+  ['find . -mtime -0.5', 'find . -mtime half'],
+  ['stat -c %W .', 'stat -c %s nowhere'],
+])('"%s" is reported as a limit of the lab, and "%s" as a mistake', (real, mistake) => {
+  expect(run(real).err).toContain('this lab');
+  expect(run(mistake).err).toMatch(/^(?!.*this lab).+$/s);
+});
+
+it('ssh reports a configuration file that it ignores', () => {
+  const { err } = run('mkdir -p /etc/ssh; echo "Port 2222" > /etc/ssh/ssh_config; ssh nowhere');
+  expect(err).toContain('ssh: This lab does not model /etc/ssh/ssh_config: ignored\n');
+});
+
+it('ps adds up the columns of repeated -o options', () => {
+  expect(run('ps -o pid -o comm=NAME -p 999').out).toBe('    PID NAME\n');
+});

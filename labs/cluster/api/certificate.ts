@@ -5,6 +5,8 @@ import { memoizeShared } from './shared-json.ts';
 export interface Subject {
   readonly commonName: string;
   readonly organizations: readonly string[];
+  /** How many organizations precede the common name. By default, all of them do, as in Go. */
+  readonly commonNameAt?: number;
 }
 
 /**

@@ -11,11 +11,12 @@ export const otherSections = matcher(
 const PREPROCESSOR = String.raw`\.(if|elif|else|endif|diag|notice|warning|alert)`;
 
 export const otherGlobalKeywords =
-  matcher(String.raw`${PREPROCESSOR} (tune|httpclient|profiling)\..+
-  (ssl|lua|h1)-.+ busy-polling close-spread-time cluster-secret expose-experimental-directives
-  fd-hard-limit insecure-setuid-wanted issuers-chain-path max-spread-checks maxcompcpuusage
-  maxcomprate maxpipes maxsessrate maxsslconn maxsslrate maxzlibmem no(epoll|poll|splice|reuseport)
-  nogetaddrinfo numa-cpu-mapping pp2-never-send-local set-var set-var-fmt thread-groups? unix-bind`);
+  matcher(String.raw`${PREPROCESSOR} (tune|httpclient|profiling)\..+ (ssl|lua|h1)-.+ busy-polling
+  close-spread-time cluster-secret expose-experimental-directives fd-hard-limit
+  insecure-setuid-wanted issuers-chain-path max-spread-checks maxcompcpuusage maxcomprate
+  maxpipes maxsessrate maxsslconn maxsslrate maxzlibmem no(epoll|poll|splice|reuseport)
+  nogetaddrinfo numa-cpu-mapping pp2-never-send-local set-var set-var-fmt thread-groups?
+  unix-bind`);
 
 export const otherProxyKeywords = matcher(
   `${PREPROCESSOR} bind-process declare error-log-format hash-balance-factor http-after-response

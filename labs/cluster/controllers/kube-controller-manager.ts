@@ -140,6 +140,7 @@ function* run(
   if (refusal !== undefined) return refusal;
   const config = restConfigOf(fileReaderOf(process), options.kubeconfig, userAgent(process));
   if (typeof config === 'string') return config;
+  if (config.warning) log.plain('W', 'lab', config.warning);
   log.info('controllermanager.go:209', 'Starting', { version: runningVersion(process) });
   const golang = { GOGC: '', GOMAXPROCS: '', GOTRACEBACK: '' };
   log.info('controllermanager.go:211', 'Golang settings', golang);

@@ -209,9 +209,15 @@ function unexpected(option: Setting): string | undefined {
 /** Arguments the lab ignores: log formats, weighted balancing, DNS over TLS and CIDR zones. */
 const IGNORED_ARGUMENT = /\{.*\}|^weighted$|^tls:\/\/|^[\d.]+\/\d+$/;
 
+/** Anything else is another protocol, a CIDR, a snippet or a variable. */
+const PLAIN_ZONE = /^[\w.-]+$/;
+
 /** A warning for each valid setting that has no effect in the lab. */
-export function findUnsimulated({ directives }: ServerBlock): string[] {
-  return directives.flatMap(({ name, args, options }) => {
+export function findUnsimulated({ directives, zones }: ServerBlock): string[] {
+  const unserved = zones
+    .filter((zone) => !PLAIN_ZONE.test(zone))
+    .map((zone) => `the lab does not model the server address "${zone.slice(0, -1)}": ignored`);
+  const settings = directives.flatMap(({ name, args, options }) => {
     const syntax = syntaxes[name];
     if (!syntax) return [`plugin/${name}: the lab does not model it`];
     const ignored = options.flatMap((option) =>
@@ -219,8 +225,13 @@ export function findUnsimulated({ directives }: ServerBlock): string[] {
         syntax.ignored?.includes(key),
       ),
     );
-    return [...args.filter((arg) => IGNORED_ARGUMENT.test(arg)), ...ignored].map(
+    const capacities = options
+      .filter(({ name: kind, args: [size] }) => /^(success|denial)$/.test(kind) && size !== '9984')
+      .map((option) => `${option.name} ${option.args[0]}`);
+    const words = [...args, ...options.flatMap((option) => option.args)];
+    return [...words.filter((word) => IGNORED_ARGUMENT.test(word)), ...ignored, ...capacities].map(
       (what) => `plugin/${name}: the lab does not model "${what}": ignored`,
     );
   });
+  return [...unserved, ...settings];
 }

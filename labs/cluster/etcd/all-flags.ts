@@ -47,9 +47,15 @@ export function readAllFlags(
   const table = etcdFlagTables[release.name];
   const read = parseGoFlags(argv.slice(1), table);
   if (typeof read === 'string') return usageError(read);
-  const { args, values } = read;
-  const badGates = checkFeatureGates(values, 'flag -feature-gates');
+  const { all, args } = read;
+  // Unlike other flags, each `--feature-gates` adds to the earlier ones.
+  const gates = all.filter(([name]) => name === 'feature-gates');
+  const badGates = gates
+    .map((flag) => checkFeatureGates(new Map([flag]), 'flag -feature-gates'))
+    .find(Boolean);
   if (badGates !== undefined) return usageError(badGates);
+  const values = new Map(read.values);
+  if (gates.length > 0) values.set('feature-gates', gates.map(([, text]) => text).join());
   if (values.get('help') === 'true') {
     const page = `https://etcd.io/docs/v${release.name}/op-guide/configuration/`;
     return { stdout: USAGE + formatNames(table, page), code: 0 };
@@ -65,7 +71,25 @@ export function readAllFlags(
   given.delete('version');
   const verify = checkFeatureGates(given, 'ETCD_FEATURE_GATES');
   if (verify !== undefined) return { verify, code: 1 };
-  return release.hasFeatureGates ? migrateFlags(given) : { values: given, deprecations: [] };
+  const flags = release.hasFeatureGates ? migrateFlags(given) : { values: given, deprecations: [] };
+  if ('code' in flags) return flags;
+  const unused = describeUnusedVariables(env, fromEnv, values);
+  return { ...flags, deprecations: [...flags.deprecations, ...unused] };
+}
+
+/** @see etcd pkg/flags/flag.go `verifyEnv`, which exits if a flag shadows a variable */
+function describeUnusedVariables(
+  env: Environment,
+  fromEnv: GivenFlags['values'],
+  fromArgs: GivenFlags['values'],
+): string[] {
+  return Object.keys(env).flatMap((variable) => {
+    if (!variable.startsWith('ETCD_') || env[variable] === '') return [];
+    const name = variable.slice('ETCD_'.length).toLowerCase().replaceAll('_', '-');
+    if (!fromEnv.has(name)) return `This lab does not model ${variable}: ignored`;
+    const what = `the error for setting both ${variable} and --${name}`;
+    return fromArgs.has(name) ? `This lab does not model ${what}: using the flag` : [];
+  });
 }
 
 function formatVersion({ version, gitSha, goVersion }: EtcdRelease): string {

@@ -49,7 +49,7 @@ export interface EtcdConfig {
   readonly clientTls: TlsFlags;
   /** A warning to log about flags that aren't modelled. */
   readonly warning: string | undefined;
-  /** The warnings that etcd logs about deprecated flags. */
+  /** The warnings that etcd logs about deprecated flags and about its environment. */
   readonly deprecations: readonly string[];
 }
 
@@ -136,7 +136,7 @@ export function* parseFlags(
 }
 
 /**
- * Reads the flags if all of them are modelled or harmless, as they are when a lab starts. That
+ * Reads the flags if each is modelled or harmless and is set once, as when a lab starts. That
  * keeps the full tables and the help text (all-flags.ts) out of a lab's first download.
  */
 function readCommonFlags(
@@ -158,6 +158,7 @@ function readCommonFlags(
   if (Object.keys(env).filter((name) => name.startsWith('ETCD_')).length > fromEnv.size)
     return undefined;
   const values = new Map([...fromEnv, ...read.values]);
+  if (values.size < fromEnv.size + read.all.length) return undefined;
   return findUnmodelled(values, release).length > 0 ? undefined : { values, deprecations: [] };
 }
 

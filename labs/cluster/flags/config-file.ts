@@ -62,6 +62,13 @@ export function describeIgnoredFields(fields: readonly string[]): string | undef
   return fields.length > 0 ? `This lab does not model ${fields.join(', ')}: ignored` : undefined;
 }
 
+/** Adding a field above the one that kubeadm wrote is an easy mistake, and has no effect. */
+export function describeRepeatedKey(text: string): string | undefined {
+  const keys: string[] = text.match(/^\w+(?=:)/gm) ?? [];
+  const key = keys.find((one, at) => keys.indexOf(one) < at);
+  return key && `This lab does not model the warning for a repeated key: using the last "${key}"`;
+}
+
 function isObject(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -4,6 +4,8 @@ import { checkValue, type FlagType } from './pflag.ts';
 export interface GoFlags {
   /** The last value of each flag that was given. */
   readonly values: ReadonlyMap<string, string>;
+  /** Every flag and its value, in order. */
+  readonly all: readonly (readonly [name: string, value: string])[];
   /** Everything from the first non-flag argument on. */
   readonly args: readonly string[];
 }
@@ -16,11 +18,12 @@ export interface GoFlags {
  */
 export function parseGoFlags(words: readonly string[], table: FlagTable): GoFlags | string {
   const types = new Map(listFlags(table).map(({ name, type }) => [name, type]));
-  const values = new Map<string, string>();
+  const all: [string, string][] = [];
+  const until = (end: number): GoFlags => ({ values: new Map(all), all, args: words.slice(end) });
   for (let at = 0; at < words.length; at++) {
     const word = words[at]!;
-    if (word === '--') return { values, args: words.slice(at + 1) };
-    if (!/^-./.test(word)) return { values, args: words.slice(at) };
+    if (word === '--') return until(at + 1);
+    if (!/^-./.test(word)) return until(at);
     const match = /^--?([^-=][^=]*)(?:=(.*))?$/s.exec(word);
     if (!match) return `bad flag syntax: ${word}`;
     const [, name = '', value] = match;
@@ -29,9 +32,9 @@ export function parseGoFlags(words: readonly string[], table: FlagTable): GoFlag
     const given = value ?? (type === 'bool' ? 'true' : words[++at]);
     if (given === undefined) return `flag needs an argument: -${name}`;
     if (checkValue(type, given) !== undefined) return formatValueError(type, name, given);
-    values.set(name === 'h' ? 'help' : name, given);
+    all.push([name === 'h' ? 'help' : name, given]);
   }
-  return { values, args: [] };
+  return until(words.length);
 }
 
 function formatValueError(type: FlagType, name: string, value: string): string {

@@ -81,6 +81,7 @@ export function* openApiAccess(context: CredentialContext): Task<ApiAccess | str
   const { process, settings, log, kubeconfig, userAgent } = context;
   const machine = machineOf(process);
   const config = restConfigOf(machine, kubeconfig, userAgent);
+  if (typeof config !== 'string' && config.warning) log.plain('W', 'lab', config.warning);
   if (!settings.rotatesCertificates && settings.bootstrapKubeconfig === '') {
     return typeof config === 'string'
       ? `invalid kubeconfig: ${config}`

@@ -33,6 +33,15 @@ import { reloadService, type ReloadResult } from './service-reload.ts';
 import { SessionTable } from './session-table.ts';
 import { shutDown, type ShutdownKind } from './shutdown.ts';
 import { UnitStore } from './unit-store.ts';
+import { describeUnreadFiles } from './unread-files.ts';
+
+/** Configuration that a real host applies at boot or login. */
+const UNREAD_PATHS = `cron.d crontab exports fstab hostname logrotate.d modprobe.d modules
+  modules-load.d network nsswitch.conf profile profile.d security sysctl.conf sysctl.d
+  systemd/journald.conf systemd/journald.conf.d systemd/system.conf systemd/system.conf.d
+  tmpfiles.d`
+  .split(/\s+/)
+  .map((name) => `/etc/${name}`);
 
 /** Why a request was rejected: the unit doesn't exist, or its unit file is invalid. */
 export type UnitError = 'not-found' | 'bad-setting';
@@ -123,6 +132,7 @@ export class Systemd {
   /** Implements `daemon-reload`. A unit whose file was removed is unloaded if it is inactive. */
   reload(): void {
     this.log('Reloading.', undefined);
+    this.#logUnreadFiles();
     for (const service of this.units) {
       const file = this.store.read(service.name);
       for (const warning of file?.warnings ?? []) this.log(warning, service.name);
@@ -188,11 +198,18 @@ export class Systemd {
 
   *#main(): Task<number> {
     this.log('Queued start job for default target multi-user.target.', undefined);
+    this.#logUnreadFiles();
     for (const name of this.store.names()) this.find(name);
     for (const thread of this.#startEnabled()) yield* wait(thread.done);
     this.log('Reached target multi-user.target - Multi-User System.', undefined);
     this.#isBooted = true;
     return yield* wait(never);
+  }
+
+  #logUnreadFiles(): void {
+    for (const notice of describeUnreadFiles(this.machine.files, UNREAD_PATHS)) {
+      this.log(notice, undefined);
+    }
   }
 
   /** Starts the enabled services. Each one waits for the services in its After=. */

@@ -20,11 +20,15 @@ const modelledKeys: Readonly<Record<string, RegExp>> = {
 
 /** Keys that are valid in systemd but have no effect here. Most are matched by prefix. */
 const otherKeys: Readonly<Record<string, RegExp>> = {
-  Unit: /^(Before|Wants|Requi|BindsTo|PartOf|Conflicts|Condition|Assert|On[FS]|Default|StartLimit)/,
+  Unit: new RegExp(
+    '^(Before|Wants|Requi|BindsTo|PartOf|Conflicts|Condition|Assert|On[FS]|Default|StartLimit|' +
+      'Upholds|Job|Refuse|StopWhen|.*(Propagate|Action))',
+  ),
   Service: new RegExp(
     '^(Exec(StartP|Stop|Condition)|Limit|User|Group|Runtime|State|Slice|OOM|Nice|IO|CPU|Memory|' +
-      'Tasks|Delegate|Standard|Syslog|Notify|Restart[PF]|PIDFile|Protect|Private|' +
-      'Restrict|NoNew|Capability|Ambient|Read(Only|Write)|UMask|Watchdog|SendSIG|StartLimitAction)',
+      'Tasks|Delegate|Standard|Syslog|Notify|Restart[PFK]|PIDFile|Protect|Private|' +
+      'Restrict|NoNew|Capability|Ambient|Read(Only|Write)|UMask|Watchdog|SendSIG|SystemCall|Log|' +
+      'Lock|Root|Dynamic|Device|IP|Timeout(Abort|.*Mode)|.+(Directory|Paths|Action|Environment$))',
   ),
   Install: /^(Alias|Also|RequiredBy|DefaultInstance)$/,
 };
@@ -41,6 +45,10 @@ const harmlessLines = new Set([
 
 /** Types and restart policies that are valid but behave as the default here. */
 const UNMODELLED_VALUE = /^(Type=(forking|dbus|idle)|Restart=on-(abort|watchdog)|KillMode=none)$/;
+
+/** A command's prefix, a specifier that isn't expanded, or a target that the boot never reaches. */
+const UNMODELLED_PART =
+  /^Exec\w+=(?:([-@:])|.*(%(?![nNpHl])\w))|^(?:Env|Work).*(%\w)|^WantedBy=(?!.*multi-user)(.+)/;
 
 /**
  * Collects each key's values from a unit file and its drop-ins, in order. An empty value clears the
@@ -64,6 +72,8 @@ export function parseKeys(sources: readonly UnitSource[]) {
         section = line.slice(1, -1);
         const isKnown = Object.hasOwn(modelledKeys, section) || section.startsWith('X-');
         if (!isKnown) warning = `Unknown section '${section}'. Ignoring.`;
+        const isOtherType = path.endsWith(`.${section.toLowerCase()}`);
+        if (!isKnown && isOtherType) warning = `This lab does not model ${line}: ignored`;
       } else if (section === undefined) warning = 'Assignment outside of section. Ignoring.';
       else if (Object.hasOwn(modelledKeys, section)) warning = assign(values, section, line);
       if (warning !== undefined) warnings.push(`${path}:${index + 1}: ${warning}`);
@@ -89,6 +99,10 @@ function assign(values: Map<string, string[]>, section: string, line: string): s
   const error = value === '' ? undefined : checkValue(key, value);
   if (error !== undefined) return error;
   values.set(key, value === '' ? [] : [...(values.get(key) ?? []), value]);
+  const part = UNMODELLED_PART.exec(`${key}=${value.replaceAll('%%', '')}`)
+    ?.slice(1)
+    .join('');
+  if (part) return `This lab does not model "${part}" in ${key}=: ignored`;
   const stray = key === 'Environment' && splitWords(value).find((word) => !/^\w+=/.test(word));
   return stray ? `Invalid environment assignment, ignoring: ${stray}` : undefined;
 }

@@ -1,6 +1,7 @@
 import {
   decodeConfigFile,
   describeIgnoredFields,
+  describeRepeatedKey,
   type ConfigSchema,
 } from '../flags/config-file.ts';
 import {
@@ -125,13 +126,6 @@ export function parseFlags(
     warnings: warnings.filter((warning) => typeof warning === 'string'),
     strictError: file?.strictError,
   };
-}
-
-/** Adding `mode` above the one that kubeadm wrote is an easy mistake, and has no effect. */
-function describeRepeatedKey(text: string): string | undefined {
-  const keys: string[] = text.match(/^\w+(?=:)/gm) ?? [];
-  const key = keys.find((one, at) => keys.indexOf(one) < at);
-  return key && `This lab does not model the warning for a repeated key: using the last "${key}"`;
 }
 
 function withPort(address: string, defaultPort: number): BindAddress {

@@ -41,6 +41,7 @@ function* run(process: Process, options: ProxyOptions, log: Klog): Task<string> 
   }
   const config = restConfigOf(fileReaderOf(process), options.kubeconfig, userAgent(process));
   if (typeof config === 'string') return config;
+  if (config.warning) log.plain('W', 'lab', config.warning);
   log.info('server_linux.go:53', 'Using iptables proxy', {});
   const client = new RestClient(process, config);
   const services = new Informer(process, client, serviceKind, { log });

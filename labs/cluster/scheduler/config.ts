@@ -2,6 +2,7 @@
 import {
   decodeConfigFile,
   describeIgnoredFields,
+  describeRepeatedKey,
   type ConfigSchema,
 } from '../flags/config-file.ts';
 import { checkDuration } from '../flags/index.ts';
@@ -14,7 +15,7 @@ export interface SchedulerConfig {
   /** The file's kubeconfig path. It overrides `--kubeconfig`, even when empty. */
   readonly kubeconfig: string;
   readonly schedulerNames: readonly string[];
-  readonly warning: string | undefined;
+  readonly warnings: readonly (string | undefined)[];
 }
 
 interface Profile {
@@ -72,7 +73,7 @@ export function readConfig({ files }: FileReader, path: string): SchedulerConfig
     flags,
     kubeconfig: String(file.values.get('clientConnection.kubeconfig') ?? ''),
     schedulerNames: profiles.map(({ schedulerName = SCHEDULER_NAME }) => schedulerName),
-    warning: describeIgnoredFields([...file.ignored, ...ignored]),
+    warnings: [describeIgnoredFields([...file.ignored, ...ignored]), describeRepeatedKey(text)],
   };
 }
 

@@ -70,6 +70,6 @@ export function parseFlags(
     ...readElectionFlags(flags),
     forgottenUs: flags.durationUs('pod-max-in-unschedulable-pods-duration'),
     schedulerNames: file?.schedulerNames ?? [SCHEDULER_NAME],
-    warnings: [flags.warning, file?.warning].filter((warning) => warning !== undefined),
+    warnings: [flags.warning, ...(file?.warnings ?? [])].filter((warning) => warning !== undefined),
   };
 }

@@ -85,6 +85,7 @@ function* run(process: Process, options: SchedulerOptions, log: Klog): Task<numb
   if (refusal !== undefined) return fail(refusal);
   const config = restConfigOf(fileReaderOf(process), kubeconfig, userAgent(process));
   if (typeof config === 'string') return fail(config);
+  if (config.warning) log.plain('W', 'lab', config.warning);
   log.info('server.go:175', 'Starting Kubernetes Scheduler', { version: runningVersion(process) });
   const golang = { GOGC: '', GOMAXPROCS: '', GOTRACEBACK: '' };
   log.info('server.go:177', 'Golang settings', golang);

@@ -54,11 +54,36 @@ export function indexPath(release: string): string {
   return `${APT_LISTS_DIR}/pkgs.k8s.io_core:_stable:_v1.${minorOf(release)}_deb_Packages`;
 }
 
+function listParts({ files }: Machine, extension: string): string[] {
+  const names = (files.list(`${SOURCES}.d`) ?? []).filter((name) => name.endsWith(extension));
+  return names.map((name) => `${SOURCES}.d/${name}`);
+}
+
+function listSourceFiles(machine: Machine): string[] {
+  return [SOURCES, ...listParts(machine, '.list')];
+}
+
+/** The configuration that the real apt reads and the lab's doesn't. */
+export function listUnreadPaths(machine: Machine): string[] {
+  const names = ['apt.conf', 'apt.conf.d', 'preferences', 'preferences.d', 'trusted.gpg.d'];
+  return [...names.map((name) => `/etc/apt/${name}`), ...listParts(machine, '.sources')];
+}
+
+/** A notice for each source option that has no effect, such as `trusted=yes`. */
+export function describeIgnoredOptions(machine: Machine): string[] {
+  return listSourceFiles(machine).flatMap((path) =>
+    [...(machine.files.read(path) ?? '').matchAll(/^[ \t]*deb[ \t]+\[([^\]\n]*)\]/gm)]
+      .flatMap(([, options]) => options!.split(/\s+/))
+      .filter((option) => !/^(signed-by=.*|arch=amd64|)$/.test(option))
+      .map((option) => `This lab does not model ${option} in ${path}: ignored`),
+  );
+}
+
 /** Parses the sources files. Returns apt's error message if a line is invalid. */
-export function readSources({ files, kernel }: Machine): Source[] | string {
-  const parts = (files.list(`${SOURCES}.d`) ?? []).filter((name) => name.endsWith('.list'));
+export function readSources(machine: Machine): Source[] | string {
+  const { files, kernel } = machine;
   const sources: Source[] = [];
-  for (const path of [SOURCES, ...parts.map((name) => `${SOURCES}.d/${name}`)]) {
+  for (const path of listSourceFiles(machine)) {
     for (const [at, text] of (files.read(path) ?? '').split('\n').entries()) {
       const line = text.split('#')[0]!.trim();
       if (line === '') continue;

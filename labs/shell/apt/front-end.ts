@@ -1,7 +1,16 @@
 import type { Process, Program, Task } from '../../cluster/kernel/index.ts';
-import { machineOf, type Machine } from '../../cluster/machine/index.ts';
+import { containerOf, machineOf, type Machine } from '../../cluster/machine/index.ts';
 import { hasOption, parseOptions, type OptionTable } from '../getopt.ts';
-import { readPackages, readSources, type Package, type Source } from './database.ts';
+import { notSimulated, realOptionsOf, warnUnread } from '../real-options.ts';
+import { basePackages } from './contents.ts';
+import {
+  describeIgnoredOptions,
+  listUnreadPaths,
+  readPackages,
+  readSources,
+  type Package,
+  type Source,
+} from './database.ts';
 
 /** One run of apt, apt-get, apt-cache or apt-mark. */
 export interface Invocation {
@@ -57,11 +66,17 @@ export function makeFrontEnd(
       return has('help', 'version') ? 0 : 1;
     }
     if (program === 'apt' && !process.streams[1]?.terminal) yield* process.warn(UNSTABLE);
-    if (unsupportedVerbs.split(' ').includes(verb)) {
+    if ([...unsupportedVerbs.split(/\s+/), 'help', 'moo'].includes(verb)) {
       return yield* fail(process, `${program} ${verb} is not simulated in this lab.`);
     }
     if (!Object.hasOwn(verbs, verb)) return yield* fail(process, `Invalid operation ${verb}`);
     const machine = machineOf(process);
+    // A chroot into the host's file system has the host's packages.
+    if (containerOf(process)?.files.isFile('/usr/bin/dpkg') === false) {
+      return yield* refuseInContainer(process, `${program} ${verb}`, operands);
+    }
+    yield* warnUnread(process, 'N', listUnreadPaths(machine));
+    for (const notice of describeIgnoredOptions(machine)) yield* process.warn(`N: ${notice}\n`);
     const sources = readSources(machine);
     if (typeof sources === 'string') {
       return yield* fail(process, sources, 'The list of sources could not be read.');
@@ -82,6 +97,23 @@ export function makeFrontEnd(
       },
     });
   };
+}
+
+/**
+ * Does nothing, and says so. Saved labs depend on the exit status, which is 0 unless the command
+ * names a package that the hosts lack too.
+ */
+function* refuseInContainer(
+  process: Process,
+  command: string,
+  operands: readonly string[],
+): Task<number> {
+  const text = `${notSimulated(`${command} in a container`)}: it can't install packages.`;
+  const isChange = /(install|upgrade|remove|purge)$/.test(command);
+  const isUnknown = (operand: string): boolean => !basePackages.has(operand.split('=')[0]!);
+  if (isChange && operands.some(isUnknown)) return yield* fail(process, text);
+  yield* process.warn(`W: ${text}\n`);
+  return 0;
 }
 
 /** Prints each error with apt's `E:` prefix, and returns apt's exit code for failure. */
@@ -130,6 +162,12 @@ function describeError(error: string, argv: readonly string[]): string {
   const [, long, letter] =
     /^(?:unrecognized option '(.*)'|invalid option -- '(.)')$/.exec(error) ?? [];
   const why = 'is not understood in combination with the other options';
+  // apt lets a switch have a value, as in `-q=2`, and lets `no-` negate it.
+  const valued = argv.find((one) => /^-(-[a-z-]+|[a-zA-Z]+)=|^-q\d/.test(one));
+  if (valued && /'[=\d]'$|doesn't allow an argument/.test(error)) return notSimulated(valued);
+  const negated = /^--no-(.*)/.exec(long ?? '')?.[1] ?? '';
+  const isReal = Object.hasOwn(options, negated) || realOptionsOf('apt').includes(`--${negated}`);
+  if (isReal) return notSimulated(long!);
   if (letter === undefined) return long ? `Command line option ${long} ${why}` : error;
   const word = argv.find((one) => /^-[^-]/.test(one) && one.includes(letter));
   return `Command line option '${letter}' [from ${word}] ${why}.`;

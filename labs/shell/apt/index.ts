@@ -29,7 +29,9 @@ const changes: Readonly<Record<string, Verb>> = {
   purge: remove,
 };
 
-const CHANGES_LEFT_OUT = 'autoclean autopurge autoremove build-dep changelog clean download source';
+const CHANGES_LEFT_OUT = `auto-clean auto-remove autoclean autopurge autoremove build-dep changelog
+  clean download satisfy source`;
+const QUERIES_LEFT_OUT = 'depends rdepends search show showsrc';
 
 /** A stub, because the installation guide has users pipe the repository's key into gpg. */
 const gpg: Program = function* (process) {
@@ -43,19 +45,36 @@ const gpg: Program = function* (process) {
 export const aptPrograms: ReadonlyMap<string, Program> = new Map([
   [
     '/usr/bin/apt',
-    makeFrontEnd('apt', { ...changes, list, policy }, `${CHANGES_LEFT_OUT} depends search show`),
+    makeFrontEnd(
+      'apt',
+      { ...changes, list, policy },
+      `${CHANGES_LEFT_OUT} ${QUERIES_LEFT_OUT} edit-sources info`,
+    ),
   ],
-  ['/usr/bin/apt-get', makeFrontEnd('apt-get', changes, `${CHANGES_LEFT_OUT} check`)],
+  [
+    '/usr/bin/apt-get',
+    makeFrontEnd(
+      'apt-get',
+      changes,
+      `${CHANGES_LEFT_OUT} check dselect-upgrade indextargets markauto unmarkauto`,
+    ),
+  ],
   [
     '/usr/bin/apt-cache',
-    makeFrontEnd('apt-cache', { madison, policy }, 'depends pkgnames rdepends search show showpkg'),
+    makeFrontEnd(
+      'apt-cache',
+      { madison, policy },
+      `${QUERIES_LEFT_OUT} dotty dump dumpavail gencaches
+      pkgnames showauto showpkg stats unmet xvcg`,
+    ),
   ],
   [
     '/usr/bin/apt-mark',
     makeFrontEnd(
       'apt-mark',
       { hold: mark, unhold: mark, showhold: showHold, showholds: showHold },
-      'auto manual showauto showmanual',
+      `auto deinstall install manual markauto minimize-manual purge remove showauto showdeinstall
+      showheld showinstall showmanual showpurge showremove unmarkauto`,
     ),
   ],
   ['/usr/bin/dpkg', dpkg],

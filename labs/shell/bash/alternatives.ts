@@ -2,6 +2,9 @@
  * Suggests alternatives to common programs that the lab doesn't have, much as Debian's
  * command-not-found handler suggests a package.
  */
+import type { Process } from '../../cluster/kernel/index.ts';
+import { containerOf } from '../../cluster/machine/index.ts';
+
 const EDIT = 'To edit a file, use nano.';
 const FIREWALL = 'To see the firewall rules, use iptables -S.';
 const COPY = 'To copy a file, use scp.';
@@ -45,12 +48,29 @@ const instead: ReadonlyMap<string, string> = new Map([
  * Programs that real nodes often have but the lab lacks. They get an explanation, because a
  * plain "command not found" would suggest that the node is broken.
  */
-const absent = `cmp comm conntrack crontab dd dmesg findmnt fio gunzip gzip helm hostnamectl ionice
-  iptables-restore ipvsadm last ln lsblk lscpu lsmod mktemp modprobe mount nohup nproc nsenter od
-  paste runc su sync sysctl systemd-analyze timedatectl umount vmstat yq`.split(/\s+/);
+const absent = `apt-key arch b2sum base32 basenc blkid chgrp chrt cksum cmp comm conntrack
+  crontab csplit dd dmesg dpkg-query expand factor fgrep findmnt fio flock fmt fold getconf
+  groupadd groups gunzip gzip helm hostnamectl ionice ip6tables iptables-restore ipvsadm join
+  last ldd link ln locale logger logname lsblk lscpu lsmod lsns mkfifo mknod mktemp modprobe
+  mount mountpoint nice nohup nproc nsenter numfmt od passwd paste perl pr renice rev runc
+  setsid sha1sum sha224sum sha384sum sha512sum shred shuf split stdbuf stty su sum sync sysctl
+  systemd-analyze systemd-run taskset timedatectl tput tsort umount unexpand unlink unshare
+  useradd users vmstat whereis who yq zcat zgrep`.split(/\s+/);
+
+/** Programs that the lab's hosts have, and that its images lack although most real images don't. */
+const NO_PACKAGES = "Containers can't install packages.";
+const hostOnly: ReadonlyMap<string, string> = new Map([
+  ...['apt', 'apt-cache', 'apt-get', 'apt-mark', 'dpkg'].map(
+    (name) => [name, NO_PACKAGES] as const,
+  ),
+  ['chroot', 'Use the busybox image, which has it.'],
+  ['fallocate', 'To fill a file, use head -c.'],
+]);
 
 /** Returns a hint to print after "command not found", if there is one. */
-export function suggestAlternative(name: string): string | undefined {
+export function suggestAlternative(name: string, process: Process): string | undefined {
+  const inImage = containerOf(process) && hostOnly.get(name);
+  if (inImage) return `${name} is not part of this lab's version of this image. ${inImage}\n`;
   const hint = instead.get(name);
   if (hint !== undefined) return `${name} is not part of this lab. ${hint}\n`;
   return absent.includes(name) ? `${name} is not part of this lab.\n` : undefined;

@@ -1,13 +1,18 @@
 import { WordList } from './word-list.ts';
 import type { Assignment, Command } from 'unbash';
-import type { Process, Program, Stream, Task } from '../../cluster/kernel/index.ts';
+import {
+  loadModule,
+  type Process,
+  type Program,
+  type Stream,
+  type Task,
+} from '../../cluster/kernel/index.ts';
 import { interpreterWords } from '../../cluster/machine/index.ts';
 import { assignArray } from './arrays.ts';
 import { assign } from './assign.ts';
 import type { Builtin } from './builtins/builtin.ts';
 import { expandAssigned, expandWords } from './expand.ts';
 import { runScript, runNode } from './execute.ts';
-import { suggestAlternative } from './alternatives.ts';
 import { quoteWord } from './quote.ts';
 import { closeAll, openRedirects, withRedirects } from './redirect.ts';
 import type { Shell, ShellFunction } from './shell.ts';
@@ -238,7 +243,7 @@ export function* findCommand(shell: Shell, name: string): Task<Found | number> {
   const status = path === undefined ? undefined : shell.files.stat(path);
   if (path === undefined || name === '') {
     yield* shell.printError(`${name}: command not found`);
-    const hint = suggestAlternative(name);
+    const hint = (yield* loadModule('linux-tools')).suggestAlternative(name, shell.process);
     if (hint !== undefined) yield* shell.process.warn(hint);
     return 127;
   }

@@ -10,6 +10,7 @@ import {
   type Process,
   type Program,
 } from '../../cluster/kernel/index.ts';
+import { warnOfResolverFiles } from '../resolver-notices.ts';
 import { notSimulated, realOptionsOf } from '../real-options.ts';
 import {
   queryServers,
@@ -41,6 +42,7 @@ const switchNames = [
  * Source: bind9 bin/dig/dig.c
  */
 export const dig: Program = function* (process, argv) {
+  yield* warnOfResolverFiles(process, 'dig');
   const options = readOptions(argv.slice(1));
   if (typeof options === 'string') {
     yield* process.warn(`${options}\n`);

@@ -1,5 +1,6 @@
 import { candidatesFor, lookUpHost, type RecordType } from '../../cluster/net/dns/index.ts';
 import type { Process, Program, Task } from '../../cluster/kernel/index.ts';
+import { warnOfResolverFiles } from '../resolver-notices.ts';
 import {
   queryServers,
   isAddress,
@@ -11,6 +12,7 @@ import {
 
 /** `nslookup NAME [SERVER]`. Source: bind9 bin/dig/nslookup.c */
 export const nslookup: Program = function* (process, argv) {
+  yield* warnOfResolverFiles(process, 'nslookup');
   const words = argv.slice(1);
   const options = words.filter((word) => word.startsWith('-'));
   const [name, given] = words.filter((word) => !word.startsWith('-'));

@@ -160,6 +160,10 @@ export const stat = makeTool(
         y: time,
       };
       const format = tool.value('format');
+      for (const [whole, key = ''] of format?.matchAll(/%%|%([-#\d.]*[A-Za-z])/g) ?? []) {
+        if (key !== '' && !(key in values))
+          yield* tool.printError(`${whole} is not part of this lab`);
+      }
       const text =
         format?.replace(/%([A-Za-z])/g, (whole, key: string) => values[key] ?? whole) ??
         `  File: ${name}\n  Size: ${String(found.size).padEnd(10)}\t${kind}\n` +

@@ -21,6 +21,7 @@ export function readMeasure(word: string, value: string): AgeOrSizeTest | string
   if (word === '-newer') return isNewer(value);
   const [, sign = '', digits = '', unit = ''] = /^([+-]?)(\d+)([bcwkMG]?)$/.exec(value) ?? [];
   const isSize = word === '-size';
+  if (!isSize && /^[+-]?\d*\.\d+$/.test(value)) return 'a fractional age is not part of this lab';
   if (digits === '' || (unit !== '' && !isSize)) {
     const what = isSize ? 'Invalid argument' : 'invalid argument';
     return `${what} \`${value}' to \`${word}'`;

@@ -71,7 +71,11 @@ const absent = new Set([
   ...['-nogroup', '-uid', '-gid', '-fstype', '-xtype', '-samefile', '-used', '-context', '-okdir'],
   ...['-wholename', '-iwholename', '-ilname', '-regextype', '-daystart', '-noleaf', '-true'],
   ...['-false', '-fls', '-fprint0', '-fprintf', '-H', '-L', '-P', '--help', '--version'],
+  ...['-help', '-version', '-warn', '-nowarn', '-files0-from', '-ignore_readdir_race', '-d', '-D'],
+  ...['-noignore_readdir_race'],
 ]);
+/** `-newerXY` and the optimization level. */
+const ABSENT_FORM = /^-(newer[aBcm][aBcmt]|O\d+)$/;
 
 /** Returns GNU's error message if the expression is invalid. */
 function parse(words: readonly string[], env: Record<string, string>): Plan | string {
@@ -110,7 +114,8 @@ function parse(words: readonly string[], env: Record<string, string>): Plan | st
     if (word === '-a' || word === '-and') continue;
     const isMeasure = measures.some((name) => name === word);
     if (!isMeasure && !/^-(name|iname|path|type|maxdepth|mindepth)$/.test(word)) {
-      return absent.has(word) ? `${word} is not part of this lab` : `unknown predicate \`${word}'`;
+      const isReal = absent.has(word) || ABSENT_FORM.test(word);
+      return isReal ? `${word} is not part of this lab` : `unknown predicate \`${word}'`;
     }
     const value = rest.shift();
     if (value === undefined) return `missing argument to \`${word}'`;
@@ -124,12 +129,17 @@ function parse(words: readonly string[], env: Record<string, string>): Plan | st
     }
     if (word === '-maxdepth') maxDepth = Number(value);
     else if (word === '-mindepth') minDepth = Number(value);
-    else if (word === '-type' && !/^[fdlbcps]$/.test(value))
-      return `Unknown argument to -type: ${value}`;
+    else if (word === '-type' && !/^[fdlbcps]$/.test(value)) return describeBadType(value);
     else add(testFor(word, value));
   }
   if (!hasAction) add(print);
   return { predicates, minDepth, maxDepth };
+}
+
+function describeBadType(value: string): string {
+  return /^[fdlbcps](,[fdlbcps])+$/.test(value)
+    ? 'a list of types is not part of this lab'
+    : `Unknown argument to -type: ${value}`;
 }
 
 function* print(process: Process, name: string): Task<boolean> {

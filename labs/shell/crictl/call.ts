@@ -1,6 +1,7 @@
 import { SECOND, sleep, type Process, type Task } from '../../cluster/kernel/index.ts';
 import type { ContainerRuntime } from '../../cluster/kubelet/runtime/index.ts';
 import { machineOf } from '../../cluster/machine/index.ts';
+import { describeIgnoredFields } from '../../cluster/flags/config-file.ts';
 import type { ParsedFlags } from '../../cluster/flags/index.ts';
 
 const SOCKET = '/run/containerd/containerd.sock';
@@ -18,6 +19,19 @@ export function* fail(process: Process, why: string): Task<number> {
   const seconds = Math.floor((process.nowUs - process.startedAtUs) / SECOND);
   yield* process.warn(`FATA[${String(seconds).padStart(4, '0')}] ${why}\n`);
   return 1;
+}
+
+/** The lines of a configuration file that describe what the lab's crictl does anyway. */
+const DEFAULT_LINE = new RegExp(
+  `^((runtime|image)-endpoint: *"?unix://(/var)?${SOCKET}"?|timeout: *2|[a-z-]+: *false|#.*|)$`,
+);
+
+export function* warnOfConfigFile(process: Process): Task<void> {
+  const path = '/etc/crictl.yaml';
+  const lines = machineOf(process).files.read(path)?.split('\n') ?? [];
+  const ignored = lines.filter((line) => !DEFAULT_LINE.test(line.trim()));
+  const warning = describeIgnoredFields(ignored.map((line) => `${line.split(':')[0]} in ${path}`));
+  if (warning) yield* process.warn(`WARN[0000] ${warning}\n`);
 }
 
 /** @returns the runtime, or gRPC's error message if the connection fails */

@@ -14,7 +14,7 @@ import type { Container, ContainerRuntime } from '../../cluster/kubelet/runtime/
 import type { Completion } from '../completion.ts';
 import { flag, parseFlags, type Flag, type ParsedFlags } from '../../cluster/flags/index.ts';
 import { takesValue } from '../cobra.ts';
-import { connect, fail, type Call } from './call.ts';
+import { connect, fail, warnOfConfigFile, type Call } from './call.ts';
 import { execFlags, execute } from './exec.ts';
 import { showInfo } from './info.ts';
 import { formatInspect } from './inspect.ts';
@@ -54,6 +54,7 @@ const absent = new Set([
   ...['attach', 'checkpoint', 'completion', 'config', 'create', 'events', 'imagefsinfo'],
   ...['inspecti', 'inspectp', 'metricsp', 'port-forward', 'pull', 'rm', 'rmi', 'rmp', 'run'],
   ...['runp', 'runtime-config', 'start', 'stats', 'statsp', 'stopp', 'update'],
+  ...['metricdescs', 'update-runtime-config'],
 ]);
 
 /** Global flags go before the subcommand's name; the subcommand's own flags go after it. */
@@ -70,6 +71,8 @@ const commonFlags = [text('output', 'o'), boolFlag('help', 'h')];
 /** Real crictl flags that the lab doesn't implement. */
 const ABSENT_FLAG =
   /^(-[cDn]|--(config|debug|digests|filter|image|last|no-trunc|since|template|verbose))(=|$)/;
+
+const SOME_FLAGS = 'crictl has fewer flags in this lab than on a real node: see --help.\n';
 
 const HELP = `NAME:
    crictl - client for CRI
@@ -116,6 +119,7 @@ export const crictl: Program = function* (process, argv) {
   if (output && !(output === 'json' ? /^(info|inspect)$/.test(name) : output === 'table')) {
     return yield* fail(process, `${name} --output ${output} is not part of this lab`);
   }
+  yield* warnOfConfigFile(process);
   const runtime = yield* connect(process, globals.values.get('runtime-endpoint'));
   if (typeof runtime === 'string') return yield* fail(process, runtime);
   return yield* command.run({ process, runtime, flags });
@@ -135,7 +139,8 @@ function* readFlags(
     'flag provided but not defined: ',
   );
   if (lacking) yield* fail(process, `${lacking} is not part of this lab`);
-  else yield* process.warn(`Incorrect Usage: ${why}\n`);
+  else if (why === flags) yield* process.warn(`Incorrect Usage: ${why}\n`);
+  else yield* process.warn(`Incorrect Usage: ${why}\n${SOME_FLAGS}`);
   return undefined;
 }
 

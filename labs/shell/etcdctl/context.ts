@@ -67,7 +67,8 @@ export class Context {
   }
 
   get endpoints(): readonly string[] {
-    return this.text('endpoints').split(',').filter(Boolean);
+    const lists = this.flags.all.get('endpoints') ?? [this.text('endpoints')];
+    return lists.join().split(',').filter(Boolean);
   }
 
   /** The deadline for a call that starts now, from `--command-timeout`. */

@@ -46,6 +46,8 @@ export function* changeAddress(
     yield* process.warn(`${why}\n`);
     return 1;
   }
+  const other = rest.find((word) => word !== 'dev' && word !== device);
+  if (other) yield* process.warn(`ip: "${other}" is not modelled in this lab: ignored\n`);
   const isOwn = netns.addresses.includes(address);
   if (isAdd ? isOwn || netns.movableAddresses.has(address) : !isOwn && !held(process, address)) {
     const refusal = isAdd ? 'File exists' : 'Cannot assign requested address';
@@ -73,6 +75,10 @@ function findArgumentError(
 ): string | undefined {
   const isPlain = /^\d{1,3}(\.\d{1,3}){3}$/.test(address) && Number(length) <= 32;
   const whole = length === '32' ? address : `${address}/${length}`;
+  if (/^[\da-f]*:[\da-f]*:[\da-f:]*$/i.test(address)) return 'ip: IPv6 is not modelled in this lab';
+  if (address === 'dev' || address === 'local') {
+    return `ip: "${address}" before the address is not modelled in this lab`;
+  }
   if (!isPlain) return `Error: any valid prefix is expected rather than "${whole}".`;
   if (device === undefined) return 'Not enough information: "dev" argument is required.';
   const isKnown = interfacesOf(netns).some(({ name }) => name === device);

@@ -19,42 +19,52 @@ export interface IpStyle {
   readonly isOneLine: boolean;
 }
 
-const options: ReadonlyMap<string, keyof IpStyle | 'none'> = new Map([
-  ...(['-4', '-c', '-color', '-d', '-details', '-s', '-stats'] as const).map(
-    (word) => [word, 'none'] as const,
-  ),
-  ...(['-br', '-brief'] as const).map((word) => [word, 'isBrief'] as const),
-  ...(['-o', '-oneline'] as const).map((word) => [word, 'isOneLine'] as const),
-]);
+/** Objects of the real program that the lab lacks. Source: `ip help` */
+const OTHER_OBJECTS = `addrlabel fou help ila ioam l2tp macsec monitor mptcp mroute mrule netconf
+  nexthop ntable ntbl sr stats tap tcp_metrics tcpmetrics token tunl tunnel tuntap vrf xfrm`;
 
-/** Options of the real program that the lab lacks. Source: ip(8) */
-const NOT_MODELLED = `0 6 a all B b batch f family force human iec j json l loops M N n netns
-  Numeric p pretty r rc rcvbuf resolve t timestamp ts tshort`.split(/\s+/);
+/** Every option, in the order that decides what an abbreviation means. Source: iproute2 ip/ip.c */
+const OPTIONS = `loops family 4 6 0 M B human-readable iec stats statistics details resolve oneline
+  timestamp tshort Version force batch brief json pretty rcvbuf color help netns Numeric all echo`;
+
+/** What `show` accepts besides a device's name, and doesn't support here. */
+const FILTER = new RegExp(
+  '^(down|group|label|master|nomaster|nud|proto|proxy|scope|type|unused|vrf|' +
+    '-?(dadfailed|deprecated|dynamic|permanent|primary|secondary|temporary|tentative))$',
+);
+
+function expand(abbreviation: string, names: string): string | undefined {
+  return abbreviation === '' ? '' : names.split(/\s+/).find((one) => one.startsWith(abbreviation));
+}
 
 export const ip: Program = function* (process, argv) {
   const words = argv.slice(1);
   const style = { isBrief: false, isOneLine: false };
   while (words[0]?.startsWith('-')) {
     const word = words.shift()!;
-    const option = options.get(word);
-    if (option === undefined) {
+    const option = expand(word.replace(/^--?|(?<=-c\w*)=(always|auto|never)$/g, ''), OPTIONS);
+    if (option === 'brief') style.isBrief = true;
+    else if (option === 'oneline') style.isOneLine = true;
+    else if (option === 'stats' || option === 'statistics' || option === 'details') {
+      const missing = option === 'details' ? option : 'counters';
+      yield* process.warn(`ip: ${missing} are not modelled in this lab\n`);
+    } else if (option !== '4' && option !== 'color') {
       yield* process.warn(
-        NOT_MODELLED.includes(word.replace(/^--?/, ''))
+        option
           ? `ip: "${word}" is not modelled in this lab\n`
           : `Option "${word}" is unknown, try "ip -help".\n`,
       );
       return WRONG_COMMAND;
     }
-    if (option !== 'none') style[option] = true;
-    else if (/^-[sd]/.test(word)) {
-      const missing = word.startsWith('-s') ? 'counters' : 'details';
-      yield* process.warn(`ip: ${missing} are not modelled in this lab\n`);
-    }
   }
   const [name = 'help', ...rest] = words;
-  const object = objects.find((one) => one.startsWith(name));
+  const object = objects.find((one) => one.startsWith(name.replace(/^neighbor$/, 'neighbour')));
   if (object === undefined) {
-    yield* process.warn(`Object "${name}" is unknown, try "ip help".\n`);
+    yield* process.warn(
+      expand(name, OTHER_OBJECTS)
+        ? `ip: "ip ${name}" is not modelled in this lab\n`
+        : `Object "${name}" is unknown, try "ip help".\n`,
+    );
     return WRONG;
   }
   return yield* runObject(process, object, rest, style);
@@ -74,14 +84,16 @@ function* runObject(
     yield* process.warn(`ip: "ip ${object} ${command}" is not modelled in this lab\n`);
     return WRONG_COMMAND;
   }
-  if (object === 'neighbour') return yield* showNeighbours(process, words, style);
   if (object === 'route') return yield* showRoutes(process, words);
+  const filter = words.find((word) => FILTER.test(word) || (word === 'to' && object === 'address'));
+  if (filter) yield* process.warn(`ip: the filter "${filter}" is not modelled in this lab\n`);
+  if (object === 'neighbour') return yield* showNeighbours(process, words, style);
   const name = words.find((word) => word !== 'dev' && word !== 'up');
   const shown = interfacesOf(process.netns).filter(
     (one) => name === undefined || one.name === name,
   );
   if (shown.length === 0) {
-    yield* process.warn(`Device "${name}" does not exist.\n`);
+    if (name !== filter) yield* process.warn(`Device "${name}" does not exist.\n`);
     return WRONG;
   }
   const format = object === 'address' ? formatAddresses : formatLinks;

@@ -27,6 +27,13 @@ const WRONG = 1;
 const REFUSED = 2;
 const WRONG_COMMAND = 255;
 
+/** The real program's other options and common qdiscs. Source: tc(8) */
+const OTHER_OPTIONS =
+  `batch brief cf color conf force help json names netns nm Numeric oneline pretty
+  raw stats timestamp tshort Version`.split(/\s+/);
+const OTHER_QDISCS = `bfifo cake choke clsact codel drr ets fq fq_codel fq_pie gred hfsc htb ingress
+  mq mqprio pfifo pfifo_fast pie prio qfq red sfb sfq tbf`.split(/\s+/);
+
 const changes = ['add', 'change', 'replace', 'delete'] as const;
 type Change = (typeof changes)[number];
 
@@ -43,7 +50,11 @@ export const tc: Program = function* (process, argv) {
     return 0;
   }
   if (object.startsWith('-')) {
-    yield* process.warn(`Option "${object}" is unknown, try "tc -help".\n`);
+    yield* process.warn(
+      OTHER_OPTIONS.some((name) => `-${name}`.startsWith(object))
+        ? `tc: "${object}" is not modelled in this lab\n`
+        : `Option "${object}" is unknown, try "tc -help".\n`,
+    );
     return WRONG_COMMAND;
   }
   if (!'qdisc'.startsWith(object)) {
@@ -109,6 +120,10 @@ function readRequest(words: readonly string[]): Request {
 function* applyChange(process: Process, change: Change, words: readonly string[]): Task<number> {
   const request = readRequest(words);
   const { device, kind, options, isRoot } = request;
+  if (change !== 'delete' && OTHER_QDISCS.includes(kind ?? '')) {
+    yield* process.warn(`tc: the qdisc ${kind} is not modelled in this lab\n`);
+    return options.length > 0 ? WRONG : REFUSED;
+  }
   // Errors in the netem arguments are reported before any others.
   const netem = kind === 'netem' ? readNetem(options) : undefined;
   if (typeof netem === 'string') {

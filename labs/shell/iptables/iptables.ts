@@ -12,7 +12,7 @@ import { machineOf } from '../../cluster/machine/index.ts';
 import { hasOption, lastOption, parseOptions, type ParsedOptions } from '../getopt.ts';
 import { isNotSimulated } from '../real-options.ts';
 import { formatCommands, formatList } from './format.ts';
-import { addedRules, formatNat, natLines, UNCOUNTED } from './nat.ts';
+import { addedRules, describeOmittedRules, formatNat, natLines, UNCOUNTED } from './nat.ts';
 
 const VERSION = 'iptables v1.8.9 (nf_tables)';
 const HELP = "Try `iptables -h' or 'iptables --help' for more information.\n";
@@ -75,8 +75,14 @@ class Refusal {
 
 const wrong = (why: string): Refusal => new Refusal(`${VERSION}: ${why}\n${HELP}`, 2);
 const refused = (why: string): Refusal => new Refusal(`iptables: ${why}\n`, 1);
-const notModelled = (what: string): Refusal =>
-  new Refusal(`iptables: ${what} is not modelled in this lab\n`, 1);
+const notModelled = (what: string, code = 1): Refusal =>
+  new Refusal(`iptables: ${what} is not modelled in this lab\n`, code);
+
+/** Other targets of the real program, and kube-proxy's chains. Source: iptables-extensions(8) */
+const OTHER_TARGET = new RegExp(
+  '^(AUDIT|CHECKSUM|CLASSIFY|CONNMARK|CT|DNAT|DSCP|MARK|MASQUERADE|NETMAP|NFLOG|NFQUEUE|NOTRACK|' +
+    'QUEUE|REDIRECT|RETURN|SET|SNAT|SYNPROXY|TCPMSS|TEE|TOS|TPROXY|TRACE|TTL|KUBE-.+)$',
+);
 
 const NO_MATCH = 'Bad rule (does a matching rule exist in that chain?).';
 
@@ -110,6 +116,7 @@ function* run(process: Process, words: readonly string[]): Task<Refusal | undefi
     return undefined;
   }
   const command = (Object.keys(commands) as Command[]).find((name) => hasOption(parsed, name));
+  if (command === undefined && hasOption(parsed, 'help')) return notModelled('--help', 2);
   if (command === undefined) return wrong('no command specified');
   const missing = Object.keys(absent).find((name) => hasOption(parsed, name));
   if (missing !== undefined) return notModelled(`--${missing}`);
@@ -130,7 +137,7 @@ function* run(process: Process, words: readonly string[]): Task<Refusal | undefi
     filter.rules.OUTPUT.length = 0;
     return undefined;
   }
-  if (name === 'FORWARD') return notModelled('the chain FORWARD');
+  if (/^(FORWARD$|KUBE-)/.test(name)) return notModelled(`the chain ${name}`);
   if (!isChain(name)) {
     return refused(
       command === 'policy' ? 'Bad built-in chain name.' : 'No chain/target/match by that name.',
@@ -184,11 +191,14 @@ function* show(
     const only = name === '' ? undefined : name;
     text = command === 'list' ? formatList(filter, only, style) : formatCommands(filter, only);
   }
+  const omitted = describeOmittedRules(filter, which, name);
   if (text === undefined) {
+    if (omitted && name.startsWith('KUBE-')) return notModelled(`listing ${name} in this table`);
     const why = `chain \`${name}' in table \`${which}' is incompatible, use 'nft' tool.`;
     return new Refusal(`${VERSION}: ${why}\n`, 1);
   }
   yield* process.print(text);
+  if (omitted) yield* process.warn(`iptables: ${omitted}`);
   if (which === 'nat' && style.isVerbose && addedRules(filter, 'nat').length > 0) {
     yield* process.warn(`iptables: ${UNCOUNTED}`);
   }
@@ -261,6 +271,7 @@ function readRule(process: Process, parsed: ParsedOptions): FilterRule | Refusal
   if (target === undefined || target === 'REJECT' || target === 'LOG') {
     return notModelled(target === undefined ? 'a rule without -j' : `the target ${target}`);
   }
+  if (OTHER_TARGET.test(target)) return notModelled(`the target ${target}`, 2);
   if (target !== 'ACCEPT' && target !== 'DROP') return wrong(`Chain '${target}' does not exist`);
   return {
     ...(source && { source }),
@@ -291,6 +302,8 @@ function readMatches(parsed: ParsedOptions): Pick<FilterRule, 'connection' | 'co
   if (match === undefined) return described;
   const given = lastOption(parsed, moduleOptions[match])!.toUpperCase().split(',');
   const bad = given.find((state) => !STATES.includes(state));
+  if (match === 'conntrack' && /^[DS]NAT$/.test(bad ?? ''))
+    return notModelled(`the state ${bad}`, 2);
   if (bad !== undefined) return wrong(`Bad ${moduleOptions[match]} "${bad}"`);
   const states = STATES.filter((state) => given.includes(state));
   return { connection: { match, states }, ...described };
@@ -308,6 +321,9 @@ function readPorts(parsed: ParsedOptions): Ports | Refusal | undefined {
   for (const name of given) {
     const text = lastOption(parsed, name)!;
     if (text.includes(':')) return notModelled('a range of ports');
+    if (/^(domain|ftp|https?|ldaps?|mysql|nfs|postgresql|smtp|ssh|telnet)$/.test(text)) {
+      return notModelled('a port given by name', 2);
+    }
     const port = Number(text);
     if (!/^\d+$/.test(text) || port > 65_535) {
       return wrong(`invalid port/service \`${text}' specified`);
@@ -321,6 +337,8 @@ function readPorts(parsed: ParsedOptions): Ports | Refusal | undefined {
 function readRange(process: Process, text: string | undefined): AddressRange | Refusal | undefined {
   if (text === undefined) return undefined;
   const [name = '', length = '32'] = text.split('/');
+  if (text.includes(',')) return notModelled('a list of addresses', 2);
+  if (length.includes('.')) return notModelled('a dotted netmask', 2);
   const isAddress = /^(\d{1,3})(\.\d{1,3}){3}$/.test(name);
   const isValid = isAddress && name.split('.').every((part) => Number(part) < 256);
   const address = isValid ? name : isAddress ? undefined : machineOf(process).resolveName(name);

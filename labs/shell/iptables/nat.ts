@@ -7,6 +7,20 @@ const builtIn = ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING'];
 /** Printed with these rules' counters, because zeros would suggest that no traffic matches. */
 export const UNCOUNTED = "counters of kube-proxy's rules are not modelled in this lab\n";
 
+/** Returns a notice if kube-proxy would have more rules in a listing than the lab shows. */
+export function describeOmittedRules(
+  filter: PacketFilter,
+  table: string,
+  chain = '',
+): string | undefined {
+  if (addedRules(filter, 'nat').length === 0) return undefined;
+  if (table === 'filter') {
+    return "kube-proxy's jumps to KUBE-FORWARD and its other chains are not modelled in this lab\n";
+  }
+  const isMasquerading = chain.endsWith('POSTROUTING');
+  return isMasquerading ? 'masquerading rules are not modelled in this lab\n' : undefined;
+}
+
 /** Replacements, applied in order, that convert an `iptables-save` rule to the `-L` format. */
 const wordings: readonly (readonly [RegExp, string])[] = [
   [/^-A \S+| -[sdpj] \S+/g, ''],

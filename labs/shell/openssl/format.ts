@@ -4,9 +4,10 @@ import { calendarTime, EPOCH_SECONDS } from '../../cluster/kernel/index.ts';
 const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
 
 /** Example: `O = kubeadm:cluster-admins, CN = kubernetes-admin` */
-export function formatName({ commonName, organizations }: Subject): string {
+export function formatName({ commonName, commonNameAt, organizations }: Subject): string {
   const names = organizations.map((name) => `O = ${name}`);
-  return (commonName === '' ? names : [...names, `CN = ${commonName}`]).join(', ');
+  if (commonName !== '') names.splice(commonNameAt ?? names.length, 0, `CN = ${commonName}`);
+  return names.join(', ');
 }
 
 /** Example: `Nov  2 07:50:00 2027 GMT` */

@@ -6,8 +6,8 @@
  * a key is an ID, and a signature is the issuer's key ID.
  *
  * What it leaves out: key sizes and algorithms (every key shows as 2048-bit RSA), pass phrases,
- * configuration files, prompts, intermediate CAs, subject attributes other than O and CN (always
- * printed in that order), and the library's error stack.
+ * configuration files, prompts, intermediate CAs, subject attributes other than O and CN, and the
+ * library's error stack.
  *
  * Source: OpenSSL 3.0, as it answers on Debian 12
  */

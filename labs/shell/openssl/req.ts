@@ -67,16 +67,18 @@ function* parseSubject(call: Invocation): Task<Subject | string> {
     );
   }
   let commonName = '';
+  let commonNameAt = 0;
   const organizations: string[] = [];
   for (const part of text.split(/(?<!\\)\//).filter(Boolean)) {
     const at = part.indexOf('=');
     if (at < 0) return `req: Missing '=' after RDN type string '${part}' in subject name string`;
     const [type, value] = [part.slice(0, at), part.slice(at + 1).replace(/\\(.)/g, '$1')];
-    if (type === 'CN') commonName = value;
+    if (type === 'CN') [commonName, commonNameAt] = [value, organizations.length];
     else if (type === 'O') organizations.push(value);
     else yield* call.process.warn(`req warning: this lab keeps only CN and O, not "${type}"\n`);
   }
-  return { commonName, organizations };
+  const isReordered = commonName !== '' && commonNameAt < organizations.length;
+  return { commonName, organizations, ...(isReordered && { commonNameAt }) };
 }
 
 function* show(call: Invocation, request: CertificateRequest): Task<OpensslOutcome> {

@@ -107,3 +107,16 @@ export const columnAliases: Readonly<Record<string, string>> = {
   euser: 'user',
   start_time: 'stime',
 };
+
+/** The real program's other columns. Source: `ps L` in procps 4.0.2 */
+export const absentColumns = `ag_id ag_nice atime blocked bsdstart bsdtime caught cgname cgroup
+  cgroupns class cls context cp cpuid cputimes cuc cuu drs dsiz egid egroup eip esp etimes euid exe
+  f fgid fgroup flag flags fname fsgid fsgroup fsuid fsuser fuid fuser gid group ignored intpri
+  ipcns label lastcpu lim longtname lsession lstart luid lwp lxc m_drs m_size m_trs machine maj_flt
+  majflt min_flt minflt mntns netns ni nice nlwp numa oom oomadj opri ouid pagein pending pidns
+  policy pri pri_api pri_bar pri_baz pri_foo priority psr pss rbytes rchars rgid rgroup rops rssize
+  rsz rtprio ruid ruser sched seat sess session sgi_p sgi_rss sgid sgroup sid sig sig_block
+  sig_catch sig_ignore sig_pend sigcatch sigignore sigmask size slice spid stackp start_stack suid
+  supgid supgrp suser svgid svgroup svuid svuser sz tgid thcount tid timens times tpgid trs trss
+  tsig tsiz tty4 tty8 ucomm uid_hack uname unit userns uss util utsns uunit vsize wbytes wcbytes
+  wchan wchars wname wops zone`.split(/\s+/);

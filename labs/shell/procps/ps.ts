@@ -6,7 +6,7 @@ import {
   terminalOf,
 } from '../../cluster/machine/index.ts';
 import { notSimulated } from '../real-options.ts';
-import { columnAliases, columns, type Column } from './ps-column.ts';
+import { absentColumns, columnAliases, columns, type Column } from './ps-column.ts';
 import { parseSort, type ProcessOrder } from './ps-sort.ts';
 
 const layouts = {
@@ -106,7 +106,8 @@ function takeUnixOption(word: string, rest: string[], request: Request): string 
       const value = letters.slice(at + 1) || rest.shift();
       if (value === undefined) return 'option requires an argument';
       return takeValue(letter, value, request);
-    } else if ('acdFGgHjLlMmNOPqsTtUuVyZ'.includes(letter)) return notSimulated(`-${letter}`);
+    } else if ('acdFGgHhjLlMmNnOPqrSsTtUuVvXxyZ'.includes(letter))
+      return notSimulated(`-${letter}`);
     else return 'unsupported SysV option';
   }
   return undefined;
@@ -136,6 +137,8 @@ function takeSort(keys: string | undefined, request: Request): string | undefine
   if (!keys) return 'long sort specification must follow --sort';
   if (request.order) return 'multiple sort options';
   const order = parseSort(keys);
+  const absent = keys.split(/[-+, ]/).find((key) => absentColumns.includes(key));
+  if (absent !== undefined) return notSimulated(`sorting by ${absent}`);
   if (order === undefined) return 'unknown sort specifier';
   request.order = order;
   return undefined;
@@ -157,18 +160,29 @@ function takeValue(
     const named = items.map((item) => item.split('=') as [string, string?]);
     const names = named.map(([name]) => columnAliases[name] ?? name);
     const unknown = names.findIndex((name) => columns[name] === undefined);
-    if (unknown >= 0) return `unknown user-defined format specifier "${named[unknown]![0]}"`;
-    request.names = names;
-    request.headers = named.map(([, header]) => header);
+    if (unknown >= 0) return describeUnknownColumn(named[unknown]![0]);
+    // Each `-o` adds to the earlier ones.
+    const earlier = request.headers.length > 0 ? request.names : [];
+    request.names = [...earlier, ...names];
+    request.headers.push(...named.map(([, header]) => header));
   }
   return undefined;
+}
+
+function describeUnknownColumn(text: string): string {
+  // The real ps also takes a width, as in `pid:10`, and AIX's codes, such as `%p`.
+  const name = text.replace(/:\d+$/, '');
+  const isReal = name in columns || name in columnAliases || absentColumns.includes(name);
+  return isReal || /^%[CGPUacgnprtuxyz]$/.test(text)
+    ? notSimulated(`the format "${text}"`)
+    : `unknown user-defined format specifier "${text}"`;
 }
 
 function takeBsdOptions(word: string, request: Request): string | undefined {
   if (/^\d+$/.test(word)) return takeValue('p', word, request);
   const letters = new Set(word);
   for (const letter of letters) {
-    if ('cgHhjkLlMmnOopqrSsTtUVvXZ'.includes(letter)) return notSimulated(`option ${letter}`);
+    if ('cgHhjkLlMmnOopqrSsTtUVvWXZ'.includes(letter)) return notSimulated(`option ${letter}`);
     if (!'auxwfe'.includes(letter)) return 'unsupported option (BSD syntax)';
   }
   if (letters.has('u')) request.names = layouts.user;

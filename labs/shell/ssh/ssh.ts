@@ -21,10 +21,12 @@ import {
   type Task,
 } from '../../cluster/kernel/index.ts';
 import { machineOf } from '../../cluster/machine/index.ts';
-import { warnIgnored } from '../real-options.ts';
+import { warnIgnored, warnUnread } from '../real-options.ts';
 import { ClientSession } from './client-session.ts';
 import { parseDestination, USAGE, type Destination } from './destination.ts';
 import { SSH_VERSION, SshChannel } from './protocol.ts';
+
+const CONFIG_PATHS = ['/root/.ssh/config', '/etc/ssh/ssh_config', '/etc/ssh/ssh_config.d'];
 
 /** A connected client. `client` is its address and port, as in the remote `SSH_CLIENT`. */
 export interface SshView {
@@ -50,6 +52,7 @@ export const ssh: Program = function* (process, argv, env) {
     return FAILED;
   }
   yield* warnIgnored(process, 'ssh', destination);
+  yield* warnUnread(process, 'ssh', CONFIG_PATHS);
   const connection = yield* connect(process, destination);
   if (connection === undefined) return FAILED;
   const client = `${connection.localAddress} ${connection.localPort}`;

@@ -19,16 +19,21 @@ import {
   type Process,
   type Program,
 } from '../../cluster/kernel/index.ts';
-import { machineOf } from '../../cluster/machine/index.ts';
+import { describeUnreadFiles, machineOf } from '../../cluster/machine/index.ts';
 import type { serveSession as ServeSession } from './session.ts';
 import { SSH_PORT } from './protocol.ts';
 
 /** The unit whose journal sshd and its children write to. */
 const UNIT = 'ssh.service';
 
-export const sshd: Program = function* (process) {
+export const sshd: Program = function* (process, argv) {
   const machine = machineOf(process);
   const log = logger(process);
+  const options = argv.slice(1).filter((word) => word !== '-D');
+  const paths = ['/etc/ssh/sshd_config', '/etc/ssh/sshd_config.d', '/root/.ssh/authorized_keys'];
+  const notices = describeUnreadFiles(machine.files, paths);
+  if (options.length > 0) notices.push(`This lab does not model ${options.join(' ')}: ignored`);
+  for (const notice of notices) yield* process.warn(`${notice}\n`);
   const listener = Listener.open(process, SSH_PORT);
   if (listener === 'EADDRINUSE') {
     log(`error: Bind to port ${SSH_PORT} on 0.0.0.0 failed: Address already in use.`);

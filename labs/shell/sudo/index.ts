@@ -65,7 +65,7 @@ function* run(process: Process, words: readonly string[], env: Environment): Tas
   const child = spawnChild(process, words, env);
   if ('why' in child) {
     yield* process.warn(
-      `sudo: ${words[0]}: command not found\n${suggestAlternative(words[0]!) ?? ''}`,
+      `sudo: ${words[0]}: command not found\n${suggestAlternative(words[0]!, process) ?? ''}`,
     );
     return 1;
   }

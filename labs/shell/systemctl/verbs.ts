@@ -30,6 +30,9 @@ export const unsupportedVerbs: ReadonlySet<string> = new Set([
   ...['list-sockets', 'list-timers', 'log-level', 'mask', 'preset', 'reenable', 'rescue'],
   ...['set-default', 'set-environment', 'set-property', 'show-environment', 'suspend', 'thaw'],
   ...['try-reload-or-restart', 'unmask', 'unset-environment'],
+  ...['bind', 'exit', 'force-reload', 'help', 'hibernate', 'hybrid-sleep', 'import-environment'],
+  ...['log-target', 'mount-image', 'preset-all', 'service-log-level', 'service-log-target'],
+  ...['service-watchdogs', 'suspend-then-hibernate', 'switch-root'],
 ]);
 
 export const verbs: Readonly<Record<string, Verb>> = {

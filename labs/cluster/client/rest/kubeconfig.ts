@@ -10,6 +10,7 @@
  * Source: client-go tools/clientcmd
  */
 import { decodeBase64, decodeCertificates, decodeKey, isFields } from '../../api/index.ts';
+import { describeIgnoredFields } from '../../flags/config-file.ts';
 import type { FileReader } from '../../machine/index.ts';
 import { parentPath, resolvePath } from '../../machine/index.ts';
 import type { RestConfig } from './rest.ts';
@@ -62,6 +63,12 @@ export interface Overrides {
   /** The default server, used if neither the file nor a flag sets one. */
   readonly usualServer?: string | undefined;
 }
+
+/** The fields of `ClusterInfo` and `AuthInfo`, and `extensions`, which no client acts on. */
+const SIMULATED_FIELD = new RegExp(
+  '^((certificate-authority|client-(certificate|key))(-data)?|extensions|' +
+    'insecure-skip-tls-verify|server|tls-server-name|token|tokenFile)$',
+);
 
 const NOTHING_PROVIDED =
   'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER ' +
@@ -138,6 +145,10 @@ export function restConfigOf(
   if (user.tokenFile && fileToken === undefined)
     return `open ${user.tokenFile}: no such file or directory`;
   const token = overrides.token ?? (fileToken?.trim() || user.token);
+  const ignored = Object.entries({ ...cluster, ...user })
+    .filter(([name, value]) => value && !SIMULATED_FIELD.test(name))
+    .map(([name]) => `${name} in ${path}`);
+  const warning = describeIgnoredFields(ignored);
   return {
     server: server.replace(/\/$/, ''),
     userAgent,
@@ -147,6 +158,7 @@ export function restConfigOf(
     ...(token !== undefined && { token }),
     ...(fileToken && overrides.token === undefined && { readToken }),
     ...(serverName !== undefined && { serverName }),
+    ...(warning && { warning }),
   };
 }
 

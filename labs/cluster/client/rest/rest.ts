@@ -52,6 +52,8 @@ export interface RestConfig {
   readonly readToken?: () => string | undefined;
   /** The name to verify in the server's certificate. Defaults to the host in `server`. */
   readonly serverName?: string;
+  /** A notice about the kubeconfig's fields that have no effect in the lab. */
+  readonly warning?: string;
   /** Set by `--as` and `--as-group`. */
   readonly impersonate?: { readonly user: string; readonly groups: readonly string[] };
 }

@@ -60,7 +60,8 @@ function issue(
   const seconds = Math.min(spec?.expirationSeconds ?? Infinity, settings.signingUs / SECOND);
   const notBefore = now - BACKDATE_SECONDS;
   return {
-    subject,
+    // Go encodes the subject again, in its own order.
+    subject: { commonName: subject.commonName, organizations: subject.organizations },
     sans,
     issuer: ca.subject,
     serial: process.kernel.keyed.of(`serial/${metadata.uid}`, process.random).hex(32),

@@ -8,6 +8,7 @@
  */
 import { isFields, type Json } from '../../api/index.ts';
 import { parseOneYaml } from '../../encoding/yaml/yaml.ts';
+import { describeRepeatedKey } from '../../flags/config-file.ts';
 import { describeUnmodelled, type DaemonFlags } from '../../flags/index.ts';
 import type { ClusterSettings } from '../../kernel/index.ts';
 import type { Klog } from '../../logging/klog.ts';
@@ -152,6 +153,8 @@ function readFile(
     const scheme = 'in scheme "pkg/kubelet/apis/config/scheme/scheme.go:33"';
     return `failed to decode: ${what} ${JSON.stringify(apiVersion)} ${scheme}`;
   }
+  const repeated = describeRepeatedKey(text);
+  if (repeated) log.plain('W', 'lab', repeated);
   const unknown: string[] = [];
   const error = decodeFields(document, values, unknown);
   if (error !== undefined) return `failed to decode: ${error}`;
@@ -205,7 +208,9 @@ function flagValue(flags: DaemonFlags, flag: string, { type }: KubeletField): Js
   if (type.startsWith('int')) return flags.number(flag);
   if (type === '[]string') return [...flags.list(flag)];
   if (type === '[]v1.Taint') {
-    return flags.list(flag).map((item) => {
+    // Unlike the other lists, a repeated `--register-with-taints` replaces the earlier ones.
+    const taints = flags.text(flag).split(',').filter(Boolean);
+    return taints.map((item) => {
       const [, key = '', value, effect = ''] = TAINT.exec(item)!;
       return { key, ...(value && { value }), effect };
     });

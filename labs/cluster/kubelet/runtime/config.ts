@@ -1,6 +1,8 @@
 import type { Files } from '../../machine/index.ts';
 import { CONFIG_PATH, containerdConfig } from './stock-config.ts';
 
+export { describeIgnoredCni } from './cni-config.ts';
+
 export interface RuntimeConfig {
   readonly socketPath?: string | undefined;
   readonly isCriDisabled?: boolean;

@@ -110,15 +110,21 @@ function* watchNetwork(process: Process, network: PodNetwork): Task<void> {
   if (missing !== undefined) {
     yield* process.warn(formatFault(process, `${what} network for pods`, missing));
   }
+  yield* warnOfIgnoredCni(process, network);
   files.listen(CNI_FOLDER, (event) => {
     if (event.kind !== 'CREATE') process.go(reload(process, network, event));
   });
   process.hold({ release: () => files.listen(CNI_FOLDER) });
 }
 
+function* warnOfIgnoredCni(process: Process, { custom }: PodNetwork): Task<void> {
+  const warning = custom && (yield* loadModule('containerd-config')).describeIgnoredCni(custom);
+  if (warning) yield* process.warn(formatLine(process, 'warning', JSON.stringify(warning)));
+}
+
 function* reload(process: Process, network: PodNetwork, { kind, path }: FileEvent): Task<void> {
   const fault = network.load();
-  if (fault === undefined) return;
+  if (fault === undefined) return yield* warnOfIgnoredCni(process, network);
   const event = `${kind.padEnd(13)} ${JSON.stringify(path)}`;
   const what = `failed to reload cni configuration after receiving fs change event(${event})`;
   yield* process.warn(formatFault(process, what, fault));

@@ -41,6 +41,8 @@ export class PodNetwork {
   /** Host port DNAT rules, by sandbox ID. */
   readonly #rules = new Map<string, DnatRule>();
   #range: AddressRange | undefined;
+  /** The loaded configuration, unless it's the one that containerd writes. */
+  custom: { readonly path: string; readonly text: string } | undefined;
 
   constructor(machine: Machine) {
     this.#machine = machine;
@@ -61,7 +63,10 @@ export class PodNetwork {
     const { files } = this.#machine;
     const [name] = (files.list(CNI_FOLDER) ?? []).filter((one) => CONFIGURATIONS.test(one));
     const text = name === undefined ? '' : (files.read(`${CNI_FOLDER}/${name}`) ?? '');
-    this.#range = parseRange(/"subnet":\s*"([^"]*)"/.exec(text)?.[1] ?? '');
+    const subnet = /"subnet":\s*"([^"]*)"/.exec(text)?.[1] ?? '';
+    this.#range = parseRange(subnet);
+    const isCustom = this.#range !== undefined && text !== formatConfiguration(subnet);
+    this.custom = isCustom ? { path: `${CNI_FOLDER}/${name}`, text } : undefined;
     if (this.#range !== undefined) return undefined;
     const why =
       name === undefined
@@ -74,12 +79,7 @@ export class PodNetwork {
   /** Writes a CNI configuration for the pod CIDR, unless a usable one exists. */
   configure(podCidr: string): void {
     if (this.#range !== undefined || this.load() === undefined) return;
-    const ipam = { type: 'host-local', subnet: podCidr, routes: [{ dst: '0.0.0.0/0' }] };
-    const bridge = { type: 'bridge', bridge: 'cni0', isGateway: true, ipMasq: false, ipam };
-    const portmap = { type: 'portmap', capabilities: { portMappings: true } };
-    const plugins = [bridge, portmap];
-    const text = JSON.stringify({ cniVersion: '1.0.0', name: NAME, plugins }, undefined, 2);
-    this.#machine.install(CONFIGURATION, `${text}\n`);
+    this.#machine.install(CONFIGURATION, formatConfiguration(podCidr));
     this.load();
   }
 
@@ -132,4 +132,13 @@ export class PodNetwork {
       return found && { address: pod.addresses[0]!, port: found.containerPort };
     };
   }
+}
+
+function formatConfiguration(podCidr: string): string {
+  const ipam = { type: 'host-local', subnet: podCidr, routes: [{ dst: '0.0.0.0/0' }] };
+  const bridge = { type: 'bridge', bridge: 'cni0', isGateway: true, ipMasq: false, ipam };
+  const portmap = { type: 'portmap', capabilities: { portMappings: true } };
+  const plugins = [bridge, portmap];
+  const text = JSON.stringify({ cniVersion: '1.0.0', name: NAME, plugins }, undefined, 2);
+  return `${text}\n`;
 }

@@ -250,7 +250,9 @@ function splitTarget(target: string): { readonly host: string; readonly port: st
   if (target === '') return 'missing address';
   const [host = '', port, ...rest] = target.split(':');
   if (port === undefined) return `address ${target}: missing port in address`;
-  return rest.length > 0 ? `address ${target}: too many colons in address` : { host, port };
+  if (rest.length > 0) return `address ${target}: too many colons in address`;
+  // Go's dialer takes an empty host to mean this machine.
+  return { host: host || 'localhost', port };
 }
 
 /**

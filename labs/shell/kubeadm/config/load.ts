@@ -4,6 +4,7 @@
  * Source: cmd/kubeadm/app/util/config
  */
 import { isFields, type Json, type JsonFields } from '../../../cluster/api/index.ts';
+import { describeIgnoredFields } from '../../../cluster/flags/config-file.ts';
 import { parseDocuments } from '../../../cluster/encoding/yaml/yaml.ts';
 import type { Task } from '../../../cluster/kernel/index.ts';
 import { decodeFields } from '../../../cluster/flags/kubelet-fields.ts';
@@ -158,13 +159,21 @@ export function* decodeDocuments(
     }
     // Ignoring `dryRun` would modify a host that the user meant to leave untouched.
     if (decoded.unsimulated.includes('dryRun')) return notSimulated('dryRun');
-    if (decoded.unsimulated.length > 0) {
-      yield* warn('lab', `This lab does not model ${decoded.unsimulated.join(', ')}: ignored`);
-    }
+    const ignored = describeIgnoredFields([...decoded.unsimulated, ...findFixed(decoded.fields)]);
+    if (ignored) yield* warn('lab', ignored);
     documents.set(kind, decoded.fields);
   }
   moveControlPlaneTimeout(documents);
   return Object.fromEntries(documents);
+}
+
+/** The fields that are validated and stored, but always behave as if they had their default. */
+function findFixed({ encryptionAlgorithm = 'RSA-2048', nodeRegistration }: JsonFields): string[] {
+  const isParallel = isFields(nodeRegistration) && nodeRegistration['imagePullSerial'] === false;
+  return [
+    ...(encryptionAlgorithm === 'RSA-2048' ? [] : ['encryptionAlgorithm']),
+    ...(isParallel ? ['nodeRegistration.imagePullSerial'] : []),
+  ];
 }
 
 function checkRemovedVersion(kind: string, apiVersion: string): KubeadmError | undefined {

@@ -64,7 +64,7 @@ metadata:
   name: coredns
   namespace: kube-system
 data:
-  Corefile: |-
+  Corefile: |
     .:53 {
         errors
         health {

@@ -66,7 +66,7 @@ metadata:
   name: kube-proxy
   namespace: kube-system
 data:
-  config.conf: |
+  config.conf: |-
     apiVersion: kubeproxy.config.k8s.io/v1alpha1
     clientConnection:
       kubeconfig: /var/lib/kube-proxy/kubeconfig.conf

@@ -146,6 +146,7 @@ export class Session {
     const read = this.restConfig();
     const config = read instanceof Failure ? read : withTlsFlags(this, read);
     if (config instanceof Failure) return config;
+    if (config.warning) yield* this.process.warn(`Warning: ${config.warning}\n`);
     const timeout = this.text('request-timeout');
     const seconds = /^\d+$/.test(timeout) ? `${Number(timeout)}s` : timeout;
     const timeoutUs = parseDuration(seconds);
