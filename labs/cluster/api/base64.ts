@@ -31,3 +31,8 @@ export function decodeBase64(encoded: string): string | undefined {
 export function sizeOfBase64(encoded: string): number {
   return Math.floor((encoded.replace(/[=\s]+$/, '').length * 3) / 4);
 }
+
+/** Returns the size in UTF-8 bytes, which is what Go's `len` gives for a string. */
+export function sizeOfText(text: string): number {
+  return ASCII.test(text) ? text.length : new TextEncoder().encode(text).length;
+}

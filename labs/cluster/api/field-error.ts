@@ -30,7 +30,7 @@ export function duplicate(field: string, value: unknown): FieldError {
   return { field, reason: 'FieldValueDuplicate', text };
 }
 
-export function unsupported(field: string, value: string, known: readonly string[]): FieldError {
+export function unsupported(field: string, value: unknown, known: readonly string[]): FieldError {
   const list = known.map((one) => JSON.stringify(one)).join(', ');
   const text = `Unsupported value: ${JSON.stringify(value)}: supported values: ${list}`;
   return { field, reason: 'FieldValueNotSupported', text };

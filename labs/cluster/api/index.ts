@@ -19,7 +19,7 @@
  *
  * Source: Kubernetes v1.36
  */
-export { decodeBase64, encodeBase64, sizeOfBase64 } from './base64.ts';
+export { decodeBase64, encodeBase64, sizeOfBase64, sizeOfText } from './base64.ts';
 export * from './bootstrap-token.ts';
 export { escapeUrl } from './escape.ts';
 export * from './certificate.ts';

@@ -1,3 +1,4 @@
+import { sizeOfText } from './base64.ts';
 import { describeUnknownFields } from './decode-object.ts';
 import type { Json } from './json.ts';
 import { copyOf, isSame } from './object.ts';
@@ -62,7 +63,7 @@ export function applyOperations(
   let copied = 0;
   for (const operation of operations) {
     const source = operation.op === 'copy' ? find(root, operation.from) : undefined;
-    if (source) copied += JSON.stringify(read(source) ?? null).length;
+    if (source) copied += sizeOfText(JSON.stringify(read(source) ?? null));
     if (copied > COPY_BYTES_MAX) {
       return new Error(`the patch copies ${copied} bytes, exceeding the limit ${COPY_BYTES_MAX}`);
     }

@@ -1,3 +1,4 @@
+import { sizeOfText } from './base64.ts';
 import { forbiddenField, invalidValue, required, tooLong, type FieldError } from './field-error.ts';
 import { isDnsLabel, isLabelValue, isQualifiedName } from './name-rule.ts';
 import type { KubeObject, ObjectMeta, OwnerReference } from './object.ts';
@@ -89,7 +90,7 @@ export function checkAnnotations(
   let size = 0;
   const errors: FieldError[] = [];
   for (const [key, value] of Object.entries(annotations)) {
-    size += key.length + value.length;
+    size += sizeOfText(key) + sizeOfText(value);
     for (const why of isQualifiedName(key.toLowerCase())) {
       errors.push(invalidValue(at, key, why));
     }

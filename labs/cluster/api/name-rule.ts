@@ -1,3 +1,5 @@
+import { sizeOfText } from './base64.ts';
+
 /**
  * Validates a name, label or key. Returns error messages, or an empty array if it's valid.
  *
@@ -29,12 +31,13 @@ function formatRegexError(what: string, examples: readonly string[], pattern: st
   return `${what} (e.g. ${shown}, regex used for validation is '${pattern}')`;
 }
 
-function atMost(length: number): string {
-  return `must be no more than ${length} bytes`;
+/** Upstream always counts bytes, but only its messages about labels say so. */
+export function atMost(text: string, length: number, unit = 'characters'): string[] {
+  return sizeOfText(text) > length ? [`must be no more than ${length} ${unit}`] : [];
 }
 
 export const isDnsSubdomain: NameRule = (text) => {
-  const errors = text.length > 253 ? [atMost(253)] : [];
+  const errors = atMost(text, 253);
   if (matchesFully(SUBDOMAIN, text)) return errors;
   const what =
     "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or " +
@@ -43,8 +46,9 @@ export const isDnsSubdomain: NameRule = (text) => {
 };
 
 export const isDnsLabel: NameRule = (text) => {
-  const errors = text.length > 63 ? [atMost(63)] : [];
+  const errors = atMost(text, 63);
   if (matchesFully(LABEL, text)) return errors;
+  if (matchesFully(SUBDOMAIN, text)) return [...errors, 'must not contain dots'];
   const what =
     "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', " +
     ALPHANUMERIC_ENDS;
@@ -60,12 +64,12 @@ export const isQualifiedName: NameRule = (text) => {
   if (parts.length > 2) {
     const optional = " with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')";
     const rule = formatRegexError(what, ['MyName', 'my.name', '123-abc'], QUALIFIED);
-    return [`a qualified name ${rule}${optional}`];
+    return [`a valid label key ${rule}${optional}`];
   }
   const name = parts.at(-1)!;
   const errors = parts.length === 2 ? prefixErrors(parts[0]!) : [];
   if (name === '') return [...errors, 'name part must be non-empty', nameShape(what)];
-  if (name.length > 63) errors.push(`name part ${atMost(63)}`);
+  errors.push(...atMost(name, 63, 'bytes').map((why) => `name part ${why}`));
   return matchesFully(QUALIFIED, name) ? errors : [...errors, nameShape(what)];
 };
 
@@ -79,7 +83,7 @@ function prefixErrors(prefix: string): string[] {
 }
 
 export const isLabelValue: NameRule = (text) => {
-  const errors = text.length > 63 ? [atMost(63)] : [];
+  const errors = atMost(text, 63, 'bytes');
   if (matchesFully(LABEL_VALUE, text)) return errors;
   const what =
     "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or " +
@@ -88,7 +92,7 @@ export const isLabelValue: NameRule = (text) => {
 };
 
 export const isConfigMapKey: NameRule = (text) => {
-  const errors = text.length > 253 ? [atMost(253)] : [];
+  const errors = atMost(text, 253);
   if (matchesFully(CONFIG_MAP_KEY, text)) {
     if (text === '.' || text === '..') return [...errors, `must not be '${text}'`];
     return text.startsWith('..') ? [...errors, "must not start with '..'"] : errors;

@@ -58,6 +58,28 @@ test('a validating webhook denies a pod, and a mutating one fixes it first', () 
   sh('kubectl delete -f policy/mutating.yaml');
 });
 
+const withPath = (path: string): object => ({ service: { namespace: 'a', name: 'b', path } });
+const withResources = (...resources: string[]): object[] => [
+  { operations: ['CONNECT'], apiGroups: [''], apiVersions: ['v1'], resources },
+];
+
+test.each<[field: string, value: unknown, error: string]>([
+  ['name', 'Labels.example.com', 'a lowercase RFC 1123 subdomain'],
+  ['clientConfig', withPath('/validate_pods'), '"/validate_pods": segment[0]: a lowercase'],
+  ['clientConfig', withPath('/a//b'), 'segment[1] may not be empty'],
+  ['clientConfig', { url: 'https:///a' }, 'host must be specified'],
+  ['clientConfig', { url: 'https://me@a.example' }, '"me": user information is not permitted'],
+  ['clientConfig', { url: 'https://a.example#b' }, '"b": fragments are not permitted'],
+  ['rules', withResources('pods/*', 'pods/exec'), 'is present, must not specify pods/exec'],
+  ['rules', withResources('*/scale', 'jobs/scale'), "if '*/scale' is present"],
+  ['rules', withResources('pods', ''), 'resources[1]: Required value'],
+  ['admissionReviewVersions', ['v1', 'v1'], '[1]: Invalid value: "v1": duplicate version'],
+  ['admissionReviewVersions', ['v1', 'V2'], '"V2": a DNS-1035 label'],
+  ['matchConditions', [{ name: 'a', expression: ' ' }], 'expression: Required value'],
+])('a webhook whose %s is %j is invalid', (field, value, error) => {
+  expect(setField(field, value)).toContain(error);
+});
+
 test('changing a webhook increments the generation, and changing a label doesn’t', () => {
   const configuration = 'validatingwebhookconfiguration policy';
   sh(`kubectl label ${configuration} owner=platform`);

@@ -81,6 +81,24 @@ it('lists an APIService for each group version, and the Service IP range', () =>
   expect(say('kubectl get servicecidrs')).toMatch(/^kubernetes +10\.\S+\/\d+ /m);
 });
 
+it('APIServices have the priorities that give discovery its order', () => {
+  const columns = 'N:metadata.name,G:spec.groupPriorityMinimum,V:spec.versionPriority';
+  const table = say(`kubectl get apiservices -o custom-columns=${columns}`);
+  expect(table).toMatch(/^v1\. +18000 +1$/m);
+  expect(table).toMatch(/^v2\.autoscaling +17500 +30$/m);
+  // That's the priority of custom resources, and of any group missing from the table.
+  expect(table).not.toMatch(/ 1000 /);
+});
+
+it('deleting a built-in APIService warns that it comes back', () => {
+  expect(say('kubectl delete apiservice v1.batch')).toContain('Warning: this lab recreates');
+  expect(say('kubectl get apiservice v1.batch')).toMatch(/^v1\.batch +Local +True/m);
+});
+
+it('an unknown type is named without its group', () => {
+  expect(say('kubectl get foos.example.com')).toMatch(/have a resource type "foos"$/m);
+});
+
 it('a Service has an IPAddress object for as long as it exists', () => {
   say('kubectl create service clusterip shop --tcp=80 --clusterip=10.96.0.77');
   expect(say('kubectl get ip')).toMatch(/^10.96.0.77 +services\/default\/shop$/m);

@@ -1,3 +1,4 @@
+import { sizeOfBase64, sizeOfText } from '../base64.ts';
 import { forbiddenField, invalidValue, tooLong, type FieldError } from '../field-error.ts';
 import { defineKind, type Kind } from '../kind.ts';
 import { isConfigMapKey, isDnsSubdomain } from '../name-rule.ts';
@@ -36,7 +37,7 @@ function checkData({ data = {}, binaryData = {} }: ConfigMap): FieldError[] {
   let size = 0;
   for (const [field, values] of Object.entries({ data, binaryData })) {
     for (const [key, value] of Object.entries(values)) {
-      size += value.length;
+      size += field === 'data' ? sizeOfText(value) : sizeOfBase64(value);
       const at = `${field}[${key}]`;
       for (const why of isConfigMapKey(key)) errors.push(invalidValue(at, key, why));
       if (field === 'data' && Object.hasOwn(binaryData, key)) {

@@ -89,7 +89,7 @@ export function checkEphemeralContainers(
   const names = new Set(others);
   return ephemeralContainers.flatMap((container, index) => {
     const at = `spec.ephemeralContainers[${index}]`;
-    const errors = checkContainer(container, at, volumes);
+    const errors = [...checkContainer(container, at, volumes), ...checkPodImage(container, at)];
     const { name, targetContainerName: target, volumeMounts = [] } = container;
     if (names.has(name)) errors.push(duplicate(`${at}.name`, name));
     names.add(name);
@@ -130,10 +130,13 @@ function checkContainer(
     ...checkMounts(container.volumeMounts ?? [], `${at}.volumeMounts`, volumes),
     ...checkEnum(imagePullPolicy, pulls, `${at}.imagePullPolicy`),
     ...checkResources(container, `${at}.resources`),
-    ...(image && image !== image.trim()
-      ? [invalidValue(`${at}.image`, image, 'must not have leading or trailing whitespace')]
-      : []),
   ];
+}
+
+/** A template's image may have spaces around it. Source: `validateContainerOnlyForPod` */
+export function checkPodImage({ image = '' }: Container, at: string): FieldError[] {
+  if (image === image.trim()) return [];
+  return [invalidValue(`${at}.image`, image, 'must not have leading or trailing whitespace')];
 }
 
 function checkPorts({ ports = [] }: Container, at: string): FieldError[] {

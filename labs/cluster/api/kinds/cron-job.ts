@@ -76,7 +76,7 @@ export const cronJobKind: Kind<CronJob> = defineKind<CronJob>({
   ],
   checkName: isDnsSubdomain,
   setDefaults: ({ spec }) => {
-    spec.concurrencyPolicy ??= 'Allow';
+    spec.concurrencyPolicy ||= 'Allow';
     spec.suspend ??= false;
     spec.successfulJobsHistoryLimit ??= 3;
     spec.failedJobsHistoryLimit ??= 1;

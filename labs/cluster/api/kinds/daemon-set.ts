@@ -3,8 +3,10 @@ import { formatSelector, type MetaSelector } from '../meta-selector.ts';
 import { isDnsSubdomain } from '../name-rule.ts';
 import type { KubeObject } from '../object.ts';
 import { ageColumn, daemonDescriptions as about, nameColumn } from './column-table.ts';
-import { setPodDefaults } from './pod-defaults.ts';
+import { checkNotNegative } from './field-checks.ts';
+import { setTemplateDefaults } from './pod-defaults.ts';
 import { checkWorkload, templateColumns, type PodTemplate } from './pod-template.ts';
+import { checkDaemonSetStrategy } from './update-strategy.ts';
 
 /** Runs one pod on every eligible node. */
 export interface DaemonSet extends KubeObject {
@@ -70,7 +72,7 @@ export const daemonSetKind: Kind<DaemonSet> = defineKind<DaemonSet>({
   checkName: isDnsSubdomain,
   setDefaults: ({ spec }) => {
     spec.updateStrategy ??= {};
-    spec.updateStrategy.type ??= 'RollingUpdate';
+    spec.updateStrategy.type ||= 'RollingUpdate';
     if (spec.updateStrategy.type === 'RollingUpdate') {
       const rolling = (spec.updateStrategy.rollingUpdate ??= {});
       rolling.maxUnavailable ??= 1;
@@ -79,7 +81,12 @@ export const daemonSetKind: Kind<DaemonSet> = defineKind<DaemonSet>({
     spec.revisionHistoryLimit ??= 10;
     spec.template ??= { spec: { containers: [] } };
     spec.template.spec ??= { containers: [] };
-    setPodDefaults(spec.template);
+    setTemplateDefaults(spec.template);
   },
-  validate: ({ spec }, old) => checkWorkload(spec, old?.spec),
+  validate: ({ spec }, old) => [
+    ...checkWorkload(spec, old?.spec, 'DaemonSet'),
+    ...checkNotNegative(spec.minReadySeconds, 'spec.minReadySeconds'),
+    ...checkDaemonSetStrategy(spec.updateStrategy),
+    ...checkNotNegative(spec.revisionHistoryLimit, 'spec.revisionHistoryLimit'),
+  ],
 });

@@ -1,10 +1,10 @@
-import { forbiddenField, invalidValue, unsupported, type FieldError } from '../field-error.ts';
+import { invalidValue } from '../field-error.ts';
 import { defineKind, statusSubresource, type Kind } from '../kind.ts';
 import { formatSelector, type MetaSelector } from '../meta-selector.ts';
 import { isDnsSubdomain } from '../name-rule.ts';
 import type { KubeObject } from '../object.ts';
 import { ageColumn, nameColumn, workloadDescriptions as about } from './column-table.ts';
-import { checkNotNegative, checkAtMost100Percent, checkIntOrPercent } from './field-checks.ts';
+import { checkNotNegative } from './field-checks.ts';
 import { setTemplateDefaults } from './pod-defaults.ts';
 import {
   checkWorkload,
@@ -14,6 +14,7 @@ import {
 } from './pod-template.ts';
 import type { WorkloadCondition } from './replica-set.ts';
 import { scaleSubresource } from './scale.ts';
+import { checkDeploymentStrategy } from './update-strategy.ts';
 
 /** Runs replicas of a pod template and rolls out changes to it through ReplicaSets. */
 export interface Deployment extends KubeObject {
@@ -87,7 +88,7 @@ export const deploymentKind: Kind<Deployment> = defineKind<Deployment>({
     spec.revisionHistoryLimit ??= 10;
     spec.progressDeadlineSeconds ??= 600;
     spec.strategy ??= {};
-    spec.strategy.type ??= 'RollingUpdate';
+    spec.strategy.type ||= 'RollingUpdate';
     if (spec.strategy.type === 'RollingUpdate') {
       const rolling = (spec.strategy.rollingUpdate ??= {});
       rolling.maxUnavailable ??= '25%';
@@ -101,39 +102,13 @@ export const deploymentKind: Kind<Deployment> = defineKind<Deployment>({
   validate: ({ spec }, old) => [
     ...checkNotNegative(spec.replicas, 'spec.replicas'),
     ...checkWorkload(spec, old?.spec),
-    ...checkStrategy(spec.strategy ?? {}),
+    ...checkDeploymentStrategy(spec.strategy),
     ...checkNotNegative(spec.minReadySeconds, 'spec.minReadySeconds'),
     ...checkNotNegative(spec.revisionHistoryLimit, 'spec.revisionHistoryLimit'),
+    ...checkNotNegative(spec.progressDeadlineSeconds, 'spec.progressDeadlineSeconds'),
     ...checkDeadline(spec),
   ],
 });
-
-/** Source: pkg/apis/apps/validation/validation.go `ValidateDeploymentStrategy` */
-function checkStrategy({
-  rollingUpdate: rolling,
-  type,
-}: NonNullable<DeploymentSpec['strategy']>): FieldError[] {
-  const path = 'spec.strategy.rollingUpdate';
-  if (type === 'Recreate') {
-    if (rolling === undefined) return [];
-    return [forbiddenField(path, "may not be specified when strategy `type` is 'Recreate'")];
-  }
-  if (type !== 'RollingUpdate') {
-    return [unsupported('spec.strategy.type', type ?? '', ['Recreate', 'RollingUpdate'])];
-  }
-  const { maxSurge = 0, maxUnavailable = 0 } = rolling ?? {};
-  const errors = [
-    ...checkAtMost100Percent(maxUnavailable, `${path}.maxUnavailable`),
-    ...checkIntOrPercent(maxSurge, `${path}.maxSurge`),
-  ];
-  if (errors.length === 0 && isNone(maxUnavailable) && isNone(maxSurge)) {
-    const why = 'may not be 0 when `maxSurge` is 0';
-    errors.push(invalidValue(`${path}.maxUnavailable`, maxUnavailable, why));
-  }
-  return errors;
-}
-
-const isNone = (share: number | string): boolean => Number.parseInt(String(share), 10) === 0;
 
 function checkDeadline({ minReadySeconds = 0, progressDeadlineSeconds }: DeploymentSpec) {
   if (progressDeadlineSeconds === undefined || progressDeadlineSeconds > minReadySeconds) return [];

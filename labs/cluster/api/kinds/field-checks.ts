@@ -1,5 +1,5 @@
 import { duplicate, invalidValue, required, unsupported, type FieldError } from '../field-error.ts';
-import { isDnsLabel } from '../name-rule.ts';
+import { atMost, isDnsLabel } from '../name-rule.ts';
 
 /*
  * Validators shared by many fields. Most take the field's value and its path.
@@ -85,7 +85,6 @@ export function checkPortNameAndProtocol(
 /** Source: apimachinery util/validation `IsValidPortName` */
 export function checkPortName(name: string): string[] {
   const faults: readonly (readonly [isFault: boolean, why: string])[] = [
-    [name.length > 15, 'must be no more than 15 bytes'],
     [
       !/^[-a-z0-9]+$/.test(name),
       'must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)',
@@ -94,5 +93,5 @@ export function checkPortName(name: string): string[] {
     [name.includes('--'), 'must not contain consecutive hyphens'],
     [/^-|-$/.test(name), 'must not begin or end with a hyphen'],
   ];
-  return faults.filter(([isFault]) => isFault).map(([, why]) => why);
+  return [...atMost(name, 15), ...faults.filter(([isFault]) => isFault).map(([, why]) => why)];
 }

@@ -15,11 +15,11 @@ export function setPodDefaults({ spec }: Pick<Pod, 'spec'>): void {
 /** Sets the defaults that apply to both pods and pod templates. Source: `SetDefaults_PodSpec` */
 export function setTemplateDefaults({ spec }: Pick<Pod, 'spec'>): void {
   spec.containers ??= [];
-  spec.restartPolicy ??= 'Always';
+  spec.restartPolicy ||= 'Always';
   spec.terminationGracePeriodSeconds ??= 30;
-  spec.dnsPolicy ??= 'ClusterFirst';
+  spec.dnsPolicy ||= 'ClusterFirst';
   spec.securityContext ??= {};
-  spec.schedulerName ??= 'default-scheduler';
+  spec.schedulerName ||= 'default-scheduler';
   // `serviceAccount` is a deprecated alias. If the two differ, `serviceAccountName` wins.
   const account = spec.serviceAccountName || spec.serviceAccount;
   if (account) Object.assign(spec, { serviceAccountName: account, serviceAccount: account });
@@ -44,13 +44,13 @@ function setVolumeDefaults(volume: Volume): void {
 
 function setContainerDefaults(container: Container): void {
   container.resources ??= {};
-  container.terminationMessagePath ??= '/dev/termination-log';
-  container.terminationMessagePolicy ??= 'File';
-  container.imagePullPolicy ??= pullPolicyOf(container.image ?? '');
-  for (const port of container.ports ?? []) port.protocol ??= 'TCP';
+  container.terminationMessagePath ||= '/dev/termination-log';
+  container.terminationMessagePolicy ||= 'File';
+  container.imagePullPolicy ||= pullPolicyOf(container.image ?? '');
+  for (const port of container.ports ?? []) port.protocol ||= 'TCP';
   for (const { valueFrom } of container.env ?? []) {
     const { fieldRef } = valueFrom ?? {};
-    if (fieldRef) fieldRef.apiVersion ??= 'v1';
+    if (fieldRef) fieldRef.apiVersion ||= 'v1';
   }
   for (const name of ['livenessProbe', 'readinessProbe', 'startupProbe'] as const) {
     const probe = container[name];
@@ -66,12 +66,12 @@ function pullPolicyOf(image: string): 'Always' | 'IfNotPresent' {
 
 function setProbeDefaults(probe: Probe): void {
   if (probe.httpGet) {
-    probe.httpGet.path ??= '/';
-    probe.httpGet.scheme ??= 'HTTP';
+    probe.httpGet.path ||= '/';
+    probe.httpGet.scheme ||= 'HTTP';
   }
   if (probe.grpc) probe.grpc.service ??= '';
-  probe.timeoutSeconds ??= 1;
-  probe.periodSeconds ??= 10;
-  probe.successThreshold ??= 1;
-  probe.failureThreshold ??= 3;
+  probe.timeoutSeconds ||= 1;
+  probe.periodSeconds ||= 10;
+  probe.successThreshold ||= 1;
+  probe.failureThreshold ||= 3;
 }

@@ -2,7 +2,7 @@ import { forbiddenField, invalidValue, required, unsupported } from '../field-er
 import type { FieldError } from '../field-error.ts';
 import type { Column } from '../kind.ts';
 import { checkAnnotations, checkLabels } from '../meta-rule.ts';
-import { asSelector, type MetaSelector } from '../meta-selector.ts';
+import { asSelector, checkSelector, type MetaSelector } from '../meta-selector.ts';
 import { isSame, type KubeObject, type ObjectMeta } from '../object.ts';
 import { matchesLabels } from '../selector.ts';
 import { checkPodSpec } from './pod-validation.ts';
@@ -29,16 +29,22 @@ const ALWAYS = 'Always';
 export function checkWorkload(
   { selector, template }: WorkloadSpec,
   old?: WorkloadSpec,
-  kind: 'ReplicaSet' | 'StatefulSet' = 'ReplicaSet',
+  kind: 'DaemonSet' | 'ReplicaSet' | 'ReplicationController' | 'StatefulSet' = 'ReplicaSet',
 ): FieldError[] {
-  const errors: FieldError[] = [];
-  if (selector === undefined) errors.push(required('spec.selector'));
-  else if (asSelector(selector).length === 0) {
-    const owner = kind === 'StatefulSet' ? 'statefulset' : 'deployment';
+  const errors = checkSelector(selector, 'spec.selector');
+  const isMalformed = errors.length > 0;
+  if (selector === undefined) {
+    if (kind !== 'DaemonSet') errors.push(required('spec.selector'));
+  } else if (asSelector(selector).length === 0) {
+    const owner = kind === 'ReplicaSet' ? 'deployment' : kind.toLowerCase();
     errors.push(invalidValue('spec.selector', selector, `empty selector is invalid for ${owner}`));
   }
   const labels = template.metadata?.labels ?? null;
-  if (selector === undefined || !matchesLabels(asSelector(selector), labels ?? {})) {
+  if (isMalformed) {
+    if (kind === 'ReplicaSet') {
+      errors.push(invalidValue('spec.selector', selector, 'invalid label selector'));
+    }
+  } else if (selector === undefined || !matchesLabels(asSelector(selector), labels ?? {})) {
     const why = '`selector` does not match template `labels`';
     errors.push(invalidValue('spec.template.metadata.labels', labels, why));
   }

@@ -1,7 +1,11 @@
 import { forbiddenField, invalidValue, required, type FieldError } from '../field-error.ts';
 import { isDnsSubdomain, isLabelValue, isQualifiedName } from '../name-rule.ts';
 import { isSame } from '../object.ts';
-import { checkContainers, checkEphemeralContainers } from './container-validation.ts';
+import {
+  checkContainers,
+  checkEphemeralContainers,
+  checkPodImage,
+} from './container-validation.ts';
 import { checkLabel, checkEnum, taintEffects } from './field-checks.ts';
 import type { Pod } from './pod.ts';
 import type { Container, PodSpec, Toleration } from './pod-spec.ts';
@@ -17,9 +21,20 @@ export function checkPod({ spec }: Pick<Pod, 'spec'>, old?: Pod): FieldError[] {
   // A status update keeps the stored spec, which upstream doesn't check again either.
   if (spec === old?.spec) return [];
   const errors = checkPodSpec(spec);
+  for (const field of ['containers', 'initContainers'] as const) {
+    errors.push(
+      ...(spec[field] ?? []).flatMap((one, at) => checkPodImage(one, `spec.${field}[${at}]`)),
+    );
+  }
   if (old) return [...errors, ...checkUpdate(spec, old.spec)];
-  if (!spec.ephemeralContainers?.length) return errors;
-  return [...errors, forbiddenField('spec.ephemeralContainers', 'cannot be set on create')];
+  if (spec.ephemeralContainers?.length) {
+    errors.push(forbiddenField('spec.ephemeralContainers', 'cannot be set on create'));
+  }
+  if (spec.nodeName && spec.schedulingGates?.length) {
+    const why = 'cannot be set until all schedulingGates have been cleared';
+    errors.push(forbiddenField('spec.nodeName', why));
+  }
+  return errors;
 }
 
 /** Validation shared by pods and pod templates. */
@@ -41,13 +56,14 @@ export function checkPodSpec(spec: PodSpec): FieldError[] {
   ];
 }
 
+/** Only a template can lack a `hostPort` here, because a pod's defaults to its `containerPort`. */
 function checkHostNetwork({ containers, hostNetwork }: PodSpec): FieldError[] {
   if (!hostNetwork) return [];
   return containers.flatMap(({ ports = [] }, index) =>
-    ports.flatMap(({ containerPort, hostPort = 0 }, at) => {
+    ports.flatMap(({ containerPort, hostPort }, at) => {
       const path = `spec.containers[${index}].ports[${at}].hostPort`;
       const why = 'must match `containerPort` when `hostNetwork` is true';
-      return hostPort === containerPort ? [] : [invalidValue(path, hostPort, why)];
+      return !hostPort || hostPort === containerPort ? [] : [invalidValue(path, hostPort, why)];
     }),
   );
 }

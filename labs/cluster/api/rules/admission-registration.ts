@@ -1,6 +1,7 @@
 import { duplicate, invalidValue, required, type FieldError } from '../field-error.ts';
 import type { KindRules } from '../kind.ts';
 import { formatSelector, type MetaSelector } from '../meta-selector.ts';
+import { isDnsSubdomain } from '../name-rule.ts';
 import type { KubeObject } from '../object.ts';
 import {
   column,
@@ -12,6 +13,7 @@ import {
   read,
   type PathRules,
 } from './paths.ts';
+import { checkWebhookUrl } from './webhook-client.ts';
 
 const failurePolicies = ['Fail', 'Ignore'];
 
@@ -63,7 +65,8 @@ function checkWebhook(object: KubeObject, at: string): FieldError[] {
   const name = read(object, `${at}.name`);
   const errors: FieldError[] = [];
   if (name && name.split('.').length < 3) {
-    const why = 'should be a domain with at least three segments separated by dots';
+    const tooShort = 'should be a domain with at least three segments separated by dots';
+    const why = isDnsSubdomain(name).join(',') || tooShort;
     errors.push(invalidValue(`${at}.name`, name, why));
   }
   const first = expandPath(object, 'webhooks[]').find(
@@ -77,8 +80,7 @@ function checkWebhook(object: KubeObject, at: string): FieldError[] {
   }
   const url = read(object, `${at}.clientConfig.url`);
   if (url !== undefined && !/^https:/i.test(url)) {
-    const why = "'https' is the only allowed URL scheme; desired format: https://host[/path]";
-    errors.push(invalidValue(`${at}.clientConfig.url`, /^[a-z]+(?=:)/.exec(url)?.[0] ?? '', why));
+    errors.push(...checkWebhookUrl(url, `${at}.clientConfig.url`));
   }
   if (!has('sideEffects'))
     errors.push(required(`${at}.sideEffects`, 'must specify one of None, NoneOnDryRun'));

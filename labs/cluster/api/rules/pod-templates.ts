@@ -39,7 +39,11 @@ export const replicationControllerRules: KindRules<ReplicationController> = {
     ...checkNotNegative(spec.replicas, 'spec.replicas'),
     ...checkNotNegative(spec.minReadySeconds, 'spec.minReadySeconds'),
     ...(spec.selector && Object.keys(spec.selector).length > 0
-      ? checkWorkload({ selector: { matchLabels: spec.selector }, template: spec.template })
+      ? checkWorkload(
+          { selector: { matchLabels: spec.selector }, template: spec.template },
+          undefined,
+          'ReplicationController',
+        )
       : [required('spec.selector')]),
   ],
 };

@@ -86,13 +86,17 @@ function checkPolicies(spec: Spec): FieldError[] {
   }
   const at = 'spec.updateStrategy';
   const { rollingUpdate, type } = strategy;
+  // Errors print the API server's internal type, which has Go's field names. The feature gate for
+  // `maxUnavailable` is off, so upstream has dropped that field by now.
+  const shown = rollingUpdate && { Partition: rollingUpdate.partition ?? 0, MaxUnavailable: null };
   if (type === 'RollingUpdate') {
     errors.push(...checkNotNegative(rollingUpdate?.partition, `${at}.rollingUpdate.partition`));
   } else if (type !== 'OnDelete') {
-    errors.push(invalidValue(at, strategy, "must be 'RollingUpdate' or 'OnDelete'"));
+    const internal = { Type: type, RollingUpdate: shown ?? null };
+    errors.push(invalidValue(at, internal, "must be 'RollingUpdate' or 'OnDelete'"));
   } else if (rollingUpdate) {
     const why = "only allowed for updateStrategy 'RollingUpdate'";
-    errors.push(invalidValue(`${at}.rollingUpdate`, rollingUpdate, why));
+    errors.push(invalidValue(`${at}.rollingUpdate`, shown, why));
   }
   for (const when of ['whenDeleted', 'whenScaled'] as const) {
     const value = spec.persistentVolumeClaimRetentionPolicy?.[when];

@@ -11,6 +11,7 @@ import {
   type ScalePaths,
   type Schema,
 } from '../../api/index.ts';
+import { isDns1035Label } from '../../api/dns-1035-label.ts';
 import { isDnsSubdomain } from '../../api/name-rule.ts';
 import { schemaOfField } from './prune.ts';
 import { checkSchema, schemasIn } from './validate-schema.ts';
@@ -19,10 +20,6 @@ const SCOPES = ['Cluster', 'Namespaced'];
 const STRATEGIES = ['None', 'Webhook'];
 const COLUMN_TYPES = ['boolean', 'date', 'integer', 'number', 'string'];
 const APPROVAL = 'api-approved.kubernetes.io';
-const NOT_A_LABEL =
-  "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an " +
-  "alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', " +
-  "regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')";
 
 /** Source: apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go */
 export function checkDefinition(
@@ -100,10 +97,9 @@ function checkGroup({ metadata, spec: { group } }: CustomResourceDefinition): Fi
 
 function checkLabel(path: string, name: string, isMixedCase = false): FieldError[] {
   if (name === '') return [required(path)];
-  if (name.length > 63) return [invalidValue(path, name, 'must be no more than 63 characters')];
-  if (/^[a-z]([-a-z0-9]*[a-z0-9])?$/.test(isMixedCase ? name.toLowerCase() : name)) return [];
+  const why = isDns1035Label(isMixedCase ? name.toLowerCase() : name).join(',');
   const prefix = isMixedCase ? 'may have mixed case, but should otherwise match: ' : '';
-  return [invalidValue(path, name, prefix + NOT_A_LABEL)];
+  return why === '' ? [] : [invalidValue(path, name, prefix + why)];
 }
 
 function checkNames(names: CustomNames): FieldError[] {

@@ -4,16 +4,13 @@ import {
   invalidValue,
   required,
   sizeOfBase64,
+  unsupported,
   type FieldError,
   type KubeObject,
 } from '../../api/index.ts';
+import { isDns1035Label } from '../../api/dns-1035-label.ts';
 import { isDnsSubdomain } from '../../api/name-rule.ts';
 import { availabilityOf, type ApiService } from '../aggregation/api-service.ts';
-
-const NOT_A_LABEL =
-  "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an " +
-  "alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', " +
-  "regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')";
 
 /** The AVAILABLE column, such as `False (MissingEndpoints)`. */
 export function formatAvailability(object: ApiService): string {
@@ -38,9 +35,7 @@ export function validateApiService(draft: KubeObject, old?: KubeObject): FieldEr
     const why = 'only v1 may have an empty group and it better be legacy kube';
     errors.push(required('spec.group', why));
   }
-  if (!/^[a-z]([-a-z\d]*[a-z\d])?$/.test(version)) {
-    errors.push(invalidValue('spec.version', version, NOT_A_LABEL));
-  }
+  errors.push(...isDns1035Label(version).map((why) => invalidValue('spec.version', version, why)));
   for (const [field, value, most] of [
     ['groupPriorityMinimum', groupPriorityMinimum, 20_000],
     ['versionPriority', versionPriority, 1_000],
@@ -48,7 +43,14 @@ export function validateApiService(draft: KubeObject, old?: KubeObject): FieldEr
     if (value > 0 && value <= most) continue;
     errors.push(invalidValue(`spec.${field}`, value, `must be positive and less than ${most}`));
   }
-  return [...errors, ...checkTarget(spec)];
+  return [...errors, ...checkTarget(spec), ...checkConditions(draft as ApiService)];
+}
+
+function checkConditions(object: ApiService): FieldError[] {
+  const known = ['True', 'False', 'Unknown'];
+  return (object.status?.conditions ?? []).flatMap(({ status = '' }, at) =>
+    known.includes(status) ? [] : [unsupported(`status.conditions[${at}].status`, status, known)],
+  );
 }
 
 function checkTarget({

@@ -15,6 +15,7 @@ import type { Task } from '../../kernel/index.ts';
 import { makeUuid } from '../housekeeping/identity.ts';
 import type { ApiRequest } from '../pipeline/request.ts';
 import { storageKey } from '../storage/storage.ts';
+import { prioritiesOf } from './api-service-priorities.ts';
 import { validateApiService } from './api-service-rules.ts';
 import type { DerivedContext } from './index.ts';
 
@@ -25,6 +26,10 @@ const SERVICE_RANGE = '10.96.0.0/12';
 
 const AUTOMANAGED = 'kube-aggregator.kubernetes.io/automanaged';
 const IP_MANAGER = 'ipaddress.kubernetes.io/managed-by';
+
+const RECREATED =
+  'this lab recreates a built-in APIService at once; in a real cluster, it stays deleted until ' +
+  'an API server restarts';
 
 /**
  * Creates the objects of a kind that the API server manages itself, and deletes stale ones.
@@ -52,9 +57,17 @@ export function* syncManagedObjects(
   const late = isStatus(revision) ? revision : yield* cache.waitFresh(revision);
   if (late) return late;
   const wanted = new Map(draftsOf(kind, context).map((draft) => [draft.metadata.name!, draft]));
+  const isBuiltIn = wanted.get(info.name ?? '')?.metadata.labels?.[AUTOMANAGED] === 'onstart';
+  if (
+    kind === apiServiceKind &&
+    (info.verb === 'delete' ? isBuiltIn : info.verb === 'deletecollection')
+  ) {
+    warnings.push(RECREATED);
+  }
   for (const { object } of cache.list(prefix)) {
     const { labels, name = '', resourceVersion } = object.metadata;
-    if (wanted.delete(name) || !(labels?.[IP_MANAGER] ?? labels?.[AUTOMANAGED])) continue;
+    const isManaged = labels?.[IP_MANAGER] ?? labels?.[AUTOMANAGED] === 'true';
+    if (wanted.delete(name) || !isManaged) continue;
     const deleted = yield* storage.delete(prefix + name, Number(resourceVersion), deadlineUs);
     if (isStatus(deleted)) return deleted;
   }
@@ -87,8 +100,9 @@ function draftsOf(kind: Kind, { customKinds, registries }: DerivedContext): Draf
   return [{ metadata, spec: { cidrs: [SERVICE_RANGE] }, status: { conditions: [ready] } }];
 }
 
-/** Unlike upstream, all groups have the same priority and age. */
-function apiServiceOf({ group, version }: Kind, time: string, isCustom: boolean): Draft {
+/** Unlike upstream, all groups have the same age. */
+function apiServiceOf(kind: Kind, time: string, isCustom: boolean): Draft {
+  const { group, version } = kind;
   const labels = { [AUTOMANAGED]: isCustom ? 'true' : 'onstart' };
   const available = {
     ...{ type: 'Available', status: 'True', lastTransitionTime: time },
@@ -96,7 +110,7 @@ function apiServiceOf({ group, version }: Kind, time: string, isCustom: boolean)
   };
   return {
     metadata: { name: `${version}.${group}`, creationTimestamp: time, labels },
-    spec: { ...(group && { group }), version, groupPriorityMinimum: 18_000, versionPriority: 15 },
+    spec: { ...(group && { group }), version, ...prioritiesOf(kind) },
     status: { conditions: [available] },
   };
 }

@@ -8,6 +8,7 @@ import {
   type Kind,
   type KubeObject,
   type Status,
+  sizeOfText,
 } from '../../api/index.ts';
 import { parseOneYaml } from '../../encoding/yaml/yaml.ts';
 import { parseBody, type ParsedJson } from './parse-json.ts';
@@ -52,7 +53,8 @@ export function decodeBody(
 }
 
 export function checkSize(body: string): Status | undefined {
-  if (body.length <= BODY_MAX) return undefined;
+  // A UTF-16 code unit takes at most three bytes, so most bodies needn't be measured.
+  if (body.length * 3 <= BODY_MAX || sizeOfText(body) <= BODY_MAX) return undefined;
   const message = `Request entity too large: limit is ${BODY_MAX}`;
   return failure(413, 'RequestEntityTooLarge', message);
 }

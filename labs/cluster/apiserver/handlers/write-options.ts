@@ -9,6 +9,7 @@ import {
   type FieldErrorHandler,
   type FieldError,
   type Status,
+  sizeOfText,
 } from '../../api/index.ts';
 import type { ApiRequest } from '../pipeline/request.ts';
 
@@ -93,7 +94,7 @@ export function fieldErrorHandler(
 }
 
 function checkManager(manager: string): FieldError[] {
-  const errors = manager.length > MANAGER_MAX ? [tooLong('fieldManager', MANAGER_MAX)] : [];
+  const errors = sizeOfText(manager) > MANAGER_MAX ? [tooLong('fieldManager', MANAGER_MAX)] : [];
   for (const [at, character] of [...manager].entries()) {
     if (!/[\p{C}\p{Z}]/u.test(character) || character === ' ') continue;
     const code = character.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0');

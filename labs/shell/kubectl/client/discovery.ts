@@ -112,7 +112,7 @@ export class Discovery {
       const now = match(fresh, word);
       if (now) return yield* withSchema(now);
     }
-    return new Failure(`the server doesn't have a resource type "${word}"`);
+    return new Failure(`the server doesn't have a resource type "${word.split('.')[0]}"`);
   }
 
   *findKind(apiVersion: string, kind: string): Task<Resource | undefined | Failure> {

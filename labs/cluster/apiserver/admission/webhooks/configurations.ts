@@ -30,7 +30,7 @@ export interface WebhookSpec {
   readonly namespaceSelector?: MetaSelector;
   readonly objectSelector?: MetaSelector;
   readonly matchPolicy?: 'Equivalent' | 'Exact';
-  readonly matchConditions?: readonly object[];
+  readonly matchConditions?: readonly { readonly name?: string; readonly expression?: string }[];
   readonly failurePolicy: 'Fail' | 'Ignore';
   readonly timeoutSeconds: number;
   readonly reinvocationPolicy?: 'IfNeeded' | 'Never';

@@ -2,13 +2,18 @@
 // still open. So the rules are here, and not with the others in api/rules.
 import {
   checkSelector,
+  duplicate,
   invalid,
   invalidValue,
+  isDnsSubdomain,
+  isQualifiedName,
   required,
   type FieldError,
   type StageLog,
   type Status,
 } from '../../../api/index.ts';
+import { isDns1035Label } from '../../../api/dns-1035-label.ts';
+import { checkWebhookService, checkWebhookUrl } from '../../../api/rules/webhook-client.ts';
 import type { Task } from '../../../kernel/index.ts';
 import { isBackedByPlaceholders } from '../../extensions/call-service.ts';
 import type { ExtensionContext } from '../../extensions/index.ts';
@@ -23,6 +28,8 @@ import {
 } from './configurations.ts';
 
 export const REVIEW_VERSIONS: readonly string[] = ['v1', 'v1beta1'];
+
+const MATCH_CONDITIONS_MAX = 64;
 
 /** Rejects an invalid configuration, and warns about what the lab won't do with a valid one. */
 export function* checkConfiguration(
@@ -49,16 +56,53 @@ export function* checkConfiguration(
 
 /** Source: pkg/apis/admissionregistration/validation `validateMutatingWebhook` */
 function checkWebhook(webhook: WebhookSpec, at: string): FieldError[] {
-  const { admissionReviewVersions: versions, clientConfig, rules = [] } = webhook;
-  const errors = [
+  const { clientConfig, name, rules = [] } = webhook;
+  const notADomain = isDnsSubdomain(name).join(',');
+  return [
+    ...(notADomain ? [invalidValue(`${at}.name`, name, notADomain)] : []),
     ...rules.flatMap((rule, index) => checkRule(rule, `${at}.rules[${index}]`)),
     ...checkSelector(webhook.namespaceSelector, `${at}.namespaceSelector`),
     ...checkSelector(webhook.objectSelector, `${at}.objectSelector`),
-    ...checkClient(clientConfig, `${at}.clientConfig`),
+    ...(clientConfig.service
+      ? checkWebhookService(clientConfig.service, `${at}.clientConfig.service`)
+      : checkWebhookUrl(clientConfig.url ?? '', `${at}.clientConfig.url`)),
+    ...checkMatchConditions(webhook.matchConditions, `${at}.matchConditions`),
+    ...checkReviewVersions(webhook.admissionReviewVersions, `${at}.admissionReviewVersions`),
   ];
-  if (!versions.some((version) => REVIEW_VERSIONS.includes(version))) {
-    const why = `must include at least one of ${REVIEW_VERSIONS.join(', ')}`;
-    errors.push(invalidValue(`${at}.admissionReviewVersions`, versions, why));
+}
+
+function checkReviewVersions(versions: readonly string[], at: string): FieldError[] {
+  const seen = new Set<string>();
+  const errors = versions.flatMap((version, index) => {
+    const faults = seen.has(version) ? ['duplicate version'] : isDns1035Label(version);
+    seen.add(version);
+    return faults.map((why) => invalidValue(`${at}[${index}]`, version, why));
+  });
+  if (REVIEW_VERSIONS.some((version) => seen.has(version))) return errors;
+  const why = `must include at least one of ${REVIEW_VERSIONS.join(', ')}`;
+  return [...errors, invalidValue(at, versions, why)];
+}
+
+/** Unlike upstream, doesn't compile the expressions. */
+function checkMatchConditions(
+  conditions: WebhookSpec['matchConditions'] = [],
+  at: string,
+): FieldError[] {
+  const errors: FieldError[] = [];
+  if (conditions.length > MATCH_CONDITIONS_MAX) {
+    const text = `Too many: ${conditions.length}: must have at most ${MATCH_CONDITIONS_MAX} items`;
+    errors.push({ field: at, reason: 'FieldValueTooMany', text });
+  }
+  const seen = new Set<string>();
+  for (const [index, { expression = '', name }] of conditions.entries()) {
+    if (expression.trim() === '') errors.push(required(`${at}[${index}].expression`));
+    const path = `${at}[${index}].name`;
+    if (!name) errors.push(required(path));
+    else {
+      errors.push(...isQualifiedName(name).map((why) => invalidValue(path, name, why)));
+      if (seen.has(name)) errors.push(duplicate(path, name));
+      seen.add(name);
+    }
   }
   return errors;
 }
@@ -78,32 +122,36 @@ function checkRule(rule: WebhookRule, at: string): FieldError[] {
   for (const field of ['operations', 'apiGroups', 'apiVersions'] as const) {
     if (rule[field].length > 1 && rule[field].includes('*')) reject(field, '*', listNames[field]);
   }
-  const { resources } = rule;
+  const { apiVersions, resources } = rule;
+  for (const [index, version] of apiVersions.entries()) {
+    if (version === '') errors.push(required(`${at}.apiVersions[${index}]`));
+  }
+  errors.push(...checkEachResource(resources, `${at}.resources`));
   if (resources.length > 1 && resources.includes('*/*')) reject('resources', '*/*', 'resources');
   // Upstream looks only at the last resource that has no subresource.
-  if (resources.includes('*') && resources.findLast((one) => !one.includes('/')) !== '*') {
+  const last = resources.findLast((one) => one !== '' && !one.includes('/'));
+  if (resources.includes('*') && last !== '*') {
     reject('resources', '*', 'resources without subresources');
   }
   return errors;
 }
 
-/** Source: apiserver util/webhook/validation.go */
-function checkClient({ service, url }: WebhookSpec['clientConfig'], at: string): FieldError[] {
-  if (!service) {
-    const query = /\?([^#]+)/.exec(url ?? '')?.[1];
-    const why = 'query parameters are not permitted in the URL';
-    return query ? [invalidValue(`${at}.url`, query, why)] : [];
-  }
-  const { path = '', port = 443 } = service;
-  const errors = (['name', 'namespace'] as const)
-    .filter((field) => !service[field])
-    .map((field) => required(`${at}.service.${field}`));
-  if (port < 1 || port > 65_535) {
-    const why = 'port is not valid: must be between 1 and 65535, inclusive';
-    errors.push(invalidValue(`${at}.service.port`, port, why));
-  }
-  if (path !== '' && !path.startsWith('/')) {
-    errors.push(invalidValue(`${at}.service.path`, path, "must start with a '/'"));
-  }
-  return errors;
+/** As upstream, notices an overlap only if the wildcard comes first. */
+function checkEachResource(resources: readonly string[], at: string): FieldError[] {
+  const earlier = new Set<string>();
+  return resources.flatMap((entry, index) => {
+    if (entry === '') return [required(`${at}[${index}]`)];
+    const slash = entry.indexOf('/');
+    if (slash < 0) return [];
+    const wildcards = [`${entry.slice(0, slash)}/*`, `*${entry.slice(slash)}`];
+    const covering = wildcards.filter((wildcard) => earlier.has(wildcard));
+    earlier.add(entry);
+    return covering.map((wildcard) =>
+      invalidValue(
+        `${at}[${index}]`,
+        entry,
+        `if '${wildcard}' is present, must not specify ${entry}`,
+      ),
+    );
+  });
 }
