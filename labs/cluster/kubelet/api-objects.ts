@@ -27,8 +27,15 @@ export class ApiObjects {
     this.#tokens = client && new Tokens(process, client, log);
   }
 
-  *get(kind: 'configmap' | 'secret', namespace: string, name: string): Task<DataObject | string> {
-    return this.#objects ? yield* this.#objects.get(kind, namespace, name) : STANDALONE_ERROR;
+  *get(
+    kind: 'configmap' | 'secret',
+    namespace: string,
+    name: string,
+    podUid = '',
+  ): Task<DataObject | string> {
+    return this.#objects
+      ? yield* this.#objects.get(kind, namespace, name, podUid)
+      : STANDALONE_ERROR;
   }
 
   /** Gets a token for the pod's service account. */
@@ -51,9 +58,10 @@ export class ApiObjects {
     return this.#places.get(uid)?.get(name);
   }
 
-  /** Drops a removed pod's tokens and mounts. */
+  /** Drops a removed pod's tokens, mounts and watches. */
   forget(podUid: string): void {
     this.#places.delete(podUid);
+    this.#objects?.forget(podUid);
     this.#tokens?.forget(podUid);
   }
 }

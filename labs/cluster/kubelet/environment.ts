@@ -33,7 +33,7 @@ export function* environmentOf(
   for (const { configMapRef, prefix = '', secretRef } of envFrom) {
     const kind = secretRef ? 'secret' : 'configmap';
     const { name = '', optional = false } = secretRef ?? configMapRef ?? {};
-    const found = yield* objects.get(kind, pod.metadata.namespace ?? '', name);
+    const found = yield* objects.get(kind, pod.metadata.namespace ?? '', name, pod.metadata.uid);
     if (typeof found === 'string') {
       if (optional && found.endsWith('not found')) continue;
       return found;
@@ -76,7 +76,7 @@ function* valueOf(
     : (['configmap', 'ConfigMap'] as const);
   const { name = '', key, optional = false } = ref;
   const namespace = pod.metadata.namespace ?? '';
-  const found = yield* objects.get(kind, namespace, name);
+  const found = yield* objects.get(kind, namespace, name, pod.metadata.uid);
   if (typeof found === 'string') {
     return optional && found.endsWith('not found') ? undefined : { error: found };
   }

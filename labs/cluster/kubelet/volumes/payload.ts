@@ -71,7 +71,8 @@ function* filesOf(
   kind: 'configmap' | 'secret',
   { name, secretName, items, optional = false }: DataSource,
 ): Task<Payload | string> {
-  const found = yield* objects.get(kind, metadata.namespace ?? '', name ?? secretName ?? '');
+  const { namespace = '', uid } = metadata;
+  const found = yield* objects.get(kind, namespace, name ?? secretName ?? '', uid);
   if (typeof found === 'string') return optional && found.endsWith('not found') ? {} : found;
   const data = valuesOf(kind, found);
   if (items === undefined) return data;

@@ -31,6 +31,8 @@ const IDLE_CHECK_US = MINUTE;
 
 interface Watched {
   readonly informer: Informer<DataObject>;
+  /** The UIDs of the pods that have asked for the object. */
+  readonly pods: Set<string>;
   askedAtUs: number;
 }
 
@@ -38,7 +40,7 @@ interface Watched {
  * Caches the ConfigMaps and Secrets that this node's pods use. Each has its own watch, because a
  * kubelet isn't authorized to read any others. Pods that use the same object share its watch.
  *
- * Unlike upstream, there's no reference counting. A watch stops after an idle period.
+ * A watch stops when the last of those pods has terminated, or after an idle period.
  *
  * Source: pkg/kubelet/util/manager/watch_based_manager.go
  */
@@ -56,8 +58,14 @@ export class WatchedObjects {
   }
 
   /** Returns the object, or the error message for the kubelet's event. */
-  *get(kind: keyof typeof kinds, namespace: string, name: string): Task<DataObject | string> {
-    const informer = this.#informerOf(kind, namespace, name);
+  *get(
+    kind: keyof typeof kinds,
+    namespace: string,
+    name: string,
+    podUid: string,
+  ): Task<DataObject | string> {
+    const { informer, pods } = this.#watch(kind, namespace, name);
+    pods.add(podUid);
     if (!informer.hasSynced) {
       const synced = this.#process.go(informer.synced());
       yield* select({ done: synced.done, late: after(SYNC_MAX_US) });
@@ -69,13 +77,22 @@ export class WatchedObjects {
     return informer.lister.get(name, namespace) ?? `${kind} "${name}" not found`;
   }
 
-  #informerOf(kind: keyof typeof kinds, namespace: string, name: string): Informer<DataObject> {
+  /** Stops the watches that only this pod needed, which the Node authorizer will soon refuse. */
+  forget(podUid: string): void {
+    for (const [key, { informer, pods }] of this.#watched) {
+      if (!pods.delete(podUid) || pods.size > 0) continue;
+      informer.stop();
+      this.#watched.delete(key);
+    }
+  }
+
+  #watch(kind: keyof typeof kinds, namespace: string, name: string): Watched {
     const { nowUs } = this.#process;
     const key = `${kind}/${namespace}/${name}`;
     const known = this.#watched.get(key);
     if (known) {
       known.askedAtUs = nowUs;
-      return known.informer;
+      return known;
     }
     const informer = new Informer(this.#process, this.#client, kinds[kind], {
       namespace,
@@ -83,8 +100,9 @@ export class WatchedObjects {
       log: this.#log,
       name: `object-"${namespace}"/"${name}"`,
     });
-    this.#watched.set(key, { informer, askedAtUs: nowUs });
-    return informer;
+    const watched = { informer, pods: new Set<string>(), askedAtUs: nowUs };
+    this.#watched.set(key, watched);
+    return watched;
   }
 
   *#endIdle(): Task<never> {
