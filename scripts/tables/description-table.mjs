@@ -7,15 +7,17 @@ const LINE_MAX = 98;
  * @param {readonly string[]} names
  */
 export function makeDescriptionTable(packages, names) {
-  const [docs, needed, words] = [new Map(), new Set(), new Map()];
+  const [docs, needed, words, inlined] = [new Map(), new Set(), new Map(), new Map()];
   for (const one of packages) {
     readDocs(docs, one.docs);
     readTypes(needed, words, one.types);
+    readInlined(inlined, one.types);
   }
   const body = names.flatMap((name) => {
     const known = words.get(name);
     if (known !== undefined) return [`${name} = ${known.sort().join(' ')}`];
-    return docs.has(name) ? [name, ...describe(docs, needed, name)] : [];
+    const lines = withInlined(inlined, name).flatMap((one) => describe(docs, needed, one, name));
+    return lines.length > 0 ? [name, ...lines] : [];
   });
   return `${header()}export const descriptionTable = \`\n${body.join('\n')}\n\`;\n`;
 }
@@ -49,8 +51,27 @@ function readTypes(needed, words, source) {
   }
 }
 
-function describe(docs, needed, name) {
-  return [...docs.get(name)].flatMap(([field, text]) => {
+/** Finds the structs whose fields appear as another's, such as ProbeHandler's in Probe. */
+function readInlined(inlined, source) {
+  for (const [, name, fields] of source.matchAll(/^type (\w+) struct \{\n(.*?)^\}/gms)) {
+    if (inlined.has(name)) continue;
+    const inner = [...fields.matchAll(/(\w+)\s+`json:"(?:,inline)?"/g)].map(([, type]) => type);
+    // `descriptions.ts` looks up TypeMeta's fields itself, so that every kind needn't repeat them.
+    inlined.set(
+      name,
+      inner.filter((type) => type !== 'TypeMeta'),
+    );
+  }
+}
+
+function withInlined(inlined, name) {
+  return [name, ...(inlined.get(name) ?? []).flatMap((inner) => withInlined(inlined, inner))];
+}
+
+/** Describes the fields of `name`, which is either `owner` itself or inlined in it. */
+function describe(docs, needed, name, owner) {
+  return [...(docs.get(name) ?? [])].flatMap(([field, text]) => {
+    if (field === '' && name !== owner) return [];
     const mark = needed.has(`${name}.${field}`) ? '!' : '';
     return wrap(`  ${field}${mark} | ${text.replaceAll('\n', ' ¶ ')}`);
   });

@@ -57,3 +57,16 @@ test('has a description for every served kind and its metadata', () => {
 test('separates paragraphs with an empty line', () => {
   expect(workstation.run('kubectl explain csr').stdout).toMatch(/issued\.\n *\n +Kubelets use/);
 });
+
+test.each([
+  'pod.spec.containers.livenessProbe',
+  'pod.spec.containers.envFrom.secretRef',
+  'pod.spec.ephemeralContainers',
+  'pod.spec.volumes',
+  'pv.spec',
+  'validatingwebhookconfiguration.webhooks.rules',
+])('describes the fields that %s gets from inlined structs', (path) => {
+  const { stdout } = workstation.run(`kubectl explain ${path}`);
+  expect(stdout).toContain('FIELDS:');
+  expect(stdout).not.toContain('<no description>');
+});

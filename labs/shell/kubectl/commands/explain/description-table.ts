@@ -673,6 +673,108 @@ Volume
    | Volume represents a named volume in a pod that may be accessed by any container in the pod.
   name! | name of the volume. Must be a DNS_LABEL and unique within the pod. More info:
     https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+  hostPath | hostPath represents a pre-existing file or directory on the host machine that is
+    directly exposed to the container. This is generally used for system agents or other
+    privileged things that are allowed to see the host machine. Most containers will NOT need
+    this. More info: https://kubernetes.io/docs/concepts/storage/volumes#hostpath
+  emptyDir | emptyDir represents a temporary directory that shares a pod's lifetime. More info:
+    https://kubernetes.io/docs/concepts/storage/volumes#emptydir
+  gcePersistentDisk | gcePersistentDisk represents a GCE Disk resource that is attached to a
+    kubelet's host machine and then exposed to the pod. Deprecated: GCEPersistentDisk is
+    deprecated. All operations for the in-tree gcePersistentDisk type are redirected to the
+    pd.csi.storage.gke.io CSI driver. More info:
+    https://kubernetes.io/docs/concepts/storage/volumes#gcepersistentdisk
+  awsElasticBlockStore | awsElasticBlockStore represents an AWS Disk resource that is attached to
+    a kubelet's host machine and then exposed to the pod. Deprecated: AWSElasticBlockStore is
+    deprecated. All operations for the in-tree awsElasticBlockStore type are redirected to the
+    ebs.csi.aws.com CSI driver. More info:
+    https://kubernetes.io/docs/concepts/storage/volumes#awselasticblockstore
+  gitRepo | gitRepo represents a git repository at a particular revision. Deprecated: GitRepo is
+    deprecated. To provision a container with a git repo, mount an EmptyDir into an InitContainer
+    that clones the repo using git, then mount the EmptyDir into the Pod's container.
+  secret | secret represents a secret that should populate this volume. More info:
+    https://kubernetes.io/docs/concepts/storage/volumes#secret
+  nfs | nfs represents an NFS mount on the host that shares a pod's lifetime More info:
+    https://kubernetes.io/docs/concepts/storage/volumes#nfs
+  iscsi | iscsi represents an ISCSI Disk resource that is attached to a kubelet's host machine and
+    then exposed to the pod. More info: https://kubernetes.io/docs/concepts/storage/volumes/#iscsi
+  glusterfs | glusterfs represents a Glusterfs mount on the host that shares a pod's lifetime.
+    Deprecated: Glusterfs is deprecated and the in-tree glusterfs type is no longer supported.
+  persistentVolumeClaim | persistentVolumeClaimVolumeSource represents a reference to a
+    PersistentVolumeClaim in the same namespace. More info:
+    https://kubernetes.io/docs/concepts/storage/persistent-volumes#persistentvolumeclaims
+  rbd | rbd represents a Rados Block Device mount on the host that shares a pod's lifetime.
+    Deprecated: RBD is deprecated and the in-tree rbd type is no longer supported.
+  flexVolume | flexVolume represents a generic volume resource that is provisioned/attached using
+    an exec based plugin. Deprecated: FlexVolume is deprecated. Consider using a CSIDriver
+    instead.
+  cinder | cinder represents a cinder volume attached and mounted on kubelets host machine.
+    Deprecated: Cinder is deprecated. All operations for the in-tree cinder type are redirected to
+    the cinder.csi.openstack.org CSI driver. More info:
+    https://examples.k8s.io/mysql-cinder-pd/README.md
+  cephfs | cephFS represents a Ceph FS mount on the host that shares a pod's lifetime. Deprecated:
+    CephFS is deprecated and the in-tree cephfs type is no longer supported.
+  flocker | flocker represents a Flocker volume attached to a kubelet's host machine. This depends
+    on the Flocker control service being running. Deprecated: Flocker is deprecated and the
+    in-tree flocker type is no longer supported.
+  downwardAPI | downwardAPI represents downward API about the pod that should populate this volume
+  fc | fc represents a Fibre Channel resource that is attached to a kubelet's host machine and
+    then exposed to the pod.
+  azureFile | azureFile represents an Azure File Service mount on the host and bind mount to the
+    pod. Deprecated: AzureFile is deprecated. All operations for the in-tree azureFile type are
+    redirected to the file.csi.azure.com CSI driver.
+  configMap | configMap represents a configMap that should populate this volume
+  vsphereVolume | vsphereVolume represents a vSphere volume attached and mounted on kubelets host
+    machine. Deprecated: VsphereVolume is deprecated. All operations for the in-tree vsphereVolume
+    type are redirected to the csi.vsphere.vmware.com CSI driver.
+  quobyte | quobyte represents a Quobyte mount on the host that shares a pod's lifetime.
+    Deprecated: Quobyte is deprecated and the in-tree quobyte type is no longer supported.
+  azureDisk | azureDisk represents an Azure Data Disk mount on the host and bind mount to the pod.
+    Deprecated: AzureDisk is deprecated. All operations for the in-tree azureDisk type are
+    redirected to the disk.csi.azure.com CSI driver.
+  photonPersistentDisk | photonPersistentDisk represents a PhotonController persistent disk
+    attached and mounted on kubelets host machine. Deprecated: PhotonPersistentDisk is deprecated
+    and the in-tree photonPersistentDisk type is no longer supported.
+  projected | projected items for all in one resources secrets, configmaps, and downward API
+  portworxVolume | portworxVolume represents a portworx volume attached and mounted on kubelets
+    host machine. Deprecated: PortworxVolume is deprecated. All operations for the in-tree
+    portworxVolume type are redirected to the pxd.portworx.com CSI driver.
+  scaleIO | scaleIO represents a ScaleIO persistent volume attached and mounted on Kubernetes
+    nodes. Deprecated: ScaleIO is deprecated and the in-tree scaleIO type is no longer supported.
+  storageos | storageOS represents a StorageOS volume attached and mounted on Kubernetes nodes.
+    Deprecated: StorageOS is deprecated and the in-tree storageos type is no longer supported.
+  csi | csi (Container Storage Interface) represents ephemeral storage that is handled by certain
+    external CSI drivers.
+  ephemeral | ephemeral represents a volume that is handled by a cluster storage driver. The
+    volume's lifecycle is tied to the pod that defines it - it will be created before the pod
+    starts, and deleted when the pod is removed. ¶ ¶ Use this if: a) the volume is only needed
+    while the pod runs, b) features of normal volumes like restoring from snapshot or capacity ¶
+    tracking are needed, ¶ c) the storage driver is specified through a storage class, and d) the
+    storage driver supports dynamic volume provisioning through ¶ a PersistentVolumeClaim (see
+    EphemeralVolumeSource for more ¶ information on the connection between this volume type ¶ and
+    PersistentVolumeClaim). ¶ ¶ Use PersistentVolumeClaim or one of the vendor-specific APIs for
+    volumes that persist for longer than the lifecycle of an individual pod. ¶ ¶ Use CSI for
+    light-weight local ephemeral volumes if the CSI driver is meant to be used that way - see the
+    documentation of the driver for more information. ¶ ¶ A pod can use both types of ephemeral
+    volumes and persistent volumes at the same time.
+  image | image represents an OCI object (a container image or artifact) pulled and mounted on the
+    kubelet's host machine. The volume is resolved at pod startup depending on which PullPolicy
+    value is provided: ¶ ¶ - Always: the kubelet always attempts to pull the reference. Container
+    creation will fail If the pull fails. - Never: the kubelet never pulls the reference and only
+    uses a local image or artifact. Container creation will fail if the reference isn't present. -
+    IfNotPresent: the kubelet pulls if the reference isn't already present on disk. Container
+    creation will fail if the reference isn't present and the pull fails. ¶ ¶ The volume gets
+    re-resolved if the pod gets deleted and recreated, which means that new remote content will
+    become available on pod recreation. A failure to resolve or pull the image during pod startup
+    will block containers from starting and may add significant latency. Failures will be retried
+    using normal volume backoff and will be reported on the pod reason and message. The types of
+    objects that may be mounted by this volume are defined by the container runtime implementation
+    on a host machine and at minimum must include all valid types supported by the container image
+    field. The OCI object gets mounted in a single directory
+    (spec.containers[*].volumeMounts.mountPath) by merging the manifest layers in the same way as
+    for container images. The volume will be mounted read-only (ro). Sub path mounts for
+    containers are not supported (spec.containers[*].volumeMounts.subpath) before 1.33. The field
+    spec.securityContext.fsGroupChangePolicy has no effect on this volume type.
 HostPathVolumeSource
    | Represents a host path mapped into a pod. Host path volumes do not support ownership
     management or SELinux relabeling.
@@ -964,6 +1066,10 @@ ConfigMapVolumeSource
     in conflict with other options that affect the file mode, like fsGroup, and the result can be
     other mode bits set.
   optional | optional specify whether the ConfigMap or its keys must be defined
+  name | Name of the referent. This field is effectively required, but due to backwards
+    compatibility is allowed to be empty. Instances of this type with an empty value here are
+    almost certainly wrong. More info:
+    https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
 VsphereVirtualDiskVolumeSource
    | Represents a vSphere volume resource.
   volumePath! | volumePath is the path that identifies vSphere volume vmdk
@@ -1059,6 +1165,10 @@ SecretProjection
     will error unless it is marked optional. Paths must be relative and may not contain the '..'
     path or start with '..'.
   optional | optional field specify whether the Secret or its key must be defined
+  name | Name of the referent. This field is effectively required, but due to backwards
+    compatibility is allowed to be empty. Instances of this type with an empty value here are
+    almost certainly wrong. More info:
+    https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
 DownwardAPIProjection
    | Represents downward API info for projecting into a projected volume. Note that this is
     identical to a downwardAPI volume source without the default mode.
@@ -1075,6 +1185,10 @@ ConfigMapProjection
     will error unless it is marked optional. Paths must be relative and may not contain the '..'
     path or start with '..'.
   optional | optional specify whether the ConfigMap or its keys must be defined
+  name | Name of the referent. This field is effectively required, but due to backwards
+    compatibility is allowed to be empty. Instances of this type with an empty value here are
+    almost certainly wrong. More info:
+    https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
 ServiceAccountTokenProjection
    | ServiceAccountTokenProjection represents a projected service account token volume. This
     projection can be used to insert a service account token into the pods runtime filesystem for
@@ -1452,10 +1566,18 @@ ConfigMapEnvSource
     contents of the target ConfigMap's Data field will represent the key-value pairs as
     environment variables.
   optional | Specify whether the ConfigMap must be defined
+  name | Name of the referent. This field is effectively required, but due to backwards
+    compatibility is allowed to be empty. Instances of this type with an empty value here are
+    almost certainly wrong. More info:
+    https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
 SecretEnvSource
    | SecretEnvSource selects a Secret to populate the environment variables with. ¶ ¶ The contents
     of the target Secret's Data field will represent the key-value pairs as environment variables.
   optional | Specify whether the Secret must be defined
+  name | Name of the referent. This field is effectively required, but due to backwards
+    compatibility is allowed to be empty. Instances of this type with an empty value here are
+    almost certainly wrong. More info:
+    https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
 EnvVar
    | EnvVar represents an environment variable present in a Container.
   name! | Name of the environment variable. May consist of any printable ASCII characters except
@@ -1483,10 +1605,18 @@ ConfigMapKeySelector
    | Selects a key from a ConfigMap.
   key! | The key to select.
   optional | Specify whether the ConfigMap or its key must be defined
+  name | Name of the referent. This field is effectively required, but due to backwards
+    compatibility is allowed to be empty. Instances of this type with an empty value here are
+    almost certainly wrong. More info:
+    https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
 SecretKeySelector
    | SecretKeySelector selects a key of a Secret.
   key! | The key of the secret to select from. Must be a valid secret key.
   optional | Specify whether the Secret or its key must be defined
+  name | Name of the referent. This field is effectively required, but due to backwards
+    compatibility is allowed to be empty. Instances of this type with an empty value here are
+    almost certainly wrong. More info:
+    https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
 FileKeySelector
    | FileKeySelector selects a key of the env file.
   volumeName! | The name of the volume mount containing the env file.
@@ -1592,6 +1722,10 @@ Probe
     integer. The value zero indicates stop immediately via the kill signal (no opportunity to shut
     down). This is a beta field and requires enabling ProbeTerminationGracePeriod feature gate.
     Minimum value is 1. spec.terminationGracePeriodSeconds is used if unset.
+  exec | Exec specifies a command to execute in the container.
+  httpGet | HTTPGet specifies an HTTP GET request to perform.
+  tcpSocket | TCPSocket specifies a connection to a TCP port.
+  grpc | GRPC specifies a GRPC HealthCheckRequest.
 ExecAction
    | ExecAction describes a "run in container" action.
   command | Command is the command line to execute inside the container, the working directory for
@@ -1764,6 +1898,75 @@ EphemeralContainer
     this container. If not set then the ephemeral container uses the namespaces configured in the
     Pod spec. ¶ ¶ The container runtime must implement support for this feature. If the runtime
     does not support namespace targeting then the result of setting this field is undefined.
+  name! | Name of the ephemeral container specified as a DNS_LABEL. This name must be unique among
+    all containers, init containers and ephemeral containers.
+  image | Container image name. More info: https://kubernetes.io/docs/concepts/containers/images
+  command | Entrypoint array. Not executed within a shell. The image's ENTRYPOINT is used if this
+    is not provided. Variable references $(VAR_NAME) are expanded using the container's
+    environment. If a variable cannot be resolved, the reference in the input string will be
+    unchanged. Double $$ are reduced to a single $, which allows for escaping the $(VAR_NAME)
+    syntax: i.e. "$$(VAR_NAME)" will produce the string literal "$(VAR_NAME)". Escaped references
+    will never be expanded, regardless of whether the variable exists or not. Cannot be updated.
+    More info:
+    https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell
+  args | Arguments to the entrypoint. The image's CMD is used if this is not provided. Variable
+    references $(VAR_NAME) are expanded using the container's environment. If a variable cannot be
+    resolved, the reference in the input string will be unchanged. Double $$ are reduced to a
+    single $, which allows for escaping the $(VAR_NAME) syntax: i.e. "$$(VAR_NAME)" will produce
+    the string literal "$(VAR_NAME)". Escaped references will never be expanded, regardless of
+    whether the variable exists or not. Cannot be updated. More info:
+    https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/#running-a-command-in-a-shell
+  workingDir | Container's working directory. If not specified, the container runtime's default
+    will be used, which might be configured in the container image. Cannot be updated.
+  ports | Ports are not allowed for ephemeral containers.
+  envFrom | List of sources to populate environment variables in the container. The keys defined
+    within a source may consist of any printable ASCII characters except '='. When a key exists in
+    multiple sources, the value associated with the last source will take precedence. Values
+    defined by an Env with a duplicate key will take precedence. Cannot be updated.
+  env | List of environment variables to set in the container. Cannot be updated.
+  resources | Resources are not allowed for ephemeral containers. Ephemeral containers use spare
+    resources already allocated to the pod.
+  resizePolicy | Resources resize policy for the container.
+  restartPolicy | Restart policy for the container to manage the restart behavior of each
+    container within a pod. You cannot set this field on ephemeral containers.
+  restartPolicyRules | Represents a list of rules to be checked to determine if the container
+    should be restarted on exit. You cannot set this field on ephemeral containers.
+  volumeMounts | Pod volumes to mount into the container's filesystem. Subpath mounts are not
+    allowed for ephemeral containers. Cannot be updated.
+  volumeDevices | volumeDevices is the list of block devices to be used by the container.
+  livenessProbe | Probes are not allowed for ephemeral containers.
+  readinessProbe | Probes are not allowed for ephemeral containers.
+  startupProbe | Probes are not allowed for ephemeral containers.
+  lifecycle | Lifecycle is not allowed for ephemeral containers.
+  terminationMessagePath | Optional: Path at which the file to which the container's termination
+    message will be written is mounted into the container's filesystem. Message written is
+    intended to be brief final status, such as an assertion failure message. Will be truncated by
+    the node if greater than 4096 bytes. The total message length across all containers will be
+    limited to 12kb. Defaults to /dev/termination-log. Cannot be updated.
+  terminationMessagePolicy | Indicate how the termination message should be populated. File will
+    use the contents of terminationMessagePath to populate the container status message on both
+    success and failure. FallbackToLogsOnError will use the last chunk of container log output if
+    the termination message file is empty and the container exited with an error. The log output
+    is limited to 2048 bytes or 80 lines, whichever is smaller. Defaults to File. Cannot be
+    updated.
+  imagePullPolicy | Image pull policy. One of Always, Never, IfNotPresent. Defaults to Always if
+    :latest tag is specified, or IfNotPresent otherwise. Cannot be updated. More info:
+    https://kubernetes.io/docs/concepts/containers/images#updating-images
+  securityContext | Optional: SecurityContext defines the security options the ephemeral container
+    should be run with. If set, the fields of SecurityContext override the equivalent fields of
+    PodSecurityContext.
+  stdin | Whether this container should allocate a buffer for stdin in the container runtime. If
+    this is not set, reads from stdin in the container will always result in EOF. Default is
+    false.
+  stdinOnce | Whether the container runtime should close the stdin channel after it has been
+    opened by a single attach. When stdin is true the stdin stream will remain open across
+    multiple attach sessions. If stdinOnce is set to true, stdin is opened on container start, is
+    empty until the first client attaches to stdin, and then remains open and accepts data until
+    the client disconnects, at which time stdin is closed and remains closed until the container
+    is restarted. If this flag is false, a container processes that reads from stdin will never
+    receive an EOF. Default is false
+  tty | Whether this container should allocate a TTY for itself, also requires 'stdin' to be true.
+    Default is false.
 RestartPolicy = Always Never OnFailure
 DNSPolicy = ClusterFirst ClusterFirstWithHostNet Default None
 PodSecurityContext
@@ -4261,6 +4464,70 @@ PersistentVolumeSpec
     CSI driver after a volume has been updated successfully to a new class. For an unbound
     PersistentVolume, the volumeAttributesClassName will be matched with unbound
     PersistentVolumeClaims during the binding process.
+  gcePersistentDisk | gcePersistentDisk represents a GCE Disk resource that is attached to a
+    kubelet's host machine and then exposed to the pod. Provisioned by an admin. Deprecated:
+    GCEPersistentDisk is deprecated. All operations for the in-tree gcePersistentDisk type are
+    redirected to the pd.csi.storage.gke.io CSI driver. More info:
+    https://kubernetes.io/docs/concepts/storage/volumes#gcepersistentdisk
+  awsElasticBlockStore | awsElasticBlockStore represents an AWS Disk resource that is attached to
+    a kubelet's host machine and then exposed to the pod. Deprecated: AWSElasticBlockStore is
+    deprecated. All operations for the in-tree awsElasticBlockStore type are redirected to the
+    ebs.csi.aws.com CSI driver. More info:
+    https://kubernetes.io/docs/concepts/storage/volumes#awselasticblockstore
+  hostPath | hostPath represents a directory on the host. Provisioned by a developer or tester.
+    This is useful for single-node development and testing only! On-host storage is not supported
+    in any way and WILL NOT WORK in a multi-node cluster. More info:
+    https://kubernetes.io/docs/concepts/storage/volumes#hostpath
+  glusterfs | glusterfs represents a Glusterfs volume that is attached to a host and exposed to
+    the pod. Provisioned by an admin. Deprecated: Glusterfs is deprecated and the in-tree
+    glusterfs type is no longer supported. More info:
+    https://examples.k8s.io/volumes/glusterfs/README.md
+  nfs | nfs represents an NFS mount on the host. Provisioned by an admin. More info:
+    https://kubernetes.io/docs/concepts/storage/volumes#nfs
+  rbd | rbd represents a Rados Block Device mount on the host that shares a pod's lifetime.
+    Deprecated: RBD is deprecated and the in-tree rbd type is no longer supported. More info:
+    https://examples.k8s.io/volumes/rbd/README.md
+  iscsi | iscsi represents an ISCSI Disk resource that is attached to a kubelet's host machine and
+    then exposed to the pod. Provisioned by an admin.
+  cinder | cinder represents a cinder volume attached and mounted on kubelets host machine.
+    Deprecated: Cinder is deprecated. All operations for the in-tree cinder type are redirected to
+    the cinder.csi.openstack.org CSI driver. More info:
+    https://examples.k8s.io/mysql-cinder-pd/README.md
+  cephfs | cephFS represents a Ceph FS mount on the host that shares a pod's lifetime. Deprecated:
+    CephFS is deprecated and the in-tree cephfs type is no longer supported.
+  fc | fc represents a Fibre Channel resource that is attached to a kubelet's host machine and
+    then exposed to the pod.
+  flocker | flocker represents a Flocker volume attached to a kubelet's host machine and exposed
+    to the pod for its usage. This depends on the Flocker control service being running.
+    Deprecated: Flocker is deprecated and the in-tree flocker type is no longer supported.
+  flexVolume | flexVolume represents a generic volume resource that is provisioned/attached using
+    an exec based plugin. Deprecated: FlexVolume is deprecated. Consider using a CSIDriver
+    instead.
+  azureFile | azureFile represents an Azure File Service mount on the host and bind mount to the
+    pod. Deprecated: AzureFile is deprecated. All operations for the in-tree azureFile type are
+    redirected to the file.csi.azure.com CSI driver.
+  vsphereVolume | vsphereVolume represents a vSphere volume attached and mounted on kubelets host
+    machine. Deprecated: VsphereVolume is deprecated. All operations for the in-tree vsphereVolume
+    type are redirected to the csi.vsphere.vmware.com CSI driver.
+  quobyte | quobyte represents a Quobyte mount on the host that shares a pod's lifetime.
+    Deprecated: Quobyte is deprecated and the in-tree quobyte type is no longer supported.
+  azureDisk | azureDisk represents an Azure Data Disk mount on the host and bind mount to the pod.
+    Deprecated: AzureDisk is deprecated. All operations for the in-tree azureDisk type are
+    redirected to the disk.csi.azure.com CSI driver.
+  photonPersistentDisk | photonPersistentDisk represents a PhotonController persistent disk
+    attached and mounted on kubelets host machine. Deprecated: PhotonPersistentDisk is deprecated
+    and the in-tree photonPersistentDisk type is no longer supported.
+  portworxVolume | portworxVolume represents a portworx volume attached and mounted on kubelets
+    host machine. Deprecated: PortworxVolume is deprecated. All operations for the in-tree
+    portworxVolume type are redirected to the pxd.portworx.com CSI driver.
+  scaleIO | scaleIO represents a ScaleIO persistent volume attached and mounted on Kubernetes
+    nodes. Deprecated: ScaleIO is deprecated and the in-tree scaleIO type is no longer supported.
+  local | local represents directly-attached storage with node affinity
+  storageos | storageOS represents a StorageOS volume that is attached to the kubelet's host
+    machine and mounted into the pod. Deprecated: StorageOS is deprecated and the in-tree
+    storageos type is no longer supported. More info:
+    https://examples.k8s.io/volumes/storageos/README.md
+  csi | csi represents storage that is handled by an external CSI driver.
 GlusterfsPersistentVolumeSource
    | Represents a Glusterfs mount that lasts the lifetime of a pod. Glusterfs volumes do not
     support ownership management or SELinux relabeling.
@@ -5335,6 +5602,24 @@ NamedRuleWithOperations
    | NamedRuleWithOperations is a tuple of Operations and Resources with ResourceNames.
   resourceNames | resourceNames is an optional white list of names that the rule applies to. An
     empty set means that everything is allowed.
+  operations | operations is the operations the admission hook cares about - CREATE, UPDATE,
+    DELETE, CONNECT or * for all of those operations and any future admission operations that are
+    added. If '*' is present, the length of the slice must be one. Required.
+  apiGroups | apiGroups is the API groups the resources belong to. '*' is all groups. If '*' is
+    present, the length of the slice must be one. Required.
+  apiVersions | apiVersions is the API versions the resources belong to. '*' is all versions. If
+    '*' is present, the length of the slice must be one. Required.
+  resources | resources is a list of resources this rule applies to. ¶ ¶ For example: 'pods' means
+    pods. 'pods/log' means the log subresource of pods. '*' means all resources, but not
+    subresources. 'pods/*' means all subresources of pods. '*/scale' means all scale subresources.
+    '*/*' means all resources and their subresources. ¶ ¶ If wildcard is present, the validation
+    rule will ensure resources do not overlap with each other. ¶ ¶ Depending on the enclosing
+    object, subresources might not be allowed. Required.
+  scope | scope specifies the scope of this rule. Valid values are "Cluster", "Namespaced", and
+    "*" "Cluster" means that only cluster-scoped resources will match this rule. Namespace API
+    objects are cluster-scoped. "Namespaced" means that only namespaced resources will match this
+    rule. "*" means that there are no scope restrictions. Subresources match the scope of their
+    parent resource. Default is "*".
 OperationType = * CONNECT CREATE DELETE UPDATE
 ScopeType = * Cluster Namespaced
 MatchPolicyType = Equivalent Exact
@@ -5628,6 +5913,21 @@ RuleWithOperations
   operations | operations is the operations the admission hook cares about - CREATE, UPDATE,
     DELETE, CONNECT or * for all of those operations and any future admission operations that are
     added. If '*' is present, the length of the slice must be one. Required.
+  apiGroups | apiGroups is the API groups the resources belong to. '*' is all groups. If '*' is
+    present, the length of the slice must be one. Required.
+  apiVersions | apiVersions is the API versions the resources belong to. '*' is all versions. If
+    '*' is present, the length of the slice must be one. Required.
+  resources | resources is a list of resources this rule applies to. ¶ ¶ For example: 'pods' means
+    pods. 'pods/log' means the log subresource of pods. '*' means all resources, but not
+    subresources. 'pods/*' means all subresources of pods. '*/scale' means all scale subresources.
+    '*/*' means all resources and their subresources. ¶ ¶ If wildcard is present, the validation
+    rule will ensure resources do not overlap with each other. ¶ ¶ Depending on the enclosing
+    object, subresources might not be allowed. Required.
+  scope | scope specifies the scope of this rule. Valid values are "Cluster", "Namespaced", and
+    "*" "Cluster" means that only cluster-scoped resources will match this rule. Namespace API
+    objects are cluster-scoped. "Namespaced" means that only namespaced resources will match this
+    rule. "*" means that there are no scope restrictions. Subresources match the scope of their
+    parent resource. Default is "*".
 SideEffectClass = None NoneOnDryRun Some Unknown
 ValidatingAdmissionPolicy
    | ValidatingAdmissionPolicy describes the definition of an admission validation policy that
@@ -6008,6 +6308,7 @@ CELDeviceSelector
     limited based on the estimated number of logical steps.
 DeviceClassConfiguration
    | DeviceClassConfiguration is used in DeviceClass.
+  opaque | Opaque provides driver-specific configuration parameters.
 OpaqueDeviceConfiguration
    | OpaqueDeviceConfiguration contains configuration parameters for a driver in a format defined
     by the driver vendor.
@@ -6215,6 +6516,7 @@ DeviceClaimConfiguration
     applies to all requests. ¶ ¶ References to subrequests must include the name of the main
     request and may include the subrequest using the format <main request>[/<subrequest>]. If just
     the main request is given, the configuration applies to all subrequests.
+  opaque | Opaque provides driver-specific configuration parameters.
 ResourceClaimStatus
    | ResourceClaimStatus tracks whether the resource has been allocated and what the result of
     that was.
@@ -6295,6 +6597,7 @@ DeviceAllocationConfiguration
     applies to all requests. ¶ ¶ References to subrequests must include the name of the main
     request and may include the subrequest using the format <main request>[/<subrequest>]. If just
     the main request is given, the configuration applies to all subrequests.
+  opaque | Opaque provides driver-specific configuration parameters.
 AllocationConfigSource = FromClaim FromClass
 ResourceClaimConsumerReference
    | ResourceClaimConsumerReference contains enough information to let you locate the consumer of
