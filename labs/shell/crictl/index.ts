@@ -152,8 +152,8 @@ function* showVersion({ process, runtime }: Call): Task<number> {
   return 0;
 }
 
-function* inspect({ process }: Call, container: Container): Task<number> {
-  yield* process.print(formatInspect(container, process.kernel.calendar));
+function* inspect({ process, runtime }: Call, container: Container): Task<number> {
+  yield* process.print(formatInspect(container, runtime, process.kernel.calendar));
   return 0;
 }
 

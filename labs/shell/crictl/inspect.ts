@@ -1,12 +1,16 @@
 import { formatRfc3339, type Calendar } from '../../cluster/kernel/index.ts';
-import type { Container } from '../../cluster/kubelet/runtime/index.ts';
+import type { Container, ContainerRuntime } from '../../cluster/kubelet/runtime/index.ts';
 import { imageId } from './rows.ts';
 
 /**
  * Formats a container as a CRI ContainerStatus. Unlike the real output, `info` holds only the PID
  * and the sandbox ID.
  */
-export function formatInspect(container: Container, calendar: Calendar): string {
+export function formatInspect(
+  container: Container,
+  { images }: ContainerRuntime,
+  calendar: Calendar,
+): string {
   const { attempt, createdAtUs, exitCode, finishedAtUs, id, image, logPath, name } = container;
   const { message, mounts, process, reason, sandbox, startedAtUs, state } = container;
   const time = (us: number): string =>
@@ -18,7 +22,7 @@ export function formatInspect(container: Container, calendar: Calendar): string 
     finishedAt: time(finishedAtUs),
     id,
     image: { image },
-    imageRef: `sha256:${imageId(image)}`,
+    imageRef: `sha256:${imageId(images.nameOf(image))}`,
     labels: {
       'io.kubernetes.container.name': name,
       'io.kubernetes.pod.name': sandbox.name,

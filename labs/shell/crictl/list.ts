@@ -43,7 +43,7 @@ export function* listContainers(call: Call): Task<number> {
     ...{ id, name, state, namespace: sandbox.namespace },
     labels: { ...identityLabels(sandbox), 'io.kubernetes.container.name': name },
   }));
-  return yield* print(call, wanted, formatContainers(wanted, process.kernel));
+  return yield* print(call, wanted, formatContainers(wanted, runtime, process.kernel));
 }
 
 export function* listPods(call: Call): Task<number> {

@@ -1,5 +1,5 @@
 import { DAY, hash32, HOUR, MINUTE, SECOND, type Kernel } from '../../cluster/kernel/index.ts';
-import type { Container, Sandbox } from '../../cluster/kubelet/runtime/index.ts';
+import type { Container, ContainerRuntime, Sandbox } from '../../cluster/kubelet/runtime/index.ts';
 import { alignTabs } from '../tab-writer.ts';
 
 /** Source: cri-tools cmd/crictl/display.go */
@@ -12,13 +12,14 @@ function table(rows: readonly (readonly (string | number)[])[]): string {
 
 export function formatContainers(
   containers: readonly Container[],
+  { images }: ContainerRuntime,
   { calendar, wallUs }: Kernel,
 ): string {
   const head = ['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMPT', 'POD ID', 'POD'];
   const rows = containers.map(({ attempt, createdAtUs, id, image, name, sandbox, state }) => [
     ...[
       shorten(id),
-      shorten(imageId(image)),
+      shorten(imageId(images.nameOf(image))),
       formatAge(wallUs - calendar.wallAt(createdAtUs)),
       capitalize(state),
     ],
@@ -38,9 +39,9 @@ export function formatPods(sandboxes: readonly Sandbox[], { calendar, wallUs }: 
 
 export function formatImages(images: readonly string[], sizeOf: (image: string) => number): string {
   const rows = images.map((image) => {
-    const at = image.lastIndexOf(':');
+    const [, repository = '', tag = '<none>'] = /^(.*?)(?:@.*|:([^:/]*))?$/.exec(image)!;
     const size = formatSize(sizeOf(image));
-    return [image.slice(0, at), image.slice(at + 1), shorten(imageId(image)), size];
+    return [repository, tag, shorten(imageId(image)), size];
   });
   return table([['IMAGE', 'TAG', 'IMAGE ID', 'SIZE'], ...rows]);
 }
@@ -51,7 +52,7 @@ function formatSize(size: number, [unit, ...larger]: string[] = ['B', 'kB', 'MB'
   return `${Number(size.toPrecision(3))}${unit}`;
 }
 
-/** A stable ID of 16 hex digits, derived from the image name. */
+/** A stable ID of 16 hex digits, derived from the image's name in `crictl images`. */
 export function imageId(image: string): string {
   const part = (salt: number): string => hash32(image, salt).toString(16).padStart(8, '0');
   return part(1) + part(2);

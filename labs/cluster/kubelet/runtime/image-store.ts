@@ -52,11 +52,15 @@ export class ImageStore {
 
   /** Looks up a local image by short name, full name or digest. */
   get(image: string): ImageContent | undefined {
+    const name = this.nameOf(image);
+    return this.#pulled.get(name) ?? this.#preinstalled.get(name);
+  }
+
+  /** The name under which an image is listed, given its short name, full name or digest. */
+  nameOf(image: string): string {
     const whole = normalizeImageName(image);
-    const found = this.#pulled.get(whole) ?? this.#preinstalled.get(whole);
-    if (found !== undefined || !whole.includes('@')) return found;
-    const name = this.names.find((one) => one !== whole && digestNameOf(one) === whole);
-    return name === undefined ? undefined : this.get(name);
+    if (!whole.includes('@') || this.#pulled.has(whole)) return whole;
+    return this.names.find((name) => digestNameOf(name) === whole) ?? whole;
   }
 
   /** The compressed size of a local image, in bytes. */

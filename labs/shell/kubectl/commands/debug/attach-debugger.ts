@@ -3,6 +3,7 @@ import type { Task } from '../../../../cluster/kernel/index.ts';
 import type { Client } from '../../client/client.ts';
 import { Failure } from '../../cli/failure.ts';
 import { attachTo } from '../pods/attach.ts';
+import { describeMissingImage } from '../pods/missing-image.ts';
 import type { Session } from '../../client/session.ts';
 import { readTargets } from '../../objects/target.ts';
 import { watchObject, type WatchCallback } from '../../client/watch-object.ts';
@@ -27,13 +28,19 @@ export function* attachDebugger(
   const targets = yield* readTargets(session, ['pods', name]);
   if (targets instanceof Failure) return targets;
   let pod = made;
+  let note: string | undefined;
   const onObject: WatchCallback = (object) => {
     if (object === undefined) return new Failure('pods "" not found');
     pod = object as Pod;
-    const { running, terminated, waiting } = statusOf(pod, container)?.state ?? {};
+    const status = statusOf(pod, container);
+    const { running, terminated, waiting } = status?.state ?? {};
     if (running || terminated) return true;
     if (waiting?.message && !session.isOn('quiet')) {
       process.go(process.warn(`Warning: container ${container}: ${waiting.message}\n`));
+    }
+    if (note === undefined) {
+      note = describeMissingImage(status);
+      if (note !== undefined) process.go(process.warn(note));
     }
     return false;
   };

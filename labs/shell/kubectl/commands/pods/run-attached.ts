@@ -4,6 +4,7 @@ import type { Client } from '../../client/client.ts';
 import { Failure } from '../../cli/failure.ts';
 import type { Session } from '../../client/session.ts';
 import { attachTo } from './attach.ts';
+import { describeMissingImage } from './missing-image.ts';
 
 const POLL_INTERVAL_US = SECOND / 5;
 const TIMEOUT_US = MINUTE;
@@ -68,9 +69,14 @@ function* waitFor(
   isDone: (pod: Pod) => boolean,
 ): Task<Pod | Failure> {
   const endUs = process.nowUs + TIMEOUT_US;
+  let note: string | undefined;
   for (;;) {
     const pod = yield* client.get<Pod>(path);
     if (pod instanceof Failure || isDone(pod)) return pod;
+    if (note === undefined) {
+      note = describeMissingImage(pod.status?.containerStatuses?.[0]);
+      if (note !== undefined) yield* process.warn(note);
+    }
     if (process.nowUs >= endUs) return new Failure('timed out waiting for the condition');
     yield* sleep(POLL_INTERVAL_US);
   }
