@@ -7,6 +7,7 @@ test.each([
   ['sort <(echo b) <(echo a) | head -1', 'a\n'],
   ['while read n; do last=$n; done < <(seq 3); echo $last', '3\n'],
   ['f() { cat $1 | wc -l; echo $(cat $2); }; f <(seq 3) <(echo a)', '3\na\n'],
+  ["source <(echo 'a=$1') b; echo $a", 'b\n'],
   ['exec 3< <(echo a); cat <&3', 'a\n'],
   ['cat <(cat <(echo a)) & wait', 'a\n'],
   ['jq .a <(echo \'{"a":1}\'); grep -c . <(seq 2); awk 1 <(echo c)', '1\n2\nc\n'],

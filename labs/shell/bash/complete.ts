@@ -71,7 +71,9 @@ function* argumentCandidates(
   const last = head.split(/[|&;\n]|\$\(/).at(-1)!;
   const isRedirect = /[<>]\s*$/.test(last);
   const words = last.trim().split(/\s+/);
-  const offered = isRedirect ? undefined : shell.completions.get(words[0] ?? '');
+  const [name = ''] = words;
+  const program = shell.completedAs.get(name) ?? name;
+  const offered = isRedirect ? undefined : shell.completions.get(program);
   if (offered !== undefined) {
     const complete = 'load' in offered ? yield* offered.load() : offered;
     const names = complete([...words, word], shell.machine);

@@ -6,6 +6,7 @@ import {
   makePipe,
   pace,
   wait,
+  type Stream,
   type Task,
 } from '../../cluster/kernel/index.ts';
 import { evaluate } from './arithmetic.ts';
@@ -212,16 +213,7 @@ export function* substitute(shell: Shell, script: Script | undefined): Task<stri
     });
     writer.release();
     if (child === undefined) return '';
-    let text = '';
-    for (;;) {
-      const chunk = yield* reader.read();
-      if (chunk === '') break;
-      text += chunk;
-      // In an interactive shell, limit the length first. Running out of memory would kill the
-      // learner's login shell.
-      if (shell.terminal) limitLength(text.length);
-      yield* chargeBufferedInput(shell.process, text.length);
-    }
+    const text = yield* readToEnd(shell, reader);
     shell.status = exitStatus(yield* wait(child.exited));
     shell.substitutionStatus = shell.status;
     let end = text.length;
@@ -247,4 +239,17 @@ function expandTilde(shell: Shell, text: string): string {
             ? variables.get('OLDPWD')
             : undefined;
   return home === undefined ? text : [home, ...rest].join('/');
+}
+
+export function* readToEnd(shell: Shell, stream: Stream): Task<string> {
+  let text = '';
+  for (;;) {
+    const chunk = yield* stream.read();
+    if (chunk === '') return text;
+    text += chunk;
+    // In an interactive shell, limit the length first. Running out of memory would kill the
+    // learner's login shell.
+    if (shell.terminal) limitLength(text.length);
+    yield* chargeBufferedInput(shell.process, text.length);
+  }
 }

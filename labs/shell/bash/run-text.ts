@@ -43,17 +43,21 @@ export function formatSyntaxError(
 }
 
 /** Runs a file's commands in the current shell rather than in a subshell. */
-export function* sourceFile(
+export function sourceFile(
   shell: Shell,
   path: string,
   words: readonly string[] = [],
 ): Task<number> {
+  return sourceText(shell, shell.files.read(path) ?? '', words);
+}
+
+export function* sourceText(shell: Shell, text: string, words: readonly string[]): Task<number> {
   yield* shell.enter('source');
   const before = shell.positional;
   if (words.length > 0) shell.positional = words;
   shell.sourceDepth++;
   try {
-    return yield* runText(shell, shell.files.read(path) ?? '', '');
+    return yield* runText(shell, text, '');
   } catch (error) {
     if (error instanceof Unwind && error.kind === 'return') return error.value;
     throw error;

@@ -59,6 +59,8 @@ export class Shell {
   variables = new Variables();
   functions = new Map<string, ShellFunction>();
   aliases = new Map<string, string>();
+  /** Set by `complete`: the program whose Tab completions each name has. */
+  readonly completedAs = new Map<string, string>();
   options = new Set<ShellOption>();
   positional: readonly string[] = [];
   history = new History();
@@ -175,7 +177,9 @@ export class Shell {
     const sources = new Set([...this.functions.values()].map(({ source }) => source));
     // A function keeps its syntax tree, which is much larger than its source.
     for (const source of sources) bytes += source.length * ENTRY_BYTES;
-    for (const [name, text] of this.aliases) bytes += ENTRY_BYTES + name.length + text.length;
+    for (const map of [this.aliases, this.completedAs]) {
+      for (const [name, text] of map) bytes += ENTRY_BYTES + name.length + text.length;
+    }
     return bytes;
   }
 

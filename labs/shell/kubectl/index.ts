@@ -28,7 +28,6 @@ import type { Command } from './cli/command.ts';
 import { findParent, isUnsupported, isRealCommand, rootHelp } from './cli/command-names.ts';
 import type { Failure } from './cli/failure.ts';
 import { globalFlags } from './cli/flags.ts';
-import { formatHelp, formatOptions } from './cli/help.ts';
 import { RECORD_WARNING } from './objects/record.ts';
 import { loadPrinter } from './printers/output.ts';
 import { Session } from './client/session.ts';
@@ -55,7 +54,7 @@ export const kubectl: Program = function* (process, argv, env) {
     return 1;
   }
   if (flags.values.get('help') === 'true') {
-    yield* process.print(formatHelp(command.name, yield* loadCommands()));
+    yield* process.print((yield* loadModule('kubectl-help')).formatHelp(command.name));
     return 0;
   }
   const asked = absent.find(({ initial, name }) => flags.values.get(name) !== initial);
@@ -130,7 +129,9 @@ function* explain(
 ): Task<number> {
   const [name = 'help'] = words;
   if (name === 'help' || name === 'options') {
-    yield* process.print(name === 'help' ? rootHelp() : formatOptions());
+    yield* process.print(
+      name === 'help' ? rootHelp() : (yield* loadModule('kubectl-help')).formatOptions(),
+    );
     return 0;
   }
   if (!isRealCommand(name)) {
@@ -151,7 +152,7 @@ function* explain(
     yield* process.warn(`error: kubectl ${absent ?? name} is not part of this lab\n`);
     return 1;
   }
-  const help = formatHelp(parent, commands);
+  const help = (yield* loadModule('kubectl-help')).formatHelp(parent);
   if (line.includes('--help') || line.includes('-h')) {
     yield* process.print(help);
     return 0;

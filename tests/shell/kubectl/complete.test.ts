@@ -27,6 +27,13 @@ test('Tab completes object names from the API server', () => {
   expect(type('\u0003kubectl drain worker-\t\t')).toMatch(/kubectl drain worker-$/);
   expect(screen.text).toMatch(/^worker-1 +worker-2$/m);
   expect(type('\u0003kubectl get lease -n kube-no\t')).toMatch(/-n kube-node-lease$/);
+
+  type('\u0003clear; source <(kubectl completion bash) && alias k=kubectl && \\\r');
+  type('complete -o default -F __start_kubectl k; echo status $?\r');
+  expect(screen.text).toMatch(/^status 0$/m);
+  expect(type('k get cm set\t')).toMatch(/k get cm settings$/);
+  type('\u0003complete -W "a b" k\r');
+  expect(screen.text).toContain('complete: not modelled in this lab');
 });
 
 test('completion queries the resource type and namespace in the command line', () => {

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { commands } from '../../../labs/shell/kubectl/cli/commands.ts';
+import { examples } from '../../../labs/shell/kubectl/cli/example-table.ts';
 import { ApiLab } from '../../cluster/apiserver/harness.ts';
 import { Workstation } from './workstation.ts';
 
@@ -19,10 +21,20 @@ test.each([
 
 test.each([
   ['set', 'Available Commands:\n  env\n'],
+  ['completion', 'error: Shell not specified.'],
+  ['completion zsh', 'kubectl completion zsh is not part of this lab'],
   ['create svc frob', 'unknown command "frob"\nSee \'kubectl create service -h\''],
   ['create secret docker-registry a', 'kubectl create secret docker-registry is not part'],
 ])('kubectl %s fails with an explanation', (line, message) => {
   const { code, stderr } = workstation.run(`kubectl ${line}`);
   expect(stderr).toContain(message);
   expect(code).toBe(1);
+});
+
+test('every command’s help has examples', () => {
+  expect(commands.filter(({ name }) => !(name in examples))).toEqual([]);
+  expect(workstation.run('kubectl create deploy -h').stdout).toContain(
+    'Examples:\n  # Create a deployment named my-dep that runs the busybox image\n' +
+      '  kubectl create deployment my-dep --image=busybox\n  \n  # Create',
+  );
 });

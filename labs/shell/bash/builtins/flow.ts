@@ -1,8 +1,9 @@
 import type { Task } from '../../../cluster/kernel/index.ts';
 import { fileErrorTexts } from '../../../cluster/machine/files.ts';
 import { findCommand, runExternal } from '../command.ts';
+import { readToEnd } from '../expand.ts';
 import { redirectPermanently } from '../redirect.ts';
-import { runText, sourceFile } from '../run-text.ts';
+import { runText, sourceFile, sourceText } from '../run-text.ts';
 import type { Shell } from '../shell.ts';
 import { jobState } from '../jobs.ts';
 import { unwind } from '../unwind.ts';
@@ -82,6 +83,11 @@ export const source: Builtin = function* (shell, argv) {
   const found = file.includes('/') ? undefined : shell.findExecutable(file);
   const path = found ?? shell.resolve(file);
   if (path === '/dev/null') return 0;
+  const descriptor = shell.substitutions.find((one) => path === `/dev/fd/${one}`);
+  if (descriptor !== undefined) {
+    const text = yield* readToEnd(shell, shell.process.streams[descriptor]!);
+    return yield* sourceText(shell, text, words);
+  }
   const error = shell.files.check(path, 'file');
   if (error !== undefined) {
     const isFolder = error === 'EISDIR';

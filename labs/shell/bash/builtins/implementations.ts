@@ -1,6 +1,7 @@
 // The code of the builtins and of Tab completion. A lab boots without it, so it loads on demand.
 import type { Builtin } from './builtin.ts';
 import type { BuiltinName } from './index.ts';
+import { complete } from './complete.ts';
 import { type } from './describe.ts';
 import { cd, pwd } from './directory.ts';
 import * as flow from './flow.ts';
@@ -23,6 +24,7 @@ export const implementations: Readonly<Record<BuiltinName, Builtin>> = {
   builtin: flow.runNamedBuiltin,
   cd: cd,
   command: flow.command,
+  complete: complete,
   continue: flow.continueBuiltin,
   declare: variable.declareBuiltin,
   echo: echo,

@@ -10,17 +10,17 @@ import { notModelled, type Builtin } from './builtin.ts';
 
 // prettier-ignore
 const names = [
-  ':', '.', '[', 'alias', 'bg', 'break', 'builtin', 'cd', 'command', 'continue', 'declare',
-  'echo', 'eval', 'exec', 'exit', 'export', 'false', 'fg', 'hash', 'help', 'history', 'jobs',
-  'kill', 'let', 'local', 'logout', 'mapfile', 'printf', 'pwd', 'read', 'readarray', 'readonly',
-  'return', 'set', 'shift', 'source', 'test', 'true', 'type', 'typeset', 'umask', 'unalias',
-  'unset', 'wait',
+  ':', '.', '[', 'alias', 'bg', 'break', 'builtin', 'cd', 'command', 'complete', 'continue',
+  'declare', 'echo', 'eval', 'exec', 'exit', 'export', 'false', 'fg', 'hash', 'help', 'history',
+  'jobs', 'kill', 'let', 'local', 'logout', 'mapfile', 'printf', 'pwd', 'read', 'readarray',
+  'readonly', 'return', 'set', 'shift', 'source', 'test', 'true', 'type', 'typeset', 'umask',
+  'unalias', 'unset', 'wait',
 ] as const;
 
 export type BuiltinName = (typeof names)[number];
 
 const absent =
-  'bind caller compgen complete compopt dirs disown enable fc getopts popd pushd ' +
+  'bind caller compgen compopt dirs disown enable fc getopts popd pushd ' +
   'shopt suspend times trap ulimit';
 
 function lazyBuiltin(name: BuiltinName): Builtin {

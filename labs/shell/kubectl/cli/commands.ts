@@ -5,6 +5,7 @@ import { bootCommands } from './boot-commands.ts';
 import { certificateCommands } from '../commands/certificate.ts';
 import { clusterInfo } from '../commands/cluster-info.ts';
 import type { Command } from './command.ts';
+import { completion } from '../commands/completion.ts';
 import { configCommands } from '../commands/config/config.ts';
 import { serviceCommands } from '../commands/create/service.ts';
 import { create, createFlags, generatorFlags } from '../commands/create/create.ts';
@@ -66,6 +67,7 @@ export const commands: readonly Command[] = [
   { name: 'autoscale', flags: autoscaleFlags, run: autoscale },
   ...certificateCommands,
   { name: 'cluster-info', flags: [], run: clusterInfo },
+  { name: 'completion', flags: [], run: completion },
   ...configCommands,
   { name: 'cordon', flags: cordonFlags, run: cordon },
   { name: 'create', flags: createFlags, run: create },

@@ -1,15 +1,17 @@
+// The module `kubectl-help`.
 import { unsupportedFlagsOf, unsupportedGlobalFlags } from './unsupported-flags.ts';
-import type { Command } from './command.ts';
+import { commands } from './commands.ts';
+import { examples } from './example-table.ts';
 import { globalFlags, type Flag } from './flags.ts';
 import { unsupportedCommands, commandGroups } from './root-help-table.ts';
 
-const REFERENCE = 'Descriptions and examples: https://kubernetes.io/docs/reference/kubectl/\n';
+const REFERENCE = 'Descriptions: https://kubernetes.io/docs/reference/kubectl/\n';
 
 /**
- * The `--help` text for a command or command group. Unlike real kubectl, it only lists which
- * subcommands and flags the lab supports, without descriptions.
+ * The `--help` text for a command or command group. It has real kubectl's examples, but only
+ * lists which subcommands and flags the lab supports, without descriptions.
  */
-export function formatHelp(name: string, commands: readonly Command[]): string {
+export function formatHelp(name: string): string {
   const command = commands.find((one) => one.name === name);
   const summary = commandGroups.find(([, group]) => name in group)?.[1][name];
   const inner = wordsBelow(
@@ -26,6 +28,7 @@ export function formatHelp(name: string, commands: readonly Command[]): string {
   );
   return [
     `kubectl ${name}${summary === undefined ? '' : `: ${summary}`}\n\n`,
+    formatList('Examples', examples[name]?.trim().split('\n') ?? []),
     formatList('Available Commands', inner),
     formatList('Options', formatFlags(flags)),
     formatList('Not part of this lab', [

@@ -1,8 +1,7 @@
 import { loadKubeconfig, type Kubeconfig } from '../../../../cluster/client/rest/kubeconfig.ts';
-import type { Task } from '../../../../cluster/kernel/index.ts';
+import { loadModule, type Task } from '../../../../cluster/kernel/index.ts';
 import { machineOf, parentPath } from '../../../../cluster/machine/index.ts';
 import { Failure } from '../../cli/failure.ts';
-import { formatHelp } from '../../cli/help.ts';
 import type { Session } from '../../client/session.ts';
 import { formatYaml } from '../../printers/yaml.ts';
 
@@ -46,6 +45,7 @@ export function saveConfig(session: Session, config: Kubeconfig): void {
  * Source: config.go `helpErrorf`
  */
 export function* helpFailure(session: Session, why: string): Task<Failure> {
-  yield* session.process.print(formatHelp(session.called.name, [session.called]));
+  const { formatHelp } = yield* loadModule('kubectl-help');
+  yield* session.process.print(formatHelp(session.called.name));
   return new Failure(why);
 }
