@@ -6,6 +6,6 @@ export const essentialActions = {
   san: 'phase certs apiserver',
   expire: 'jump',
   renew: 'certs renew',
-  restart: 'manifests',
+  restart: 'pkill',
   'your-turn': 'certs renew',
 };
