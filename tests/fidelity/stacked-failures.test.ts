@@ -31,7 +31,8 @@ test('etcd accepts a new member until it notices a power cut', () => {
   while (refusedAfter.size < 2 && nowSeconds() - cutSeconds < 200) {
     lab.run(`! wait ${PROBE_SECONDS}s`);
     for (const host of ['cp-1', 'cp-2'].filter((one) => !refusedAfter.has(one))) {
-      const add = 'etcdctl member add cp-4 --learner --peer-urls=https://10.0.0.24:2380';
+      // An ID comes from the URL and the current second, and a removed one can't be reused.
+      const add = `etcdctl member add new --learner --peer-urls=https://via-${host}:2380`;
       const answer = run(`ssh ${host} ${add}`);
       const id = /^Member +(\w+) added/m.exec(answer)?.[1];
       if (id) run(`ssh ${host} etcdctl member remove ${id}`);
