@@ -49,6 +49,8 @@ export const startingStates: readonly StartingState[] = [
     edits: [
       addSetup(
         '  - ',
+        // Until the copies of the snapshot have been written back, a power cut would lose them.
+        'sleep 31',
         `for host in ${CONTROL_PLANE}; do ssh $host 'pkill -STOP -x etcd; ` +
           `for file in /var/lib/etcd/member/wal/*.wal; do echo damaged > $file; done'; done`,
         `${REBOOT}; sleep 30`,

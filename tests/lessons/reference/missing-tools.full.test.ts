@@ -28,7 +28,8 @@ describe('the etcd runbooks', () => {
     cluster = new RunbookCluster('single node');
     cluster.follow('Back up etcd');
     distributeSnapshot(cluster, HOST, 'BACKUP');
-    cluster.follow(SURVIVOR, { steps: [1] });
+    // The later steps need its $SAVED. On this healthy cluster, it also has to warn the reader.
+    expect(() => cluster.follow(SURVIVOR, { steps: [1] })).toThrow('cp-1 has a quorum');
   }, BOOT_TIMEOUT_MS);
 
   test.each([
@@ -80,6 +81,12 @@ describe('certificate renewal', () => {
     ['pgrep', 3],
   ])('without %s installed stops harmlessly at step %i', (tool, step) => {
     expectHarmless(cluster, tool, () => cluster.follow(RENEW, HOST, [step]));
+  });
+
+  test('stops nothing while the container runtime is down', () => {
+    cluster.run('systemctl stop containerd', HOST);
+    expect(() => cluster.follow(RENEW, HOST, [3])).toThrow('inactive');
+    cluster.run('pgrep -x kube-apiserver && systemctl start containerd', HOST);
   });
 
   test('copies nothing when backed out from a new shell that lacks $OLD_CERTS', () => {

@@ -97,6 +97,8 @@ function replaceMember(cluster: RunbookCluster): void {
   expect(() => cluster.follow(REPLACE, { steps: [3], on: healthy })).toThrow(`is ${healthy}, not`);
   const moveData = selectBlocks(etcdBlocks, REPLACE, [3]).at(-1)!.commands.at(-1)!;
   expect(cluster.attempt(moveData, healthy).output).toContain(`is ${healthy}, not`);
+  const edits = { [`FAILED=${failed}`]: `FAILED=${healthy}` };
+  expect(() => cluster.follow(REPLACE, { steps: [2], edits })).toThrow('is running, so it stays');
   const mayFail = /endpoint health/;
   expect(cluster.follow(REPLACE, { steps: [1, 2, 3, 4], mayFail })).toContain('is unhealthy');
   cluster.follow('Back out of a replacement');

@@ -35,8 +35,12 @@ export function databaseStatus(database: Database, release: EtcdRelease): Databa
       totalKey++;
     }
   }
-  const { keys, size } = database;
-  const revision = keys.reduce((most, [, list]) => Math.max(most, list.at(-1)?.main ?? 0), 0);
+  const { compactRevision, keys, size } = database;
+  // A restore's revision bump leaves a record at the compacted revision, beyond every key's.
+  const revision = keys.reduce(
+    (most, [, list]) => Math.max(most, list.at(-1)?.main ?? 0),
+    Math.max(0, compactRevision),
+  );
   if (release.countsLiveKeys) totalKey = keys.filter(([, list]) => list.at(-1)?.kv).length;
   const status = { hash: crc.sum, revision, totalKey, totalSize: size };
   return release.storageVersion ? { ...status, version: version ?? '' } : status;
