@@ -23,7 +23,10 @@ export function toPrintHtml(html: string, slug: string, slugs: readonly string[]
 /** Rewrites a link as an anchor in the print document, if its target is included. */
 function rewriteLink(href: string, slug: string, slugs: readonly string[]): string {
   if (href.startsWith('#')) return `#${slug}-${href.slice(1)}`;
-  const page = slugs.find((one) => new RegExp(`^(?:/[^:]*)?/${one}/(?:#|$)`).test(href));
+  // Any prefix may be the site's base path, except that /reference/kubelet/ isn't /kubelet/.
+  const isLinkTo = (one: string) =>
+    new RegExp(`^(?:/[^:]*)?(?<!/reference)/${one}/(?:#|$)`).test(href);
+  const page = slugs.find(isLinkTo);
   if (page === undefined) return href;
   const [, id] = href.split('#');
   // A step link goes to the top of its chapter, because not every page has anchors for its steps.

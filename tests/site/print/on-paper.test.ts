@@ -32,3 +32,8 @@ test('quiz answers are expanded, and inputs and scripts are removed', () => {
       '</label><details open><summary>What happens</summary></details></div>',
   );
 });
+
+test('a link to a reference page isn’t taken for the chapter of the same name', () => {
+  const link = '<a href="/course/reference/kubelet/#files">kubelet</a>';
+  expect(toPrintHtml(link, 'stacked', ['stacked', 'kubelet'])).toBe(link);
+});
