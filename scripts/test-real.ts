@@ -9,6 +9,7 @@ import { format, resolveConfig } from 'prettier';
 import { LabFileError } from '../labs/markdown/index.ts';
 import { fingerprintOf, type Procedure } from '../src/tested/procedure.ts';
 import { pathOfRun, type RecordedRun } from '../src/tested/recorded-runs.ts';
+import { RECORDINGS, type Recording } from '../tests/fidelity/real-cluster/recording.ts';
 import { removeOldSnapshots } from '../tests/real/cluster/disks.ts';
 import { cgroupsOf } from '../tests/real/hosts/cgroups.ts';
 import { enter } from '../tests/real/hosts/enter.ts';
@@ -21,7 +22,7 @@ import { fileTarget, listTargets, locate, type Target } from '../tests/real/targ
 const USAGE = `Usage: npm run test:real -- [--record] [--keep] NAME...|FILE.md...
        npm run test:real -- --shell HOST [COMMAND]
 
-  --record  save each result for the page that cites it
+  --record  save each result, for the page that cites it or for the simulator's tests
   --keep    leave the cluster running afterwards, until Ctrl+C
   --shell   enter a host of the cluster that's running`;
 const OUTPUT_LINES_MAX = 15;
@@ -76,25 +77,34 @@ async function lock(): Promise<void> {
   await once(server, 'listening').catch(() => quit('Another real cluster is already running.'));
 }
 
-async function record(name: string, run: RecordedRun): Promise<void> {
-  const filepath = pathOfRun(name);
+async function save(filepath: string, value: RecordedRun | Recording): Promise<void> {
   const options = { ...(await resolveConfig(filepath)), filepath };
-  writeFileSync(filepath, await format(JSON.stringify(run), options));
+  writeFileSync(filepath, await format(JSON.stringify(value), options));
 }
 
 async function test(target: Target, procedure: Procedure, stop: AbortSignal): Promise<boolean> {
   console.log(target.name);
   const folder = `${LOGS}/${basename(target.name)}`;
-  const verdict = await runInSandbox({ procedure, isKept: values.keep }, folder, stop);
-  const isRecorded = values.record && target.isCited;
+  const job = { procedure, isComparison: target.records === 'results', isKept: values.keep };
+  const verdict = await runInSandbox(job, folder, stop);
+  const records = values.record ? target.records : undefined;
   if (!('problem' in verdict)) {
-    const date = new Date().toISOString().slice(0, 10);
-    const run = { fingerprint: fingerprintOf(procedure), date, versions: readVersions() };
-    if (isRecorded) await record(target.name, { ...run, ...verdict });
+    const { results, ...run } = verdict;
+    const when = { date: new Date().toISOString().slice(0, 10), versions: readVersions() };
+    if (records === 'run') {
+      await save(pathOfRun(target.name), {
+        fingerprint: fingerprintOf(procedure),
+        ...when,
+        ...run,
+      });
+    } else if (records === 'results') {
+      const path = `${RECORDINGS}/${target.name.replace('compare:', '')}.json`;
+      await save(path, { ...when, topology: procedure.topology, results });
+    }
     return true;
   }
   const { line, output, problem } = verdict;
-  if (isRecorded && line !== undefined) rmSync(pathOfRun(target.name), { force: true });
+  if (records === 'run' && line !== undefined) rmSync(pathOfRun(target.name), { force: true });
   const place = line === undefined ? target.name : locate(target, procedure.text, line);
   const lines = output.trimEnd().split('\n').slice(-OUTPUT_LINES_MAX).filter(Boolean);
   console.log([`✗ ${place}: ${problem}`, ...lines.map((one) => `    ${one}`)].join('\n'));

@@ -38,13 +38,17 @@ export function findPassed(procedures: readonly Listed[], runOf = readRun): Pass
 export function claimOfRunbooks(text: string, passed: readonly Passed[]): Claim {
   const blocks = readBlocks(text);
   const runs = ({ script }: Passed, { code }: Block): boolean => script.includes(code);
-  const steps = blocks.filter(({ place }) => !place.startsWith('Before you start'));
+  const steps = blocks.filter(({ section }) => section !== 'Before you start');
   const own = passed.filter((one) => steps.some((block) => runs(one, block)));
   const missed = blocks.filter((block) => !own.some((one) => runs(one, block)));
-  return { passed: own, notRun: [...new Set(missed.map(({ place }) => place))] };
+  const isWhole = ({ section }: Block): boolean =>
+    blocks.every((block) => block.section !== section || missed.includes(block));
+  const places = missed.map((block) => (isWhole(block) ? block.section : block.place));
+  return { passed: own, notRun: [...new Set(places)] };
 }
 
 interface Block {
+  readonly section: string;
   readonly place: string;
   readonly code: string;
 }
@@ -57,7 +61,7 @@ function readBlocks(text: string): Block[] {
     if (step !== undefined) number = `, step ${step}`;
     if (code === undefined) return [];
     const layout = title.endsWith('(systemd)') ? ' (systemd)' : '';
-    return [{ place: section + number + layout, code: normalize(code) }];
+    return [{ section, place: section + number + layout, code: normalize(code) }];
   });
 }
 

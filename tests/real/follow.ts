@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { explainFailure, quoteCommand } from '../../labs/host/markdown/failures.ts';
 import { LabFileError, type CheckBlock } from '../../labs/markdown/index.ts';
 import type { Entry, Procedure, Stage } from '../../src/tested/procedure.ts';
+import type { Result } from '../fidelity/real-cluster/recording.ts';
 import type { Faults } from './cluster/faults.ts';
 import type { RealCluster } from './cluster/real-cluster.ts';
 import { Terminal, type Ended } from './hosts/terminal.ts';
@@ -14,13 +15,21 @@ const CHECK_INTERVAL_MS = 3_000;
 const CHECK_TIMEOUT_S = 30;
 /** A check that hangs before its step has failed, so there's no need to wait for it. */
 const FIRST_CHECK_TIMEOUT_S = 5;
+const RECORDED_LINES_MAX = 8;
+const RECORDED_COLUMNS_MAX = 300;
 
 export interface Context {
+  /** Whether the results are only collected, and not judged. */
+  readonly isComparison: boolean;
   readonly cluster: RealCluster;
   readonly faults: Faults;
   readonly substitutions: Substitutions;
   readonly pass: (part: string) => void;
   readonly log: (text: string) => void;
+}
+
+interface Timed extends Ended {
+  readonly seconds: number;
 }
 
 interface CheckFailure {
@@ -30,6 +39,8 @@ interface CheckFailure {
 }
 
 export class Follower {
+  /** Those of the stages' actions. */
+  readonly results: Result[] = [];
   readonly #context: Context;
   readonly #terminals = new Map<string, Terminal>();
 
@@ -46,10 +57,12 @@ export class Follower {
     }
     const commands = [...(topology.past ?? []).map((text) => ({ line: 1, text })), ...setup];
     for (const command of commands) {
-      await this.#judge({ ...command, host: 'workstation', mayFail: false }, async (text) => {
+      const entry = { ...command, host: 'workstation', mayFail: false };
+      const ended = await this.#run(entry, async (text) => {
         const { code, output } = await cluster.workstation.attempt(text);
         return { outcome: code, output };
       });
+      this.#judge(entry, ended);
     }
     if (commands.length > 0) pass('Setup');
     for (const stage of stages) {
@@ -59,7 +72,7 @@ export class Follower {
   }
 
   async #followStage({ actions, checks, title }: Stage): Promise<void> {
-    const { faults, log } = this.#context;
+    const { faults, isComparison, log } = this.#context;
     log(`## ${title}`);
     if (checks.length > 0 && !(await this.#findFailure(checks, FIRST_CHECK_TIMEOUT_S))) {
       throw new LabFileError(checks[0]!.line, `This check already passes before “${title}”.`);
@@ -68,8 +81,12 @@ export class Follower {
       if ('fault' in action) {
         log(`! ${Object.values(action.fault).join(' ')}`);
         await faults.apply(action.fault);
+        this.results.push({ fault: action.fault });
       } else {
-        await this.#judge(action, (text) => this.#terminals.get(action.host)!.enter(text));
+        const terminal = this.#terminals.get(action.host)!;
+        const ended = await this.#run(action, (text) => terminal.enter(text));
+        this.results.push(resultOf(action, ended));
+        if (!isComparison) this.#judge(action, ended);
       }
     }
     const deadlineMs = Date.now() + PASS_TIMEOUT_MS;
@@ -84,14 +101,20 @@ export class Follower {
     }
   }
 
-  async #judge(entry: Entry, run: (text: string) => Promise<Ended>): Promise<void> {
+  async #run(entry: Entry, run: (text: string) => Promise<Ended>): Promise<Timed> {
     const { log, substitutions } = this.#context;
-    const { host, line, mayFail, prints = '' } = entry;
     const text = substitutions.apply(entry.text);
     const startMs = Date.now();
-    log(`${host}$ ${text}`);
+    log(`${entry.host}$ ${text}`);
     const { outcome, output } = await run(text);
-    log(`${output}… exit ${outcome}, ${((Date.now() - startMs) / 1_000).toFixed(1)} s`);
+    const seconds = Math.round((Date.now() - startMs) / 100) / 10;
+    log(`${output}… exit ${outcome}, ${seconds} s`);
+    return { outcome, output, seconds };
+  }
+
+  #judge(entry: Entry, { outcome, output }: Ended): void {
+    const { substitutions } = this.#context;
+    const { host, line, mayFail, prints = '' } = entry;
     if (outcome === 'timeout') {
       const message = `${quoteCommand(entry)} on ${host} was still running after 10 minutes.`;
       throw new LabFileError(line, message, output);
@@ -120,4 +143,15 @@ export class Follower {
     }
     return undefined;
   }
+}
+
+function resultOf({ prints, text }: Entry, { outcome, output, seconds }: Timed): Result {
+  const lines = output.split('\n').filter(Boolean).slice(-RECORDED_LINES_MAX);
+  return {
+    text,
+    code: outcome,
+    seconds,
+    output: lines.map((line) => line.slice(0, RECORDED_COLUMNS_MAX)),
+    ...(prints && { prints: { text: prints, isFound: output.includes(prints) } }),
+  };
 }

@@ -8,7 +8,9 @@ import type { Job, Verdict } from './sandbox.ts';
 import { Substitutions } from './substitutions.ts';
 
 const folder = process.argv[2]!;
-const { isKept, procedure } = JSON.parse(readFileSync(`${folder}/job.json`, 'utf8')) as Job;
+const { isComparison, isKept, procedure } = JSON.parse(
+  readFileSync(`${folder}/job.json`, 'utf8'),
+) as Job;
 const cluster = new RealCluster(procedure.topology);
 const substitutions = new Substitutions();
 const faults = new Faults(cluster, substitutions);
@@ -25,8 +27,10 @@ async function judge(): Promise<Verdict> {
     await cluster.start(say);
     pass('The cluster is up');
     const startS = process.uptime();
-    await new Follower({ cluster, faults, substitutions, pass, log }).follow(procedure);
-    return { seconds: Math.round(process.uptime() - startS), substitutions: substitutions.notes };
+    const follower = new Follower({ cluster, faults, substitutions, isComparison, pass, log });
+    await follower.follow(procedure);
+    const seconds = Math.round(process.uptime() - startS);
+    return { seconds, substitutions: substitutions.notes, results: follower.results };
   } catch (error) {
     await saveHostLogs();
     if (!(error instanceof LabFileError)) return { problem: (error as Error).message, output: '' };

@@ -9,17 +9,23 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { Procedure } from '../../src/tested/procedure.ts';
+import type { Result } from '../fidelity/real-cluster/recording.ts';
 import { cgroupsOf, createCgroups, removeCgroups } from './hosts/cgroups.ts';
 import { RUN } from './state.ts';
 
 export interface Job {
   readonly procedure: Procedure;
+  readonly isComparison: boolean;
   /** Whether the cluster stays up afterwards. */
   readonly isKept: boolean;
 }
 
 export type Verdict =
-  | { readonly seconds: number; readonly substitutions: readonly string[] }
+  | {
+      readonly seconds: number;
+      readonly substitutions: readonly string[];
+      readonly results: readonly Result[];
+    }
   /** Without a `line`, the cluster itself didn't start. */
   | { readonly problem: string; readonly line?: number; readonly output: string };
 

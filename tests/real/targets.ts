@@ -7,6 +7,7 @@ import { composeLab, readReferencePage } from '../../src/rehearsals/compose.ts';
 import { listProcedures } from '../../src/tested/catalogue.ts';
 import { procedureOf, type Procedure, type Stage } from '../../src/tested/procedure.ts';
 import { readChapters, type Chapter } from '../lessons/chapter-text.ts';
+import { comparisons } from './comparisons.ts';
 
 /** How many lines on either side tell apart two places that have the same command. */
 const CONTEXT_LINES = 12;
@@ -16,8 +17,8 @@ export interface Target {
   readonly read: () => Procedure;
   /** The files that its text comes from. */
   readonly sources: readonly string[];
-  /** Whether a page cites its runs. */
-  readonly isCited: boolean;
+  /** What `--record` saves: a run that a page cites, or results to compare the simulator with. */
+  readonly records?: 'run' | 'results';
 }
 
 const shared = (): string[] =>
@@ -27,14 +28,25 @@ export function listTargets(): Target[] {
   const cited = listProcedures().map(({ name, page, read }) => {
     const scenario = `src/tested/scenarios/${name.replace(':', '.')}.md`;
     const own = globSync([scenario, `src/rehearsals/**/${page}.md`]);
-    return { name, read, sources: own.length > 0 ? [...own, ...shared()] : [], isCited: true };
+    return {
+      name,
+      read,
+      sources: own.length > 0 ? [...own, ...shared()] : [],
+      records: 'run' as const,
+    };
   });
   const chapters = readChapters().flatMap((chapter) => {
     const path = `content/${chapter.name}.mdx`;
     const read = (): Procedure => chapterProcedure(chapter, readFileSync(path, 'utf8'));
-    return existsSync(path) ? [{ name: chapter.name, read, sources: [path], isCited: false }] : [];
+    return existsSync(path) ? [{ name: chapter.name, read, sources: [path] }] : [];
   });
-  return [...cited, ...chapters];
+  const compared = [...comparisons].map(([name, read]): Target => ({
+    name: `compare:${name}`,
+    read,
+    sources: [],
+    records: 'results',
+  }));
+  return [...cited, ...chapters, ...compared];
 }
 
 /** Like a rehearsal, the file may include steps of the runbooks. */
@@ -43,7 +55,7 @@ export function fileTarget(path: string): Target {
     const text = composeLab(normalizeText(decodeLabFile(readFileSync(path))), readReferencePage);
     return procedureOf(readLabFile(new TextEncoder().encode(text), path), text);
   };
-  return { name: path, read, sources: [path, ...shared()], isCited: false };
+  return { name: path, read, sources: [path, ...shared()] };
 }
 
 function chapterProcedure({ actions, lab }: Chapter, text: string): Procedure {

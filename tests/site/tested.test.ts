@@ -45,7 +45,7 @@ test('a page of runbooks lists the steps that no recorded run includes', () => {
   const { notRun, passed } = claimOfRunbooks(text, found);
   expect(passed.map(({ page }) => page)).toEqual(['remove-node']);
   expect(notRun.filter((place) => place.startsWith('Remove'))).toEqual(['Remove a node, step 2']);
-  expect(notRun).toContain('Renew certificates, step 3');
+  expect(notRun).toContain('Renew certificates');
 
   const page = text.replace('reset --force', 'reset');
   expect(claimOfRunbooks(page, found).notRun).toContain('Remove a node, step 3');

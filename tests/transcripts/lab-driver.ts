@@ -73,9 +73,13 @@ export class LabDriver {
       case 'cluster':
         return clusterLines(this.#opened.takeScene());
       default:
-        this.#opened.input({ type: 'fault', fault: parseFault(verb, words) });
+        this.inject(parseFault(verb, words));
         return [];
     }
+  }
+
+  inject(fault: Fault): void {
+    this.#opened.input({ type: 'fault', fault });
   }
 
   get cluster(): Session['cluster'] {

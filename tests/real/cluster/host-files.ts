@@ -18,6 +18,11 @@ const enable = (unit: string): MachineFiles => ({ [`${WANTED}/${unit}.service`]:
 
 export const gatewayFiles = enable('nginx');
 
+/** Otherwise the kubelet starts first, finds no runtime, and waits ten seconds to try again. */
+export const kubeletOrder: MachineFiles = {
+  '/etc/systemd/system/containerd.service.d/order.conf': '[Unit]\nBefore=kubelet.service\n',
+};
+
 /** Stands in for the manifest of a CNI plugin, on hosts where the reader has to install one. */
 export const cniManifest = JSON.stringify({
   apiVersion: 'apps/v1',

@@ -26,7 +26,8 @@ export async function awaitRecovery(cluster: RealCluster, bootMs: number): Promi
   const every = async <Item>(what: string, isWell: (item: Item) => boolean): Promise<boolean> => {
     const get = `kubectl -n kube-system get ${what} -o json --request-timeout=5s`;
     const { code, output } = await cluster.workstation.attempt(`${get} 2> /dev/null`);
-    return code === 0 && (JSON.parse(output) as { items: Item[] }).items.every(isWell);
+    const items = code === 0 ? (JSON.parse(output) as { items: Item[] }).items : [];
+    return items.length > 0 && items.every(isWell);
   };
   const isRunning = ({ metadata, status }: Pod): boolean =>
     metadata.deletionTimestamp === undefined &&
@@ -35,7 +36,12 @@ export async function awaitRecovery(cluster: RealCluster, bootMs: number): Promi
     ) ??
       false);
   const leases = 'leases kube-scheduler kube-controller-manager';
-  await waitUntil('the system pods', () => every('pods', isRunning), 2_000);
+  const dns = 'pods -l k8s-app=kube-dns';
+  await waitUntil('kube-proxy', () => every('pods -l k8s-app=kube-proxy', isRunning));
+  // These started before kube-proxy had its rules, and would take 30 seconds to try again.
+  await cluster.workstation.run(`kubectl -n kube-system delete ${dns} --force`);
+  await waitUntil('CoreDNS', () => every(dns, isRunning));
+  await waitUntil('the system pods', () => every('pods', isRunning));
   await waitUntil('the leaders', () => every<Lease>(leases, ({ spec }) => isNew(spec.renewTime)));
   const up = "curl -s 'http://lb:8404/stats;csv' | grep -c '^apiserverbackend,cp-.*,UP,'";
   const nodes = cluster.hostsOf('control-plane').length;

@@ -10,7 +10,7 @@ import type { MachineRole, TopologySpec } from '../../../labs/topology/spec.ts';
 import { GATEWAY, Host, LAB_FOLDER } from '../hosts/host.ts';
 import { RUN } from '../state.ts';
 import { formatDisk, restoreDisk, saveSnapshot, snapshotOf, writeToDisk } from './disks.ts';
-import { cniManifest, filesOf, gatewayFiles, namesFile } from './host-files.ts';
+import { cniManifest, filesOf, gatewayFiles, kubeletOrder, namesFile } from './host-files.ts';
 import { installCluster, installPackages } from './install.ts';
 import { awaitApi, awaitRecovery } from './readiness.ts';
 
@@ -97,7 +97,7 @@ export class RealCluster {
       const host = this.hosts.get(machine.name)!;
       if (snapshot !== undefined && !machine.isSpare) restoreDisk(snapshot, host);
       else formatDisk(host, filesOf(machine, this.topology));
-      writeToDisk(host, namesFile(this.topology));
+      writeToDisk(host, { ...namesFile(this.topology), ...kubeletOrder });
     }
   }
 }

@@ -3,6 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { BUILD, ROOT } from '../state.ts';
+import { publishStandIns } from './stand-ins.ts';
 
 /** The newest that conda-forge has, and the minor version before it, for upgrades. */
 export const KUBERNETES = { latest: '1.34.3', previous: '1.33.4' } as const;
@@ -29,6 +30,7 @@ export function buildSoftware(): void {
     if (status !== 0) throw new Error(`tests/real/software/${script} failed.`);
     writeFileSync(path, stamp);
   }
+  publishStandIns();
 }
 
 /** Changes whenever the software is built again. */
