@@ -32,7 +32,8 @@ const PAGE_AFTER_SECONDS = 90;
 const AWAIT_PODS = 'kubectl wait --for=condition=Available deployments --all --timeout=3m';
 const AWAIT_RECOVERY =
   "timeout 420 sh -c 'until kubectl rollout restart deployment/shop --request-timeout=5s; " +
-  "do sleep 2; done; until kubectl rollout status deployment/shop; do sleep 2; done' > /dev/null 2>&1";
+  "do sleep 2; done; until kubectl rollout status deployment/shop; do sleep 2; done' " +
+  '> /dev/null 2>&1';
 
 /** By the name of the recording. */
 export const comparisons = new Map<string, () => Procedure>([

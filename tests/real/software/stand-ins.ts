@@ -11,7 +11,8 @@ trap 'exit 2' TERM; httpd -f -vv -p 5678 -h /www & wait`;
 /** Looks the Service up for each request, so that it depends on CoreDNS as the lab's does. */
 const STOREFRONT = `dns=$(awk '/^nameserver/ { print $2 }' /etc/resolv.conf)
 echo "events {} http { resolver $dns valid=1s ipv6=off; server { listen 8080; location / {
-  set \\$shop http://shop.default.svc.cluster.local; proxy_pass \\$shop; } } }" > /etc/nginx/nginx.conf
+  set \\$shop http://shop.default.svc.cluster.local; proxy_pass \\$shop;
+} } }" > /etc/nginx/nginx.conf
 exec nginx -g 'daemon off;'`;
 
 export function publishStandIns(): void {
