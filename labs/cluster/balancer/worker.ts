@@ -94,7 +94,8 @@ export class Worker {
     for (const frontend of this.#frontends) {
       for (const { address, port } of frontend.proxy.binds) {
         // Only a statistics page on loopback keeps to its address: see unsimulated.ts.
-        const isLocal = frontend.proxy.stats && address === '127.0.0.1';
+        const isLocal =
+          process.kernel.settings.hasExactTools && frontend.proxy.stats && address === '127.0.0.1';
         const listener = Listener.open(process, port, isLocal ? [address] : undefined);
         if (typeof listener === 'string') continue;
         this.#listeners.push(listener);

@@ -65,6 +65,17 @@ export interface Generation {
   readonly kubeletKeepsConnection?: true;
   /** Whether etcd notices a silent peer only when TCP does, instead of after 5 s. */
   readonly etcdAwaitsTcp?: true;
+  /**
+   * Whether the API server has upstream's checks of workloads, webhooks and sizes, and gives a
+   * DaemonSet's template only a template's defaults.
+   */
+  readonly hasFullValidation?: true;
+  /**
+   * Whether these details match the real tools: kubectl's completion setup, `source <(…)`, the
+   * final newlines in kubeadm's add-on ConfigMaps, HAProxy's statistics page on loopback, and
+   * etcd endpoints that are given in repeated flags or have no host.
+   */
+  readonly hasExactTools?: true;
 
   /** Whether an incident's check waits for back-offs. */
   readonly checkAwaitsBackOffs: boolean;
@@ -138,6 +149,8 @@ const fifth: Generation = {
   kubeletAwaitsApi: true,
   kubeletKeepsConnection: true,
   etcdAwaitsTcp: true,
+  hasFullValidation: true,
+  hasExactTools: true,
 };
 
 /** Numbered from 1. */

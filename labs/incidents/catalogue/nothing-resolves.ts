@@ -8,7 +8,8 @@ const DELETE_PODS = 'kubectl -n kube-system delete pods -l k8s-app=kube-dns';
 const COREDNS_LOG = 'kubectl -n kube-system logs -l k8s-app=kube-dns';
 const FIRST_HINT = 'Cluster DNS is the `coredns` Deployment in `kube-system`. Check its pods.';
 const ACCOUNT = '--serviceaccount=kube-system:coredns';
-const STUB_DOMAIN = 'corp.example.com:53 {\\n    errors\\n    proxy . 10.0.0.2\\n}\\n';
+/** Starts with a newline, because the Corefile has no final one before generation 5. */
+const STUB_DOMAIN = '\\ncorp.example.com:53 {\\n    errors\\n    proxy . 10.0.0.2\\n}\\n';
 
 const editCorefile = (script: string): string =>
   `${GET_CONFIG} -o yaml | sed '${script}' | kubectl replace -f -`;

@@ -67,8 +67,8 @@ export class Context {
   }
 
   get endpoints(): readonly string[] {
-    const lists = this.flags.all.get('endpoints') ?? [this.text('endpoints')];
-    return lists.join().split(',').filter(Boolean);
+    const lists = this.process.kernel.settings.hasExactTools && this.flags.all.get('endpoints');
+    return (lists ? lists.join() : this.text('endpoints')).split(',').filter(Boolean);
   }
 
   /** The deadline for a call that starts now, from `--command-timeout`. */

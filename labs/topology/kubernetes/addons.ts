@@ -35,7 +35,9 @@ export function addonFiles(
   const proxy = kubeProxyManifest(config, generationOf(topology));
   return {
     [PROXY_PATH]: isFormat1 ? toFormat1Proxy(proxy, config) : proxy,
-    ...(hasCoreDns(topology) && { [DNS_PATH]: corednsManifest(config.cluster) }),
+    ...(hasCoreDns(topology) && {
+      [DNS_PATH]: corednsManifest(config.cluster, generationOf(topology)),
+    }),
     ...(hasKubeadmObjects(topology) && { [KUBEADM_PATH]: kubeadmObjects(config, topology) }),
   };
 }

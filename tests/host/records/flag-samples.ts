@@ -31,4 +31,6 @@ export const flagSamples: Readonly<Record<Flag, readonly [sample: string, comman
   kubeletAwaitsApi: ['f550f549/generation-4', 'pgrep kube-scheduler'],
   kubeletKeepsConnection: ['f550f549/generation-4', 'grep NotReady'],
   etcdAwaitsTcp: ['f550f549/page-stacked', 'member add'],
+  hasFullValidation: ['f550f549/generation-4-commands', 'maxSurge'],
+  hasExactTools: ['f550f549/generation-4-commands', 'source <('],
 };

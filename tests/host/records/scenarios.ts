@@ -25,6 +25,7 @@ export interface Scenario {
   readonly lines?: readonly (string | Fault | number)[];
 }
 
+const SYSTEM = 'kubectl -n kube-system';
 const SMALL = 'controlPlanes: 1, workers: 1';
 const MANIFESTS = '/etc/kubernetes/manifests';
 
@@ -133,6 +134,33 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
       'ssh cp-2 systemctl restart kubelet',
       10,
       `ssh cp-2 'mv ${MANIFESTS}/kube-scheduler.yaml /root/; sleep 20; pgrep kube-scheduler'`,
+    ],
+  },
+  'generation-4-commands': {
+    lab: 'stacked',
+    generation: 4,
+    lines: [
+      'source <(kubectl completion bash)',
+      'kubectl completion bash',
+      'complete -o default -F __start_kubectl k',
+      `${SYSTEM} get cm coredns -o yaml | grep 'Corefile: |-'`,
+      `${SYSTEM} get cm kube-proxy -o yaml | grep ' config.conf: |-'`,
+      `${SYSTEM} get ds kube-proxy -o yaml | grep enableServiceLinks`,
+      `${SYSTEM} patch ds kube-proxy -p ` +
+        `'{"spec":{"updateStrategy":{"rollingUpdate":{"maxSurge":1}}}}'`,
+      'kubectl create deployment edge --image=nginx --port=80',
+      `kubectl patch deployment edge -p '{"spec":{"template":{"spec":{"hostNetwork":true}}}}'`,
+      "kubectl create cronjob report --image=busybox --schedule='0 3 1 1 *'",
+      `kubectl patch cronjob report -p '{"spec":{"timeZone":"Asia/Beijing"}}'`,
+      `kubectl patch cronjob report -p '{"spec":{"timeZone":"Japan"}}'`,
+      'kubectl create deployment odd --image=nginx --dry-run=client -o yaml | ' +
+        "sed 's/matchLabels:/matchExpressions: [{key: a, operator: NotIn}]\\n    &/' | " +
+        'kubectl create -f -',
+      `echo '{"apiVersion":"admissionregistration.k8s.io/v1","metadata":{"name":"policy"},` +
+        '"kind":"ValidatingWebhookConfiguration","webhooks":[{"name":"policy.example.com",' +
+        '"sideEffects":"None","admissionReviewVersions":["v1"],"clientConfig":{"service":' +
+        `{"name":"policy","namespace":"default","path":"/validate_pods"}}}]}' | ` +
+        'kubectl create -f -',
     ],
   },
 };

@@ -27,7 +27,7 @@ import {
 } from './deletion.ts';
 import { checkUpdatePreconditions, mutableCopyOf, prepareDraft } from './draft.ts';
 import { recordStorage, recordValidation } from './record-stages.ts';
-import { validate } from './validate.ts';
+import { setLegacyDefaults, validate } from './validate.ts';
 import { readAllocations, type AllocationGuard, type Allocations } from './allocations.ts';
 import type { User } from '../pipeline/request.ts';
 import { addressPicker, GeneratedMetadata } from './generated-metadata.ts';
@@ -122,6 +122,7 @@ export class Registry {
       return forbidden(this.resource, metadata.name ?? '', this.createRefusal);
     const { generateName } = metadata;
     if (!metadata.name && generateName) metadata.name = generated.name(generateName);
+    setLegacyDefaults(this.#process, kind, draft);
     kind.setDefaults(draft);
     // Track ownership now, so that fields the server fills in later have no manager.
     this.#track(undefined, draft, '', context);
@@ -152,7 +153,7 @@ export class Registry {
     const allocations = yield* this.#readAllocations(deadlineUs);
     if (isStatus(allocations)) return allocations;
     const errors = this.#allocate(draft, allocations);
-    errors.push(...(this.validate?.(draft) ?? (yield* validate(kind, draft))));
+    errors.push(...(this.validate?.(draft) ?? (yield* validate(this.#process, kind, draft))));
     recordValidation(context.stages, errors);
     if (errors.length > 0) return invalid(kind, name, errors);
     const refusal = yield* this.#admit('create', '', draft, undefined, context, 'afterValidation');
@@ -349,11 +350,13 @@ export class Registry {
     const name = current.metadata.name ?? '';
     const mismatch = checkUpdatePreconditions(kind, draft, current);
     if (mismatch) return mismatch;
+    setLegacyDefaults(this.#process, kind, draft);
     prepareDraft(kind, draft, current, subresource);
     const refusal = yield* this.#admit('update', subresource, draft, current, context);
     if (refusal) return refusal;
     const found =
-      this.validate?.(draft, current) ?? (yield* validate(kind, draft, current, subresource));
+      this.validate?.(draft, current) ??
+      (yield* validate(this.#process, kind, draft, current, subresource));
     const errors = [...this.#allocate(draft, allocations), ...found];
     recordValidation(context.stages, errors);
     if (errors.length > 0) return invalid(kind, name, errors);

@@ -1,8 +1,23 @@
-import type { FieldError, Kind, KubeObject } from '../../api/index.ts';
-import { loadModule, type Task } from '../../kernel/index.ts';
+import {
+  daemonSetKind,
+  type DaemonSet,
+  type FieldError,
+  type Kind,
+  type KubeObject,
+} from '../../api/index.ts';
+import { setPodDefaults } from '../../api/kinds/pod-defaults.ts';
+import { loadModule, type Process, type Task } from '../../kernel/index.ts';
+
+/** Saved labs without `hasFullValidation` give a DaemonSet's template the defaults of a pod. */
+export function setLegacyDefaults({ kernel }: Process, kind: Kind, draft: KubeObject): void {
+  if (kind !== daemonSetKind || kernel.settings.hasFullValidation) return;
+  kind.setDefaults(draft);
+  setPodDefaults((draft as DaemonSet).spec.template);
+}
 
 /** Validates an object, or its subresource if that has a rule of its own. */
 export function* validate(
+  { kernel }: Process,
   kind: Kind,
   draft: KubeObject,
   old?: KubeObject,
@@ -10,7 +25,13 @@ export function* validate(
 ): Task<FieldError[]> {
   const rule = kind.subresources.find(({ name }) => name === subresource)?.rule;
   const errors = rule && old ? rule.validate(draft, old) : kind.validate(draft, old);
-  if (!kind.isValidatedOnDemand) return errors;
-  const { validators } = yield* loadModule('validators');
-  return [...errors, ...validators[kind.kind]!(draft as never, old as never)];
+  const isLegacy = !kernel.settings.hasFullValidation;
+  // Boot validates kube-proxy's DaemonSet, which mustn't load a module.
+  const { template } = (draft.spec ?? {}) as Partial<DaemonSet['spec']>;
+  const hasHostNetwork = kind !== daemonSetKind && template?.spec?.hostNetwork;
+  const mayDiffer = isLegacy && (errors.length > 0 || hasHostNetwork);
+  if (!kind.isValidatedOnDemand && !mayDiffer) return errors;
+  const { validators, toLegacyErrors } = yield* loadModule('validators');
+  const more = kind.isValidatedOnDemand ? validators[kind.kind]!(draft as never, old as never) : [];
+  return isLegacy ? toLegacyErrors(kind, draft, [...errors, ...more]) : [...errors, ...more];
 }

@@ -171,7 +171,9 @@ export class Channel {
   *#connect(target: string, isSuspect: boolean): Task<HttpLink | string> {
     const at = splitTarget(target);
     if (typeof at === 'string') return `${DIALING}: ${at}`;
-    const { host, port } = at;
+    const { port } = at;
+    // Go's dialer takes an empty host to mean this machine.
+    const host = at.host || (this.#process.kernel.settings.hasExactTools ? 'localhost' : '');
     const address = machineOf(this.#process).resolveName(host);
     if (address === undefined) {
       return `${DIALING}: lookup ${host}: no such host`;
@@ -251,8 +253,7 @@ function splitTarget(target: string): { readonly host: string; readonly port: st
   const [host = '', port, ...rest] = target.split(':');
   if (port === undefined) return `address ${target}: missing port in address`;
   if (rest.length > 0) return `address ${target}: too many colons in address`;
-  // Go's dialer takes an empty host to mean this machine.
-  return { host: host || 'localhost', port };
+  return { host, port };
 }
 
 /**

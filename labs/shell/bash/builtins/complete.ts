@@ -1,4 +1,4 @@
-import type { Builtin } from './builtin.ts';
+import { notModelled, type Builtin } from './builtin.ts';
 
 /** The `-o` options that match what the lab's completion does anyway: fall back to file names. */
 const FALLBACKS = ['default', 'bashdefault'];
@@ -8,7 +8,8 @@ const FALLBACKS = ['default', 'bashdefault'];
  * in, so `-F` takes only the name that a program's own script would define, such as
  * `__start_kubectl`.
  */
-export const complete: Builtin = function* (shell, argv) {
+export const complete: Builtin = function* (shell, argv, ...rest) {
+  if (!shell.process.kernel.settings.hasExactTools) return yield* notModelled(shell, argv, ...rest);
   let program = '';
   let at = 1;
   for (; argv[at]?.startsWith('-'); at += 2) {

@@ -84,7 +84,7 @@ export const source: Builtin = function* (shell, argv) {
   const path = found ?? shell.resolve(file);
   if (path === '/dev/null') return 0;
   const descriptor = shell.substitutions.find((one) => path === `/dev/fd/${one}`);
-  if (descriptor !== undefined) {
+  if (descriptor !== undefined && shell.process.kernel.settings.hasExactTools) {
     const text = yield* readToEnd(shell, shell.process.streams[descriptor]!);
     return yield* sourceText(shell, text, words);
   }

@@ -1,14 +1,18 @@
 /* Source: cmd/kubeadm/app/phases/addons/dns/manifests.go */
+import type { ClusterSettings } from '../../../cluster/kernel/index.ts';
 import { serviceAddress } from '../config/defaults.ts';
 import type { ClusterConfiguration } from '../config/types.ts';
 import { imageOf } from './images.ts';
 import { joinDocuments } from './rbac.ts';
 
 /** CoreDNS: two replicas, their configuration, their Service and their permissions. */
-export function corednsManifest(cluster: ClusterConfiguration): string {
+export function corednsManifest(
+  cluster: ClusterConfiguration,
+  { hasExactTools }: Pick<ClusterSettings, 'hasExactTools'>,
+): string {
   return joinDocuments(
     PERMISSIONS,
-    configMap(cluster.networking.dnsDomain),
+    configMap(cluster.networking.dnsDomain, hasExactTools),
     service(serviceAddress(cluster, 10)),
     DEPLOYMENT.replace('IMAGE', () => imageOf('coredns/coredns', cluster)),
   );
@@ -57,14 +61,14 @@ subjects:
   namespace: kube-system
 `;
 
-function configMap(domain: string): string {
+function configMap(domain: string, hasFinalNewline = false): string {
   return `apiVersion: v1
 kind: ConfigMap
 metadata:
   name: coredns
   namespace: kube-system
 data:
-  Corefile: |
+  Corefile: |${hasFinalNewline ? '' : '-'}
     .:53 {
         errors
         health {

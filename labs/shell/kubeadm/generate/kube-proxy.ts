@@ -15,7 +15,10 @@ metadata:
   namespace: kube-system
 `;
 
-type ProxyParts = Pick<ClusterSettings, 'hasFullKubeProxy' | 'hasAllDefaultObjects'>;
+type ProxyParts = Pick<
+  ClusterSettings,
+  'hasFullKubeProxy' | 'hasAllDefaultObjects' | 'hasExactTools'
+>;
 
 /**
  * The kube-proxy add-on. It connects to the control plane endpoint directly, because the
@@ -29,7 +32,7 @@ export function kubeProxyManifest(config: NodeConfiguration, parts: ProxyParts):
     ACCOUNT,
     clusterRoleBinding('kubeadm:node-proxier', 'system:node-proxier', account),
     ...(parts.hasAllDefaultObjects ? [role] : []),
-    configMap(config, parts.hasFullKubeProxy),
+    configMap(config, parts),
     daemonSet(imageOf('kube-proxy', config.cluster)),
   );
 }
@@ -55,9 +58,9 @@ const FIELDS_AFTER_KIND = `    metricsBindAddress: ""
     nodePortAddresses: null
 `;
 
-function configMap(config: NodeConfiguration, isFull: boolean): string {
+function configMap(config: NodeConfiguration, parts: ProxyParts): string {
   const kind = '    kind: KubeProxyConfiguration\n';
-  const fields = isFull ? FIELDS_BEFORE_KIND + kind + FIELDS_AFTER_KIND : kind;
+  const fields = parts.hasFullKubeProxy ? FIELDS_BEFORE_KIND + kind + FIELDS_AFTER_KIND : kind;
   return `apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -66,7 +69,7 @@ metadata:
   name: kube-proxy
   namespace: kube-system
 data:
-  config.conf: |-
+  config.conf: |${parts.hasExactTools ? '-' : ''}
     apiVersion: kubeproxy.config.k8s.io/v1alpha1
     clientConnection:
       kubeconfig: /var/lib/kube-proxy/kubeconfig.conf

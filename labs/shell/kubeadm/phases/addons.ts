@@ -17,7 +17,7 @@ export function* applyCoredns(
   if (cluster.dns.disabled) return undefined;
   const current = yield* resource(client, deploymentKind, 'kube-system').get('coredns');
   const replicas = isFailure(current) ? undefined : current.spec?.replicas;
-  for (const object of parseManifest(corednsManifest(cluster))) {
+  for (const object of parseManifest(corednsManifest(cluster, client.process.kernel.settings))) {
     if (replicas !== undefined && object.kind === 'ConfigMap') continue;
     const isScaled = replicas !== undefined && object.kind === 'Deployment';
     const wanted = isScaled ? applyMergePatch(object as never, { spec: { replicas } }) : object;

@@ -12,6 +12,9 @@ complete -o default -F __start_kubectl kubectl
 
 /** Source: kubectl pkg/cmd/completion/completion.go `RunCompletion` */
 export function* completion({ args, process }: Session): Task<number | Failure> {
+  if (!process.kernel.settings.hasExactTools) {
+    return new Failure('kubectl completion is not part of this lab');
+  }
   const [shell] = args;
   if (shell === undefined) return usageFailure('completion', 'Shell not specified.');
   if (args.length > 1) {

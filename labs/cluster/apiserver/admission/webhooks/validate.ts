@@ -31,6 +31,14 @@ export const REVIEW_VERSIONS: readonly string[] = ['v1', 'v1beta1'];
 
 const MATCH_CONDITIONS_MAX = 64;
 
+/** The errors that saved labs without `hasFullValidation` don't get, as `field: text`. */
+const LATER_ERROR = new RegExp(
+  String.raw`^webhooks\[\d+\]\.(name|matchConditions|admissionReviewVersions\[|` +
+    String.raw`rules\[\d+\]\.(apiVersions|resources)\[|` +
+    String.raw`clientConfig\.service\.path: .*: segment\[|` +
+    String.raw`clientConfig\.url: .*: (host must|user information|fragments))`,
+);
+
 /** Rejects an invalid configuration, and warns about what the lab won't do with a valid one. */
 export function* checkConfiguration(
   context: ExtensionContext,
@@ -38,7 +46,10 @@ export function* checkConfiguration(
   stages?: StageLog,
 ): Task<Status | undefined> {
   const webhooks = webhooksOf(object);
-  const errors = webhooks.flatMap((webhook, at) => checkWebhook(webhook, `webhooks[${at}]`));
+  const { hasFullValidation } = context.process.kernel.settings;
+  const errors = webhooks
+    .flatMap((webhook, at) => checkWebhook(webhook, `webhooks[${at}]`))
+    .filter(({ field, text }) => hasFullValidation || !LATER_ERROR.test(`${field}: ${text}`));
   if (errors.length > 0) {
     recordValidation(stages, errors);
     return invalid(kind, name, errors);
