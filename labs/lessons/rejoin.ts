@@ -51,7 +51,7 @@ function findStartObstacle(
   if (manifest === undefined)
     return `\`${name}\` has no manifest for etcd in \`/etc/kubernetes/manifests\`.`;
   return units.some((unit) => unit.name === 'kubelet' && unit.state === 'active')
-    ? `etcd isn’t running on \`${name}\` yet. If it keeps exiting, \`crictl logs\` there shows why. ` +
-        'If no new container appears, restart the kubelet.'
+    ? `etcd isn’t running on \`${name}\` yet. If it keeps exiting, \`crictl logs\` there ` +
+        'shows why. If no new container appears, restart the kubelet.'
     : `\`${name}\` has a manifest, but nothing is running it.`;
 }

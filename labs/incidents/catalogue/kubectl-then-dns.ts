@@ -150,14 +150,15 @@ export const incident: Incident = {
         },
       ],
       explanation:
-        'A kubelet terminates no pods until it has heard from all of its pod sources, and the API ' +
-        'server is one of them. This one started while the API was down. It saw the corrected ' +
-        'manifest, but a static pod starts only after the previous pod with its name has ' +
-        'terminated. So the API server waited for the kubelet, which waited for the API ' +
+        'A kubelet terminates no pods until it has heard from all of its pod sources, and the ' +
+        'API server is one of them. This one started while the API was down. It saw the ' +
+        'corrected manifest, but a static pod starts only after the previous pod with its name ' +
+        'has terminated. So the API server waited for the kubelet, which waited for the API ' +
         'server.\n\n' +
         'A restarted kubelet knows only the current manifest, and starts it. If the old ' +
-        'container were still running, you would have to stop that yourself too. The shop was down ' +
-        'because the reboot also restarted CoreDNS, which can’t load Services without the API.',
+        'container were still running, you would have to stop that yourself too. The shop was ' +
+        'down because the reboot also restarted CoreDNS, which can’t load Services without ' +
+        'the API.',
       highlight: ['cp-1/kubelet', 'cp-1/kube-apiserver'],
       fix: ['ssh cp-1 systemctl restart kubelet', AWAIT_SERVICE],
       restart: restartStaticPod('cp-1', 'kube-apiserver'),

@@ -86,8 +86,8 @@ export const incident: Incident = {
         'and held the peer URL, and the rebuilt host couldn’t take its place without its ' +
         'data.\n\n' +
         'Adding first would make four members with a quorum of three, while only two are ' +
-        'running. etcd refused here, but don’t rely on that: after a power cut or a partition, it ' +
-        'can take minutes to notice the loss, and accepts new members until then. Removing ' +
+        'running. etcd refused here, but don’t rely on that: after a power cut or a partition, ' +
+        'it can take minutes to notice the loss, and accepts new members until then. Removing ' +
         'first leaves two healthy members, and the quorum stays at two when you add the third.',
       highlight: ['etcd-3/etcd'],
       fix: ['ssh etcd-3 systemctl stop etcd', ...replaceMember],
