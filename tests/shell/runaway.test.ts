@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { applyOperations } from '../../labs/cluster/api/index.ts';
+import { applyOperations } from '../../labs/cluster/api/json-patch.ts';
 import { parseOneYaml } from '../../labs/cluster/encoding/yaml/yaml.ts';
 import { BURST_WORK } from '../../labs/cluster/kernel/cpu.ts';
 import { MIB } from '../../labs/cluster/kernel/index.ts';

@@ -32,12 +32,6 @@ export {
 export { decodeAs, goType, INVALID_QUANTITY, type Decoded } from './decode.ts';
 export * from './field-error.ts';
 export { formatGoValue, describeUnstructured } from './go-value.ts';
-export {
-  applyOperations,
-  findUnknownFields,
-  readOperations,
-  type Operation,
-} from './json-patch.ts';
 export { findJsonSyntaxError } from './json-syntax.ts';
 export {
   decodeJson,

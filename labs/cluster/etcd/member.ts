@@ -27,6 +27,7 @@
  * @see etcd v3.5.30 and v3.6.8: server/etcdmain, server/embed, server/etcdserver
  */
 import {
+  loadModule,
   never,
   select,
   sleep,
@@ -43,7 +44,6 @@ import { resolvePath } from '../machine/path.ts';
 import { formatDuration } from '../logging/zap.ts';
 import { bootstrap, logRestart } from './membership/bootstrap.ts';
 import { parseFlags, type EtcdConfig } from './flags.ts';
-import { forceNewCluster } from './membership/force-new-cluster.ts';
 import { EtcdLog, MAIN_STACK } from './log.ts';
 import { Membership } from './membership/membership.ts';
 import { openMember } from './storage/open.ts';
@@ -160,8 +160,9 @@ function* recover(
   if (error) return error;
   if (recovered === undefined) return 'wal: file not found';
   logRestart(recovered, config.isForcedNew, log);
-  if (config.isForcedNew) return yield* forceNewCluster(storage, recovered, log);
-  return recovered;
+  if (!config.isForcedNew) return recovered;
+  const { forceNewCluster } = yield* loadModule('force-new-cluster');
+  return yield* forceNewCluster(storage, recovered, log);
 }
 
 /** Runs the member until it stops. Returns an error message if it couldn't start. */

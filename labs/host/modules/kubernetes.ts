@@ -18,6 +18,7 @@ export const kubernetesModules = {
   eviction: () => import('../../cluster/apiserver/subresource/eviction.ts'),
   scale: () => import('../../cluster/apiserver/subresource/scale.ts'),
   reviews: () => import('../../cluster/apiserver/reviews/review-table.ts'),
+  'json-patch': () => import('../../cluster/api/json-patch.ts'),
   'server-side-apply': () => import('../../cluster/apiserver/handlers/apply-patch.ts'),
   'kubectl-server-side': () => import('../../shell/kubectl/commands/apply/server-side.ts'),
   'sync-job': () => import('../../cluster/controllers/job/sync-job.ts'),

@@ -12,5 +12,6 @@ export const shellModules = {
   'value-replacer': () => import('../records/values/index.ts'),
   'etcd-metrics': () => import('../../cluster/etcd/metrics/metrics.ts'),
   'etcd-flags': () => import('../../cluster/etcd/all-flags.ts'),
+  'force-new-cluster': () => import('../../cluster/etcd/membership/force-new-cluster.ts'),
   trace: () => import('../reporter/trace-report.ts'),
 } satisfies ModuleTable;

@@ -71,7 +71,7 @@ function* write(
   const type = (head.headers['content-type'] ?? 'application/json').split(';')[0]!.trim();
   const onFieldErrors = fieldErrorHandler(request, type === APPLY ? 'Strict' : options.validation);
   if (info.verb === 'patch' && type !== APPLY) {
-    const patch = readPatch(type, request, kind, onFieldErrors);
+    const patch = yield* readPatch(type, request, kind, onFieldErrors);
     if (typeof patch !== 'function') return objectReply(patch);
     const change = (current: KubeObject): KubeObject | Status => {
       const patched = patch(convertAnswer(kind, conversion, current) as KubeObject);

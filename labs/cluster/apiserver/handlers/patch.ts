@@ -1,6 +1,5 @@
 import {
   applyMergePatch,
-  applyOperations,
   badRequest,
   normalizeObject,
   copyOf,
@@ -9,14 +8,12 @@ import {
   describeUnknownFields,
   describeUnstructured,
   failure,
-  findUnknownFields,
   invalid,
   invalidValue,
   isFields,
   isStatus,
   MergeError,
   applyStrategicMergePatch,
-  readOperations,
   type FieldErrorHandler,
   type Json,
   type JsonFields,
@@ -24,6 +21,7 @@ import {
   type KubeObject,
   type Status,
 } from '../../api/index.ts';
+import { loadModule, type Task } from '../../kernel/index.ts';
 import { checkSize } from './decode.ts';
 import type { ApiRequest } from '../pipeline/request.ts';
 import { parseBody } from './parse-json.ts';
@@ -40,13 +38,13 @@ export type Patch = (current: KubeObject) => KubeObject | Status;
  * @returns The patch, or a 400, 413 or 415 Status. The patch itself returns a 422 if it doesn't
  * apply or its result can't be decoded.
  */
-export function readPatch(
+export function* readPatch(
   type: string,
   request: Pick<ApiRequest, 'body' | 'parsed'>,
   kind: Kind,
   onFieldFaults: FieldErrorHandler,
   subresource = '',
-): Patch | Status {
+): Task<Patch | Status> {
   const tooLarge = checkSize(request.body);
   if (tooLarge) return tooLarge;
   const isKnown = /^application\/(json|merge|strategic-merge)-patch\+json$/.test(type);
@@ -66,6 +64,7 @@ export function readPatch(
   const keepsSpec = subresource === 'status' && isFields(patch) && !('spec' in patch);
   const target = { kind, onFieldFaults, keepsSpec };
   if (type === 'application/json-patch+json') {
+    const { applyOperations, findUnknownFields, readOperations } = yield* loadModule('json-patch');
     const operations = readOperations(patch);
     if (isStatus(operations)) return operations;
     const faults = [...duplicates, ...findUnknownFields(operations)].map(

@@ -174,7 +174,7 @@ function* handlePatch(registry: Registry, request: ApiRequest): Task<ApiReply> {
   }
   const { namespace, name, subresource } = info;
   const onFieldFaults = fieldErrorHandler(request, options.validation);
-  const patch = readPatch(type, request, kind, onFieldFaults, subresource);
+  const patch = yield* readPatch(type, request, kind, onFieldFaults, subresource);
   if (typeof patch !== 'function') return objectReply(patch);
   const context = contextOf(request, options);
   const result = yield* registry.update(namespace, name, subresource, patch, context);

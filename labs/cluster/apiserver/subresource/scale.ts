@@ -45,7 +45,7 @@ export function* handleScale(registry: Registry, request: ApiRequest): Task<ApiR
   }
   const options = readWriteOptions(request);
   if (isStatus(options)) return objectReply(options);
-  const patch = readChange(request, fieldErrorHandler(request, options.validation));
+  const patch = yield* readChange(request, fieldErrorHandler(request, options.validation));
   if (isStatus(patch)) return objectReply(patch);
   const change = (current: KubeObject): KubeObject | Status => {
     const scale = patch(read(current));
@@ -68,14 +68,14 @@ export function* handleScale(registry: Registry, request: ApiRequest): Task<ApiR
   return shown(yield* registry.update(namespace, name, 'scale', change, context));
 }
 
-function readChange(
+function* readChange(
   request: ApiRequest,
   onFieldFaults: Parameters<typeof decodeBody>[2],
-): Patch | Status {
+): Task<Patch | Status> {
   const { head, info } = request;
   if (info.verb === 'patch') {
     const type = (head.headers['content-type'] ?? '').split(';')[0]!.trim();
-    return readPatch(type, request, scaleKind, onFieldFaults);
+    return yield* readPatch(type, request, scaleKind, onFieldFaults);
   }
   const sent = decodeBody(request, scaleKind, onFieldFaults);
   return isStatus(sent) ? sent : () => sent;

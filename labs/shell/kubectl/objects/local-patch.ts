@@ -1,16 +1,15 @@
 import {
   applyMergePatch,
-  applyOperations,
   copyOf,
   findJsonSyntaxError,
   isFields,
   isStatus,
   applyStrategicMergePatch,
-  readOperations,
   type Json,
   type JsonFields,
   type KubeObject,
 } from '../../../cluster/api/index.ts';
+import { applyOperations, readOperations } from '../../../cluster/api/json-patch.ts';
 import { Failure } from '../cli/failure.ts';
 import { make, type Flag } from '../cli/flags.ts';
 import type { Session } from '../client/session.ts';

@@ -6,12 +6,11 @@ import {
   groupVersionOf,
   isFields,
   isStatus,
-  readOperations,
   type Json,
   type KubeObject,
-  type Operation,
   type Status,
 } from '../../../api/index.ts';
+import { readOperations, type Operation } from '../../../api/json-patch.ts';
 import { SECOND, type Task } from '../../../kernel/index.ts';
 import type { HttpResponse } from '../../../net/http/http.ts';
 import { callService, decodeCaBundle, serverNameOf } from '../../extensions/call-service.ts';

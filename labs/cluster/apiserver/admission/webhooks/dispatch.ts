@@ -1,6 +1,5 @@
 // Source: apiserver admission/plugin/webhook/{mutating,validating}/dispatcher.go
 import {
-  applyOperations,
   copyOf,
   failure,
   forbidden,
@@ -8,10 +7,10 @@ import {
   isStatus,
   timedOut,
   type Json,
-  type Operation,
   type StageLog,
   type Status,
 } from '../../../api/index.ts';
+import { applyOperations, type Operation } from '../../../api/json-patch.ts';
 import { SECOND, wait, type Task } from '../../../kernel/index.ts';
 import type { ExtensionContext } from '../../extensions/index.ts';
 import { TIMED_OUT } from '../../storage/storage.ts';
