@@ -1,0 +1,17 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { knownDifferences } from './known-differences.ts';
+import { RECORDINGS, type Recording } from './recording.ts';
+import { replay } from './replay.ts';
+
+const names = readdirSync(RECORDINGS).map((file) => file.replace(/\.json$/, ''));
+
+test.each(names)('%s has a real cluster’s outcomes, errors and durations', (name) => {
+  const recording = JSON.parse(readFileSync(`${RECORDINGS}/${name}.json`, 'utf8')) as Recording;
+  const differences = replay(recording);
+  const known = Object.keys(knownDifferences[name] ?? {});
+  const unexplained = differences.filter(({ key }) => !known.includes(key));
+  expect(unexplained.map(({ detail, key }) => `${key}: ${detail}`).join('\n')).toBe('');
+  // A difference that has been fixed must leave the list.
+  expect(differences.map(({ key }) => key)).toEqual(known);
+});
