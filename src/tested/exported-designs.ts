@@ -42,7 +42,7 @@ test "$(kubectl get nodes -l topology.kubernetes.io/zone | grep -c ' Ready ')" =
 ## Lose no connection to a dead API server
 
 \`\`\`sh
-ssh cp-2 'systemctl stop kubelet && pkill -KILL -x kube-apiserver'
+ssh cp-2 'systemctl stop kubelet && pkill -KILL -x kube-apiserver && sleep 1'
 for n in $(seq 40); do curl -fsk -m 2 https://lb:6443/livez && echo; done > answers
 ssh cp-2 systemctl start kubelet
 \`\`\`

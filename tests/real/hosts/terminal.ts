@@ -11,6 +11,7 @@ const ESC = '\u001b';
 const PROMPT = new RegExp(`${ESC}\\]133;D;(\\d+)\u0007[^]*${ESC}\\[\\?2004h`);
 const ENTERED = `${ESC}[?2004l`;
 const TIMEOUT_MS = 600_000;
+const CONTINUE_MS = 1_000;
 const POLL_MS = 20;
 
 export interface Ended {
@@ -43,7 +44,13 @@ export class Terminal {
     const shell = spawn('nsenter', enter(pid, 'script', '-qfc', login, '/dev/null'));
     shell.stdout.setEncoding('utf8').on('data', (data: string) => (this.#screen += data));
     shell.stdin.on('error', () => undefined);
-    shell.on('exit', () => (this.#shell = undefined));
+    // A host that shuts down first stops its processes. nsenter then stops too, and until it
+    // continues, the host can't finish.
+    const timer = setInterval(() => shell.kill('SIGCONT'), CONTINUE_MS);
+    shell.on('exit', () => {
+      clearInterval(timer);
+      this.#shell = undefined;
+    });
     this.#shell = shell;
     this.#screen = '';
     await this.#awaitPrompt();

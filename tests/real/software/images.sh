@@ -83,7 +83,10 @@ with_wrapped "$BUILD/coredns/bin/coredns"
 image coredns/any '{Entrypoint: ["coredns"]}'
 
 with_shell
-image pause/any '{Entrypoint: ["sh", "-c", "trap exit TERM; sleep infinity & wait"]}'
+# kubeadm's health check before an upgrade runs `/pause -v` as a Job.
+printf '%s\n' '#!/bin/sh' '[ "$1" != -v ] || exit 0' 'trap exit TERM' 'sleep infinity & wait' |
+  install /dev/stdin "$LAYER/pause"
+image pause/any '{Entrypoint: ["/pause"]}'
 
 with_shell
 image busybox/any '{Cmd: ["sh"]}'
