@@ -27,7 +27,7 @@ const beforehand: Record<string, string[]> = {
   'upgrade-cluster': [`${verifyUpgrade.commands[0]} > versions`, '! grep -F v1.36 versions'],
 };
 
-// The published rehearsals already include a reboot, so CI leaves out the other starting states.
+// Three published rehearsals include a reboot, so CI leaves out the other starting states.
 const otherStates = listProcedures()
   .filter(({ label, page }) => isDeep && label !== undefined && page !== 'designer')
   .map(({ name, read: readProcedure }) => ({ name, text: readProcedure().text }));
