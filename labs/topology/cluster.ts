@@ -156,11 +156,13 @@ export class Cluster {
   }
 
   *#install(between?: () => void): HostTask {
+    this.kernel.isInstalling = true;
     for (const { machine: name, line } of this.#profile.lastLines?.(this.topology) ?? []) {
       const process = this.runLine(this.machine(name), line);
       if (process) yield* this.awaitExit(process, INSTALL_COMMAND_TIMEOUT_US, between);
     }
     yield* this.#settle(between);
+    this.kernel.isInstalling = false;
   }
 
   *#settle(between?: () => void): HostTask {

@@ -142,8 +142,8 @@ function* run(
   if (typeof config === 'string') return config;
   if (config.warning) log.plain('W', 'lab', config.warning);
   log.info('controllermanager.go:209', 'Starting', { version: runningVersion(process) });
-  const golang = { GOGC: '', GOMAXPROCS: '', GOTRACEBACK: '' };
-  log.info('controllermanager.go:211', 'Golang settings', golang);
+  const { GOGC = '', GOMAXPROCS = '', GOTRACEBACK = '' } = process.env;
+  log.info('controllermanager.go:211', 'Golang settings', { GOGC, GOMAXPROCS, GOTRACEBACK });
   const enabled = controllers.filter(
     ({ isOn, name }) => isEnabled(name, options.controllers) && isOn?.(options) !== false,
   );

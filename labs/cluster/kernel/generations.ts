@@ -66,14 +66,14 @@ export interface Generation {
   /** Whether etcd notices a silent peer only when TCP does, instead of after 5 s. */
   readonly etcdAwaitsTcp?: true;
   /**
-   * Whether the API server has upstream's checks of workloads, webhooks and sizes, and gives a
-   * DaemonSet's template only a template's defaults.
+   * Whether the API server has upstream's checks of pods, workloads, webhooks and sizes, and gives
+   * a DaemonSet's template only a template's defaults.
    */
   readonly hasFullValidation?: true;
   /**
    * Whether these details match the real tools: kubectl's completion setup, `source <(…)`, the
-   * final newlines in kubeadm's add-on ConfigMaps, HAProxy's statistics page on loopback, and
-   * etcd endpoints that are given in repeated flags or have no host.
+   * final newlines in kubeadm's add-on ConfigMaps, HAProxy's statistics page on loopback and its
+   * TLS verification, and etcd endpoints that are given in repeated flags or have no host.
    */
   readonly hasExactTools?: true;
 

@@ -82,6 +82,8 @@ export class Kernel implements Timers {
   readonly panics: Panic[] = [];
   /** Whoever builds the cluster sets these before any host boots. */
   settings: ClusterSettings = defaultSettings;
+  /** True while a prebuilt cluster gets its own objects, which skip the checks that load code. */
+  isInstalling = false;
   /** Set only in an incident, whose check waits for components to retry. */
   backOffs?: BackOffListener;
   readonly #queue = new EventQueue();

@@ -1,8 +1,8 @@
 import { decodeObject, podKind, type Pod, type PodSpec } from '../api/index.ts';
-import { after, formatRfc3339, Random, select, type Task } from '../kernel/index.ts';
+import { after, formatRfc3339, loadModule, Random, select, type Task } from '../kernel/index.ts';
 import type { Klog } from '../logging/klog.ts';
 import { parseOneYaml } from '../encoding/yaml/yaml.ts';
-import type { Machine } from '../machine/index.ts';
+import { isEdited, type Machine } from '../machine/index.ts';
 import { podKey } from './probes/index.ts';
 import type { Settings } from './settings.ts';
 import type { PayloadSource } from './volumes/payload.ts';
@@ -45,7 +45,7 @@ export class StaticPods {
     for (;;) {
       const isRescan = this.#machine.kernel.nowUs >= nextListUs;
       if (isRescan) nextListUs = this.#machine.kernel.nowUs + this.#settings.fileCheckUs;
-      this.#read(folder, isRescan);
+      yield* this.#read(folder, isRescan);
       yield* select({
         changed: files.watch(folder),
         due: after(nextListUs - this.#machine.kernel.nowUs),
@@ -53,7 +53,7 @@ export class StaticPods {
     }
   }
 
-  #read(folder: string, isRescan: boolean): void {
+  *#read(folder: string, isRescan: boolean): Task<void> {
     const { files } = this.#machine;
     if (isRescan && files.stat(folder) === undefined) {
       const [what, err] = ['Unable to read config path', 'path does not exist, ignoring'];
@@ -69,7 +69,7 @@ export class StaticPods {
       const text = files.read(path) ?? '';
       const known = this.#pods.get(path);
       if (known?.text === text) continue;
-      const pod = this.#decode(path, text);
+      const pod = yield* this.#decode(path, text);
       if (typeof pod === 'string') this.#logInvalidManifest(path, pod, isRescan);
       else
         this.#pods.set(path, {
@@ -93,8 +93,8 @@ export class StaticPods {
   }
 
   /** Returns the file's pod, or the kubelet's error message. */
-  #decode(path: string, text: string): Pod | string {
-    const pod = this.#parse(text);
+  *#decode(path: string, text: string): Task<Pod | string> {
+    const pod = yield* this.#parse(path, text);
     if (typeof pod === 'string') {
       return `${path}: couldn't parse as pod(${pod}), please check config file`;
     }
@@ -102,7 +102,7 @@ export class StaticPods {
     return resource ? `static pods may not reference ${resource}` : this.#adopt(pod, path);
   }
 
-  #parse(text: string): Pod | string {
+  *#parse(path: string, text: string): Task<Pod | string> {
     const document = parseOneYaml(text);
     if (typeof document === 'string') return document;
     const { value } = document;
@@ -115,10 +115,18 @@ export class StaticPods {
     if (typeof pod === 'string') return pod;
     pod.metadata.namespace ??= 'default';
     podKind.setDefaults(pod);
-    const errors = podKind.validate(pod);
+    const { files, kernel } = this.#machine;
+    // The manifests that a host is installed with need no review, so booting loads no module.
+    const review = isEdited(files, path) ? yield* loadModule('object-review') : undefined;
+    let errors = podKind.validate(pod);
+    if (review && kernel.settings.hasFullValidation) {
+      errors = review.withPodDetailErrors('Pod', pod, errors);
+    }
     if (errors.length > 0) {
       return `invalid pod: ${errors.map(({ field, text: why }) => `${field}: ${why}`).join(', ')}`;
     }
+    const notice = review?.describeIgnoredInManifest(pod, path);
+    if (notice) this.#log.plain('W', 'lab', notice);
     return pod;
   }
 

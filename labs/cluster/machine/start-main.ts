@@ -1,3 +1,4 @@
+import { isIgnoredVariable } from '../api/ignored-variables.ts';
 import { NullStream, withCause, type Process, type Program } from '../kernel/index.ts';
 import { serviceArguments, serviceEnvironment } from './exec-start.ts';
 import { JournalStream } from './journal-stream.ts';
@@ -15,6 +16,9 @@ export function startMain(systemd: Systemd, file: UnitFile): Process | 'ENOENT' 
   const { machine } = systemd;
   const env = serviceEnvironment(machine, file);
   if (env === undefined) return 'ENOENT';
+  for (const name of Object.keys(env).filter(isIgnoredVariable)) {
+    systemd.log(`${file.name}: This lab does not model ${name}: ignored`, file.name);
+  }
   const argv = serviceArguments(machine, file, env);
   const path = argv[0] ?? '';
   const program = machine.findProgram(path, '/')?.program;

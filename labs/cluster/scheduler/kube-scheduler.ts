@@ -87,8 +87,8 @@ function* run(process: Process, options: SchedulerOptions, log: Klog): Task<numb
   if (typeof config === 'string') return fail(config);
   if (config.warning) log.plain('W', 'lab', config.warning);
   log.info('server.go:175', 'Starting Kubernetes Scheduler', { version: runningVersion(process) });
-  const golang = { GOGC: '', GOMAXPROCS: '', GOTRACEBACK: '' };
-  log.info('server.go:177', 'Golang settings', golang);
+  const { GOGC = '', GOMAXPROCS = '', GOTRACEBACK = '' } = process.env;
+  log.info('server.go:177', 'Golang settings', { GOGC, GOMAXPROCS, GOTRACEBACK });
   const fault = serveHealth(process, bindAddress, securePort, () => {
     return [...(options.isElected ? ['leaderElection'] : []), 'ping'];
   });

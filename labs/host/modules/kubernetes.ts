@@ -6,6 +6,7 @@ import type { ModuleTable } from './index.ts';
 export const kubernetesModules = {
   ...shellModules,
   'kubectl-commands': () => import('../../shell/kubectl/cli/commands.ts'),
+  'object-review': () => import('../../cluster/api/object-review.ts'),
   'kubectl-help': () => import('../../shell/kubectl/cli/help.ts'),
   'kubectl-jsonpath': () => import('../../shell/kubectl/printers/jsonpath.ts'),
   'kubectl-watch': () => import('../../shell/kubectl/commands/get/watch.ts'),

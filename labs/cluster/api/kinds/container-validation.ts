@@ -18,7 +18,6 @@ import type { Container, EphemeralContainer, PodSpec, Probe, VolumeMount } from 
 
 /**
  * Validates a pod's containers or init containers. Names must not clash with those in `taken`.
- * Security contexts, devices and resource claims aren't validated.
  *
  * Source: pkg/apis/core/validation/validation.go `validateContainers`, `validateInitContainers`
  */

@@ -12,8 +12,8 @@ import type { Container, PodSpec, Toleration } from './pod-spec.ts';
 import { checkVolumes } from './volume-validation.ts';
 
 /**
- * Unlike upstream, doesn't validate affinity, security contexts or DNS settings, and the error for
- * a forbidden update doesn't include a diff.
+ * ../pod-details/ has more checks, which load on demand. Unlike upstream, the error for a forbidden
+ * update doesn't include a diff.
  *
  * Source: pkg/apis/core/validation/validation.go `ValidatePodCreate`, `ValidatePodUpdate`
  */

@@ -13,8 +13,7 @@ const requiredFields: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Returns the errors and the names of the valid volumes, which containers may mount. Unlike
- * upstream, most volume sources are checked only for presence.
+ * Returns the errors and the names of the valid volumes, which containers may mount.
  *
  * Source: core/validation `ValidateVolumes`
  */

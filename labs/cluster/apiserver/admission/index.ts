@@ -14,9 +14,8 @@
  * Source: apiserver admission; plugin/pkg/admission
  */
 import { typeNameOf, type Kind, type StageLog, type Status } from '../../api/index.ts';
-import type { Task } from '../../kernel/index.ts';
+import { loadModule, type Task } from '../../kernel/index.ts';
 import type { Admission, Plugin } from './plugin.ts';
-import { checkIgnoredFields } from '../handlers/ignored-fields.ts';
 import { alwaysPullImages } from './always-pull-images.ts';
 import {
   certificateApproval,
@@ -112,8 +111,9 @@ export function* admit(
   // Upstream runs the second phase for deletes too, but no simulated plugin in it handles one.
   if (admission.operation === 'delete')
     stages?.note('validating-admission', 'passed', describePass('afterValidation', []));
-  // Skip warnings for system components, which write constantly and never show them.
-  if (phase === 'afterValidation' && !user.name.startsWith('system:')) {
+  // Skip warnings for system components and the installer, which never show them.
+  if (phase === 'afterValidation' && !user.name.startsWith('system:') && !admission.isInstalling) {
+    const { checkIgnoredFields } = yield* loadModule('object-review');
     warnings.push(...checkIgnoredFields(typeNameOf(object), object, old));
     warnings.push(...((kind.schema ?? kind).warningsOf?.(object) ?? []));
   }

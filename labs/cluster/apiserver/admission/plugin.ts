@@ -46,6 +46,8 @@ export interface Admission {
   readonly operation: 'create' | 'update' | 'delete';
   readonly subresource: string;
   readonly isDryRun: boolean;
+  /** See `Kernel.isInstalling`. */
+  readonly isInstalling: boolean;
   readonly user: User;
   readonly namespace: string;
   readonly name: string;

@@ -384,6 +384,7 @@ export class Registry {
       old,
       deadlineUs,
       isDryRun,
+      isInstalling: this.#process.kernel.isInstalling,
       random,
       admissionContext: this.admissionContext,
       warnings,

@@ -15,6 +15,14 @@ export function setLegacyDefaults({ kernel }: Process, kind: Kind, draft: KubeOb
   setPodDefaults((draft as DaemonSet).spec.template);
 }
 
+const POD_KINDS = /^(Pod(Template)?|Deployment|\w+Set|ReplicationController|(Cron)?Job)$/;
+
+/** Excludes a mirror pod, which its kubelet has checked, and a status update. */
+function hasNewPodSpec({ kind, schema }: Kind, draft: KubeObject, old?: KubeObject): boolean {
+  const isMirror = kind === 'Pod' && draft.metadata.annotations?.['kubernetes.io/config.mirror'];
+  return !schema && POD_KINDS.test(kind) && !isMirror && (!draft.spec || draft.spec !== old?.spec);
+}
+
 /** Validates an object, or its subresource if that has a rule of its own. */
 export function* validate(
   { kernel }: Process,
@@ -24,8 +32,11 @@ export function* validate(
   subresource = '',
 ): Task<FieldError[]> {
   const rule = kind.subresources.find(({ name }) => name === subresource)?.rule;
-  const errors = rule && old ? rule.validate(draft, old) : kind.validate(draft, old);
+  let errors = rule && old ? rule.validate(draft, old) : kind.validate(draft, old);
   const isLegacy = !kernel.settings.hasFullValidation;
+  if (!isLegacy && !kernel.isInstalling && hasNewPodSpec(kind, draft, old)) {
+    errors = (yield* loadModule('object-review')).withPodDetailErrors(kind.kind, draft, errors);
+  }
   // Boot validates kube-proxy's DaemonSet, which mustn't load a module.
   const { template } = (draft.spec ?? {}) as Partial<DaemonSet['spec']>;
   const hasHostNetwork = kind !== daemonSetKind && template?.spec?.hostNetwork;

@@ -13,6 +13,7 @@ import {
 } from '../../../cluster/api/index.ts';
 import { checkMeta } from '../../../cluster/api/meta-rule.ts';
 import { moreTypeTable } from '../../../cluster/api/more-type-table.ts';
+import { withPodDetailErrors } from '../../../cluster/api/pod-details/index.ts';
 import { limitRangeRules } from '../../../cluster/api/rules/limit-range.ts';
 import { resourceQuotaRules } from '../../../cluster/api/rules/resource-quota.ts';
 import { kindRules as statefulSetRules } from '../../../cluster/api/rules/stateful-set.ts';
@@ -105,7 +106,8 @@ export class Inventory {
     const draft = structuredClone(object);
     const kind = { ...kindOf(draft)!, ...(RULES.get(draft.kind) as KindRules | undefined) };
     kind.setDefaults(draft);
-    const [error] = [...checkMeta(draft, kind), ...kind.validate(draft)];
+    const errors = withPodDetailErrors(kind.kind, draft, kind.validate(draft));
+    const [error] = [...checkMeta(draft, kind), ...errors];
     if (error === undefined) return true;
     this.#refuse(nameOf(object), place, `${error.field}: ${error.text}`, error.text);
     return false;

@@ -1,5 +1,6 @@
-import { isFields, isSame, shapeOf, type KubeObject } from '../../api/index.ts';
 import { ignoredFields, ignoredKeys } from './ignored-field-table.ts';
+import { isIgnoredVariable } from './ignored-variables.ts';
+import { isFields, isSame, shapeOf, type KubeObject } from './index.ts';
 
 /** Maps `Type.field` to the values that need no warning, if the table gives any. */
 const harmlessValues: ReadonlyMap<string, string | undefined> = new Map(
@@ -21,6 +22,16 @@ export function checkIgnoredFields(type: string, object: KubeObject, old?: KubeO
     .map(([path]) => `${path} is not modelled in this lab`);
 }
 
+/** The kubelet's log line about a static pod's settings that have no effect, if it has any. */
+export function describeIgnoredInManifest(pod: KubeObject, file: string): string | undefined {
+  // kubeadm's own manifests have this profile.
+  const paths = findIgnored('Pod', pod, '')
+    .filter(([, value]) => !isSame(value, { type: 'RuntimeDefault' }))
+    .map(([path]) => path);
+  if (paths.length === 0) return undefined;
+  return `This lab does not model ${paths.join(', ')} in ${file}: ignored`;
+}
+
 function findIgnored(type: string, value: unknown, path: string): Setting[] {
   const shape = shapeOf(type);
   if (shape.is === 'list' && Array.isArray(value)) {
@@ -34,6 +45,10 @@ function findIgnored(type: string, value: unknown, path: string): Setting[] {
   if (path.endsWith('.limits') && 'ephemeral-storage' in value) {
     return [[`${path}[ephemeral-storage]`, value['ephemeral-storage']]];
   }
+  const { name } = value;
+  if (typeof name === 'string' && isIgnoredName(type, name)) {
+    return [[path.replace(/\d+\]$/, () => `${name}]`), value]];
+  }
   if (shape.is !== 'struct') return [];
   return Object.entries(value).flatMap(([field, inner]): Setting[] => {
     const at = path === '' ? field : `${path}.${field}`;
@@ -41,6 +56,11 @@ function findIgnored(type: string, value: unknown, path: string): Setting[] {
     if (isIgnoredValue(`${type}.${field}`, inner)) return [[at, inner]];
     return findIgnored(shape.fields.get(field) ?? '', inner, at);
   });
+}
+
+function isIgnoredName(type: string, name: string): boolean {
+  if (type === 'EnvVar') return isIgnoredVariable(name);
+  return type === 'PodDNSConfigOption' && !['attempts', 'ndots', 'timeout'].includes(name);
 }
 
 function isIgnoredKey(key: string): boolean {
