@@ -39,7 +39,7 @@ const VERBS =
 function takeConnect(check: HealthCheck, words: readonly string[]): string | undefined {
   for (let at = 0; at < words.length; at++) {
     const word = words[at]!;
-    if (word === 'ssl') check.isTls = true;
+    if (word === 'ssl') check.isTls = check.hasTlsRule = true;
     else if (word === 'port') {
       const value = words[++at];
       if (value === undefined) {

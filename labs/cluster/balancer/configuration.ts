@@ -38,6 +38,8 @@ export interface HealthCheck {
   uri: string;
   headers: Record<string, string>;
   isTls: boolean;
+  /** True for `connect ssl`, which verifies the server, unlike `option ssl-hello-chk`. */
+  hasTlsRule?: true;
   port: number | undefined;
   /** The HTTP status codes that pass the check, as inclusive ranges. The default is 200 to 399. */
   expected:

@@ -9,7 +9,7 @@ import {
 import { Diagnostics, type Diagnostic } from './diagnostics.ts';
 import { globalKeywords, proxyKeywords, sectionNames } from './keywords.ts';
 import { parseLog } from './parse-log.ts';
-import { isIPv6, parseServer, parseServerKeywords } from './parse-server.ts';
+import { isIPv6, NO_AUTHORITY, parseServer, parseServerKeywords } from './parse-server.ts';
 import { keywordHandlers } from './proxy-keywords.ts';
 import { parseStats } from './stats-keywords.ts';
 import { validateConfiguration } from './validate.ts';
@@ -42,6 +42,7 @@ class Reader {
   readonly #unresolved: string[] = [];
   readonly #serverLines = new Map<string, number>();
   readonly #statsSockets: StatsSocket[] = [];
+  #verify: 'none' | undefined;
   #isDaemon = false;
   #maxConnections = MAX_CONNECTIONS;
   #defaults: Proxy | undefined;
@@ -91,6 +92,7 @@ class Reader {
       diagnostics.alert(`Error(s) found in configuration file : ${this.#path}`);
     if (!this.#isAborted) {
       if (!diagnostics.hasAlert) {
+        if (this.#machine.kernel.settings.hasExactTools) this.#requireVerification();
         for (const fault of this.#deferredErrors) diagnostics.alert(fault);
         validateConfiguration(proxies, diagnostics);
       }
@@ -110,6 +112,20 @@ class Reader {
       diagnostics: diagnostics.all,
       isFatal,
     };
+  }
+
+  /** A check over TLS verifies the server by default. Its rule may follow the `server` lines. */
+  #requireVerification(): void {
+    for (const { check, name, servers } of this.#proxies) {
+      for (const server of servers) {
+        if (!check.hasTlsRule && !server.isCheckedOverTls) continue;
+        server.verify ??= 'required';
+        if (server.verify === 'none' || server.authorities) continue;
+        const id = `${name}/${server.name}`;
+        const at = `[${this.#path}:${this.#serverLines.get(id)}]`;
+        this.#diagnostics.alert(`${at} : 'server ${id}' : ${NO_AUTHORITY}`);
+      }
+    }
   }
 
   #open(keyword: string, [name = '', more]: readonly string[], number: number): void {
@@ -153,6 +169,7 @@ class Reader {
   #takeGlobal(keyword: string, words: readonly string[], at: string): void {
     if (!globalKeywords.includes(keyword)) this.#reportUnknownKeyword(at, keyword, globalKeywords);
     else if (keyword === 'daemon') this.#isDaemon = true;
+    else if (keyword === 'ssl-server-verify' && words[0] === 'none') this.#verify = 'none';
     else if (keyword === 'maxconn') this.#maxConnections = Number(words[0]) || MAX_CONNECTIONS;
     else if (keyword === 'stats') {
       const socket = parseStats(words);
@@ -200,7 +217,7 @@ class Reader {
       if (fault !== undefined) diagnostics.alert(`${at} : ${fault}`);
       return;
     }
-    const server = parseServer(this.#machine, proxy, words);
+    const server = parseServer(this.#machine, proxy, words, this.#verify);
     if ('fault' in server) {
       const text = `${at} : ${server.fault}`;
       if (server.reportedAt === 'now') diagnostics.alert(text);

@@ -137,10 +137,12 @@ function readAuthorities(machine: Machine, settings: ServerSettings, path: strin
   return `Couldn't open the ca-file '${path}' (${why}).`;
 }
 
+/** @param verify the global `ssl-server-verify` */
 export function parseServer(
   machine: Machine,
   proxy: Proxy,
   words: readonly string[],
+  verify: ServerSettings['verify'],
 ): ServerConfig | ServerLineError {
   const [name, where, ...rest] = words;
   if (name === undefined || where === undefined) {
@@ -158,6 +160,7 @@ export function parseServer(
   const port = Number(portText);
   if (port > 65_535) return { fault: `${label}invalid port '${portText}'`, reportedAt: 'now' };
   const settings = { ...proxy.defaultServer };
+  settings.verify ??= verify;
   const fault = parseServerKeywords(machine, settings, rest, name);
   if (fault !== undefined) return { fault: label + fault, reportedAt: 'now' };
   const address = isIPv6(host) ? host.replace(/^\[|\]$/g, '') : machine.resolveName(host);
@@ -175,7 +178,7 @@ export function isIPv6(host: string): boolean {
   return /^\[?[\da-f]*(:[\da-f]*){2,7}\]?$/i.test(host);
 }
 
-const NO_AUTHORITY =
+export const NO_AUTHORITY =
   "verify is enabled by default but no CA file specified. If you're running on a LAN where " +
   "you're certain to trust the server's certificate, please set an explicit 'verify none' " +
   "statement on the 'server' line, or use 'ssl-server-verify none' in the global section to " +

@@ -169,7 +169,7 @@ test.each([
   ['backend', 'balance first'],
   ['backend', 'option allbackups'],
   ['backend', 'default-server maxconn 5 inter 1s', 'maxconn'],
-  ['backend', 'server extra 127.0.0.1:7004 check send-proxy', 'send-proxy'],
+  ['backend', 'server extra 127.0.0.1:7004 check verify none send-proxy', 'send-proxy'],
   ['backend', 'server extra 127.0.0.1:7004 ssl verify none', 'ssl'],
 ])('in %s, "%s" is accepted with a notice', (section, line, what = line) => {
   const notices = [`'${what}' is not modelled in this lab: ignored.`];
@@ -221,4 +221,26 @@ test('reports command-line options that have no effect', () => {
     '[NOTICE]   (PID) : -n is not modelled in this lab.',
     '[NOTICE]   (PID) : a second -f is not modelled in this lab.',
   ]);
+});
+
+// Checked against HAProxy 3.0.11.
+test.each([
+  ['connect ssl', '', 1],
+  ['connect ssl', 'ssl-server-verify none', 0],
+  ['connect', '', 0],
+])('without "verify none", "http-check %s" and the global %j exit with %d', (rule, line, code) => {
+  const text = kubeadmConfiguration
+    .replaceAll(' verify none', '')
+    .replace('connect ssl', rule)
+    .replace(/^global$/m, `global\n${line}`);
+  const result = run(text, ['-c', '-f', 'wrong.cfg']);
+  const alerts = result.said.filter((one) => one.includes('verify'));
+  expect(result.code).toBe(code);
+  expect(alerts.map((one) => one.split('. If')[0])).toEqual(
+    (code === 0 ? [] : [1, 2, 3]).map(
+      (n) =>
+        `[ALERT]    (PID) : config : [wrong.cfg:${30 + n}] : 'server apiserverbackend/cp-${n}' : ` +
+        'verify is enabled by default but no CA file specified',
+    ),
+  );
 });
