@@ -30,6 +30,7 @@ import { watchPrograms } from './watch/index.ts';
 import { wget } from './wget/index.ts';
 
 export { suggestAlternative } from './bash/alternatives.ts';
+export { warnOfResolverFiles } from './resolver-notices.ts';
 // sshd starts at boot, but serves no session until a client from this module connects.
 export { serveSession } from './ssh/session.ts';
 

@@ -3,7 +3,7 @@
  * silently, would teach the reader something false about the real program.
  */
 import type { Process, Task } from '../cluster/kernel/index.ts';
-import { describeUnreadFiles, machineOf } from '../cluster/machine/index.ts';
+import { describeUnreadFiles, processEnvironmentOf } from '../cluster/machine/index.ts';
 import { ignoredOptions, realOptions } from './real-option-table.ts';
 
 const NOT_SIMULATED = 'is not simulated in this lab';
@@ -51,9 +51,21 @@ export function* warnUnread(
   prefix: string,
   paths: readonly string[],
 ): Task<void> {
-  for (const notice of describeUnreadFiles(machineOf(process).files, paths)) {
+  for (const notice of describeUnreadFiles(processEnvironmentOf(process).files, paths)) {
     yield* process.warn(`${prefix}: ${notice}\n`);
   }
+}
+
+/** Like `warnUnread`, for a file such as `~/.curlrc`. */
+export function warnOfRcFile(process: Process, program: string): Task<void> {
+  return warnUnread(process, program, [`${process.env['HOME'] ?? '/root'}/.${program}rc`]);
+}
+
+/** Warns about a proxy variable, since every connection in the lab is direct. */
+export function* warnOfProxy(process: Process, program: string): Task<void> {
+  const { env } = process;
+  const name = Object.keys(env).find((one) => /^(https?|all)_proxy$/i.test(one) && env[one]);
+  if (name) yield* process.warn(`${program}: ${notSimulated(name)}, so it has no effect\n`);
 }
 
 function wordsOf(table: Readonly<Record<string, string>>, program: string): string[] {

@@ -39,3 +39,15 @@ test.each([
 ])('journalctl rejects -p %s', (priority, err) => {
   expect(runBash(`journalctl -p ${priority}`)).toEqual({ out: '', err, code: 1 });
 });
+
+test.each([
+  ['kube*', 'kubelet\n'],
+  ['*d.service', 'etcd\n'],
+  ['*let', ''],
+])('journalctl -u %s matches whole unit names', (pattern, out) => {
+  const machine = makeMachine();
+  for (const name of ['kubelet', 'etcd']) {
+    machine.journal.write({ unit: `${name}.service`, identifier: name, pid: 9, message: name });
+  }
+  expect(runBash(`journalctl -qo cat -u '${pattern}'`, machine).out).toBe(out);
+});

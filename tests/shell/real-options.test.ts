@@ -103,3 +103,48 @@ it('ssh reports a configuration file that it ignores', () => {
 it('ps adds up the columns of repeated -o options', () => {
   expect(run('ps -o pid -o comm=NAME -p 999').out).toBe('    PID NAME\n');
 });
+
+const CSR = 'openssl genrsa -out k; openssl req -new -key k -subj /CN=a';
+const SIGN = `${CSR} | openssl x509 -req -key k -noout`;
+
+it.each([
+  ['date +%V', 'date +%-d%3N%%V%Q', '%V'],
+  ['date +%:z', 'date +%z', '%:z'],
+  ['date +%10Y', 'date +%^b', '%10Y'],
+  ['date -Imin', 'date -Iminutes', "'min'"],
+  ['TZ=Asia/Tokyo date', 'TZ=Asia/Tokyo date -u; TZ=UTC date', 'TZ'],
+  ['https_proxy=a:1 curl -s localhost', 'no_proxy=a curl -s localhost', 'https_proxy'],
+  ['http_proxy=a:1 wget -qt1 localhost', 'http_proxy= wget -qt1 localhost', 'http_proxy'],
+  [`${SIGN} -nameopt RFC2253`, `${SIGN} -nameopt oneline`, '-nameopt RFC2253'],
+  [`${SIGN} -outform DER`, `${SIGN} -outform PEM`, '-outform DER'],
+  [`${CSR} -x509 -addext keyUsage=cRLSign`, `${CSR} -x509`, 'keyUsage'],
+  [
+    `${CSR} -addext extendedKeyUsage=clientAuth`,
+    `${CSR} -addext subjectAltName=DNS:a`,
+    'requesting an extension other than subjectAltName',
+  ],
+  [
+    `echo basicConstraints=CA:TRUE,pathlen:0 > e; ${SIGN} -extfile e`,
+    `echo basicConstraints=critical,CA:TRUE > e; ${SIGN} -extfile e`,
+    'pathlen:0 in basicConstraints',
+  ],
+  [
+    `printf '[a]\\n[b]\\n' > e; ${SIGN} -extfile e -extensions a`,
+    `echo '[a]' > e; ${SIGN} -extfile e -extensions a`,
+    'choosing a section of -extfile',
+  ],
+])('"%s" gets a notice, and "%s" gets none', (ignored, simulated, what) => {
+  expect(run(ignored).err).toContain(`: ${what} is not simulated in this lab`);
+  expect(run(simulated).err).not.toContain('this lab');
+});
+
+it.each([
+  ['curl', 'localhost'],
+  ['wget', '-t1 localhost'],
+  ['dig', '@127.0.0.1 a'],
+  ['nano', '--version'],
+  ['vim', '--version'],
+])('%s reports its file in the home directory', (name, args) => {
+  const { err } = runBash(`sleep 1; mkdir /h; echo a > ~/.${name}rc; ${name} ${args}`);
+  expect(err).toContain(`${name}: This lab does not model /h/.${name}rc: ignored\n`);
+});

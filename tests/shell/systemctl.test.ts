@@ -38,3 +38,15 @@ test('revert removes drop-ins, and keeps a unit that has no packaged version', (
   expect(err).toBe(`Removed "${UNIT}.d/a.conf".\nRemoved "${UNIT}.d".\n`);
   expect(out).toBe('ran\n');
 });
+
+test('show adds up repeated -p options, and names a property that the lab lacks', () => {
+  expect(run(oneshot, 'systemctl show job -p Type -p Id,LimitNOFILE')).toEqual({
+    out: 'Type=oneshot\nId=job.service\n',
+    err: 'systemctl: the property LimitNOFILE of job.service is not simulated in this lab\n',
+    code: 0,
+  });
+});
+
+test.each(['show', "list-units 'j*'"])('systemctl %s says that it is not simulated', (words) => {
+  expect(run(oneshot, `systemctl ${words}`).err).toContain('is not simulated in this lab');
+});

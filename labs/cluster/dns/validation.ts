@@ -228,6 +228,12 @@ export function findUnsimulated({ directives, zones }: ServerBlock): string[] {
     const capacities = options
       .filter(({ name: kind, args: [size] }) => /^(success|denial)$/.test(kind) && size !== '9984')
       .map((option) => `${option.name} ${option.args[0]}`);
+    // kubeadm's own line needs no warning, and its endpoint says that it has no metrics.
+    if (name === 'prometheus' && args[0] !== ':9153') ignored.push('metrics');
+    // These listen on every address, whichever one is given.
+    if (/^(health|ready)$/.test(name) && /^(?!:|0\.0\.0\.0:)./.test(args[0] ?? '')) {
+      ignored.push(args[0]!);
+    }
     const words = [...args, ...options.flatMap((option) => option.args)];
     return [...words.filter((word) => IGNORED_ARGUMENT.test(word)), ...ignored, ...capacities].map(
       (what) => `plugin/${name}: the lab does not model "${what}": ignored`,

@@ -7,7 +7,7 @@ import {
   type DnsResponse,
   type RecordType,
 } from '../net/dns/index.ts';
-import type { Process, Program, Task } from '../kernel/index.ts';
+import { loadModule, type Process, type Program, type Task } from '../kernel/index.ts';
 
 const USAGE = `BusyBox v1.37.0 multi-call binary.
 
@@ -54,6 +54,7 @@ export const nslookup: Program = function* (process, argv) {
     yield* process.warn(`nslookup: bad address '${server}'\n`);
     return 1;
   }
+  yield* (yield* loadModule('linux-tools')).warnOfResolverFiles(process, 'nslookup');
   const { search = [], servers = ['127.0.0.1'] } = readResolverConfig(process) ?? {};
   const questions = questionsFor(name, types, server === undefined ? search : []);
   return yield* askAll(process, server === undefined ? servers : [server], questions);

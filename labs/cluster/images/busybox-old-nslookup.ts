@@ -4,7 +4,7 @@ import {
   readResolverConfig,
   type ResolverConfig,
 } from '../net/dns/index.ts';
-import type { Process, Program, Task } from '../kernel/index.ts';
+import { loadModule, type Process, type Program, type Task } from '../kernel/index.ts';
 
 /**
  * `nslookup` in BusyBox 1.28 and earlier. It uses the C library's resolver, so it gets the same
@@ -19,6 +19,7 @@ export const oldNslookup: Program = function* (process, argv) {
     yield* process.warn('Usage: nslookup [HOST] [SERVER]\n');
     return 1;
   }
+  yield* (yield* loadModule('linux-tools')).warnOfResolverFiles(process, 'nslookup');
   const own = readResolverConfig(process);
   const servers = server === undefined ? own?.servers : yield* lookUpHost(process, server);
   if (typeof servers === 'string') {

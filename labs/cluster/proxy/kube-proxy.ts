@@ -4,7 +4,15 @@ import { Klog } from '../logging/klog.ts';
 import { restConfigOf } from '../client/rest/kubeconfig.ts';
 import { RestClient } from '../client/rest/rest.ts';
 import { allSynced } from '../client/informer/shared-informers.ts';
-import { Condition, sleep, wait, type Process, type Program, type Task } from '../kernel/index.ts';
+import {
+  Condition,
+  isInRange,
+  sleep,
+  wait,
+  type Process,
+  type Program,
+  type Task,
+} from '../kernel/index.ts';
 import { fileReaderOf, releaseImages, runningVersion } from '../machine/index.ts';
 import { parseFlags, type ProxyOptions } from './flags.ts';
 import { translationOf, type NodeState } from './iptables.ts';
@@ -64,12 +72,19 @@ function* run(process: Process, options: ProxyOptions, log: Klog): Task<string> 
   const { clusterRange, hasLocalhostNodePorts, minSyncUs } = options;
   const sticky: NodeState['sticky'] = new Map();
   const picksSeed = backendPicksSeed(process);
+  let hasWarned = false;
   let written: readonly ServiceRule[] | undefined;
   // Allow a burst of two syncs (`burstSyncs`). A third must wait for `minSyncPeriod`.
   let [earlierUs, lastUs] = [-minSyncUs, -minSyncUs];
   for (;;) {
     if (unwritten === 0) yield* wait(changed.changed);
     unwritten = 0;
+    // A node may get its pod CIDR after kube-proxy starts.
+    const gateway = process.host.podRange?.gateway;
+    if (!hasWarned && gateway && clusterRange && !isInRange(gateway, clusterRange)) {
+      hasWarned = true;
+      log.plain('W', 'lab', 'This lab does not model masquerading pods outside clusterCIDR');
+    }
     const rules = rulesOf(services.lister.list(), slices.lister.list(), node);
     if (!isSame(rules, written)) {
       write(process, { clusterRange, hasLocalhostNodePorts, sticky }, rules, picksSeed);

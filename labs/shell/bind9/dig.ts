@@ -11,7 +11,7 @@ import {
   type Program,
 } from '../../cluster/kernel/index.ts';
 import { warnOfResolverFiles } from '../resolver-notices.ts';
-import { notSimulated, realOptionsOf } from '../real-options.ts';
+import { notSimulated, realOptionsOf, warnOfRcFile } from '../real-options.ts';
 import {
   queryServers,
   isAddress,
@@ -43,6 +43,7 @@ const switchNames = [
  */
 export const dig: Program = function* (process, argv) {
   yield* warnOfResolverFiles(process, 'dig');
+  yield* warnOfRcFile(process, 'dig');
   const options = readOptions(argv.slice(1));
   if (typeof options === 'string') {
     yield* process.warn(`${options}\n`);

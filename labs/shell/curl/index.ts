@@ -13,7 +13,7 @@
  */
 import { Stream, type Process, type Program, type Task } from '../../cluster/kernel/index.ts';
 import { openFile } from '../open.ts';
-import { isNotSimulated } from '../real-options.ts';
+import { isNotSimulated, warnOfProxy, warnOfRcFile } from '../real-options.ts';
 import { readOptions, type CurlOptions } from './options.ts';
 import { formatMeter, formatWriteOut } from './report.ts';
 import { transfer, type CurlOutcome, type WriteOutput } from './transfer.ts';
@@ -45,6 +45,8 @@ export const curl: Program = function* (process, argv) {
     yield* process.warn(TRY);
     return 2;
   }
+  yield* warnOfRcFile(process, 'curl');
+  yield* warnOfProxy(process, 'curl');
   const headerFile = options.value('dump-header');
   const head = headerFile === undefined ? undefined : makeWriter(process, headerFile);
   let code = 0;

@@ -15,6 +15,7 @@ import {
   type JournalEntry,
   type Machine,
 } from '../../cluster/machine/index.ts';
+import { matchesPattern } from '../bash/pattern-match.ts';
 import {
   hasOption,
   lastOption,
@@ -201,7 +202,15 @@ function linesOf(parsed: ParsedOptions): number | undefined {
 function matcherOf(parsed: ParsedOptions): ((entry: JournalEntry) => boolean) | undefined {
   const valuesOf = (name: string): string[] =>
     parsed.options.filter(([other]) => other === name).map(([, value]) => value);
-  const units = valuesOf('unit').map(unitName);
+  // A pattern gets no `.service` suffix.
+  const units = valuesOf('unit').map((name) => (/[*?[]/.test(name) ? name : unitName(name)));
+  // A journal has few units and many entries, so each unit is matched only once.
+  const matches = new Map<string, boolean>();
+  const isWanted = (unit: string): boolean => {
+    const found = matches.get(unit) ?? units.some((name) => matchesPattern(unit, name));
+    matches.set(unit, found);
+    return found;
+  };
   const identifiers = valuesOf('identifier');
   const pattern = lastOption(parsed, 'grep');
   // As in systemd, an all-lowercase pattern ignores case.
@@ -210,7 +219,7 @@ function matcherOf(parsed: ParsedOptions): ((entry: JournalEntry) => boolean) | 
   if (grep && 'error' in grep) return undefined;
   const isOfKernel = hasOption(parsed, 'dmesg');
   return ({ identifier, message, unit }) =>
-    (units.length === 0 || (unit !== undefined && units.includes(unit))) &&
+    (units.length === 0 || (unit !== undefined && isWanted(unit))) &&
     // Kernel messages aren't modelled, so `-k` matches nothing.
     !isOfKernel &&
     (identifiers.length === 0 || identifiers.includes(identifier)) &&

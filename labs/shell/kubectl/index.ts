@@ -20,6 +20,7 @@ import {
 } from '../../cluster/kernel/index.ts';
 import { formatKlogLine } from '../../cluster/logging/klog.ts';
 import { parseFlags, type ParsedFlags } from '../../cluster/flags/index.ts';
+import { describeUnreadFiles, machineOf } from '../../cluster/machine/index.ts';
 import { takesValue } from '../cobra.ts';
 import { unsupportedFlagsOf, unsupportedGlobalFlags } from './cli/unsupported-flags.ts';
 import { bootCommands } from './cli/boot-commands.ts';
@@ -40,6 +41,11 @@ const START_WORK = 500;
 
 export const kubectl: Program = function* (process, argv, env) {
   yield* pace(START_WORK);
+  // Its aliases and default flags would apply to any command.
+  const kuberc = env['KUBERC'] || `${env['HOME']}/.kube/kuberc`;
+  for (const notice of describeUnreadFiles(machineOf(process).files, [kuberc])) {
+    yield* process.warn(`Warning: ${notice}\n`);
+  }
   const line = argv[1] === 'help' ? [...argv.slice(2), '--help'] : argv.slice(1);
   const found = findCommand(bootCommands, line);
   const { command, words } = found.command ? found : findCommand(yield* loadCommands(), line);

@@ -12,11 +12,12 @@
  */
 import type { Program } from '../../cluster/kernel/index.ts';
 import { FullScreen } from '../full-screen.ts';
-import { notSimulated, realOptionsOf } from '../real-options.ts';
+import { notSimulated, realOptionsOf, warnOfRcFile } from '../real-options.ts';
 import { NanoEditor } from './editor.ts';
 import { KeySource } from './key-source.ts';
 
 export const nano: Program = function* (process, argv) {
+  yield* warnOfRcFile(process, 'nano');
   let line = 1;
   const names: string[] = [];
   for (const word of argv.slice(1)) {

@@ -4,6 +4,7 @@ import type { Process, Task } from '../../cluster/kernel/index.ts';
 import { resolvePath, processEnvironmentOf } from '../../cluster/machine/index.ts';
 import { readAll } from '../coreutils/input.ts';
 import { errorText, openFile } from '../open.ts';
+import { notSimulated } from '../real-options.ts';
 
 /** Either an exit status, or an error message to print before exiting with status 1. */
 export type OpensslOutcome = number | string;
@@ -67,6 +68,12 @@ export class Invocation {
 
   all(option: string): string[] {
     return this.options.filter(([name]) => name === option).map(([, value]) => value);
+  }
+
+  *warnIgnored(settings: readonly string[]): Task<void> {
+    for (const what of settings) {
+      yield* this.process.warn(`${this.name}: ${notSimulated(what)}, so it has no effect\n`);
+    }
   }
 
   /** Reads a file, or stdin if there's no name. */

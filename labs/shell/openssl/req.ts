@@ -11,7 +11,7 @@ import type { Task } from '../../cluster/kernel/index.ts';
 import { formatName, formatRequestText } from './format.ts';
 import type { Invocation, OpensslOutcome, Subcommand } from './invocation.ts';
 import { generateKey } from './keys.ts';
-import { NO_EXTENSIONS, parseExtensions, sign } from './sign.ts';
+import { findIgnoredExtensions, NO_EXTENSIONS, parseExtensions, sign } from './sign.ts';
 
 export const req: Subcommand = {
   switches: 'new x509 nodes noenc noout text subject verify sha256 batch',
@@ -33,6 +33,10 @@ function* create(call: Invocation): Task<OpensslOutcome> {
   if (typeof subject === 'string') return subject;
   const extensions = parseExtensions(call.all('addext'));
   if (typeof extensions === 'string') return extensions;
+  yield* call.warnIgnored(findIgnoredExtensions(call.all('addext')));
+  if (!call.has('x509') && Object.keys(extensions).some((name) => name !== 'sans')) {
+    yield* call.warnIgnored(['requesting an extension other than subjectAltName']);
+  }
   const key = call.has('key') ? yield* call.loadPrivateKey(call.value('key')) : yield* newKey(call);
   if (typeof key === 'string') return key;
   const request = { subject, sans: extensions.sans ?? [], keyId: key.keyId };

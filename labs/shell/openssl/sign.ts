@@ -32,6 +32,20 @@ export function parseExtensions(lines: readonly string[]): Partial<Extensions> |
   return found;
 }
 
+/** The parts of valid extension lines that the lab's certificates can't hold. */
+export function findIgnoredExtensions(lines: readonly string[]): string[] {
+  return lines.flatMap((line) => {
+    const [name = '', value = ''] = line.split('=').map((part) => part.trim());
+    if (name === 'keyUsage') return name;
+    if (name !== 'extendedKeyUsage' && name !== 'basicConstraints') return [];
+    return value
+      .split(',')
+      .map((item) => item.trim())
+      .filter((item) => !/^(critical|CA:\w+)$/i.test(item) && !Object.hasOwn(usageNames, item))
+      .map((item) => `${item} in ${name}`);
+  });
+}
+
 /** Issues a certificate that is valid from now, for the number of days given by `-days`. */
 export function sign(
   call: Invocation,

@@ -9,7 +9,7 @@ import type { Task } from '../../cluster/kernel/index.ts';
 import { wallSeconds } from '../../cluster/net/tls/tls.ts';
 import { formatDate, formatExtensions, formatName, formatText } from './format.ts';
 import type { Invocation, Subcommand } from './invocation.ts';
-import { NO_EXTENSIONS, parseExtensions, sign } from './sign.ts';
+import { findIgnoredExtensions, NO_EXTENSIONS, parseExtensions, sign } from './sign.ts';
 
 /** The options that print part of a certificate. */
 const printers: Readonly<Record<string, (certificate: Certificate, value: string) => string>> = {
@@ -25,6 +25,13 @@ const printers: Readonly<Record<string, (certificate: Certificate, value: string
   ext: formatExtensions,
 };
 
+/** Options that have no effect, each with the value that the lab always behaves as. */
+const usualValues: Readonly<Record<string, string>> = {
+  inform: 'pem',
+  nameopt: 'oneline',
+  outform: 'pem',
+};
+
 export const x509: Subcommand = {
   switches:
     'subject issuer startdate enddate dates serial pubkey text noout req CAcreateserial sha256',
@@ -32,6 +39,10 @@ export const x509: Subcommand = {
     'in out ext inform outform nameopt CA CAkey key signkey extfile extensions copy_extensions',
   numbers: 'checkend days',
   *run(call) {
+    const ignored = call.options.filter(
+      ([name, value]) => name in usualValues && value.toLowerCase() !== usualValues[name],
+    );
+    yield* call.warnIgnored(ignored.map(([name, value]) => `-${name} ${value}`));
     const certificate = call.has('req')
       ? yield* signRequest(call)
       : yield* call.loadCertificate(call.value('in'));
@@ -60,11 +71,20 @@ function* signRequest(call: Invocation): Task<Certificate | string> {
   const name = call.value('extfile');
   const read = name === undefined ? { text: '' } : yield* call.read(name);
   if ('error' in read) return `Can't open "${name}" for reading, ${read.error}`;
-  const extensions = parseExtensions(read.text.split('\n'));
+  const lines = read.text.split('\n');
+  const extensions = parseExtensions(lines);
   if (typeof extensions === 'string') return extensions;
+  yield* call.warnIgnored([...findIgnoredExtensions(lines), ...findOtherSections(call, lines)]);
   // Like real openssl, drop the requested SANs unless `-copy_extensions` asks to keep them.
   const sans = call.value('copy_extensions')?.startsWith('copy') ? request.sans : [];
   return sign(call, request, issuer, { ...NO_EXTENSIONS, sans, ...extensions });
+}
+
+/** The lab applies every line of the file, where real openssl applies only one section. */
+function findOtherSections(call: Invocation, lines: readonly string[]): string[] {
+  const wanted = call.value('extensions') ?? 'default';
+  const sections = lines.flatMap((line) => /^\s*\[\s*(\w+)/.exec(line)?.[1] ?? []);
+  return sections.some((name) => name !== wanted) ? ['choosing a section of -extfile'] : [];
 }
 
 function* loadIssuer(

@@ -29,7 +29,7 @@ const months =
   );
 
 /** `date`. The time zone is always UTC, and the clock can't be set. */
-export const date: Program = function* (process, argv) {
+export const date: Program = function* (process, argv, env) {
   const parsed = parseOptions(argv.slice(1), options, { program: 'date' });
   if ('error' in parsed) {
     yield* process.warn(`date: ${parsed.error}\nTry 'date --help' for more information.\n`);
@@ -63,6 +63,13 @@ export const date: Program = function* (process, argv) {
   if (precision !== undefined) {
     format = (isoFormats[precision] ?? isoFormats['']!).replace('T', ' ').replace(',', '.');
   }
+  const isUtc = hasOption(parsed, 'utc') || hasOption(parsed, 'universal');
+  const ignored = [
+    ...findUnsupported(format),
+    ...[iso, precision].flatMap((name) => (name && !isoFormats[name] ? `'${name}'` : [])),
+    ...(isUtc || /^((Etc\/)?(UTC|GMT)0?)?$/.test(env['TZ'] ?? '') ? [] : ['TZ']),
+  ];
+  for (const what of new Set(ignored)) yield* process.warn(`date: ${notSimulated(what)}\n`);
   yield* process.print(`${formatDate(format, atUs)}\n`);
   return 0;
 };
@@ -118,6 +125,16 @@ const conversions: Readonly<Record<string, Conversion>> = {
   Z: () => 'UTC',
   '%': () => '%',
 };
+
+/** GNU date's conversions, with all their flags. It prints anything else unchanged, as we do. */
+const REAL_CONVERSION = /%[-_0^#+]*\d*[EO]?(?::{1,3}z|[%a-eghj-np-uw-zA-DF-IMNPR-Z])/g;
+const SUPPORTED_FORM = /^%([-_^]?.|0[^ek]|[1-9]N)$/;
+
+function findUnsupported(format: string): string[] {
+  return (format.match(REAL_CONVERSION) ?? []).filter(
+    (one) => !SUPPORTED_FORM.test(one) || !conversions[one.at(-1)!],
+  );
+}
 
 /** Formats a time like strftime(3). `%3N` gives milliseconds. */
 export function formatDate(format: string, atUs: number): string {

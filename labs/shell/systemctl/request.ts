@@ -36,6 +36,12 @@ export class Request {
     return lastOption(this.#parsed, name);
   }
 
+  /** The items of an option that takes a comma-separated list and may be repeated. */
+  list(name: string): string[] {
+    const given = this.#parsed.options.filter(([other]) => other === name);
+    return given.flatMap(([, value]) => value.split(',').filter(Boolean));
+  }
+
   /** The width at which to truncate lines, or undefined for no limit. */
   get columns(): number | undefined {
     return this.has('full') ? undefined : this.process.streams[1]?.terminal?.size.columns;

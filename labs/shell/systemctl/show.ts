@@ -1,5 +1,6 @@
 import { signalNumbers, type Task } from '../../cluster/kernel/index.ts';
 import { formatTimeSpan, formatTimestamp, type Service } from '../../cluster/machine/index.ts';
+import { notSimulated } from '../real-options.ts';
 import type { Request } from './request.ts';
 
 /** Prints each unit's file and drop-ins, with each path as a header. */
@@ -35,14 +36,20 @@ function outdatedWarning(unit: string): string {
 
 /** Prints a unit's properties as `Name=value`. Only the properties we model are included. */
 export function* show(request: Request): Task<number> {
-  const wanted = request.option('property')?.split(',');
+  const wanted = request.list('property');
+  if (request.units.length === 0) {
+    yield* request.warn(`systemctl: ${notSimulated('show without a unit')}\n`);
+  }
   for (const [at, unit] of request.units.entries()) {
     if (at > 0) yield* request.print('\n');
     const service = request.systemd.find(unit);
     const properties = service ? propertiesOf(request, service) : unknownUnit(unit);
     for (const [name, value] of Object.entries(properties)) {
-      if (wanted !== undefined && !wanted.includes(name)) continue;
+      if (wanted.length > 0 && !wanted.includes(name)) continue;
       yield* request.print(request.has('value') ? `${value}\n` : `${name}=${value}\n`);
+    }
+    for (const name of wanted.filter((one) => !Object.hasOwn(properties, one))) {
+      yield* request.warn(`systemctl: ${notSimulated(`the property ${name} of ${unit}`)}\n`);
     }
   }
   return 0;

@@ -12,7 +12,7 @@
 import type { Program } from '../../cluster/kernel/index.ts';
 import { machineOf } from '../../cluster/machine/index.ts';
 import { parseOptions } from '../getopt.ts';
-import { warnIgnored } from '../real-options.ts';
+import { notSimulated, warnIgnored } from '../real-options.ts';
 import { Request } from './request.ts';
 import { unsupportedVerbs, verbs } from './verbs.ts';
 
@@ -63,6 +63,9 @@ export const systemctl: Program = function* (process, argv, env) {
   if (request.names.length < verb.minimum) {
     yield* process.warn('Too few arguments.\n');
     return 1;
+  }
+  if (request.names.some((unit) => /[*?[]/.test(unit))) {
+    yield* process.warn(`systemctl: ${notSimulated('matching units by pattern')}\n`);
   }
   return yield* verb.run(request);
 };

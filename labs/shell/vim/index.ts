@@ -12,11 +12,13 @@
  */
 import type { Program } from '../../cluster/kernel/index.ts';
 import { FullScreen } from '../full-screen.ts';
+import { warnOfRcFile } from '../real-options.ts';
 import { loadRegexEngine } from '../regex/index.ts';
 import { VimEditor } from './editor.ts';
 import { VimKeys } from './keys.ts';
 
 const vim: Program = function* (process, argv) {
+  yield* warnOfRcFile(process, 'vim');
   let line = 0;
   let name = '';
   for (const word of argv.slice(1)) {

@@ -17,6 +17,7 @@ import { formatSize } from '../coreutils/ls-format.ts';
 import { makeTool, type Tool } from '../coreutils/tool.ts';
 import { readUrl, type ParsedUrl } from '../curl/connect.ts';
 import { openFile } from '../open.ts';
+import { warnOfProxy, warnOfRcFile } from '../real-options.ts';
 import { fetch, log, type FetchFailure } from './fetch.ts';
 
 const options = {
@@ -48,6 +49,8 @@ export const wget = makeTool(
       const help = "Try `wget --help' for more options.";
       return yield* tool.printError(`missing URL\nUsage: wget ${USAGE}\n\n${help}`);
     }
+    yield* warnOfRcFile(tool.process, 'wget');
+    yield* warnOfProxy(tool.process, 'wget');
     let status = 0;
     for (const url of tool.operands) status = (yield* download(tool, url)) || status;
     return status;

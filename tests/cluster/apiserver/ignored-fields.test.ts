@@ -1,12 +1,14 @@
-import { expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { shapeOf, type KubeObject } from '../../../labs/cluster/api/index.ts';
-import { ignoredFields } from '../../../labs/cluster/apiserver/handlers/ignored-field-table.ts';
-import { checkIgnoredFields } from '../../../labs/cluster/apiserver/handlers/ignored-fields.ts';
+import { ignoredFields } from '../../../labs/cluster/api/ignored-field-table.ts';
+import { checkIgnoredFields } from '../../../labs/cluster/api/ignored-fields.ts';
+import { generations } from '../../../labs/cluster/kernel/generations.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 
+const lab = new LabDriver();
+beforeAll(() => void lab.run('! open wish'));
+
 test('setting a field that has no effect in the lab gives a warning', () => {
-  const lab = new LabDriver();
-  lab.run('! open wish');
   const run = (name: string, securityContext: object): string[] => {
     const overrides = JSON.stringify({ spec: { securityContext } });
     return lab.run(`$ kubectl run ${name} --image=nginx --overrides='${overrides}'`);
@@ -34,6 +36,56 @@ test('setting a field that has no effect in the lab gives a warning', () => {
   expect(lab.run('$ kubectl get pod user -o name')).toEqual(['pod/user']);
 });
 
+test('pod details are validated, except in a lab from before generation 5', () => {
+  const patch = JSON.stringify({ spec: { template: { spec: { dnsPolicy: 'None' } } } });
+  const line = `$ kubectl -n kube-system patch ds kube-proxy --dry-run=server -p '${patch}'`;
+  expect(lab.run(line).join()).toContain('spec.template.spec.dnsConfig: Required value');
+  const run = `$ kubectl run v --image=nginx --overrides='{"spec":{"dnsPolicy":"None"}}'`;
+  expect(lab.run(run).join()).toContain('The Pod "v" is invalid: spec.dnsConfig: Required value');
+  const { kernel } = lab.cluster;
+  const { settings } = kernel;
+  kernel.settings = generations[3]!;
+  expect(lab.run(line)[0]).toBe('daemonset.apps/kube-proxy patched (server dry run)');
+  kernel.settings = settings;
+});
+
+test('components report ignored settings in files, and a default cluster has none', () => {
+  const output = (line: string): string => lab.run(`$ ${line}`).join('\n');
+  const kubectl = 'kubectl -n kube-system';
+  expect(output('echo a > ~/.kube/kuberc; kubectl version --client; rm ~/.kube/kuberc')).toMatch(
+    /^Warning: This lab does not model \/root\/.kube\/kuberc: ignored\nClient/,
+  );
+  expect(output(`${kubectl} logs ds/kube-proxy`)).not.toContain('This lab');
+  output(`${kubectl} get cm kube-proxy -o yaml | sed s/10.244/10.99/ | kubectl replace -f -`);
+  output(`${kubectl} rollout restart ds kube-proxy; ${kubectl} rollout status ds kube-proxy`);
+  expect(output(`sleep 5; ${kubectl} logs ds/kube-proxy`)).toContain('outside clusterCIDR');
+
+  const spec = JSON.stringify({ spec: { dnsConfig: { options: [{ name: 'use-vc' }] } } });
+  expect(output(`kubectl run dns --image=busybox --overrides='${spec}' -- sleep 1d`)).toContain(
+    'Warning: spec.dnsConfig.options[use-vc] is not modelled in this lab',
+  );
+  expect(output('sleep 15; kubectl exec dns -- nslookup example.com')).toContain(
+    'nslookup: This lab does not model use-vc in /etc/resolv.conf: ignored',
+  );
+
+  lab.run('! on cp-1');
+  const path = '/etc/kubernetes/manifests/kube-scheduler.yaml';
+  const addToContainer = (yaml: string): string =>
+    output(`sed -i 's#^    image: .*#&\\n    ${yaml}#' ${path}; sleep 20; journalctl -u kubelet`);
+  const restart = 'systemctl restart kubelet; sleep 5; journalctl';
+  expect(output(`echo >> ${path}; ${restart}`)).not.toContain('This lab');
+  expect(addToContainer('env: [{name: GOGC, value: "50"}]')).toContain(
+    `This lab does not model spec.containers[0].env[GOGC] in ${path}: ignored`,
+  );
+  expect(output('crictl logs $(crictl ps --name kube-scheduler -q)')).toContain('GOGC="50"');
+  expect(addToContainer('securityContext: {runAsUser: -1}')).toContain(
+    'invalid pod: spec.containers[0].securityContext.runAsUser: Invalid value: -1',
+  );
+  expect(output(`echo HTTPS_PROXY=http://lb:3128 >> /etc/default/kubelet; ${restart}`)).toContain(
+    'kubelet.service: This lab does not model HTTPS_PROXY: ignored',
+  );
+});
+
 function pathsIn(kind: string, object: object, old?: object): string[] {
   const warnings = checkIgnoredFields(kind, object as KubeObject, old as KubeObject | undefined);
   return warnings.map((warning) => warning.replace(' is not modelled in this lab', ''));
@@ -49,6 +101,12 @@ test.each(Object.entries(ignoredFields))(
 );
 
 test.each<[string, object, string[]]>([
+  [
+    'Pod',
+    { spec: { containers: [{ env: [{ name: 'GOOGLE_KEY' }, { name: 'no_proxy' }] }] } },
+    ['spec.containers[0].env[no_proxy]'],
+  ],
+  ['Pod', { spec: { dnsConfig: { options: [{ name: 'ndots', value: '2' }] } } }, []],
   ['Pod', { spec: { hostUsers: false, hostIPC: false } }, ['spec.hostUsers']],
   ['Pod', { spec: { hostUsers: true, securityContext: { sysctls: [] } } }, []],
   [

@@ -83,3 +83,12 @@ test('CoreDNS reports a CIDR zone, a variable in an option and a cache capacity'
     'plugin/cache: the lab does not model "success 5000": ignored',
   ]);
 });
+
+test.each([
+  ['prometheus :9153\nhealth :8081\nready 0.0.0.0:8181', []],
+  ['prometheus :9253', ['plugin/prometheus: the lab does not model "metrics": ignored']],
+  ['health localhost:8080', ['plugin/health: the lab does not model "localhost:8080": ignored']],
+])('CoreDNS reports a changed endpoint only if it matters: %j', (lines, warnings) => {
+  const [block] = parseCorefile(`. {\n${lines}\n}`, 'Corefile') as ServerBlock[];
+  expect(findUnsimulated(block!)).toEqual(warnings);
+});
