@@ -54,6 +54,8 @@ export const incident: Incident = {
       ],
       pageAfterSeconds: 60,
       impact: { customers: 'none', api: 'some' },
+      // A worker whose kubelet is connected to that API server goes NotReady, and loses endpoints.
+      intermittent: ['customers'],
       hints: [
         'One in three suggests one API server. Ask each for `/readyz`, bypassing the load ' +
           'balancer.',
@@ -83,7 +85,8 @@ export const incident: Incident = {
         'With stacked etcd, an API server can’t serve without its local member, but it keeps its ' +
         'port open. HAProxy only tested that port, so it sent every third connection to ' +
         '`{host}`. The kubelet would normally have restarted etcd within seconds, but it was ' +
-        'stopped.\n\n' +
+        'stopped. Other kubelets keep their connections, so any that were using `{host}` went ' +
+        '`NotReady` too.\n\n' +
         'Starting the kubelet ends this outage. An HTTP health check hides the next one from ' +
         'clients.',
       highlight: ['haproxy', '{host}/etcd'],
