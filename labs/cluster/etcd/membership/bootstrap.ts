@@ -63,7 +63,8 @@ function* bootstrapNewCluster(
   logStarting(log, local.ID, clusterId);
   const ordered = [...seeds].sort((a, b) => compareIds(a.ID, b.ID));
   const entries = ordered.map((seed, at): Entry => {
-    const change = { type: 'ConfChangeAddNode', member: { ...seed, name: '' } };
+    const member = process.kernel.settings.hasExactTools ? seed : { ...seed, name: '' };
+    const change = { type: 'ConfChangeAddNode', member };
     return { term: 1, index: at + 1, kind: 'EntryConfChange', data: JSON.stringify({ change }) };
   });
   const hardState = { term: 1, vote: '', commit: entries.length };
