@@ -10,6 +10,7 @@
  * - `steps=0,3-5`: only these numbered steps. Step 0 is the text above the list.
  * - `node=HOST`: the host for blocks such as "The node", and their `NODE=` and `FAILED=`.
  * - `fails`: the blocks are expected to exit with an error.
+ * - `external`: etcd runs under systemd on `etcd-1` to `etcd-3`, instead of being stacked.
  *
  * `<!-- partial NAME -->` inserts `partials/NAME.md`, which several rehearsals share.
  *
@@ -34,8 +35,7 @@ const FRONTMATTER = /^title: '?(.*?)'?\ndescription: (.*)/m;
 const INCLUDE = /^<!-- include ([\w-]+)#([\w-]+)(.*) -->$/gm;
 const PARTIAL = /^<!-- partial ([\w-]+) -->$/gm;
 const REHEARSAL_LINK = /^\*\*\[Rehearse this\]\(.*?\n\n/ms;
-/** Every rehearsal's cluster has stacked etcd. */
-const OTHER_LAYOUT = 'systemd';
+const STACKED_PEER = /cp-(\d)=https:\/\/10\.0\.0\.2/g;
 
 /** The hosts that a block's title stands for. `undefined` is the include's `node`. */
 const hostsByTitle = new Map(
@@ -135,12 +135,15 @@ function selectSteps(section: string, ranges: string, fail: (why: string) => nev
 function assignHosts(text: string, options: URLSearchParams, fail: (why: string) => never): string {
   const node = (): string => options.get('node') ?? fail('it needs a `node`');
   const fence = /```sh title="(.*?)(?: \((.*)\))?"/g;
-  return text
+  const isExternal = options.has('external');
+  return (isExternal ? text.replaceAll(STACKED_PEER, 'etcd-$1=https://10.0.0.4') : text)
     .replaceAll(/(?<=^ *(?:NODE|FAILED)=).*/gm, node)
     .replaceAll(fence, (opening, title: string, layout: string | undefined) => {
-      if (layout === OTHER_LAYOUT) return `${opening} skip`;
+      if (layout && (layout === 'systemd') !== isExternal) return `${opening} skip`;
       if (!hostsByTitle.has(title)) fail(`the title "${title}" names no hosts`);
       const mark = options.has('fails') ? ' fails' : '';
-      return `${opening} on=${hostsByTitle.get(title) ?? node()}${mark}`;
+      const hosts = hostsByTitle.get(title) ?? node();
+      const isMoved = isExternal && title.includes('etcd host');
+      return `${opening} on=${isMoved ? hosts.replaceAll('cp-', 'etcd-') : hosts}${mark}`;
     });
 }

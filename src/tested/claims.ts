@@ -72,6 +72,8 @@ function scriptOf({ stages }: Procedure): string {
 
 /** Leaves out the indentation, and the values that a reader has to fill in. */
 function normalize(code: string): string {
-  const lines = code.split('\n').map((line) => line.trim().replace(/^(NODE|FAILED)=.*/, '$1='));
+  const lines = code
+    .split('\n')
+    .map((line) => line.trim().replace(/^(NODE|FAILED|PEERS)=.*/, '$1='));
   return `\n${lines.filter(Boolean).join('\n')}\n`;
 }

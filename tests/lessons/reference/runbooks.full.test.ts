@@ -91,9 +91,11 @@ function recoverFromSurvivorsFiles(cluster: RunbookCluster): void {
 function replaceMember(cluster: RunbookCluster): void {
   const [healthy, , failed] = cluster.members as [string, string, string];
   cluster.run('kubectl create configmap kept');
+  expect(() => cluster.follow(REPLACE, { steps: [3] })).toThrow('is still a working member');
   destroyData(cluster, failed);
   cluster.apply('wait 20s');
 
+  expect(cluster.follow('Back up etcd')).toContain('Snapshot saved');
   expect(() => cluster.follow(REPLACE, { steps: [3], on: healthy })).toThrow(`is ${healthy}, not`);
   const moveData = selectBlocks(etcdBlocks, REPLACE, [3]).at(-1)!.commands.at(-1)!;
   expect(cluster.attempt(moveData, healthy).output).toContain(`is ${healthy}, not`);
@@ -101,6 +103,7 @@ function replaceMember(cluster: RunbookCluster): void {
   expect(() => cluster.follow(REPLACE, { steps: [2], edits })).toThrow('is running, so it stays');
   const mayFail = /endpoint health/;
   expect(cluster.follow(REPLACE, { steps: [1, 2, 3, 4], mayFail })).toContain('is unhealthy');
+  expect(() => cluster.follow('Verify the replacement')).toThrow('is still a learner');
   cluster.follow('Back out of a replacement');
   expect(cluster.run('etcdctl member list', healthy).split('\n')).toHaveLength(2);
 
@@ -140,6 +143,7 @@ function recoverFromNospace(cluster: RunbookCluster, isQuotaRaised: boolean): vo
   expect(cluster.run(fill)).toContain('mvcc: database space exceeded');
   expect(cluster.attempt('kubectl delete pod late').output).toContain('database space exceeded');
 
+  expect(() => cluster.follow(SURVIVOR, { steps: [1] })).toThrow('has a quorum');
   expect(cluster.follow(NOSPACE, { steps: [1, 2, 3, 4] })).toContain('alarm:NOSPACE');
   if (isQuotaRaised) setQuota(cluster, 2 * quotaBytes);
   cluster.follow(NOSPACE, { steps: [5] });
@@ -218,7 +222,9 @@ test('a node that restarted with an empty cluster of its own is found and replac
   destroyData(cluster, 'cp-3');
   cluster.apply('wait 30s');
 
-  expect(cluster.follow(HEALTH).match(/ true \| +false \|/g)).toHaveLength(2);
+  const health = cluster.follow(HEALTH, { mayFail: /endpoint health/ });
+  expect(health.match(/ true \| +false \|/g)).toHaveLength(2);
+  expect(health).toContain('future revision');
   expect(() => cluster.follow('Back up etcd', { on: 'cp-3' })).toThrow('cp-3 is alone');
   cluster.follow(REPLACE, { steps: [3] });
   cluster.follow(REPLACE, { mayFail: /endpoint health/ });
@@ -226,6 +232,22 @@ test('a node that restarted with an empty cluster of its own is found and replac
   const read = 'kubectl --server=https://cp-3:6443 get secret kept';
   cluster.run(read);
   expectHealthy(cluster);
+});
+
+test('members that restarted empty and diverged fail the health check and the backup', () => {
+  const cluster = new RunbookCluster('external systemd');
+  for (const host of cluster.members) cluster.run('systemctl stop etcd', host);
+  for (const host of ['etcd-2', 'etcd-3']) {
+    cluster.run('rm -r /var/lib/etcd/member && systemctl start --no-block etcd', host);
+  }
+  cluster.apply('wait 15s');
+  const edits = { 'FAILED=etcd-3': 'FAILED=etcd-1' };
+  for (const heading of [HEALTH, 'Back up etcd', REPLACE]) {
+    expect(() => cluster.follow(heading, { on: 'etcd-2', edits })).toThrow(/has never joined$/);
+  }
+  cluster.run('systemctl start --no-block etcd; sleep 20', 'etcd-1');
+  expect(() => cluster.follow(HEALTH)).toThrow('future revision');
+  expect(() => cluster.follow('Back up etcd', { on: 'etcd-2' })).toThrow('future revision');
 });
 
 test('a rebuilt host joins in place of a failed control-plane node', () => {
