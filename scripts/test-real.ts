@@ -7,6 +7,7 @@ import { basename, relative, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { format, resolveConfig } from 'prettier';
 import { LabFileError } from '../labs/markdown/index.ts';
+import { fingerprintOfLab } from '../src/tested/compared-labs.ts';
 import { fingerprintOf, type Procedure } from '../src/tested/procedure.ts';
 import { pathOfRun, type RecordedRun } from '../src/tested/recorded-runs.ts';
 import { RECORDINGS, type Recording } from '../tests/fidelity/real-cluster/recording.ts';
@@ -91,16 +92,13 @@ async function test(target: Target, procedure: Procedure, stop: AbortSignal): Pr
   if (!('problem' in verdict)) {
     const { results, ...run } = verdict;
     const when = { date: new Date().toISOString().slice(0, 10), versions: readVersions() };
-    if (records === 'run') {
-      await save(pathOfRun(target.name), {
-        fingerprint: fingerprintOf(procedure),
-        ...when,
-        ...run,
-      });
-    } else if (records === 'results') {
-      const path = `${RECORDINGS}/${target.name.replace('compare:', '')}.json`;
-      await save(path, { ...when, topology: procedure.topology, results });
+    const lab = target.name.replace('compare:', '');
+    if (records === 'results') {
+      await save(`${RECORDINGS}/${lab}.json`, { ...when, topology: procedure.topology, results });
     }
+    const fingerprint = records === 'run' ? fingerprintOf(procedure) : fingerprintOfLab(lab);
+    if (records && fingerprint)
+      await save(pathOfRun(target.name), { fingerprint, ...when, ...run });
     return true;
   }
   const { line, output, problem } = verdict;

@@ -58,5 +58,9 @@ export function fingerprintOf({ setup, stages, topology }: Procedure): string {
   const json = JSON.stringify([machines, isEmpty, files, past, setup, stages], (key, value) =>
     prose.has(key) ? undefined : (value as unknown),
   );
-  return createHash('sha256').update(json).digest('hex').slice(0, 16);
+  return hash(json);
+}
+
+export function hash(text: string): string {
+  return createHash('sha256').update(text).digest('hex').slice(0, 16);
 }

@@ -1,9 +1,10 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readLabFile } from '../../labs/markdown/index.ts';
 import { readReferencePage } from '../../src/rehearsals/compose.ts';
 import { listProcedures, type Listed } from '../../src/tested/catalogue.ts';
 import { claimOfRunbooks, findPassed } from '../../src/tested/claims.ts';
+import { comparedLabs, findComparisons, fingerprintOfLab } from '../../src/tested/compared-labs.ts';
 import { fingerprintOf, procedureOf } from '../../src/tested/procedure.ts';
 import { pathOfRun, type RecordedRun } from '../../src/tested/recorded-runs.ts';
 
@@ -55,5 +56,26 @@ test('a page of runbooks lists the steps that no recorded run includes', () => {
 test('every starting state still applies, and every recorded run has its procedure', () => {
   for (const { name, read } of procedures) expect(read().stages, name).not.toEqual([]);
   const recorded = readdirSync('src/tested/runs').map((file) => `src/tested/runs/${file}`);
-  expect(procedures.map(({ name }) => pathOfRun(name))).toEqual(expect.arrayContaining(recorded));
+  const compared = Object.values(comparedLabs).flatMap((labs) =>
+    labs.map((lab) => `compare:${lab}`),
+  );
+  const names = [...procedures.map(({ name }) => name), ...compared];
+  expect(names.map(pathOfRun)).toEqual(expect.arrayContaining(recorded));
+});
+
+test('a chapter says that it was compared only while its commands and faults are the same', () => {
+  const text = readFileSync('content/stacked.mdx', 'utf8');
+  const recorded = { ...run, fingerprint: fingerprintOfLab('stacked', () => text)! };
+  const count = (old: string, replacement: string): number => {
+    expect(text).toContain(old);
+    return findComparisons(
+      'stacked',
+      () => text.replace(old, replacement),
+      () => recorded,
+    ).length;
+  };
+  expect(count('All five', 'The five')).toBe(1);
+  expect(count('command="sleep 65"', 'command="sleep 5"')).toBe(0);
+  expect(count('kind="power-off" machine="cp-3"', 'kind="power-off" machine="cp-1"')).toBe(0);
+  expect(findComparisons('scheduler')).toEqual([]);
 });

@@ -1,0 +1,44 @@
+/* The chapters whose labs are compared with a real cluster, by `test:real -- compare:LAB`. */
+import { readFileSync } from 'node:fs';
+import { findLesson } from '../../labs/lessons/index.ts';
+import { hash } from './procedure.ts';
+import { readRun, type RecordedRun } from './recorded-runs.ts';
+
+/** The labs of each page. */
+export const comparedLabs: Readonly<Record<string, readonly string[]>> = {
+  'essentials/control-plane': ['essentials-control-plane'],
+  'essentials/worker-nodes': ['essentials-worker-nodes'],
+  'essentials/high-availability': [
+    'essentials-single-node',
+    'essentials-stacked',
+    'essentials-five-nodes',
+    'essentials-external',
+  ],
+  stacked: ['stacked'],
+  external: ['external'],
+  backup: ['backup'],
+};
+
+const readPage = (page: string): string => readFileSync(`content/${page}.mdx`, 'utf8');
+
+/** Changes with the lab's hosts and solutions, and with the page's commands and faults. */
+export function fingerprintOfLab(lab: string, read = readPage): string | undefined {
+  const page = Object.keys(comparedLabs).find((one) => comparedLabs[one]!.includes(lab));
+  if (page === undefined) return undefined;
+  const { topology, words } = findLesson(lab)!;
+  const actions = (read(page).match(/<(?:Run|Fault)\s[^]*?\/>/g) ?? []).map((tag) =>
+    tag.match(/(?<!\b(?:prints|fails|label))=(?:"[^"]*"|'[^']*')/g),
+  );
+  const solutions = page.startsWith('essentials/') && words.steps.map(({ solution }) => solution);
+  return hash(JSON.stringify([topology.machines, solutions, actions]));
+}
+
+/** The page's recorded comparisons, or none unless each had exactly today's commands. */
+export function findComparisons(page: string, read = readPage, runOf = readRun): RecordedRun[] {
+  const labs = comparedLabs[page] ?? [];
+  const current = labs.flatMap((lab) => {
+    const run = runOf(`compare:${lab}`);
+    return run && run.fingerprint === fingerprintOfLab(lab, read) ? [run] : [];
+  });
+  return current.length === labs.length ? current : [];
+}
