@@ -54,12 +54,14 @@ export function* shutDownOnSignal(
   yield* https.drain(process.nowUs + SECOND);
 }
 
+/** A second signal ends the process at once. Source: apiserver server/signal.go */
 function* stopSignal(process: Process): Task<void> {
   const stopped = new Condition();
-  for (const signal of ['SIGTERM', 'SIGINT'] as const) {
-    process.onSignal(signal, () => stopped.notify());
-  }
+  const signals = ['SIGTERM', 'SIGINT'] as const;
+  for (const signal of signals) process.onSignal(signal, () => stopped.notify());
   yield* wait(stopped.changed);
+  if (!process.kernel.settings.hasExactTools) return;
+  for (const signal of signals) process.onSignal(signal, () => process.end({ code: 1 }));
 }
 
 function* drainRequests(server: ApiServer): Task<void> {
