@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { readPages } from '../../scripts/site/built-site.mjs';
 import { listIncidents } from '../../src/incidents/catalogue.ts';
 import { formatLength } from '../../src/components/landing/course-length.ts';
+import { findComparisons } from '../../src/tested/compared-labs.ts';
 
 const pages = new Map(readPages().map((page) => [page.address, page.html]));
 
@@ -66,4 +67,16 @@ test.each([
   [90, '2 hours'],
 ])('%i minutes are shown as %s', (minutes, text) => {
   expect(formatLength(minutes)).toBe(text);
+});
+
+test('only a chapter’s footer says whether its lab was compared with a real cluster', () => {
+  const claimOf = (address: string): string[] =>
+    capturesOf(pages.get(address)!, /data-compared[^>]*>\s*([^<]*?)\s*</g);
+  const versions = findComparisons('stacked')[0]?.versions;
+  const notCompared = 'Lab not compared with a real cluster';
+  expect(claimOf('/stacked/')).toEqual([
+    versions ? `Lab compared with a real ${versions['Kubernetes']} cluster` : notCompared,
+  ]);
+  expect(claimOf('/scheduler/')).toEqual([notCompared]);
+  expect(claimOf('/playground/')).toEqual([]);
 });

@@ -150,7 +150,9 @@ export const incident: Incident = {
         'A member that has lost its data can’t resume its old identity, because it has forgotten ' +
         'its votes and the entries it acknowledged. Replacing it is a membership change, which ' +
         'needs a quorum, and one member of three isn’t one. Running pods kept serving, since ' +
-        'they don’t depend on the API.\n\n' +
+        'they don’t depend on the API. These manifests list all three members. On nodes added by ' +
+        '`kubeadm join`, the error is `member count is unequal`, and the last one to join may ' +
+        'instead come back with no data and copy the survivor’s.\n\n' +
         'The way out is a new etcd cluster with the old data: restore a snapshot on every ' +
         'member, or start the survivor once with `--force-new-cluster` and add the others back. ' +
         'etcd’s documentation discourages that flag: if you use it, stop the other members ' +

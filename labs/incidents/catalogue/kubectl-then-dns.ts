@@ -146,7 +146,9 @@ export const incident: Incident = {
         {
           run: `ssh cp-1 journalctl -u kubelet | grep -E 'main sync|Loop (ADD|REM)' | tail -4`,
           shows: 'SyncLoop REMOVE',
-          note: 'The kubelet started during the outage. It saw the edit, but started nothing.',
+          note:
+            'The kubelet started during the outage. It saw the edit, but started nothing. A real ' +
+            'kubelet logs `SyncLoop` lines only with `--v=2` or more.',
         },
       ],
       explanation:

@@ -1,9 +1,32 @@
 const NEWER_CURL = 'The real hosts have curl 8.14, which words this error differently from 7.88.';
 const OLDER_SCALE = 'Before 1.35, kubectl scale put “no objects passed to scale” before the error.';
+const JOINED_MANIFESTS =
+  'A prebuilt lab lists all members in each manifest. With those of kubeadm join, the last member ' +
+  'rejoined without its data, which restored the quorum.';
+const SLOW_START = 'Real programs take seconds to start, and three control planes shared two CPUs.';
+const LATE_KUBELET = 'A real kubelet waits for its hanging API server before it mounts volumes.';
 
 /** Why the simulator differs from a recording, by the recording's name and the difference's key. */
 export const knownDifferences: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   backup: { '31 error': NEWER_CURL },
+  'essentials-external': { '7 error': OLDER_SCALE },
   'essentials-single-node': { '2 error': OLDER_SCALE },
   'essentials-stacked': { '18 error': OLDER_SCALE },
+  'incident-api-down-after-storage-outage': {
+    '8 prints': JOINED_MANIFESTS,
+    '9 prints': JOINED_MANIFESTS,
+    '10 prints': JOINED_MANIFESTS,
+    '19 seconds': SLOW_START,
+  },
+  'incident-control-plane-node-not-ready': {
+    '12 seconds': 'In the lab, workers happen to be connected to the isolated API server.',
+  },
+  'incident-kubectl-fails-at-random': { '11 seconds': LATE_KUBELET },
+  'incident-kubectl-then-dns': {
+    '6 code': 'The lab has both CoreDNS pods on cp-1. Real runs recreate them, so they spread out.',
+    '9 prints': 'A real kubelet logs its SyncLoop lines only with --v=2.',
+  },
+  'incident-logs-and-exec-fail': {
+    '8 seconds': 'The restarted scheduler retries the API after a random delay of up to a minute.',
+  },
 };

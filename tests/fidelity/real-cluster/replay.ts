@@ -7,6 +7,7 @@ import type { CommandResult, Recording } from './recording.ts';
 /** The real hosts shared two CPUs, and retries make real times vary by this much. */
 const SLACK_S = 15;
 const SLACK_SHARE = 0.5;
+const JOURNAL_TIME = /^\w{3} \d\d \d\d:\d\d:\d\d /;
 
 export interface Difference {
   /** The result's position, and which of its parts differs, such as `12 seconds`. */
@@ -38,7 +39,8 @@ export function replay({ results, topology }: Recording): Difference[] {
 }
 
 function compare(real: CommandResult, own: CommandResult): (readonly [string, unknown, unknown])[] {
-  const lastLine = ({ output }: CommandResult): string => mask(output.at(-1) ?? '');
+  const lastLine = ({ output }: CommandResult): string =>
+    mask((output.at(-1) ?? '').replace(JOURNAL_TIME, ''));
   const status = (result: CommandResult): string => `${result.code} (${lastLine(result)})`;
   if (real.code !== own.code) return [['code', status(real), status(own)]];
   const differences: (readonly [string, unknown, unknown])[] = [];
