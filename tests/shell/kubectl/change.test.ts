@@ -148,6 +148,9 @@ test('set serviceaccount changes the pod template', () => {
   const path = '{.spec.template.spec.serviceAccountName}';
   expect(outputOf(`kubectl get deployment api -o jsonpath=${path}`)).toBe('second');
   expect(outputOf('kubectl set sa')).toBe('error: serviceaccount is required\n');
+  expect(outputOf('kubectl set sa deploy/api Bad')).toMatch(
+    /^error: failed to patch ServiceAccountName Deployment.apps "api" is invalid: /,
+  );
 });
 
 test('set selector replaces the whole selector of a Service', () => {

@@ -62,8 +62,8 @@ function* change(
     const contentType = 'application/strategic-merge-patch+json';
     const query = { fieldManager: session.text('field-manager') };
     const answer = yield* client.call('PATCH', path, { body: patch, contentType, query });
-    if (answer instanceof Failure) return answer;
-    yield* printChange(session, object, done, 'none');
+    if (answer instanceof Failure) failures.push(new Failure(`failed to patch: ${answer.text}`));
+    else yield* printChange(session, object, done, 'none');
   }
   return joinFailures(failures) ?? 0;
 }

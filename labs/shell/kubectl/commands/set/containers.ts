@@ -79,13 +79,13 @@ export function objectFailure({ target }: FoundObject, why: string): Failure {
 
 /**
  * Patches the objects that changed, or all objects if `sendsUnchanged` is set. `done` is the text
- * to print after each object's name.
+ * to print after each object's name. `failed` goes before the server's error, in place of its reason.
  */
 export function* sendDrafts(
   session: Session,
   drafts: readonly ObjectDraft[],
   done: string,
-  { sendsUnchanged = false } = {},
+  { failed = '', sendsUnchanged = false } = {},
 ): Task<number | Failure> {
   const dryRun = yield* readDryRun(session);
   if (dryRun instanceof Failure) return dryRun;
@@ -107,7 +107,8 @@ export function* sendDrafts(
         : yield* client.call<KubeObject>('PATCH', targetPath(target), call);
     const code =
       changed instanceof Failure ? changed : yield* printChange(session, changed, done, dryRun);
-    if (code instanceof Failure) failures.push(code);
+    if (!(code instanceof Failure)) continue;
+    failures.push(failed && code === changed ? new Failure(`${failed} ${code.text}`) : code);
   }
   return joinFailures(failures) ?? 0;
 }

@@ -48,7 +48,8 @@ export function* setEnv(session: Session): Task<number | Failure> {
       if (session.isOn('list')) yield* process.print(formatEnv(object, container));
     }
   }
-  return session.isOn('list') ? 0 : yield* sendDrafts(session, drafts, 'env updated');
+  const failed = 'failed to patch env update to pod template:';
+  return session.isOn('list') ? 0 : yield* sendDrafts(session, drafts, 'env updated', { failed });
 }
 
 function checkWords(session: Session, named: readonly string[]): Failure | undefined {

@@ -18,5 +18,6 @@ export function* setImage(session: Session): Task<number | Failure> {
       for (const container of meant) container.image = image;
     }
   }
-  return yield* sendDrafts(session, drafts, 'image updated');
+  const failed = 'failed to patch image update to pod template:';
+  return yield* sendDrafts(session, drafts, 'image updated', { failed });
 }

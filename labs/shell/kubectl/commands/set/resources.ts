@@ -30,7 +30,8 @@ export function* setResources(session: Session): Task<number | Failure> {
       if (requests) resources.requests = { ...resources.requests, ...requests };
     }
   }
-  return yield* sendDrafts(session, drafts, 'resource requirements updated');
+  const failed = 'failed to patch resources update to pod template';
+  return yield* sendDrafts(session, drafts, 'resource requirements updated', { failed });
 }
 
 /** Parses `cpu=200m,memory=512Mi`. Returns undefined for an empty string. */

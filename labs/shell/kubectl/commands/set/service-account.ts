@@ -10,5 +10,6 @@ export function* setServiceAccount(session: Session): Task<number | Failure> {
   const drafts = yield* findDrafts(session, session.args.slice(0, -1));
   if (drafts instanceof Failure) return drafts;
   for (const { copy } of drafts) podSpecOf(copy).serviceAccountName = name;
-  return yield* sendDrafts(session, drafts, 'serviceaccount updated', { sendsUnchanged: true });
+  const options = { failed: 'failed to patch ServiceAccountName', sendsUnchanged: true };
+  return yield* sendDrafts(session, drafts, 'serviceaccount updated', options);
 }
