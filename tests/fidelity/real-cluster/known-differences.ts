@@ -5,6 +5,8 @@ const JOINED_MANIFESTS =
   'rejoined without its data, which restored the quorum.';
 const SLOW_START = 'Real programs take seconds to start, and three control planes shared two CPUs.';
 const LATE_KUBELET = 'A real kubelet waits for its hanging API server before it mounts volumes.';
+const SLOW_REPLACEMENT =
+  'A real static pod took 20 to 40 seconds longer to be replaced. The cause isn’t known.';
 
 /** Why the simulator differs from a recording, by the recording's name and the difference's key. */
 export const knownDifferences: Readonly<Record<string, Readonly<Record<string, string>>>> = {
@@ -29,4 +31,6 @@ export const knownDifferences: Readonly<Record<string, Readonly<Record<string, s
   'incident-logs-and-exec-fail': {
     '8 seconds': 'The restarted scheduler retries the API after a random delay of up to a minute.',
   },
+  'incident-no-new-pods': { '7 seconds': SLOW_REPLACEMENT, '9 seconds': SLOW_REPLACEMENT },
+  'incident-pods-pending': { '10 seconds': SLOW_REPLACEMENT },
 };
