@@ -71,10 +71,11 @@ export interface Generation {
    */
   readonly hasFullValidation?: true;
   /**
-   * Whether these details match the real tools: kubectl's completion setup, `source <(…)`, the
-   * final newlines in kubeadm's add-on ConfigMaps, HAProxy's statistics page on loopback and its
-   * TLS verification, etcd endpoints that are given in repeated flags or have no host, the name
-   * of a founding etcd member that hasn't started, and the API server's exit on a second signal.
+   * Whether these details match the real tools: kubectl's completion setup and watch retries,
+   * `source <(…)`, the final newlines in kubeadm's add-on ConfigMaps, HAProxy's statistics page on
+   * loopback and its TLS verification, etcd endpoints that are given in repeated flags or have no
+   * host, the name of a founding etcd member that hasn't started, and the API server's exit on a
+   * second signal.
    */
   readonly hasExactTools?: true;
 

@@ -21,8 +21,10 @@ import {
   type RestClient,
   type RestOptions,
 } from '../../../cluster/client/rest/rest.ts';
-import { loadModule, SECOND, type Task } from '../../../cluster/kernel/index.ts';
+import { loadModule, SECOND, sleep, type Task } from '../../../cluster/kernel/index.ts';
 import { connectionFailure, Failure, statusFailure } from '../cli/failure.ts';
+
+const WATCH_RETRIES = 10;
 
 export type Query = Readonly<Record<string, string>>;
 
@@ -88,6 +90,17 @@ export class Client {
   }
 
   *watch(path: string, query: Query, accept?: string): Task<NextEvent | Failure> {
+    // Source: client-go rest/request.go `Watch`, which obeys Retry-After like any other request.
+    const retries = this.#rest.process.kernel.settings.hasExactTools ? WATCH_RETRIES : 0;
+    for (let retry = 0; ; retry++) {
+      const next = yield* this.#watchOnce(path, query, accept);
+      const seconds = next instanceof Failure ? next.status?.details?.retryAfterSeconds : undefined;
+      if (seconds === undefined || retry === retries) return next;
+      yield* sleep(seconds * SECOND);
+    }
+  }
+
+  *#watchOnce(path: string, query: Query, accept?: string): Task<NextEvent | Failure> {
     const whole = { ...query, ...this.#timeoutQuery(), watch: 'true' };
     const options = { query: whole, ...(accept !== undefined && { accept }) };
     const watch = yield* openWatch(this.#rest, path, options);
