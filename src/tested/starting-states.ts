@@ -12,13 +12,14 @@ export interface StartingState {
 }
 
 const CONTROL_PLANE = 'cp-1 cp-2 cp-3';
+const SCHEDULER = 'pgrep -x kube-scheduler';
 const REBOOT = `for host in ${CONTROL_PLANE}; do lab power-off $host; lab power-on $host; done`;
 
-const withoutReboot = (rehearsal: string): StartingState => ({
+const withoutReboot = (rehearsal: string, ...edits: StartingState['edits']): StartingState => ({
   rehearsal,
   name: 'no-reboot',
   label: 'with no reboot during the outage',
-  edits: [[/^ {2}- .*lab power-off.*\n/m, '']],
+  edits: [[/^ {2}- .*lab power-off.*\n/m, ''], ...edits],
 });
 
 /** @param prefix what starts a command in the rehearsal's `setup` */
@@ -30,7 +31,12 @@ const addSetup = (prefix: string, ...commands: string[]): readonly [RegExp, stri
 export const startingStates: readonly StartingState[] = [
   withoutReboot('recover-from-one-member'),
   withoutReboot('replace-etcd-member'),
-  withoutReboot('renew-certificates'),
+  // Backdating the files leaves a real scheduler's connection working, so look for a new process.
+  withoutReboot(
+    'renew-certificates',
+    addSetup('  - ', `for host in ${CONTROL_PLANE}; do ssh $host '${SCHEDULER} > /root/pid'; done`),
+    [/^# An API server isn't ready.*/m, `$&\ntest "$(${SCHEDULER})" != "$(cat /root/pid)"`],
+  ),
   {
     rehearsal: 'recover-from-one-member',
     name: 'rebooted',

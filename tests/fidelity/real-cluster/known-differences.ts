@@ -1,7 +1,7 @@
 const NEWER_CURL = 'The real hosts have curl 8.14, which words this error differently from 7.88.';
 const OLDER_SCALE = 'Before 1.35, kubectl scale put “no objects passed to scale” before the error.';
 const JOINED_MANIFESTS =
-  'A prebuilt lab lists all members in each manifest. With those of kubeadm join, the last member ' +
+  'A prebuilt lab lists all members in each manifest. With kubeadm’s, the last member ' +
   'rejoined without its data, which restored the quorum.';
 const SLOW_START = 'Real programs take seconds to start, and three control planes shared two CPUs.';
 const LATE_KUBELET = 'A real kubelet waits for its hanging API server before it mounts volumes.';

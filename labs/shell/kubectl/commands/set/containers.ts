@@ -79,7 +79,7 @@ export function objectFailure({ target }: FoundObject, why: string): Failure {
 
 /**
  * Patches the objects that changed, or all objects if `sendsUnchanged` is set. `done` is the text
- * to print after each object's name. `failed` goes before the server's error, in place of its reason.
+ * to print after each object's name. `failed` goes before the server's message.
  */
 export function* sendDrafts(
   session: Session,
