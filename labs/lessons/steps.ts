@@ -15,7 +15,8 @@ export interface ChecklistTask {
   readonly moreHints?: readonly string[];
   /**
    * What the hint offers to type. `POD` stands for a running pod of the Deployment that the step
-   * highlights, or else of `shop`, and `POD_IP` for the IP of one that's terminating.
+   * highlights, or else of `shop`, and `POD_IP` for the IP of one, preferably terminating.
+   * `SERVICE_IP` is the cluster IP of the Service with that name.
    */
   readonly command?: string;
   /** Part of the command's output. Tests look for it, and the one-page view shows that output. */
@@ -24,6 +25,8 @@ export interface ChecklistTask {
   readonly fails?: string;
   /** Hides the task until the reader gets to it, because it gives a prediction away. */
   readonly isSpoiler?: true;
+  /** Plays the path of the reader's command through the cluster, in the diagram. */
+  readonly isTraced?: true;
   /** What the hint offers to select: `cp-1/etcd`, `leader/etcd`, `stopped/etcd`, or host names. */
   readonly select?: string;
   /** For a task that takes time: how far its button skips ahead, once only waiting is left. */

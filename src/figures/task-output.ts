@@ -1,5 +1,6 @@
 /* What a task's command prints, for readers of the one-page view who never start the lab. */
 import { stripVTControlCharacters } from 'node:util';
+import { solvingLineOf } from '../../labs/lessons/checklists/steps.ts';
 import type { ChecklistTask, StepText } from '../../labs/lessons/steps.ts';
 import { sceneAfter } from './scenes.ts';
 
@@ -24,7 +25,7 @@ export async function readTaskOutputs(
     const expected = expectedOf(task);
     if (expected === undefined) return undefined;
     const found = outputs
-      .filter(([line]) => line === task.command)
+      .filter(([line]) => line === solvingLineOf(task))
       .map(([, raw]) => stripVTControlCharacters(raw).replaceAll('\r', '').trimEnd())
       .find((text) => text.includes(expected));
     if (!found) throw new Error(`${lab}/${id}: \`${task.command}\` doesn't print '${expected}'.`);

@@ -1,7 +1,7 @@
 /* Extracts a chapter's commands and faults: from its MDX, or from the checklists that it shows. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import type { Fault } from '../../labs/host/protocol/protocol.ts';
-import { solutionOf } from '../../labs/lessons/checklists/steps.ts';
+import { solutionOf, solvingLineOf } from '../../labs/lessons/checklists/steps.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import type { ChecklistTask } from '../../labs/lessons/steps.ts';
 import { teamPages } from '../../scripts/team/team.mjs';
@@ -54,11 +54,11 @@ export function hasChecklists(text: string): boolean {
 
 /** The task's solution, with what its command must print. */
 export function actionsOfTask(task: ChecklistTask): Action[] {
-  const { command, fails, prints } = task;
+  const { fails, prints } = task;
   const outcome = { ...(prints && { prints }), ...(fails && { fails }) };
   return solutionOf(task).map((line) =>
     typeof line === 'string'
-      ? { run: { command: line, ...(line === command && outcome) } }
+      ? { run: { command: line, ...(line === solvingLineOf(task) && outcome) } }
       : { fault: line },
   );
 }

@@ -46,6 +46,8 @@ describe.each(chapters.filter(({ lab }) => isSelected(lab)))('$name', ({ lab, na
   test('has at most four tasks to a step, and no command that only waits', () => {
     expect(steps.filter((step) => step.tasks!.length > 4)).toEqual([]);
     const commands = tasks.flatMap(({ command }) => command ?? []);
-    expect(commands.filter((command) => /\bsleep\b|kubectl wait/.test(command))).toEqual([]);
+    expect(commands.filter((command) => /(?<!-- )\bsleep\b|kubectl wait/.test(command))).toEqual(
+      [],
+    );
   });
 });

@@ -5,6 +5,7 @@ export const essentialActions = {
   'wrong-proof': 'Bearer',
   right: 'create clusterrole ',
   checked: 'Opening_Hours',
+  admission: '-n missing',
   watch: '--watch',
   shut: 'crictl stop',
   open: 'mv /root/',

@@ -1,8 +1,16 @@
-import type { LessonText } from '../steps.ts';
+import { checklistStep, manifestTask, shown } from '../checklists/steps.ts';
+import type { LessonText, StepText } from '../steps.ts';
 
-const ROLE = 'kubectl create role pod-watcher -n kube-system --verb=list,watch --resource=pods';
-const BINDING =
-  'kubectl create rolebinding pod-watcher -n kube-system --role=pod-watcher --user=bob';
+const NODES = 'https://lb:6443/api/v1/nodes';
+const AS_ALICE = 'kubectl get nodes --as alice';
+const CREATE_HOURS = 'kubectl create configmap opening-hours';
+const RUN_DEMO = 'kubectl run demo --image=nginx --dry-run=server -o yaml';
+
+const stages: Pick<StepText, 'highlight' | 'showsApiStages' | 'view'> = {
+  view: 'apiserver',
+  highlight: ['kube-apiserver'],
+  showsApiStages: true,
+};
 
 export const words: LessonText = {
   id: 'apiserver',
@@ -10,165 +18,208 @@ export const words: LessonText = {
   summary:
     'Test authentication, grant access with RBAC, send an invalid object and watch for ' +
     'changes. Then stop the API server.',
-  minutes: 20,
+  minutes: 40,
   profile: 'kubernetes',
   firstTerminal: 'workstation',
   steps: [
-    {
+    checklistStep({
       id: 'stranger',
       title: 'Send a request without credentials',
-      view: 'architecture',
-      highlight: ['kube-apiserver'],
-      showsApiStages: true,
-      text: 'Use `curl` to request the list of nodes from the API server, without any credentials.',
-      done: 'the API server identified you as `system:anonymous` and returned 403.',
-      hints: [
-        'The API endpoint is `https://lb:6443`.',
-        'Nodes are at `/api/v1/nodes`. `curl -k` skips certificate verification.',
-        'Run `curl -k https://lb:6443/api/v1/nodes`.',
+      ...stages,
+      tasks: [
+        {
+          text: 'List the nodes with `kubectl`, and see which stages the request passes.',
+          hint: 'Use `kubectl get`.',
+          command: 'kubectl get nodes',
+        },
+        {
+          ...shown('Send the same request yourself', `curl -k ${NODES}`),
+          hint: '`lb` is the load balancer in front of the API server.',
+          prints: 'system:anonymous',
+        },
       ],
-      solution: ['curl -k https://lb:6443/api/v1/nodes'],
-    },
-    {
+      done: 'the API server identified you as `system:anonymous` and returned 403.',
+    }),
+    checklistStep({
       id: 'wrong-proof',
       title: 'Send an invalid token',
-      view: 'architecture',
-      highlight: ['kube-apiserver'],
-      showsApiStages: true,
-      text: 'Repeat the request with a made-up bearer token. Compare the two responses.',
-      done: 'authentication failed, so the API server returned 401.',
-      hints: [
-        'A bearer token goes in the `Authorization` header.',
-        "Add `-H 'Authorization: Bearer let-me-in'` to the command.",
-        "Run `curl -k -H 'Authorization: Bearer let-me-in' https://lb:6443/api/v1/nodes`.",
+      ...stages,
+      tasks: [
+        {
+          text: 'Repeat the `curl` with a made-up token, and see how far it gets.',
+          hint: 'Add the header above, with any word as the token.',
+          command: `curl -k -H 'Authorization: Bearer let-me-in' ${NODES}`,
+          prints: 'Unauthorized',
+        },
+        {
+          ...shown('Find out who `kubectl` authenticates as', 'kubectl auth whoami'),
+          hint: 'Permissions can be granted to the username, or to one of the groups.',
+          prints: 'kubernetes-admin',
+        },
       ],
-      solution: ["curl -k -H 'Authorization: Bearer let-me-in' https://lb:6443/api/v1/nodes"],
-    },
-    {
+      done: 'authentication failed, so the API server returned 401.',
+    }),
+    checklistStep({
       id: 'right',
       title: 'Grant access with RBAC',
-      view: 'architecture',
-      highlight: ['kube-apiserver'],
-      showsApiStages: true,
-      text: 'Give the user `alice` permission to list nodes. Then impersonate her to test it.',
+      ...stages,
+      tasks: [
+        {
+          ...shown('Impersonate her, as an administrator can', AS_ALICE),
+          hint: 'The error names the verb and the resource that she lacks.',
+          fails: 'forbidden',
+        },
+        {
+          ...shown(
+            'Create a role',
+            'kubectl create clusterrole node-reader --verb=get,list --resource=nodes',
+          ),
+          hint: '`get` reads one object by name, and `list` reads all of them.',
+        },
+        {
+          ...shown(
+            'Bind it',
+            'kubectl create clusterrolebinding alice-reads-nodes --clusterrole=node-reader ' +
+              '--user=alice',
+          ),
+          hint: 'A role grants nothing until it’s bound.',
+        },
+        {
+          text: 'Try again as Alice, and find the binding that lets her through.',
+          hint: 'Repeat the first command, and read the authorization stage.',
+          command: AS_ALICE,
+          prints: 'worker-1',
+        },
+      ],
       done: 'the role defines the permission, and the binding grants it to Alice.',
-      hints: [
-        'You need a role, and a binding that grants it to the user `alice`.',
-        'Nodes aren’t namespaced, so use a `clusterrole` and a `clusterrolebinding`. `--as ' +
-          'alice` impersonates her.',
-        'Run `kubectl create clusterrole node-reader --verb=get,list --resource=nodes`, then ' +
-          '`kubectl create clusterrolebinding alice-reads-nodes --clusterrole=node-reader ' +
-          '--user=alice`, then `kubectl get nodes --as alice`.',
-      ],
-      solution: [
-        'kubectl create clusterrole node-reader --verb=get,list --resource=nodes',
-        'kubectl create clusterrolebinding alice-reads-nodes --clusterrole=node-reader ' +
-          '--user=alice',
-        'kubectl get nodes --as alice',
-      ],
-    },
-    {
+    }),
+    checklistStep({
       id: 'checked',
       title: 'Test validation',
-      view: 'architecture',
-      highlight: ['kube-apiserver', 'etcd'],
-      showsApiStages: true,
-      text:
-        'Create one ConfigMap with capital letters in its name and one with a valid name. ' +
-        'Check which of them reached etcd.',
-      done: 'the invalid object never reached etcd.',
-      hints: [
-        '`kubectl create configmap` takes a name.',
-        'Use lowercase letters, digits and hyphens for the valid name. `etcdctl get` reads ' +
-          'keys from etcd.',
-        'Run `kubectl create configmap Opening_Hours`, then `kubectl create configmap ' +
-          'opening-hours`, then `ssh cp-1 etcdctl get /registry/configmaps/default --prefix ' +
-          '--keys-only`.',
+      ...stages,
+      tasks: [
+        {
+          ...shown('Try an odd name', 'kubectl create configmap Opening_Hours'),
+          hint: 'The error says which characters a name can have.',
+          fails: 'is invalid',
+        },
+        {
+          text: 'Create it with a name that the API server accepts.',
+          hint: 'Use lowercase letters and hyphens.',
+          command: CREATE_HOURS,
+        },
+        {
+          text: 'Create it a second time, and see which stage rejects that.',
+          hint: 'Repeat the command.',
+          command: 'kubectl create cm opening-hours',
+          fails: 'already exists',
+        },
       ],
-      solution: [
-        'kubectl create configmap Opening_Hours --from-literal=monday=9-17',
-        'kubectl create configmap opening-hours --from-literal=monday=9-17',
-        'ssh cp-1 etcdctl get /registry/configmaps/default --prefix --keys-only',
+      done: 'the invalid object never reached etcd, and the duplicate did.',
+    }),
+    checklistStep({
+      id: 'admission',
+      edition: 3,
+      title: 'See admission at work',
+      ...stages,
+      tasks: [
+        {
+          ...shown('See what’s added to a pod', `${RUN_DEMO} | grep -i serviceaccount`),
+          hint: 'With `--dry-run=client`, which never asks the API server, none of this appears.',
+          prints: 'serviceAccountName: default',
+        },
+        {
+          text: 'Create a ConfigMap in a namespace that doesn’t exist. Which plugin rejects it?',
+          hint: '`-n NAME` chooses the namespace.',
+          command: 'kubectl create configmap lost -n missing',
+          fails: 'not found',
+        },
       ],
-    },
-    {
+      done: 'admission changed one object and rejected another.',
+    }),
+    checklistStep({
       id: 'watch',
       title: 'Watch ConfigMaps',
-      view: 'architecture',
-      highlight: ['kube-apiserver'],
-      showsApiStages: true,
-      text: 'Start watching ConfigMaps in the background, then create another one.',
+      ...stages,
+      tasks: [
+        {
+          ...shown('Watch in the background', 'kubectl get configmaps --watch &', 1),
+          hint: 'The `&` gives you the prompt back while the command keeps running.',
+        },
+        {
+          text: 'Create another ConfigMap, and see what the watch prints.',
+          hint: 'Give it a new name.',
+          command: 'kubectl create configmap menu',
+          prints: 'menu',
+        },
+        {
+          ...shown('End the watch', 'kill %%', 1),
+          hint: '`%%` is the shell’s latest background job.',
+        },
+      ],
       done: 'the API server streamed the change to your watch.',
-      hints: [
-        'Add `--watch` to `kubectl get`. A trailing `&` runs a command in the background.',
-        '`timeout 180` stops a command after three minutes.',
-        'Run `timeout 180 kubectl get configmaps --watch &`, then `kubectl create configmap menu`.',
-      ],
-      solution: [
-        'timeout 180 kubectl get configmaps --watch &',
-        'sleep 1; kubectl create configmap menu --from-literal=soup=tomato',
-      ],
-    },
-    {
+    }),
+    checklistStep({
       id: 'shut',
       title: 'Stop the API server, then a container',
-      view: 'architecture',
       highlight: ['kube-apiserver'],
-      text:
-        'Stop the API server, then the nginx container on `worker-1`. Wait 15 seconds and ' +
-        '`curl` that node.',
+      tasks: [
+        manifestTask(
+          'stop',
+          'kube-apiserver',
+          'Stop `kube-apiserver`, by moving its static pod manifest on `cp-1`.',
+        ),
+        {
+          ...shown('Stop nginx', "ssh worker-1 'crictl stop $(crictl ps --name nginx -q)'", 25),
+          hint: 'The inner command finds the container’s ID.',
+        },
+        {
+          text: 'Find out with `curl` whether `worker-1` serves its page again.',
+          hint: 'The node’s name works as a URL.',
+          command: 'curl http://worker-1/',
+          prints: 'Hello from worker-1',
+        },
+      ],
       done: 'the kubelet restarted nginx without the API server.',
-      hints: [
-        'To stop the API server, move its manifest out of `/etc/kubernetes/manifests` on `cp-1`.',
-        'Run `crictl stop` on the node where the container is running.',
-        'Run `ssh cp-1 mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/` and wait 10 ' +
-          "seconds. Then run `ssh worker-1 'crictl stop $(crictl ps --name nginx -q)'`, wait " +
-          'again, and run `curl http://worker-1/`.',
-      ],
-      solution: [
-        'ssh cp-1 mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/; sleep 10; kubectl ' +
-          'get nodes',
-        "ssh worker-1 'crictl stop $(crictl ps --name nginx -q)'; sleep 15; curl http://worker-1/",
-      ],
-    },
-    {
+    }),
+    checklistStep({
       id: 'open',
       title: 'Restart the API server',
-      view: 'architecture',
       highlight: ['kube-apiserver'],
-      text: 'Move the manifest back, wait 30 seconds and list the ConfigMaps.',
+      tasks: [
+        manifestTask('start', 'kube-apiserver', 'Start the API server again.'),
+        {
+          text: 'Check that your ConfigMaps are still there.',
+          hint: 'List them.',
+          command: 'kubectl get configmaps',
+          prints: 'opening-hours',
+        },
+      ],
       done: 'your ConfigMaps survived, because they’re stored in etcd.',
-      hints: [
-        'The manifest belongs in `/etc/kubernetes/manifests` on `cp-1`.',
-        'The API server can take up to 30 seconds to become ready.',
-        'Run `ssh cp-1 mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/`, wait 30 ' +
-          'seconds, then run `kubectl get configmaps`.',
-      ],
-      solution: [
-        'ssh cp-1 mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/; sleep 30; kubectl ' +
-          'get configmaps',
-      ],
-    },
-    {
+    }),
+    checklistStep({
       id: 'your-turn',
       edition: 2,
       title: 'Grant least privilege',
       isUnguided: true,
-      view: 'architecture',
-      highlight: ['kube-apiserver'],
-      showsApiStages: true,
-      text:
-        'Let `bob` run `kubectl get pods -n kube-system --watch`, and give him no other ' +
-        'access.',
-      done: 'the only thing Bob can do is watch the pods in `kube-system`.',
-      hints: [
-        'Run Bob’s command with `--as bob`. Each error names a verb, a resource and a ' +
-          'namespace.',
-        'The command needs `list` and `watch`. A RoleBinding applies only in its own ' +
-          'namespace.',
-        `Delete any broader binding. Run \`${ROLE}\`, then \`${BINDING}\`.`,
+      ...stages,
+      tasks: [
+        {
+          text: 'Give `bob` the access that his command needs, and no more.',
+          hint:
+            'Run his command with `--as bob`. Each error names a verb, a resource and ' +
+            'a namespace.',
+          moreHints: [
+            'It needs `list` and `watch`. A RoleBinding applies only in its own namespace.',
+          ],
+          solution: [
+            'kubectl create role pod-watcher -n kube-system --verb=list,watch --resource=pods',
+            'kubectl create rolebinding pod-watcher -n kube-system --role=pod-watcher --user=bob',
+            'kubectl auth can-i watch pods -n kube-system --as bob',
+          ],
+        },
       ],
-      solution: [ROLE, BINDING, 'kubectl auth can-i watch pods -n kube-system --as bob'],
-    },
+      done: 'the only thing Bob can do is watch the pods in `kube-system`.',
+    }),
   ],
 };

@@ -35,7 +35,7 @@ export interface Task {
    */
   readonly findMissing?: (moment: Moment, before: Scene) => string | undefined;
   /** Supplies a message to show when `findMissing` returns an empty string. */
-  readonly advise?: (view: LabView) => string | undefined;
+  readonly advise?: (view: LabView, before: Scene) => string | undefined;
   /** For a task with `waitSeconds`: whether time is all that it still needs. */
   readonly isWaiting?: (scene: Scene, view: LabView) => boolean;
 }
@@ -46,6 +46,8 @@ export interface Checklist {
   readonly breaks?: RegExp;
   /** Ignores everything that happened before this condition first became true. */
   readonly since?: (scene: Scene) => boolean;
+  /** Names what the step needs from an earlier one, until its first task is done. */
+  readonly requires?: Check;
   /**
    * For a step that was released before it had these tasks: what passed it then. That still passes
    * it in a lab saved by such a release.
@@ -90,10 +92,11 @@ export function checklists(
       if (task === undefined || (!view.needsEveryTask && list.formerGoal?.(view))) return undefined;
       const shown = words.steps.find((step) => step.id === id)!.tasks![done]!;
       const advice =
+        (done === 0 && list.requires?.(view)) ||
         adviseAfterKill(view, shown) ||
         task.check?.(view) ||
         task.findMissing?.(view, before) ||
-        task.advise?.(view);
+        task.advise?.(view, before);
       return findObstacle(view, list.breaks) ?? findLoss?.(view) ?? (advice || shown.text);
     }),
   };
@@ -130,11 +133,16 @@ function isChecked(tasks: readonly Task[], view: LabView): boolean {
  */
 function momentsOf({ programs, scene: now, scenesBeforeFaults = [] }: LabView): Moment[] {
   const past: Moment[] = [
-    ...programs.map((program) => ({ scene: program.scene, program })),
+    ...programs.filter(isOnLiveHost).map((program) => ({ scene: program.scene, program })),
     ...scenesBeforeFaults.map((scene) => ({ scene })),
   ];
   const timeOf = ({ program, scene }: Moment): number => (program ?? scene).atUs;
   return [...past.sort((a, b) => timeOf(a) - timeOf(b)), { scene: now, programs }];
+}
+
+/** A power cut ends programs at the instant of the fault, so they can't be ordered against it. */
+function isOnLiveHost({ machine, scene }: ProgramRun): boolean {
+  return !scene.machines.some(({ isOn, name }) => name === machine && !isOn);
 }
 
 /**

@@ -3,7 +3,9 @@
 export const essentialActions = {
   replaced: 'kubectl delete',
   contradict: 'kubectl scale',
-  unnoticed: 'poweroff',
-  noticed: 'mv /root/',
+  missed: 'kubectl scale',
+  unnoticed: 'power-off',
+  'not-ready': 'mv /root/',
+  noticed: 'get pods',
   'your-turn': 'kubectl label',
 };

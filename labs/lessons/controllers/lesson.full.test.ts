@@ -62,12 +62,16 @@ test('deleting with a selector that matches no pod doesn’t pass the replacemen
   const { run } = await openLab(lesson);
   const deleteAndList = (app: string): string =>
     `kubectl delete pods -l app=${app}; kubectl get po`;
-  expect(run('replaced', DEPLOY_SHOP, deleteAndList('shpo'))).toContain('No pod has been replaced');
+  expect(run('replaced', DEPLOY_SHOP, deleteAndList('shpo'))).toContain(
+    'No `shop` pod has been deleted',
+  );
   expect(run('replaced', deleteAndList('shop'))).toBe('passed');
   const manifest = `${MANIFESTS}/kube-controller-manager.yaml`;
   const outage = `ssh cp-1 mv ${manifest} /root/; sleep 5; ssh worker-1 poweroff; sleep 1`;
-  const oneLine = `ssh cp-1 mv /root/kube-*.yaml ${manifest}; sleep 400; kubectl get pods`;
-  expect(run('noticed', outage, oneLine)).toBe('passed');
+  const evicted = 'sleep 400; kubectl describe pod web-1; kubectl get pods';
+  expect(run('noticed', outage, `ssh cp-1 mv /root/kube-*.yaml ${manifest}; ${evicted}`)).toBe(
+    'passed',
+  );
 });
 
 testAttempts(lesson, [

@@ -5,7 +5,7 @@
  */
 import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
-import { findObject, podsNamed } from '../checks.ts';
+import { findObject } from '../checks.ts';
 import {
   adviseWide,
   shopChecklists,
@@ -17,8 +17,8 @@ import {
   run,
   seeKubectlFail,
   seePodNodes,
-  start,
   startApiServer,
+  startLeader,
   stop,
   when,
   whileDown,
@@ -75,7 +75,7 @@ const lists = shopChecklists(words, {
       stop(SCHEDULER),
       { ...run(RUN_POD, whileDown(SCHEDULER)), advise: adviseNewName },
       seePodNodes(whileDown(SCHEDULER)),
-      start(SCHEDULER, ({ scene }) => podsNamed(scene, SCHEDULER).some(isLeading)),
+      startLeader(SCHEDULER),
     ],
   },
   controllers: {
@@ -91,7 +91,7 @@ const lists = shopChecklists(words, {
       },
       stop(MANAGER),
       { isProgram: deleteShopPod, advise: adviseFullName, findMissing: whileDown(MANAGER) },
-      start(MANAGER, ({ scene }) => podsNamed(scene, MANAGER).some(isLeading)),
+      startLeader(MANAGER),
     ],
   },
   outage: {
@@ -136,10 +136,6 @@ function withoutPod(name: string): Start {
     (view) => findObject(view, podKey(name)) === undefined,
     `kubectl delete pod ${name}`,
   );
-}
-
-function isLeading(pod: ReturnType<typeof podsNamed>[number]): boolean {
-  return (pod.scheduler ?? pod.manager)?.isLeader === true;
 }
 
 function countRunning({ machines }: Scene): number {

@@ -14,6 +14,8 @@ import {
   CURL,
   hasShop,
   isSpread,
+  freezeProxy,
+  resumeProxy,
   stateTask,
   run,
   seePodNodes,
@@ -37,7 +39,6 @@ const workers = ({ machines }: Scene): MachineSnapshot[] =>
   machines.filter(({ role }) => role === 'worker');
 const isOneOff = (scene: Scene): boolean => countPoweredOff(scene, 'worker') === 1;
 const areBothOn = (scene: Scene): boolean => countPoweredOff(scene, 'worker') === 0;
-const hasFrozenProxy = (scene: Scene): boolean => workers(scene).some((one) => one.isProxyFrozen);
 const hasStoppedKubelet = (scene: Scene): boolean => silenceUs(scene) !== undefined;
 const isReplaced = (scene: Scene): boolean =>
   isOneOff(scene) && workers(scene).some((worker) => countShopPods(worker) > 1);
@@ -81,13 +82,13 @@ const lists = shopChecklists(words, {
   'kube-proxy': {
     breaks: /kube-proxy/,
     tasks: [
-      stateTask(when(hasFrozenProxy)),
+      freezeProxy,
       {
         isProgram: (program) =>
           ran(program, CURL) && visitedWorkers(program).some(({ isProxyFrozen }) => isProxyFrozen),
         advise: adviseFrozenWorker,
       },
-      stateTask(when((scene) => !hasFrozenProxy(scene))),
+      resumeProxy,
     ],
   },
   logs: {

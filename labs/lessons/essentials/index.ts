@@ -4,5 +4,6 @@
  * them use, and `steps.ts` the text.
  */
 export type { Task } from '../checklists/index.ts';
+export * from '../checklists/tasks.ts';
 export { countShopPods, hasShop, isSpread, shopChecklists, withShop } from './shop.ts';
 export * from './tasks.ts';

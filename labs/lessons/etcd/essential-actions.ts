@@ -7,6 +7,7 @@ export const essentialActions = {
   fill: 'kubectl annotate',
   'delete-object': 'kubectl delete',
   'make-room': 'alarm disarm',
+  'encryption-key': 'scp',
   encrypt: 'kubectl replace',
   'your-turn': 'etcdctl compact',
 };

@@ -40,7 +40,7 @@ testNearMisses(lesson, [
   {
     step: 'delete-key',
     command: 'ssh cp-1 etcdctl del /registry/configmap/default/shop; kubectl get configmap shop',
-    advice: 'still finds it',
+    advice: 'no key was deleted',
   },
 ]);
 
@@ -48,8 +48,12 @@ test('reading or deleting a misspelled key doesn’t pass the step', async () =>
   const { run } = await openLab(lesson);
   const etcdctl = (verb: string, name: string): string =>
     `ssh cp-1 etcdctl ${verb} /registry/configmaps/default/${name}`;
-  expect(run('find', 'kubectl create cm shop', etcdctl('get', 'shpo'))).toContain('read its key');
-  expect(run('delete-key', etcdctl('del', 'shpo'), 'kubectl get cm')).toContain('still finds it');
+  expect(run('find', 'kubectl create cm shop', etcdctl('get', 'shpo'))).toContain(
+    'No key has that name',
+  );
+  expect(run('delete-key', etcdctl('del', 'shpo'), 'kubectl get cm')).toContain(
+    'no key was deleted',
+  );
   expect(run('delete-key', etcdctl('del', 'shop'), 'kubectl get cm')).toBe('passed');
 });
 

@@ -1,6 +1,8 @@
 /* The task: remove a leaked password from a ConfigMap, and from the versions that etcd keeps. */
 import type { ConfigMap } from '../../cluster/api/index.ts';
 import { listObjects, readObject } from '../api-objects.ts';
+import type { Checklist } from '../checklists/index.ts';
+import { holds } from '../checklists/tasks.ts';
 import type { LabView } from '../lesson.ts';
 import { ensure, type Start } from '../starts.ts';
 
@@ -31,18 +33,19 @@ export const leaked: Start = ensure(
     `--from-literal=host=${HOST} --from-literal=password=${PASSWORD}`,
 );
 
-export function checkYourTurn(view: LabView): string | undefined {
+export const yourTurn: Checklist = { tasks: [holds(wasLeaked), { check: checkErased }] };
+
+function wasLeaked(view: LabView): boolean {
+  const sent = view.programs.flatMap(({ requests }) => requests.map(({ body }) => body));
+  return [...sent, ...(view.history?.(KEY) ?? [])].some(hasPassword);
+}
+
+function checkErased(view: LabView): string | undefined {
   const mailer = readObject<ConfigMap>(view, KEY);
   if (hasPassword(JSON.stringify(mailer ?? {}))) {
     return 'The ConfigMap `mailer` still contains the password.';
   }
   const isStored = (view.history?.(KEY) ?? []).some(hasPassword);
-  if (
-    !isStored &&
-    !view.programs.some(({ requests }) => requests.some(({ body }) => hasPassword(body)))
-  ) {
-    return 'Start with the command under “Your turn”, which creates `mailer`.';
-  }
   if (mailer?.data?.['host'] !== HOST) {
     return `The application still needs \`mailer\`, with \`host=${HOST}\`.`;
   }

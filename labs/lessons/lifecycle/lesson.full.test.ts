@@ -55,6 +55,7 @@ testAttempts(lesson, [
 
 testKeyMoment(lesson, {
   step: 'readiness',
+  isRepaired: true,
   cause: /shop: Running, not ready/,
   effect: /no ready endpoints/,
 });

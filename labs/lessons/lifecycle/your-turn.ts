@@ -1,12 +1,23 @@
 /* The task: make nginx recover by itself when its home page is deleted, and show that it does. */
 import type { Pod } from '../../cluster/api/index.ts';
 import { isReady, livePods } from '../api-objects.ts';
+import type { Checklist } from '../checklists/index.ts';
+import { holds } from '../checklists/tasks.ts';
 import { desiredReplicas } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 import { hasEvent, uptimeOf } from './pod-history.ts';
 
-export function checkYourTurn(view: LabView): string | undefined {
-  if (desiredReplicas(view, 'site') === undefined) return 'There is no Deployment `site` yet.';
+export const yourTurn: Checklist = {
+  tasks: [
+    holds((view) =>
+      Boolean(view.file?.('workstation', '/root/site.yaml') || desiredReplicas(view, 'site')),
+    ),
+    { check: checkHealed },
+  ],
+};
+
+function checkHealed(view: LabView): string | undefined {
+  if (desiredReplicas(view, 'site') === undefined) return '';
   const pods = livePods(view, 'site-');
   const probed = pods.filter(({ spec }) => spec.containers[0]?.livenessProbe);
   if (probed.length === 0) {

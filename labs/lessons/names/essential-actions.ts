@@ -3,9 +3,11 @@
 export const essentialActions = {
   name: 'kubectl expose',
   outside: 'nslookup',
-  questions: 'configmap coredns',
+  'query-log': 'configmap coredns',
+  questions: 'wget',
   stale: 'kubectl delete',
   awake: '-CONT',
+  partition: 'cut',
   plugin: 'conflist off',
   'your-turn': 'create service',
 };

@@ -2,6 +2,8 @@
  * The cross-namespace task. A DNS alias, a search domain and a hosts entry all solve it, so the
  * evidence is a request from the client that succeeded after the reader's last change.
  */
+import type { Checklist } from '../checklists/index.ts';
+import { exists } from '../checklists/tasks.ts';
 import { findObject } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 import { matches, ran } from '../programs.ts';
@@ -18,10 +20,9 @@ const SHORT_NAME = /[\s'"](http:\/\/)?shop(:80)?\/?(['"\s]|$)/;
 const HIDES_RESULT = /\b(wget|curl)\b.*(;|&\s*$|\|(?!\s*grep\b))/;
 const CHANGE = /kubectl (create|apply|delete|edit|patch|replace|expose|run) /;
 
-export function checkShortName(view: LabView): string | undefined {
-  if (findObject(view, CLIENT_KEY) === undefined) {
-    return 'There is no pod `client` in `billing`. Run the setup commands under “Your turn”.';
-  }
+export const yourTurn: Checklist = { tasks: [exists(CLIENT_KEY), { check: checkShortName }] };
+
+function checkShortName(view: LabView): string | undefined {
   const service = findObject(view, ALIAS_KEY)?.spec;
   // `kubectl create service externalname` sets a selector too, which has no effect.
   if (service?.['selector'] !== undefined && service['type'] !== 'ExternalName') {
@@ -35,8 +36,7 @@ export function checkShortName(view: LabView): string | undefined {
   }
   const changed = view.programs.findLastIndex((program) => ran(program, CHANGE));
   const last = view.programs.slice(Math.max(0, changed)).findLast((one) => matches(one, REQUEST));
-  if (last === undefined)
-    return 'When you’re ready, repeat the `kubectl exec` request for `http://shop/`.';
+  if (last === undefined) return service === undefined ? '' : 'Now send the request.';
   if (!SHORT_NAME.test(last.command)) return 'The client’s URL can’t change. Test `http://shop/`.';
   if (HIDES_RESULT.test(last.command)) {
     return 'The rest of that line hides whether the request worked. Run the request by itself.';

@@ -6,5 +6,6 @@ export const essentialActions = {
   frozen: '-STOP',
   stale: 'kubectl delete',
   awake: '-CONT',
+  'node-port': 'kubectl expose',
   'your-turn': 'kubectl run',
 };

@@ -1,4 +1,14 @@
-import type { LessonText } from '../steps.ts';
+import { checklistStep, deploymentTask, shown, typed } from '../checklists/steps.ts';
+import type { ChecklistTask, LessonText } from '../steps.ts';
+
+const CLUSTER_IP = "$(kubectl get service shop -o jsonpath='{.spec.clusterIP}')";
+const NODE_PORT = "$(kubectl get service public -o jsonpath='{..nodePort}')";
+const WELCOME = { prints: 'Welcome to nginx!' };
+
+function curlFrom(node: string): Pick<ChecklistTask, 'command' | 'solution'> {
+  const curl = `ssh ${node} curl -sS -m 2`;
+  return { command: `${curl} SERVICE_IP`, solution: [`${curl} ${CLUSTER_IP}`] };
+}
 
 export const words: LessonText = {
   id: 'proxy',
@@ -6,130 +16,195 @@ export const words: LessonText = {
   summary:
     'Create a Service, find its iptables rules, then freeze kube-proxy on one node and ' +
     'replace the pods.',
-  minutes: 20,
+  minutes: 30,
   profile: 'kubernetes',
   firstTerminal: 'workstation',
   steps: [
-    {
+    checklistStep({
       id: 'service',
       title: 'Create a Service',
       view: 'network',
       highlight: ['Service/shop'],
-      text:
-        'Create the Deployment `shop` with three replicas of `nginx`, and a Service for it. ' +
-        'Curl its cluster IP from `worker-1`.',
+      tasks: [
+        deploymentTask(
+          'Create a Deployment `shop` with three nginx replicas.',
+          'shop --image=nginx --replicas=3',
+        ),
+        {
+          ...shown('Put a Service in front of it', 'kubectl expose deployment shop --port=80', 2),
+          hint: 'The Service gets the Deployment’s name and selector.',
+        },
+        {
+          text: 'Look up the Service’s cluster IP.',
+          hint: 'List the Services.',
+          command: 'kubectl get service shop',
+          prints: 'ClusterIP',
+        },
+        {
+          text: 'It only works inside the cluster, so `curl` it from `worker-1`.',
+          hint: 'Put `ssh worker-1` in front of the `curl`.',
+          ...curlFrom('worker-1'),
+          ...WELCOME,
+        },
+      ],
       done: 'the Service has a cluster IP, and a pod responded.',
-      hints: [
-        '`kubectl expose` creates a Service for a Deployment.',
-        '`kubectl get service shop` shows its `CLUSTER-IP`.',
-        'Run `kubectl create deployment shop --image=nginx --replicas=3`, then `kubectl ' +
-          'expose deployment shop --port=80`, then `ssh worker-1 curl` with the cluster IP.',
-      ],
-      solution: [
-        'kubectl create deployment shop --image=nginx --replicas=3; sleep 5',
-        'kubectl expose deployment shop --port=80; sleep 2',
-        "ip=$(kubectl get service shop -o jsonpath='{.spec.clusterIP}')",
-        'ssh worker-1 curl http://$ip/',
-      ],
-    },
-    {
+    }),
+    checklistStep({
       id: 'rules',
       title: 'Find the iptables rules',
       view: 'network',
+      inside: 'rules',
       highlight: ['worker-1'],
-      text:
-        'No network interface has the cluster IP. Look for it in the iptables rules on ' +
-        '`worker-1`.',
-      done: 'the cluster IP exists as rules, with one chain per endpoint.',
-      hints: [
-        '`iptables-save` prints all of a node’s rules.',
-        'Filter them with `grep shop`.',
-        'Run `ssh worker-1 iptables-save -t nat | grep shop`.',
+      tasks: [
+        {
+          ...shown('Look for it among the node’s addresses', 'ssh worker-1 ip -brief address'),
+          hint: 'Cluster IPs here are in `10.96.0.0/12`.',
+          prints: 'eth0',
+        },
+        {
+          ...shown(
+            'Look in its firewall rules instead',
+            'ssh worker-1 iptables-save -t nat | grep shop',
+          ),
+          isSpoiler: true,
+          hint: 'The name after `-A` is the chain that a rule belongs to.',
+          prints: 'KUBE-SVC-',
+        },
+        {
+          text: 'Compare the addresses after `--to-destination` with the Service’s EndpointSlice.',
+          isSpoiler: true,
+          hint: 'List the `endpointslices`.',
+          command: 'kubectl get endpointslices',
+          prints: 'shop-',
+        },
       ],
-      solution: ['ssh worker-1 iptables-save -t nat | grep shop'],
-    },
-    {
+      done: 'the cluster IP exists as rules, with one chain per endpoint.',
+    }),
+    checklistStep({
       id: 'frozen',
       title: 'Freeze kube-proxy on worker-1',
-      view: 'network',
+      view: 'rules',
       highlight: ['worker-1/kube-proxy'],
-      text: 'Freeze it with `pkill -STOP`, then curl the Service from `worker-1` again.',
+      tasks: [
+        {
+          ...shown('Freeze it', 'ssh worker-1 pkill -STOP kube-proxy'),
+          hint: '`pkill` sends a signal to processes by name.',
+        },
+        {
+          text: 'Curl the Service from that node again.',
+          hint: 'The up arrow brings back earlier commands.',
+          ...curlFrom('worker-1'),
+          ...WELCOME,
+        },
+      ],
       done: 'kube-proxy is frozen, and the Service still responds.',
-      hints: [
-        '`pkill` sends a signal to processes by name.',
-        'The process is called `kube-proxy`.',
-        'Run `ssh worker-1 pkill -STOP kube-proxy`, then repeat the `curl`.',
-      ],
-      solution: [
-        'ssh worker-1 pkill -STOP kube-proxy',
-        "ip=$(kubectl get service shop -o jsonpath='{.spec.clusterIP}')",
-        'ssh worker-1 curl http://$ip/',
-      ],
-    },
-    {
+    }),
+    checklistStep({
       id: 'stale',
       title: 'Replace the pods',
       view: 'network',
+      inside: 'rules',
       highlight: ['Service/shop'],
-      text: 'Delete the `shop` pods so that they’re replaced. Curl the Service from both workers.',
+      tasks: [
+        {
+          text: 'Delete all the `shop` pods, so that they’re replaced.',
+          hint: '`-l app=shop` selects them.',
+          ...typed('kubectl delete pods -l app=shop', 10),
+        },
+        {
+          text: 'Curl the Service from `worker-2`.',
+          hint: 'Change the node after `ssh`.',
+          ...curlFrom('worker-2'),
+          ...WELCOME,
+        },
+        {
+          text: 'Curl it from `worker-1`.',
+          hint: 'Keep the `-m 2`.',
+          ...curlFrom('worker-1'),
+          fails: 'curl:',
+        },
+      ],
       done: 'one worker reaches the new pods, and the other still has rules for the old ones.',
-      hints: [
-        '`kubectl delete pods -l app=shop` deletes them all.',
-        'Use `curl -m 2` to time out after two seconds.',
-        'Run `kubectl delete pods -l app=shop`, wait a few seconds, then `curl` from ' +
-          '`worker-2` and from `worker-1`.',
-      ],
-      solution: [
-        'kubectl delete pods -l app=shop; sleep 10',
-        "ip=$(kubectl get service shop -o jsonpath='{.spec.clusterIP}')",
-        'ssh worker-2 curl -m 2 http://$ip/',
-        'ssh worker-1 curl -m 2 http://$ip/',
-      ],
-    },
-    {
+    }),
+    checklistStep({
       id: 'awake',
       title: 'Resume kube-proxy',
-      view: 'network',
+      view: 'rules',
       highlight: ['worker-1/kube-proxy'],
-      text: 'Resume it with `pkill -CONT`, then curl the Service from `worker-1`.',
+      tasks: [
+        {
+          text: 'Resume kube-proxy on `worker-1`.',
+          hint: 'Use `pkill` again, with the other signal.',
+          ...typed('ssh worker-1 pkill -CONT kube-proxy', 5),
+        },
+        {
+          text: 'Check that the Service works from there.',
+          hint: 'Repeat the `curl`.',
+          ...curlFrom('worker-1'),
+          ...WELCOME,
+        },
+      ],
       done: 'kube-proxy synced its rules with the current endpoints.',
-      hints: [
-        'The signal is `CONT`.',
-        'Give it a few seconds to sync.',
-        'Run `ssh worker-1 pkill -CONT kube-proxy`, wait a few seconds, then repeat the ' +
-          '`curl`.',
+    }),
+    checklistStep({
+      id: 'node-port',
+      edition: 3,
+      title: 'Open a node port',
+      view: 'network',
+      inside: 'rules',
+      highlight: ['cp-1'],
+      tasks: [
+        {
+          ...shown(
+            'Add a second Service',
+            'kubectl expose deployment shop --name=public --type=NodePort --port=80',
+            2,
+          ),
+          hint: 'Two Services can select the same pods.',
+        },
+        {
+          text: 'Find its node port.',
+          hint: 'List the Services. It’s the number after the colon in `PORT(S)`.',
+          command: 'kubectl get service public',
+          prints: 'NodePort',
+        },
+        {
+          text: 'From your workstation, curl that port on `cp-1`.',
+          hint: 'The URL is `cp-1:PORT`, with no `ssh`.',
+          command: `curl -sS cp-1:${NODE_PORT}`,
+          ...WELCOME,
+        },
       ],
-      solution: [
-        'ssh worker-1 pkill -CONT kube-proxy; sleep 5',
-        "ip=$(kubectl get service shop -o jsonpath='{.spec.clusterIP}')",
-        'ssh worker-1 curl -m 2 http://$ip/',
-      ],
-    },
-    {
+      done: 'every node forwards the node port, whether or not it runs one of the pods.',
+    }),
+    checklistStep({
       id: 'your-turn',
       edition: 2,
       title: 'Send a quarter of the traffic to a canary',
       isUnguided: true,
       view: 'network',
       highlight: ['Service/shop'],
-      text:
-        'Make the Service `shop` send one connection in four to `nginx:1.28`, and the rest to ' +
-        'the current image.',
+      tasks: [
+        {
+          text:
+            'Make `shop` send one connection in four to `nginx:1.28`, and the rest to the ' +
+            'current image.',
+          hint:
+            'How does a Service decide which pods are its endpoints, and how does it ' +
+            'choose among them?',
+          moreHints: [
+            'Any ready pod with the right label becomes a fourth endpoint. `kubectl run` ' +
+              'takes `--labels`.',
+          ],
+          solution: [
+            'kubectl run canary --image=nginx:1.28 --labels=app=shop',
+            'sleep 10; kubectl describe service shop | grep Endpoints',
+          ],
+        },
+      ],
       done:
-        'a Service picks evenly among the ready pods that match its selector, whoever created ' +
-        'them.',
-      hints: [
-        'How does a Service decide which pods are its endpoints, and how does it choose among ' +
-          'them?',
-        'The Service doesn’t know about the Deployment. Any ready pod with the right label ' +
-          'becomes a fourth endpoint.',
-        'Run `kubectl run canary --image=nginx:1.28 --labels=app=shop`, then `kubectl get ' +
-          'endpointslices`.',
-      ],
-      solution: [
-        'kubectl run canary --image=nginx:1.28 --labels=app=shop',
-        'sleep 10; kubectl describe service shop | grep Endpoints',
-      ],
-    },
+        'a Service picks evenly among the ready pods that match its selector, whoever ' +
+        'created them.',
+    }),
   ],
 };

@@ -4,7 +4,6 @@ import { HTTP_CLIENT, matches, visitedWorkers } from '../programs.ts';
 
 /** A request from a worker. Only nodes have the Service's iptables rules. */
 export interface Visit {
-  readonly from: string;
   /** The client's exit code. */
   readonly code: number;
   /** Whether that worker's kube-proxy was frozen. */
@@ -13,11 +12,12 @@ export interface Visit {
 
 const POD_NETWORK = '10.244.';
 
-export function readVisits(programs: readonly ProgramRun[]): Visit[] {
-  return programs.filter(isToShop).flatMap(({ code, machine, scene }) => {
-    const worker = scene.machines.find(({ name, role }) => name === machine && role === 'worker');
-    return worker ? { from: machine, code, isFrozen: worker.isProxyFrozen === true } : [];
-  });
+export function visitOf(program: ProgramRun): Visit | undefined {
+  const { code, machine, scene } = program;
+  const worker = scene.machines.find(({ name, role }) => name === machine && role === 'worker');
+  return worker && isToShop(program)
+    ? { code, isFrozen: worker.isProxyFrozen === true }
+    : undefined;
 }
 
 /** Excludes requests to a pod IP or to a worker's own website, which bypass the Service. */

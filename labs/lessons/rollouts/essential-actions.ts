@@ -4,7 +4,10 @@ export const essentialActions = {
   update: 'set image',
   stuck: 'set image',
   undo: 'rollout undo',
-  drain: 'create pdb',
+  budget: 'create pdb',
+  drain: 'patch pdb',
   orphan: '--cascade',
+  adopt: 'create deployment',
+  held: ':null',
   finalizer: 'kubectl patch',
 };

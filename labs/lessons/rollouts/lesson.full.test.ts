@@ -30,7 +30,7 @@ test('the rollouts lab explains each mistake, and Solve recovers from it', async
   };
 
   const create = 'kubectl create deployment shop --image=nginx:1.27 --replicas=4; sleep 10';
-  expect(adviceAfter(create)).toContain('change its image');
+  expect(adviceAfter(create)).toContain('Change the image');
   solve('update');
 
   const good = 'kubectl set image deployment/shop nginx=nginx:1.27; sleep 10; kubectl get pods';
@@ -42,15 +42,25 @@ test('the rollouts lab explains each mistake, and Solve recovers from it', async
   expect(adviceAfter('kubectl rollout undo deployment shop; sleep 10')).toContain('be pulled');
   solve('undo');
 
-  expect(adviceAfter(`${DRAIN} --dry-run=client`)).toContain('No PodDisruptionBudget');
+  expect(adviceAfter(`${DRAIN} --dry-run=client`)).toContain('Create a budget');
   const strict = 'kubectl create pdb shop --selector=app=shop --min-available=4';
-  expect(adviceAfter(`kubectl cordon worker-1; ${strict}`)).toContain('Now drain');
-  expect(adviceAfter(`${DRAIN} --timeout=10s`)).toContain('allows no disruptions');
-  expect(adviceAfter(`${DRAIN} --disable-eviction`)).not.toContain('still exists');
+  expect(adviceAfter(`kubectl cordon worker-1; ${strict}`)).toContain('Drain the node');
+  expect(adviceAfter(`${DRAIN} --timeout=10s`)).toContain('how many disruptions');
+  solve('budget');
+
+  expect(adviceAfter(`${DRAIN} --disable-eviction`)).toContain('Change the budget');
+  expect(adviceAfter('kubectl create pdb two --selector=app=shop --min-available=3')).toContain(
+    'Two budgets',
+  );
+  expect(adviceAfter('kubectl delete pdb --all')).toContain('No PodDisruptionBudget');
+  const lax = 'kubectl create pdb shop --selector=app=shop --min-available=1; sleep 2';
+  expect(adviceAfter(lax)).toContain('more than one pod');
   solve('drain');
 
-  expect(adviceAfter('kubectl delete deployment shop; kubectl get rs')).toContain('so are its');
-  solve('orphan');
+  expect(adviceAfter('kubectl delete deployment shop; kubectl get rs')).toContain(
+    'Create it again',
+  );
+  for (const step of ['orphan', 'adopt', 'held']) solve(step);
 
   expect(adviceAfter('kubectl delete ns staging --force --timeout=20s')).toContain('Terminating');
   solve('finalizer');

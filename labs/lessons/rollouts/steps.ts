@@ -1,124 +1,257 @@
+import { checklistStep, deploymentTask, shown, typed } from '../checklists/steps.ts';
 import type { LessonText } from '../steps.ts';
 
 const STATUS = 'kubectl rollout status deployment shop';
-const BUDGET = 'kubectl create pdb shop --selector=app=shop --min-available=3';
 const DRAIN = 'kubectl drain worker-1 --ignore-daemonsets --force';
-const PATCH = `kubectl patch configmap dns-record -n staging -p '{"metadata":{"finalizers":null}}'`;
+const LIST = 'kubectl get deployments,rs,pods -l app=shop';
+const setImage = (tag: string): string => `kubectl set image deployment/shop nginx=nginx:${tag}`;
+const setFinalizers = (target: string, value: string): string =>
+  `kubectl patch configmap ${target} -p '{"metadata":{"finalizers":${value}}}'`;
 
 export const words: LessonText = {
   id: 'rollouts',
   title: 'Replace and delete pods safely',
   summary:
-    'Update a Deployment, roll back a bad release, drain a node, and find out why a namespace ' +
-    'won’t go away.',
-  minutes: 20,
+    'Update a Deployment, roll back a bad release, drain a node, and find out why a ' +
+    'namespace won’t go away.',
+  minutes: 40,
   profile: 'kubernetes',
   firstTerminal: 'workstation',
   teachesPullFailure: true,
   steps: [
-    {
+    checklistStep({
       id: 'update',
       title: 'Run a rolling update',
       view: 'workloads',
+      inside: 'controllers',
       highlight: ['Deployment/shop'],
-      text: 'Create `shop` with four replicas of `nginx:1.27`, then update it to `nginx:1.28`.',
+      tasks: [
+        deploymentTask(
+          'Create a Deployment `shop` with four replicas of `nginx:1.27`.',
+          'shop --image=nginx:1.27 --replicas=4',
+        ),
+        {
+          ...shown('Change the image, and watch the diagram', setImage('1.28'), 15),
+          hint: 'The `nginx` before the `=` is the container’s name.',
+        },
+        {
+          ...shown('Read the sequence', 'kubectl events --for deployment/shop'),
+          hint: 'Each event names one of two ReplicaSets.',
+          prints: 'from 4 to 3',
+        },
+      ],
       done: 'a new ReplicaSet has taken over from the old one.',
-      hints: [
-        'Create a Deployment, then change the image in its pod template.',
-        '`kubectl set image` takes `CONTAINER=IMAGE`. The container is named `nginx`.',
-        'Run `kubectl create deployment shop --image=nginx:1.27 --replicas=4`, then ' +
-          '`kubectl set image deployment/shop nginx=nginx:1.28`.',
-      ],
-      solution: [
-        'kubectl create deployment shop --image=nginx:1.27 --replicas=4',
-        STATUS,
-        'kubectl set image deployment/shop nginx=nginx:1.28',
-        STATUS,
-      ],
-    },
-    {
+    }),
+    checklistStep({
       id: 'stuck',
       title: 'Deploy a bad image',
       view: 'workloads',
+      inside: 'controllers',
       highlight: ['Deployment/shop'],
-      text: 'Update `shop` to `nginx:1.82`, a tag that doesn’t exist, and check on the rollout.',
+      tasks: [
+        {
+          text: 'Change the image to `nginx:1.82`.',
+          hint: 'Use `kubectl set image` again.',
+          ...typed(setImage('1.82'), 15),
+        },
+        {
+          text: 'Count the pods that are running.',
+          hint: 'List the pods.',
+          command: 'kubectl get pods -l app=shop',
+          prints: '0/1',
+        },
+        {
+          ...shown('Check it as a pipeline would', `${STATUS} --timeout=5s`),
+          hint: 'It waits for the rollout, and fails if that doesn’t finish.',
+          fails: 'timed out',
+        },
+      ],
       done: 'the new pods can’t start, so the rollout is stuck.',
-      hints: [
-        'Use `kubectl set image` again.',
-        '`kubectl rollout status` follows a rollout. Give it a `--timeout`.',
-        'Run `kubectl set image deployment/shop nginx=nginx:1.82`, then ' +
-          `\`${STATUS} --timeout=30s\`.`,
-      ],
-      solution: [
-        'kubectl set image deployment/shop nginx=nginx:1.82',
-        `${STATUS} --timeout=30s`,
-        'kubectl get pods -l app=shop',
-      ],
-    },
-    {
+    }),
+    checklistStep({
       id: 'undo',
       title: 'Roll back',
       view: 'workloads',
+      inside: 'controllers',
       highlight: ['Deployment/shop'],
-      text: 'Return `shop` to its last working revision.',
-      done: 'every replica runs a working image again.',
-      hints: [
-        '`kubectl rollout history deployment shop` lists the revisions.',
-        '`kubectl rollout undo` goes back one revision, or to the one in `--to-revision`.',
-        `Run \`kubectl rollout undo deployment shop\`, then \`${STATUS}\`.`,
+      tasks: [
+        {
+          text: 'Return `shop` to its last working revision.',
+          hint: '`kubectl rollout undo` goes back one revision, or to the one in `--to-revision`.',
+          ...typed('kubectl rollout undo deployment shop', 15),
+        },
+        {
+          text: 'List the ReplicaSets with their images. Which one has the pods?',
+          hint: '`-o wide` adds the images.',
+          command: 'kubectl get rs -o wide',
+          prints: 'nginx:1.28',
+        },
       ],
-      solution: ['kubectl rollout undo deployment shop', STATUS],
-    },
-    {
+      done: 'every replica runs a working image again.',
+    }),
+    checklistStep({
+      id: 'budget',
+      edition: 2,
+      title: 'Try to drain a node',
+      view: 'workloads',
+      highlight: ['worker-1'],
+      tasks: [
+        {
+          ...shown(
+            'Create a budget',
+            'kubectl create pdb shop --selector=app=shop --min-available=4',
+            2,
+          ),
+          hint: 'The selector says which pods it covers.',
+        },
+        {
+          ...shown('Drain the node', `${DRAIN} --timeout=10s`),
+          hint: 'Read what it prints for each pod.',
+          fails: 'would violate',
+        },
+        {
+          text: 'Find out how many disruptions the budget allows.',
+          isSpoiler: true,
+          hint: 'List the PodDisruptionBudgets, or `pdb` for short.',
+          command: 'kubectl get pdb',
+          prints: 'ALLOWED DISRUPTIONS',
+        },
+      ],
+      done: 'the budget allows no disruptions, so the drain is blocked.',
+    }),
+    checklistStep({
       id: 'drain',
       title: 'Drain a node',
       view: 'workloads',
       highlight: ['worker-1'],
-      text: 'Protect `shop` with a PodDisruptionBudget, then drain `worker-1`.',
-      done: 'the node was drained within the budget.',
-      hints: [
-        'Use `kubectl create pdb` and `kubectl drain`.',
-        'If the drain is blocked, check `ALLOWED DISRUPTIONS` in `kubectl get pdb`.',
-        `Delete any stricter budget, then run \`${BUDGET}\` and \`${DRAIN}\`.`,
+      tasks: [
+        {
+          text: 'Change the budget so that one pod can be down at a time.',
+          hint: 'Delete it and create it with a lower minimum, or use `kubectl edit pdb shop`.',
+          ...typed(`kubectl patch pdb shop -p '{"spec":{"minAvailable":3}}'`, 2),
+        },
+        {
+          text: 'Drain `worker-1`, and give it time to finish.',
+          hint: 'Repeat the drain with a longer timeout.',
+          command: `${DRAIN} --timeout=2m`,
+          prints: 'drained',
+        },
+        {
+          text: 'The maintenance is over. Open the node to pods again.',
+          hint: 'The drain cordoned it. Use `kubectl uncordon`.',
+          ...typed('kubectl uncordon worker-1', 5),
+        },
+        {
+          text: 'See whether any `shop` pods move back.',
+          hint: '`-o wide` shows each pod’s node.',
+          command: 'kubectl get pods -l app=shop -o wide',
+          prints: 'worker-2',
+        },
       ],
-      solution: [BUDGET, `${DRAIN} --timeout=2m`, 'kubectl get pods -l app=shop -o wide'],
-    },
-    {
+      done: 'the node was drained within the budget.',
+    }),
+    checklistStep({
       id: 'orphan',
       title: 'Orphan a ReplicaSet',
       view: 'workloads',
+      inside: 'controllers',
       highlight: ['kube-controller-manager'],
-      text: 'Delete the Deployment `shop` but keep its pods running. Then list what’s left.',
+      tasks: [
+        {
+          ...shown('Delete only the owner', 'kubectl delete deployment shop --cascade=orphan'),
+          hint: 'Without the flag, its pods would go too.',
+        },
+        {
+          text: 'Find out what’s left of `shop`.',
+          hint: 'List the ReplicaSets and the pods.',
+          command: LIST,
+          prints: 'Running',
+        },
+      ],
       done: 'the ReplicaSet and its pods outlived their Deployment.',
-      hints: [
-        'By default, deleting an owner also deletes its dependents.',
-        'The `--cascade` flag of `kubectl delete` changes that.',
-        'Run `kubectl delete deployment shop --cascade=orphan`, then `kubectl get rs,pods`.',
+    }),
+    checklistStep({
+      id: 'adopt',
+      edition: 2,
+      title: 'Adopt the orphans',
+      view: 'workloads',
+      inside: 'controllers',
+      highlight: ['kube-controller-manager'],
+      tasks: [
+        deploymentTask(
+          'Create `shop` again, with four replicas of `nginx:1.28`.',
+          'shop --image=nginx:1.28 --replicas=4',
+        ),
+        {
+          text: 'Check the pods’ ages.',
+          hint: 'List the pods.',
+          command: 'kubectl get pods -l app=shop',
+          prints: 'Running',
+        },
+        {
+          text: 'Delete the Deployment the default way, and watch the diagram.',
+          hint: 'Leave out `--cascade`.',
+          ...typed('kubectl delete deployment shop', 5),
+        },
       ],
-      solution: [
-        'kubectl delete deployment shop --cascade=orphan',
-        'kubectl get rs,pods -l app=shop',
+      done: 'the new Deployment adopted the ReplicaSets, and took them with it.',
+    }),
+    checklistStep({
+      id: 'held',
+      edition: 2,
+      title: 'Delete an object with a finalizer',
+      view: 'controllers',
+      highlight: ['kube-controller-manager'],
+      tasks: [
+        {
+          ...shown(
+            'Give a ConfigMap one',
+            `kubectl create configmap held; ${setFinalizers('held', '["example.com/cleanup"]')}`,
+          ),
+          hint: '`kubectl patch` changes the fields that you name.',
+        },
+        {
+          text: 'Delete it. Add `--wait=false`, or press Ctrl+C if the command hangs.',
+          hint: 'Use `kubectl delete configmap`.',
+          command: 'kubectl delete configmap held --wait=false',
+          prints: 'deleted',
+        },
+        {
+          text: 'Try to get it as YAML.',
+          hint: 'Add `-o yaml` to `kubectl get`.',
+          command: 'kubectl get configmap held -o yaml',
+          prints: 'deletionTimestamp',
+        },
+        {
+          text: 'Do the controller’s job: remove the finalizer.',
+          isSpoiler: true,
+          hint: 'Patch `finalizers` to `null`, or delete its lines with `kubectl edit`.',
+          command: setFinalizers('held', 'null'),
+        },
       ],
-    },
-    {
+      done: 'the ConfigMap disappeared with its last finalizer.',
+    }),
+    checklistStep({
       id: 'finalizer',
       title: 'Unblock a deletion',
       isUnguided: true,
-      view: 'architecture',
       highlight: ['kube-controller-manager'],
-      text: 'Delete the namespace `staging`. Find out what’s holding it up, and fix it.',
+      tasks: [
+        {
+          text: 'Delete `staging`, so that it’s gone and leaves nothing behind in etcd.',
+          hint:
+            'Once it’s `Terminating`, read the conditions in `kubectl describe ' +
+            'namespace staging`.',
+          moreHints: ['`kubectl get all` doesn’t list ConfigMaps. One of them has a finalizer.'],
+          solution: [
+            'kubectl delete namespace staging --wait=false; sleep 15',
+            'kubectl describe namespace staging',
+            setFinalizers('dns-record -n staging', 'null'),
+            'kubectl wait --for=delete namespace/staging --timeout=2m',
+          ],
+        },
+      ],
       done: 'with the finalizer removed, the namespace is gone.',
-      hints: [
-        'Read the conditions in `kubectl describe namespace staging`.',
-        'List the ConfigMaps in `staging`. Remove the finalizer with `kubectl edit` or `patch`.',
-        `Run \`kubectl delete namespace staging --wait=false\`, then \`${PATCH}\`.`,
-      ],
-      solution: [
-        'kubectl delete namespace staging --timeout=15s',
-        'kubectl describe namespace staging',
-        PATCH,
-        'kubectl wait --for=delete namespace/staging --timeout=2m',
-      ],
-    },
+    }),
   ],
 };

@@ -7,5 +7,5 @@ export const essentialActions = {
   mended: 'sed -i',
   restarted: 'crictl stop',
   'no-runtime': 'stop containerd',
-  'your-turn': 'sed -i',
+  'your-turn': '4000000000',
 };

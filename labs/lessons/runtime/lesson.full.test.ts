@@ -16,7 +16,11 @@ testValidSolutions(lesson, [
   {
     what: 'a request by IP address',
     step: 'no-runtime',
-    runs: [...on('worker-1', 'systemctl stop containerd'), ...type('curl 10.0.0.31')],
+    runs: [
+      ...on('worker-1', 'systemctl stop containerd'),
+      ...type('curl 10.0.0.31', 'sleep 45; kubectl get no'),
+      ...on('worker-1', 'systemctl restart containerd'),
+    ],
   },
 ]);
 
@@ -25,7 +29,7 @@ testWrongSolutions(lesson, [
     what: 'a request after containerd has restarted',
     step: 'no-runtime',
     runs: type(
-      'ssh worker-1 systemctl stop containerd',
+      'ssh worker-1 systemctl stop containerd; sleep 45; kubectl get nodes',
       'ssh worker-1 systemctl start containerd',
       'curl http://worker-1/',
     ),
@@ -87,6 +91,7 @@ testAttempts(lesson, [
 
 testKeyMoment(lesson, {
   step: 'no-runtime',
+  isRepaired: true,
   cause: /containerd on worker-1: stopped/,
   effect: /no runtime/,
 });

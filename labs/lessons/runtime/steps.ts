@@ -1,140 +1,197 @@
+import { checklistStep, shown, typed, waitTask } from '../checklists/steps.ts';
 import type { LessonText } from '../steps.ts';
+
+const MANIFESTS = '/etc/kubernetes/manifests';
+const renameFlag = (from: string, to: string): string =>
+  `ssh cp-1 sed -i s/--${from}=/--${to}=/ ${MANIFESTS}/kube-apiserver.yaml`;
+const RAISE_QUOTA =
+  String.raw`ssh cp-1 "sed -i 's/- etcd$/&\n   - --quota-backend-bytes=4GB/' ` +
+  `${MANIFESTS}/etcd.yaml"`;
 
 export const words: LessonText = {
   id: 'runtime',
   title: 'Debug an API server that won’t start',
   summary:
-    'Break the API server with a typo, find the cause and fix it. Then stop a container, ' +
-    'and the container runtime itself.',
-  minutes: 15,
+    'Break the API server with a typo, find the cause and fix it. Then stop a container, and ' +
+    'the container runtime itself.',
+  minutes: 30,
   profile: 'kubernetes',
   firstTerminal: 'workstation',
   teachesPullFailure: true,
   steps: [
-    {
+    checklistStep({
       id: 'containers',
       title: 'List a node’s containers',
-      view: 'architecture',
       highlight: ['worker-1/containerd'],
-      text: 'Docker isn’t installed on `worker-1`. List its containers anyway.',
-      done: '`crictl` lists containers by asking the runtime directly.',
-      hints: [
-        'Use `crictl`, which has many of the same subcommands as `docker`.',
-        'Run `crictl ps` on `worker-1` over `ssh`.',
-        'Run `ssh worker-1 crictl ps`.',
+      tasks: [
+        {
+          ...shown('Try the command that you may know', 'ssh worker-1 docker ps'),
+          hint: 'It’s meant to fail.',
+          fails: 'command not found',
+        },
+        {
+          text: 'List the node’s containers with `crictl`, which has the same subcommand.',
+          hint: 'Put `crictl` in place of `docker`.',
+          command: 'ssh worker-1 crictl ps',
+          prints: 'web-1',
+        },
+        {
+          text: 'Find the API server’s container.',
+          hint: 'It’s on the control-plane node, `cp-1`.',
+          command: 'ssh cp-1 crictl ps',
+          prints: 'kube-apiserver',
+        },
       ],
-      solution: ['ssh worker-1 crictl ps'],
-    },
-    {
+      done: '`crictl` lists containers by asking the runtime directly.',
+    }),
+    checklistStep({
       id: 'broken',
       title: 'Break the API server with a typo',
-      view: 'architecture',
       highlight: ['kube-apiserver'],
-      text:
-        'In the API server’s manifest, change `--etcd-servers` to `--etcd-server`. Then run ' +
-        'any `kubectl get` command.',
+      tasks: [
+        {
+          ...shown('Make the typo', renameFlag('etcd-servers', 'etcd-server')),
+          hint: '`sed -i` edits the file in place.',
+        },
+        waitTask('Watch the API server in the diagram for a minute.', 60, 'You can skip ahead.'),
+        {
+          text: 'See whether `kubectl` works.',
+          hint: 'List the nodes.',
+          command: 'kubectl get nodes',
+          fails: 'EOF',
+        },
+      ],
       done: '`kubectl` only reports `EOF`.',
-      hints: [
-        'The manifest is `/etc/kubernetes/manifests/kube-apiserver.yaml` on `cp-1`.',
-        'Edit it with `nano` in the `cp-1` terminal, or with `sed`.',
-        'Run `ssh cp-1 sed -i s/--etcd-servers=/--etcd-server=/ ' +
-          '/etc/kubernetes/manifests/kube-apiserver.yaml`, then `kubectl get nodes`.',
-      ],
-      solution: [
-        'ssh cp-1 sed -i s/--etcd-servers=/--etcd-server=/ ' +
-          '/etc/kubernetes/manifests/kube-apiserver.yaml',
-        'sleep 50; kubectl get nodes',
-      ],
-    },
-    {
+    }),
+    checklistStep({
       id: 'reason',
       title: 'Find the cause',
-      view: 'architecture',
       highlight: ['kube-apiserver'],
-      text: 'Find the error that the API server logged before it exited.',
-      done: 'the container’s log names the bad flag.',
-      hints: [
-        '`crictl ps -a` includes exited containers. The old one takes 30 seconds to stop.',
-        '`crictl logs` takes a container ID from the first column.',
-        "Run `ssh cp-1 'crictl logs $(crictl ps -a --name kube-apiserver -q | head -1)'`.",
+      tasks: [
+        {
+          text: 'Try `kubectl` first: ask it for events, or for the API server’s log.',
+          hint: 'Use `kubectl get events` or `kubectl logs`.',
+          command: 'kubectl logs -n kube-system kube-apiserver-cp-1',
+          fails: 'EOF',
+        },
+        {
+          ...shown(
+            'List its containers, including exited ones',
+            'ssh cp-1 crictl ps -a --name kube-apiserver',
+          ),
+          isSpoiler: true,
+          hint: 'The newest is at the top, and `ATTEMPT` counts the kubelet’s tries.',
+          prints: 'Exited',
+        },
+        {
+          text: 'Find the error with `crictl logs`.',
+          isSpoiler: true,
+          hint: 'It takes an ID from the first column. The newest container is at the top.',
+          command: "ssh cp-1 'crictl logs $(crictl ps -a --name kube-apiserver -q | head -1)'",
+          prints: 'unknown flag: --etcd-server',
+        },
       ],
-      solution: ["ssh cp-1 'crictl logs $(crictl ps -a --name kube-apiserver -q | head -1)'"],
-    },
-    {
+      done: 'the container’s log names the bad flag.',
+    }),
+    checklistStep({
       id: 'mended',
       title: 'Fix the manifest',
-      view: 'architecture',
       highlight: ['kube-apiserver'],
-      text: 'Correct the flag, and wait until `kubectl` works again.',
+      tasks: [
+        {
+          text: 'Correct the flag, and wait for the API server.',
+          hint: 'It should be `--etcd-servers`.',
+          ...typed(renameFlag('etcd-server', 'etcd-servers'), 40),
+          waitSeconds: 20,
+        },
+        {
+          text: 'Check that `kubectl` works.',
+          hint: 'List the nodes.',
+          command: 'kubectl get nodes',
+          prints: 'Ready',
+        },
+      ],
       done: 'the kubelet picked up the corrected manifest and started the API server.',
-      hints: [
-        'The flag should be `--etcd-servers`.',
-        'The API server starts within half a minute of the change.',
-        'Run `ssh cp-1 sed -i s/--etcd-server=/--etcd-servers=/ ' +
-          '/etc/kubernetes/manifests/kube-apiserver.yaml`, wait 40 seconds, then run `kubectl ' +
-          'get nodes`.',
-      ],
-      solution: [
-        'ssh cp-1 sed -i s/--etcd-server=/--etcd-servers=/ ' +
-          '/etc/kubernetes/manifests/kube-apiserver.yaml',
-        'sleep 40; kubectl get nodes',
-      ],
-    },
-    {
+    }),
+    checklistStep({
       id: 'restarted',
       title: 'Stop a container manually',
       view: 'workloads',
+      inside: 'kubelet',
       highlight: ['Pod/web-1'],
-      text: 'Stop the nginx container on `worker-1`. Wait ten seconds, then list the pods.',
+      tasks: [
+        {
+          text: 'Stop the nginx container on `worker-1`.',
+          hint: 'Find its ID with `crictl ps` on that node.',
+          ...typed("ssh worker-1 'crictl stop $(crictl ps --name nginx -q)'", 10),
+        },
+        {
+          text: 'See what became of its pod.',
+          hint: 'List the pods, and read `RESTARTS`.',
+          command: 'kubectl get pods',
+          prints: 'web-1',
+        },
+      ],
       done: 'it’s the same pod, with one more restart.',
-      hints: [
-        '`crictl stop` takes a container ID.',
-        '`crictl ps --name nginx -q` prints the nginx container’s ID.',
-        "Run `ssh worker-1 'crictl stop $(crictl ps --name nginx -q)'`, then `kubectl get " +
-          'pods`.',
-      ],
-      solution: [
-        "ssh worker-1 'crictl stop $(crictl ps --name nginx -q)'; sleep 10; kubectl get pods",
-      ],
-    },
-    {
+    }),
+    checklistStep({
       id: 'no-runtime',
       title: 'Stop the container runtime',
-      view: 'architecture',
       highlight: ['worker-1/containerd'],
-      text:
-        'Stop `containerd` on `worker-1`. Wait half a minute, then curl that node’s web ' +
-        'server.',
-      done: 'nginx kept serving requests while containerd was stopped.',
-      hints: [
-        '`containerd` is a systemd service, like the kubelet.',
-        'Stop it with `systemctl stop`, then use `curl`.',
-        'Run `ssh worker-1 systemctl stop containerd; sleep 30; curl http://worker-1/`.',
+      tasks: [
+        {
+          ...shown('Stop it', 'ssh worker-1 systemctl stop containerd'),
+          hint: '`systemctl` manages a Linux host’s services.',
+        },
+        {
+          text: 'Find out with `curl` whether that node still serves its page.',
+          hint: 'The node’s name works as a URL.',
+          command: 'curl http://worker-1/',
+          prints: 'Hello from worker-1',
+        },
+        {
+          text: 'Check the node’s status, until it changes.',
+          hint: 'List the nodes. The kubelet takes about half a minute to report it.',
+          command: 'kubectl get nodes',
+          solution: ['sleep 45', 'kubectl get nodes'],
+          prints: 'NotReady',
+          waitSeconds: 30,
+        },
+        {
+          text: 'Start containerd again.',
+          hint: 'Use `systemctl start`.',
+          ...typed('ssh worker-1 systemctl start containerd', 15),
+        },
       ],
-      solution: ['ssh worker-1 systemctl stop containerd; sleep 30; curl http://worker-1/'],
-    },
-    {
+      done: 'nginx kept serving requests while containerd was stopped.',
+    }),
+    checklistStep({
       id: 'your-turn',
       edition: 2,
       title: 'Repair a bad edit',
       isUnguided: true,
-      view: 'architecture',
       highlight: ['cp-1'],
-      text: 'Your teammate’s edit took the API down. Bring it back, with etcd’s quota at 4 GB.',
+      tasks: [
+        {
+          ...shown('Make their edit', RAISE_QUOTA, 30),
+          hint: 'This adds one line to etcd’s manifest.',
+        },
+        {
+          text: 'Get `kubectl` working again, with etcd’s quota at 4 GB.',
+          hint: 'Is there a new etcd container in `crictl ps -a`? If not, ask the kubelet why.',
+          moreHints: [
+            'There are two mistakes. The kubelet’s journal shows the first, and then `crictl ' +
+              'logs` shows the second.',
+          ],
+          solution: [
+            "ssh cp-1 'journalctl -u kubelet | grep manifests | tail -1'",
+            `ssh cp-1 "sed -i 's/.*--quota.*/    - --quota-backend-bytes=4000000000/' ` +
+              `${MANIFESTS}/etcd.yaml"`,
+            'sleep 45; kubectl get nodes',
+          ],
+        },
+      ],
       done: 'the API is back, and etcd has the larger quota.',
-      hints: [
-        'Is there a new etcd container in `crictl ps -a`? If not, ask the kubelet why.',
-        'There are two mistakes. The kubelet’s journal shows the first, and then `crictl ' +
-          'logs` shows the second.',
-        'In `etcd.yaml` on `cp-1`, indent the new line like the other flags and replace ' +
-          '`4GB` with `4000000000`.',
-      ],
-      solution: [
-        "ssh cp-1 'journalctl -u kubelet | grep manifests | tail -1'",
-        "ssh cp-1 \"sed -i 's/.*--quota-backend-bytes.*/    - --quota-backend-bytes=4000000000/' " +
-          '/etc/kubernetes/manifests/etcd.yaml"',
-        'sleep 45; kubectl get nodes',
-      ],
-    },
+    }),
   ],
 };

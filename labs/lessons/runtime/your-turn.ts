@@ -6,6 +6,8 @@ import type { Pod } from '../../cluster/api/index.ts';
 import { parseOneYaml } from '../../cluster/encoding/yaml/yaml.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
 import { readObject } from '../api-objects.ts';
+import type { Checklist } from '../checklists/index.ts';
+import { holds } from '../checklists/tasks.ts';
 import { countServing } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 import { brokenManifest, type Start } from '../starts.ts';
@@ -23,7 +25,17 @@ export const badQuota: Start = brokenManifest(
     '/etc/kubernetes/manifests/etcd.yaml"; sleep 30',
 );
 
-export function checkYourTurn(view: LabView): string | undefined {
+export const yourTurn: Checklist = { tasks: [holds(wasEdited), { check: checkRepaired }] };
+
+function wasEdited(view: LabView): boolean {
+  const texts = [
+    view.file?.('cp-1', manifestPath('etcd')),
+    ...view.programs.map((one) => one.command),
+  ];
+  return texts.some((text) => text?.includes(FLAG));
+}
+
+function checkRepaired(view: LabView): string | undefined {
   if (countServing(view.scene, 'kube-apiserver') === 0 || countServing(view.scene, 'etcd') === 0) {
     return explainOutage(view);
   }
@@ -32,11 +44,8 @@ export function checkYourTurn(view: LabView): string | undefined {
     readObject<Pod>(view, '/registry/pods/kube-system/etcd-cp-1')?.spec.containers ?? [];
   const line = [...(etcd?.command ?? []), ...(etcd?.args ?? [])].join(' ');
   const quota = [...line.matchAll(/-quota-backend-bytes[= ](\S+)/g)].at(-1)?.[1];
-  if (quota === undefined) {
-    return view.programs.some(({ command }) => command.includes(FLAG))
-      ? 'The API works, but etcd has its default quota. It should be 4 GB.'
-      : 'Start with the edit under “Your turn”.';
-  }
+  if (quota === undefined)
+    return 'The API works, but etcd has its default quota. It should be 4 GB.';
   const bytes = Number(quota);
   return bytes >= MIN_BYTES && bytes <= MAX_BYTES
     ? undefined

@@ -58,7 +58,7 @@ test('step "force-delete", opened by its link, passes once the node is powered o
   const session = await openSession({ lesson });
   playUpTo(session, 'force-delete', () => undefined);
   const force = 'kubectl delete pod db-0 --force; sleep 15';
-  expect(attempt(session, 'force-delete', [force])).toContain('List the containers');
+  expect(attempt(session, 'force-delete', [force])).toContain('Take an order number');
   expect(shell(session, 'kubectl exec db-0 -- redis-cli incr orders')).toEqual(['3']);
   const powerOff = { kind: 'power-off', machine: 'worker-1' } as const;
   expect(attempt(session, 'force-delete', [powerOff])).toBeUndefined();

@@ -3,7 +3,7 @@ import { STORAGE_MANIFEST } from '../../topology/with-storage.ts';
 import { findPod, isReady, livePods, readObject } from '../api-objects.ts';
 import { findObject } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
-import { ensure, stopped, type Start } from '../starts.ts';
+import { ensure, keyExists, stopped, type Start } from '../starts.ts';
 import {
   findClaim,
   findVolumeOf,
@@ -13,6 +13,7 @@ import {
 } from './volumes.ts';
 
 export const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
+export const CACHE_CLAIM = '/registry/persistentvolumeclaims/default/cache-data';
 export const DB = '/registry/statefulsets/default/db';
 
 const APPLY_DB = 'kubectl apply -f db.yaml; sleep 5; kubectl rollout status sts db --timeout=2m';
@@ -122,7 +123,8 @@ export const starts: Readonly<Record<string, readonly Start[]>> = {
     ...working,
     ensure((view) => !findPod(view, 'scratch'), 'kubectl delete pod scratch'),
   ],
-  claim: working,
+  'pending-claim': working,
+  claim: [...working, keyExists(CACHE_CLAIM, 'kubectl apply -f claim.yaml')],
   outlive: [...working, cacheRunning],
   statefulset: working,
   unreachable: onWorker1('db-0', 'db-1'),

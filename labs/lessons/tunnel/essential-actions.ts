@@ -2,8 +2,10 @@
 // without that action, and expect the step's check to fail.
 export const essentialActions = {
   fetch: 'curl',
-  closed: 'DROP',
+  path: '-v=6',
+  closed: '-A INPUT',
   forward: 'port-forward',
+  'one-pod': 'curl -s',
   lost: 'kubectl delete',
   without: 'manifests/kube-apiserver.yaml',
   'your-turn': 'DROP',

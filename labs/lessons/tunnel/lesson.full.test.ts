@@ -17,7 +17,8 @@ testValidSolutions(lesson, [
     runs: [
       ...on('worker-2', 'iptables -I INPUT -s cp-1 -j DROP'),
       fail('kubectl exec web-2 -- true', 'i/o timeout'),
-      ...type('curl worker-2'),
+      ...type('sleep 30; kubectl get nodes'),
+      ...on('worker-2', 'iptables -F'),
     ],
   },
   {
@@ -59,6 +60,7 @@ testMistakes(lesson, [{ step: 'forward', command: CREATE_WITH_TYPO, advice: TYPO
 
 testKeyMoment(lesson, {
   step: 'closed',
+  isRepaired: true,
   cause: /firewall blocks port 10250/,
   effect: /10250, Ready/,
 });

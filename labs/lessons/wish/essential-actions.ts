@@ -6,5 +6,6 @@ export const essentialActions = {
   unnoticed: 'kubectl delete',
   visitor: 'kube-apiserver.yaml',
   back: 'mv /root/',
+  manifest: 'sed -i',
   'your-turn': 'kube-controller-manager.yaml',
 };

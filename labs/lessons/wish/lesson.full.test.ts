@@ -120,7 +120,7 @@ testMistakes(lesson, [
   {
     step: 'wish',
     command: 'kubectl create deployment shop --image=nginx',
-    advice: 'fewer than three',
+    advice: 'too few replicas',
   },
   { step: 'visitor', command: CREATE_WITH_TYPO, advice: TYPO_ADVICE },
 ]);
@@ -144,7 +144,7 @@ test('the step’s card tells the reader when Solve has given up', async () => {
   const taint = 'kubectl taint nodes worker-1 worker-2 closed=yes:NoSchedule';
   const session = await openAfter(lesson, 'wish', taint);
   playStep(session, 'wish');
-  expect(adviceOf(session)).toMatch(/^The solution didn’t work.*Not all pods are running/);
+  expect(adviceOf(session)).toMatch(/^The solution didn’t work.*Some pods aren’t running/);
   followText(session, [{ run: { command: 'kubectl get pods' } }], 0);
   expect(adviceOf(session)).not.toContain('solution');
 });
@@ -155,7 +155,12 @@ testNearMisses(lesson, [
     command:
       'ssh worker-1 systemctl stop kubelet; ssh worker-2 systemctl stop kubelet; ' +
       "ssh cp-1 'mv /root/kube-*.yaml /etc/kubernetes/manifests/'; sleep 60; kubectl get pods",
-    advice: 'aren’t running yet',
+    advice: '`kubelet` on `worker-1` is stopped',
+  },
+  {
+    step: 'back',
+    command: `ssh cp-1 mv /root/kube-apiserver.yaml ${MANIFESTS}/; sleep 60; kubectl get pods`,
+    advice: '`kube-controller-manager` is still stopped',
   },
 ]);
 
@@ -164,11 +169,11 @@ test('only a pod that is really gone counts as deleted', async () => {
   const stop = `ssh cp-1 mv ${MANIFESTS}/kube-controller-manager.yaml /root/`;
   const wait = 'kubectl wait --for=delete pod/kube-controller-manager-cp-1 -n kube-system';
   const list = 'kubectl get pods';
-  expect(run('unnoticed', DEPLOY_SHOP, stop, wait, list)).toContain('Delete a running');
-  expect(run('unnoticed', 'kubectl delete pod -l app=shpo', list)).toContain('Delete a running');
+  expect(run('unnoticed', DEPLOY_SHOP, stop, wait, list)).toContain('Delete one of');
+  expect(run('unnoticed', 'kubectl delete pod -l app=shpo', list)).toContain('is still there');
   expect(run('unnoticed', 'kubectl delete pod -l app=shop', list)).toBe('passed');
   // The step that stops the API server was skipped.
-  expect(run('back', `ssh cp-1 mv /root/kube-*.yaml ${MANIFESTS}/`, list, 'sleep 30')).toBe(
+  expect(run('back', `ssh cp-1 mv /root/kube-*.yaml ${MANIFESTS}/`, 'sleep 40', list)).toBe(
     'passed',
   );
 });

@@ -88,7 +88,7 @@ function Hint({ session, step, task }: Props & { task: ChecklistTask }) {
   const hints = [task.hint, ...(task.moreHints ?? [])];
   const hasMore = shownHints.value < hints.length;
   const filledIn = task.command && fillInCommand(task.command, session);
-  const command = hasMore || filledIn?.includes('POD') ? undefined : filledIn;
+  const command = hasMore || /POD|SERVICE_IP/.test(filledIn ?? '') ? undefined : filledIn;
   const target = task.select === undefined ? undefined : findTarget(task.select, scene);
   // A phone's card already has a Run button for a command that the task spells out.
   const hasOwnRun = isSheetOpen() && task.command !== undefined && task.text.includes(task.command);

@@ -51,20 +51,23 @@ export function createStepperWorkspace(props: WorkspaceProps): ComponentChild {
     const isInDiagram = step && progressOf(session, step).task?.select !== undefined;
     if (isInDiagram && terminalSize.outputHeight.value > 0) terminalSize.shrink();
   });
-  followWatching(session);
+  followTask(session);
   // The workspace is rendered once this returns.
   queueMicrotask(() => showStandIn(session));
   return h(Workspace, { ...props, card: withTerminal(h(TaskCard, { session })) });
 }
 
-/** A phone shows one pane, so turn to the diagram when the next task is only to watch it. */
-function followWatching(session: LabSession): void {
+function followTask(session: LabSession): void {
   const task = computed(() => {
     const step = session.words.steps.find(({ id }) => id === session.shownStep.value);
     return step && progressOf(session, step).task;
   });
+  // A phone shows one pane, so turn to the diagram when the next task is only to watch it.
   task.subscribe((next) => {
     if (next?.waitSeconds && !next.command && !next.select) session.shownPart.value = 'picture';
+  });
+  session.onType.add((_, text) => {
+    if (task.peek()?.isTraced && text.endsWith('\r')) session.ask({ type: 'trace', isOn: true });
   });
 }
 

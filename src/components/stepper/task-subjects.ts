@@ -5,7 +5,7 @@ import type { Scene } from '../../../labs/host/protocol/protocol.ts';
 import type { Target } from '../../diagram/target.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 
-/** Leaves `POD` or `POD_IP` in place if there's no such pod. */
+/** Leaves a placeholder in place if there's no such pod or Service. */
 export function fillInCommand(command: string, { diagram, scene }: LabSession): string {
   const subject = diagram.highlight.value.find((one) => one.startsWith('Deployment/'));
   const name = subject?.split('/')[1] ?? 'shop';
@@ -13,8 +13,10 @@ export function fillInCommand(command: string, { diagram, scene }: LabSession): 
     (one) => one.owner?.name === name && one.isRunning,
   );
   const withStatus = (wanted: string) => pods?.find(({ status }) => status === wanted);
+  const service = scene.value?.cluster?.services.find((one) => one.name === name);
   return command
-    .replace('POD_IP', withStatus('Terminating')?.ip ?? 'POD_IP')
+    .replace('SERVICE_IP', service?.clusterIP ?? 'SERVICE_IP')
+    .replace('POD_IP', (withStatus('Terminating') ?? withStatus('Running'))?.ip ?? 'POD_IP')
     .replace(/\bPOD\b/, withStatus('Running')?.name ?? 'POD');
 }
 
