@@ -11,7 +11,8 @@ const button = ({ lab }: LabPage, name: string): Locator =>
 test('a trace goes into each component and out again, down to the container', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open('/wish/');
-  await page.getByRole('button', { name: /^Run kubectl create deployment shop/ }).click();
+  await page.getByRole('button', { name: /^kubectl create deployment shop/ }).click();
+  await page.keyboard.press('Enter');
   const hop = lab.lab.getByRole('region', { name: 'Trace' }).getByRole('status');
   await expect(hop).toContainText(/[2-8] of 8/);
   for (let at = 8; at > 1; at--) await button(lab, 'Previous hop').press('Enter');

@@ -1,7 +1,7 @@
 // The chapter beside its lab: predictions, step sync and progress in the sidebar.
 import type { Locator, Page } from '@playwright/test';
+import { words as leases } from '../../labs/lessons/leases/steps.ts';
 import { words } from '../../labs/lessons/quorum/steps.ts';
-import { words as wish } from '../../labs/lessons/wish/steps.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
@@ -132,25 +132,28 @@ test('the chapter text, the frame and the step card stay in sync', async ({ page
   const heading = (name: string): Locator => page.getByRole('main').getByRole('heading', { name });
   const expectStep = async (step: number): Promise<void> => {
     await expect(lab.foot).toContainText(`${step} of 6`);
-    await expect(lab.steps.getByRole('heading')).toContainText(wish.steps[step - 1]!.title);
+    await expect(lab.steps.getByRole('heading')).toContainText(leases.steps[step - 1]!.title);
   };
-  await lab.open('/wish/#step-visitor');
-  await lab.expectDone(3);
-  await expectStep(4);
-  await expect(heading('Stop the API server')).toBeInViewport();
-  await lab.turn('Back');
-  await expect(heading('Stop the controller manager')).toBeInViewport({ ratio: 1 });
+  await lab.open('/leases/#step-cannot-renew');
+  await lab.expectDone(2);
   await expectStep(3);
-  await scrollTo(heading('Stop the scheduler'), 0.2);
+  await expect(heading('Freeze the leader')).toBeInViewport();
+  await lab.turn('Back');
+  await expect(heading('The etcd leader and the Lease')).toBeInViewport({ ratio: 1 });
   await expectStep(2);
+  await scrollTo(heading('Lease objects'), 0.2);
+  await expectStep(1);
 
   // The solution runs different commands from the text, so the answer can only be revealed by
   // passing the step.
-  await page.getByRole('radio', { name: 'Nothing.', exact: true }).check();
-  await scrollTo(heading('Stop the API server'), 0.2);
-  await expectStep(4);
+  await page.getByRole('radio', { name: 'It exits.', exact: true }).check();
+  await scrollTo(heading('Freeze the leader'), 0.2);
+  await expectStep(3);
   await lab.solve();
-  await expect(page.locator('.prediction-result').last()).toContainText('You predicted it.');
+  await expect(page.locator('.prediction-result').nth(1)).toContainText('You predicted it.');
+  await lab.turn('Next');
+  await lab.solve();
+  await lab.expectDone(4, 60_000);
   await page.locator('q-run [data-do=run]').last().dispatchEvent('click');
   await expectStep(5);
 
@@ -159,7 +162,7 @@ test('the chapter text, the frame and the step card stay in sync', async ({ page
   await lab.expectDone(5, 60_000);
   await lab.turn('Back');
   await lab.turn('Next');
-  const marker = page.locator('#step-back');
+  const marker = page.locator('#step-holder-off');
   await expect.poll(async () => (await marker.boundingBox())!.y).toBeLessThan(150);
   const before = await page.evaluate(() => scrollY);
   await lab.continueToNextStep();
@@ -174,7 +177,7 @@ test('the chapter text, the frame and the step card stay in sync', async ({ page
   }
   await expect(lab.foot.getByRole('link', { name: 'Next page' })).toHaveAttribute(
     'href',
-    '/apiserver/',
+    '/balancer/',
   );
 
   const items = await lab.openStepMenu();
@@ -182,7 +185,7 @@ test('the chapter text, the frame and the step card stay in sync', async ({ page
   await expect(items.nth(1)).toHaveAccessibleName(/\(done\)$/);
   await expect(items.last()).toHaveAttribute('aria-current', 'step');
   await items.nth(1).click();
-  await expect(heading('Stop the scheduler')).toBeInViewport({ ratio: 1 });
+  await expect(heading('The etcd leader and the Lease')).toBeInViewport({ ratio: 1 });
   await expectStep(2);
   await expect(lab.steps.getByRole('button', { name: /^(Next|Previous)/ })).toHaveCount(0);
 });
@@ -223,13 +226,8 @@ test('an answer revealed without a guess survives a reload', async ({ page }) =>
 test('a typed command is traced, and the next action replaces the trace', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open('/wish/');
-  await lab.steps.getByRole('button', { name: 'Hint', exact: true }).click();
-  const status = lab.steps.getByText('There is no Deployment yet.');
-  await expect(status).toBeHidden();
   const bar = lab.lab.getByRole('region', { name: 'Trace' });
   await lab.terminal('workstation').focus();
-  await lab.run('true');
-  await expect(status).toBeVisible();
   await lab.type('kubectl create deployment shop --image=nginx --replicas=3; cat');
   await expect(bar).toContainText(/\d of 8/);
   await lab.pause();
@@ -240,8 +238,17 @@ test('a typed command is traced, and the next action replaces the trace', async 
   await lab.perform(lab.machine('worker-2'), 'Power off');
   await expect(bar).toBeHidden();
   await expect(lab.lab.getByRole('tab', { name: 'Workloads', selected: true })).toBeVisible();
+});
 
-  await lab.terminal('workstation').press('Control+d');
+test('the step card stays quiet until the reader acts, and after a restart', async ({ page }) => {
+  const lab = new LabPage(page);
+  await lab.open('/leases/');
+  await lab.steps.getByRole('button', { name: 'Hint', exact: true }).click();
+  const status = lab.steps.getByText('List the Leases in kube-system.', { exact: true });
+  await expect(status).toBeHidden();
+  await lab.terminal('workstation').focus();
+  await lab.run('true');
+  await expect(status).toBeVisible();
   await lab.solve();
   const news = lab.steps.getByRole('status');
   await expect(news).toContainText('Step 1 is done');
@@ -254,7 +261,7 @@ test('a typed command is traced, and the next action replaces the trace', async 
 test('inline output shows a scroll hint, and offers to resume a paused lab', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const lab = new LabPage(page);
-  await page.goto('/wish/');
+  await page.goto('/leases/');
   const run = page.locator('q-run').first();
   const command = 'kubectl get pods -A -o wide; sleep 9999';
   await run.evaluate((one, text) => one.setAttribute('data-command', text), command);

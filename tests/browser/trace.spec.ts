@@ -8,7 +8,8 @@ test("a chapter's command plays as a trace that the reader can step through", as
   const before = await lab.terminalPanel.boundingBox();
   const bar = lab.lab.getByRole('region', { name: 'Trace' });
   const sentence = bar.getByRole('status');
-  await page.getByRole('button', { name: /^Run kubectl create deployment shop/ }).click();
+  await page.getByRole('button', { name: /^kubectl create deployment shop/ }).click();
+  await page.keyboard.press('Enter');
   await expect(sentence).toContainText(/[2-8] of 8/);
   expect(await lab.terminalPanel.boundingBox()).toEqual(before);
 

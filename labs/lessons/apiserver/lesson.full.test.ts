@@ -49,7 +49,7 @@ testMistakes(lesson, [
     command:
       'kubectl create clusterrole node-reader --verb=get --resource=pods; ' +
       'kubectl create clusterrolebinding alice-reads-nodes --clusterrole=node-reader --user=alcie',
-    advice: 'Try again as Alice',
+    advice: 'No ClusterRoleBinding gives `alice`',
   },
 ]);
 

@@ -1,6 +1,9 @@
 /* The steps that follow a request through the API server's stages, judged by its response. */
-import { ranOnce, type Checklist, type Task } from '../checklists/index.ts';
-import { holds, optional } from '../checklists/tasks.ts';
+import type { RoleBinding } from '../../cluster/api/index.ts';
+import { listObjects } from '../api-objects.ts';
+import { ranOnce, setUp, type Checklist, type Task } from '../checklists/index.ts';
+import { added, holds, optional } from '../checklists/tasks.ts';
+import { findObject } from '../checks.ts';
 import type { LabView, ProgramRun } from '../lesson.ts';
 import { failed, findStarts, GET_NODES, matches, ran, requested } from '../programs.ts';
 
@@ -36,7 +39,7 @@ export const wrongProof: Checklist = {
       (one) => matches(one, ASK) && one.output.includes('Unauthorized'),
       (view) => adviseCurl(view) ?? adviseHeader(view),
     ),
-    ranOnce((one) => ran(one, /kubectl auth whoami/)),
+    added(ranOnce((one) => ran(one, /kubectl auth whoami/))),
   ],
 };
 
@@ -50,20 +53,35 @@ export const right: Checklist = {
   tasks: [
     optional(ranOnce((one) => failed(one, AS_OTHER))),
     optional(sent(/^(POST|PATCH) .*\/clusterroles\b/)),
-    optional(sent(/^(POST|PATCH) .*rolebindings\b/)),
+    setUp(checkBound),
     ranOnce((one) => ran(one, AS_OTHER), adviseStillForbidden),
   ],
 };
 
+function checkBound(view: LabView): string | undefined {
+  const hers = listObjects<RoleBinding>(view, '/registry/clusterrolebindings/').filter(
+    ({ subjects }) => subjects?.some(({ name }) => name === 'alice'),
+  );
+  if (hers.some(({ roleRef }) => findObject(view, `/registry/clusterroles/${roleRef.name}`)))
+    return undefined;
+  return view.programs.some((one) => requested(one, /^POST .*rolebindings\b/))
+    ? 'No ClusterRoleBinding gives `alice` a role that exists. Delete yours, and create it again.'
+    : '';
+}
+
 function adviseStillForbidden({ programs }: LabView): string | undefined {
   const bound = programs.findLastIndex((one) => requested(one, /rolebindings\b/));
   return programs.slice(bound).some((one) => failed(one, AS_OTHER))
-    ? 'She’s still forbidden. Check the role’s verbs and resource, and the binding’s role and user.'
+    ? 'She’s still forbidden. Check the role’s verbs and its resource.'
     : undefined;
 }
 
 export const checked: Checklist = {
-  tasks: [sent(POST_CONFIG_MAP, INVALID), sent(POST_CONFIG_MAP), sent(POST_CONFIG_MAP, CONFLICT)],
+  tasks: [
+    sent(POST_CONFIG_MAP, INVALID),
+    sent(POST_CONFIG_MAP),
+    added(sent(POST_CONFIG_MAP, CONFLICT)),
+  ],
 };
 
 export const admission: Checklist = {
@@ -85,7 +103,7 @@ export const watch: Checklist = {
       (view) =>
         isWatching(view) ? undefined : 'The watch has ended. Start it again, with the `&`.',
     ),
-    holds((view) => !isWatching(view)),
+    added(holds((view) => !isWatching(view))),
   ],
 };
 

@@ -147,7 +147,7 @@ export const words: LessonText = {
           hint: 'The `&` gives you the prompt back while the command keeps running.',
         },
         {
-          text: 'Create another ConfigMap, and see what the watch prints.',
+          text: 'Create another ConfigMap.',
           hint: 'Give it a new name.',
           command: 'kubectl create configmap menu',
           prints: 'menu',
@@ -174,7 +174,7 @@ export const words: LessonText = {
           hint: 'The inner command finds the container’s ID.',
         },
         {
-          text: 'Find out with `curl` whether `worker-1` serves its page again.',
+          text: 'Find out with `curl` whether `http://worker-1/` answers again.',
           hint: 'The node’s name works as a URL.',
           command: 'curl http://worker-1/',
           prints: 'Hello from worker-1',

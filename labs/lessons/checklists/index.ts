@@ -8,6 +8,7 @@ import type { Scene } from '../../observers/scene-shape.ts';
 import type { Check, LabView, Lesson, ProgramRun } from '../lesson.ts';
 import type { LessonText } from '../steps.ts';
 import { adviseAfterKill } from './kill-advice.ts';
+import { adviseOnTerminal } from './terminal-advice.ts';
 
 /** A point at which tasks are checked: a program's exit, just before a fault, or the present. */
 export interface Moment {
@@ -27,6 +28,8 @@ export interface Task {
   readonly check?: Check;
   /** Set if the task only prepares for later ones. It then counts once any of them is done. */
   readonly isSetup?: true;
+  /** Set if the step was released without this task, which a lab saved back then doesn't need. */
+  readonly isAdded?: true;
   /** Matches the program that completes the task. If omitted, only `findMissing` is checked. */
   readonly isProgram?: (program: ProgramRun) => boolean;
   /**
@@ -46,11 +49,13 @@ export interface Checklist {
   readonly breaks?: RegExp;
   /** Ignores everything that happened before this condition first became true. */
   readonly since?: (scene: Scene) => boolean;
+  /** Starts over whenever `since` becomes true again, as a repair does after a new failure. */
+  readonly isRepeatable?: true;
   /** Names what the step needs from an earlier one, until its first task is done. */
   readonly requires?: Check;
   /**
-   * For a step that was released before it had these tasks: what passed it then. That still passes
-   * it in a lab saved by such a release.
+   * For a step that was released before it had these tasks: what passed it then, if leaving out the
+   * `isAdded` ones doesn't say so. That still passes it in a lab saved by such a release.
    */
   readonly formerGoal?: (view: LabView) => boolean;
 }
@@ -89,11 +94,13 @@ export function checklists(
     checks: byStep((list, id) => (view: LabView) => {
       const { before, done } = follow(list, view);
       const task = list.tasks[done];
-      if (task === undefined || (!view.needsEveryTask && list.formerGoal?.(view))) return undefined;
+      if (task === undefined || (!view.needsEveryTask && metFormerGoal(list, view)))
+        return undefined;
       const shown = words.steps.find((step) => step.id === id)!.tasks![done]!;
       const advice =
         (done === 0 && list.requires?.(view)) ||
         adviseAfterKill(view, shown) ||
+        adviseOnTerminal(view, shown) ||
         task.check?.(view) ||
         task.findMissing?.(view, before) ||
         task.advise?.(view, before);
@@ -102,9 +109,16 @@ export function checklists(
   };
 }
 
-function follow({ since, tasks }: Checklist, view: LabView): { done: number; before: Scene } {
+function metFormerGoal(list: Checklist, view: LabView): boolean {
+  if (list.formerGoal) return list.formerGoal(view);
+  const tasks = list.tasks.filter(({ isAdded }) => !isAdded);
+  return tasks.length < list.tasks.length && follow({ ...list, tasks }, view).done === tasks.length;
+}
+
+function follow(list: Checklist, view: LabView): { done: number; before: Scene } {
+  const { tasks } = list;
   const moments = momentsOf(view);
-  const first = since ? moments.findIndex(({ scene }) => since(scene)) : 0;
+  const first = findStart(list, moments);
   let done = 0;
   let before = view.scene;
   for (const moment of first === -1 ? [] : moments.slice(first)) {
@@ -119,6 +133,12 @@ function follow({ since, tasks }: Checklist, view: LabView): { done: number; bef
     }
   }
   return { done, before };
+}
+
+function findStart({ isRepeatable, since }: Checklist, moments: readonly Moment[]): number {
+  if (!since) return 0;
+  const isSo = moments.map(({ scene }) => since(scene));
+  return isRepeatable ? isSo.findLastIndex((now, at) => now && !isSo[at - 1]) : isSo.indexOf(true);
 }
 
 /** Whether the first of these tasks passes its `check`, or prepares for another that does. */

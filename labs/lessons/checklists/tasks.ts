@@ -145,6 +145,11 @@ export function optional(task: Task): Task {
   return { ...task, isSetup: true };
 }
 
+/** Marks a task that a released step didn't have. See `Task.isAdded`. */
+export function added(task: Task): Task {
+  return { ...task, isAdded: true };
+}
+
 /** A task that only takes time. */
 export function waitUntil(isSo: (view: LabView) => boolean): Task {
   return { ...holds(isSo), isWaiting: () => true };
@@ -182,9 +187,10 @@ export const needsShop: Check = needsObject(
 export function afterFailure(
   isBroken: (scene: Scene) => boolean,
   failure: string,
-): Pick<Checklist, 'requires' | 'since'> {
+): Pick<Checklist, 'isRepeatable' | 'requires' | 'since'> {
   return {
     since: isBroken,
+    isRepeatable: true,
     requires: ({ programs, scene, scenesBeforeFaults = [] }) =>
       [scene, ...scenesBeforeFaults, ...programs.map((one) => one.scene)].some(isBroken)
         ? undefined

@@ -3,7 +3,7 @@ import type { Node, Pod } from '../../cluster/api/index.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
 import { listObjects } from '../api-objects.ts';
 import { ranOnce, setUp, type Checklist } from '../checklists/index.ts';
-import { afterFailure, isDown, see, startLeader, waitUntil } from '../checklists/tasks.ts';
+import { added, afterFailure, isDown, see, startLeader, waitUntil } from '../checklists/tasks.ts';
 import type { LabView } from '../lesson.ts';
 import { GET_NODES, GET_PODS, ran } from '../programs.ts';
 
@@ -81,12 +81,14 @@ function adviseAllOn({ scene }: LabView): string {
 export const noticed: Checklist = {
   breaks: /worker-/,
   tasks: [
-    ranOnce(
-      (one) =>
-        ran(one, INSPECT) &&
-        /for 300s|tolerationSeconds/.test(one.output) &&
-        offForUs(one.scene) > 0,
-      adviseAllOn,
+    added(
+      ranOnce(
+        (one) =>
+          ran(one, INSPECT) &&
+          /for 300s|tolerationSeconds/.test(one.output) &&
+          offForUs(one.scene) > 0,
+        adviseAllOn,
+      ),
     ),
     {
       check: (view) => (hasEvicted(view) ? undefined : adviseAllOn(view)),

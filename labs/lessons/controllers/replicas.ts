@@ -1,10 +1,10 @@
 /* The steps in which the ReplicaSet and Deployment controllers correct the reader's changes. */
-import type { Checklist } from '../checklists/index.ts';
+import { ranOnce, type Checklist } from '../checklists/index.ts';
 import {
+  added,
   deployed,
   needsShop,
   run,
-  see,
   startLeader,
   stop,
   whileDown,
@@ -47,7 +47,11 @@ export const contradict: Checklist = {
   tasks: [
     run(kubectlOn('scale|edit|patch', REPLICA_SETS)),
     run(kubectlOn('get|describe', `${REPLICA_SETS}|all`)),
-    see(/kubectl (describe|get) /, /Controlled By: +Deployment|ownerReferences/),
+    added(
+      ranOnce((one) =>
+        /Controlled By: +Deployment|kind"?: "?Deployment"?,?\s+"?name/.test(one.output),
+      ),
+    ),
   ],
 };
 

@@ -51,11 +51,7 @@ export const words: LessonText = {
       highlight: ['Deployment/shop'],
       tasks: [
         {
-          ...shown(
-            'Go behind the Deployment’s back',
-            'kubectl scale rs -l app=shop --replicas=5',
-            5,
-          ),
+          ...shown('Scale the ReplicaSet', 'kubectl scale rs -l app=shop --replicas=5', 5),
           hint: 'The ReplicaSet has the same label as its pods.',
         },
         {

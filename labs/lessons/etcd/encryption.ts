@@ -1,22 +1,27 @@
 /* The steps that give the API server a key, and rewrite a Secret with it. */
-import { parseOneYaml } from '../../cluster/encoding/yaml/yaml.ts';
+import type { ObjectSnapshot } from '../../observers/scene-shape.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
 import { wallSecondsOf } from '../api-objects.ts';
 import { setUp, type Checklist } from '../checklists/index.ts';
 import { holds, needsObject, see } from '../checklists/tasks.ts';
+import { countServing } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 import { ran, wasRun } from '../programs.ts';
+import { fieldOf } from '../specs.ts';
+import { addFlag, parseValue } from './flag.ts';
 import { GET_KEY, SAFE } from './keys.ts';
-import { hasRestartedWith } from './quota.ts';
 
 export const CONFIG = '/etc/kubernetes/pki/enc.yaml';
-export const PROVIDER_FLAG = '--encryption-provider-config';
+export const PROVIDER_FLAG = `--encryption-provider-config=${CONFIG}`;
 const MANIFEST = manifestPath('kube-apiserver');
 /** 32 bytes in base64. */
-const KEY = /secret"?: *["']?[\w+/]{43}=/;
+const KEY = /[\w+/]{43}=/;
 
 export function hasKey(config = ''): boolean {
-  return KEY.test(config) && typeof parseOneYaml(config) !== 'string';
+  const parsed = parseValue(config) as ObjectSnapshot | undefined;
+  return KEY.test(
+    String(parsed && fieldOf(parsed, 'resources.0.providers.0.aescbc.keys.0.secret')),
+  );
 }
 
 export function isEncrypted(view: LabView): boolean {
@@ -36,12 +41,9 @@ function checkSaved(view: LabView): string | undefined {
   if (!config) return '';
   if (hasKey(config)) return undefined;
   return KEY.test(config)
-    ? '`enc.yaml` isn’t valid YAML. Compare its indentation and brackets with the example.'
+    ? '`enc.yaml` doesn’t match the example. Compare its indentation and brackets.'
     : '`enc.yaml` needs the whole key after `secret:`, all 44 characters.';
 }
-
-const hasFlag = (view: LabView): boolean =>
-  view.file?.('cp-1', MANIFEST)?.includes(PROVIDER_FLAG) ?? false;
 
 export const encrypt: Checklist = {
   requires: (view) =>
@@ -49,26 +51,22 @@ export const encrypt: Checklist = {
       ? needsObject(SAFE, 'the Secret `safe`')(view)
       : 'The API server won’t start without `enc.yaml` on `cp-1`. Do the previous step first.',
   tasks: [
-    setUp(checkRestarted, (_, view) => hasFlag(view)),
-    setUp((view) => (wasReadSinceEdit(view) ? undefined : '')),
+    addFlag('kube-apiserver', PROVIDER_FLAG),
+    setUp((view) => (wasReadSinceRestart(view) ? undefined : '')),
     holds(isEncrypted),
     see(GET_KEY, /k8s:enc:/),
   ],
 };
 
-function checkRestarted(view: LabView): string | undefined {
-  if (hasRestartedWith(view, 'kube-apiserver', PROVIDER_FLAG)) return undefined;
-  return hasFlag(view)
-    ? 'The API server is restarting. If it’s not back in a minute, check `crictl logs` on `cp-1`.'
-    : '';
-}
-
-function wasReadSinceEdit(view: LabView): boolean {
-  const edited = hasFlag(view) ? view.modifiedAt?.('cp-1', MANIFEST) : undefined;
+function wasReadSinceRestart(view: LabView): boolean {
+  if (!view.file?.('cp-1', MANIFEST)?.includes(PROVIDER_FLAG)) return false;
+  // The old API server closes its port within a few seconds of the edit.
+  const closed = view.modifiedAt!('cp-1', MANIFEST)! + 10;
   return view.programs.some(
     (one) =>
       ran(one, GET_KEY) &&
       one.output.includes(SAFE) &&
-      wallSecondsOf(one.scene) > (edited ?? Infinity),
+      wallSecondsOf(one.scene) > closed &&
+      countServing(one.scene, 'kube-apiserver') > 0,
   );
 }

@@ -1,6 +1,6 @@
 /* The steps that read and delete keys. They go by output: `etcdctl` succeeds for any key. */
 import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { exists, holds, needsObject, see } from '../checklists/tasks.ts';
+import { added, exists, holds, needsObject, see } from '../checklists/tasks.ts';
 import type { LabView } from '../lesson.ts';
 import { kubectlOn, matches, ran, wasRun } from '../programs.ts';
 
@@ -23,7 +23,7 @@ export const secret: Checklist = {
   tasks: [
     exists(SAFE),
     ranOnce((one) => ran(one, GET_KEY) && one.output.includes('"name":"safe"'), adviseSpelling),
-    ranOnce((one) => ran(one, /base64 |jq /) && one.output.includes('hunter2')),
+    added(ranOnce((one) => ran(one, /base64 |jq /) && one.output.includes('hunter2'))),
   ],
 };
 

@@ -15,7 +15,9 @@ import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
 
-const FILL_ETCD = lesson.words.steps.find(({ id }) => id === 'fill')!.solution as string[];
+const solutionOf = (step: string): string[] =>
+  lesson.words.steps.find(({ id }) => id === step)!.solution as string[];
+const FILL_ETCD = solutionOf('fill');
 
 testSolveAfter(lesson, [
   {
@@ -114,4 +116,24 @@ testKeyMoment(lesson, {
   step: 'fill',
   cause: /etcd on cp-1: NOSPACE/,
   effect: /kubectl on workstation: no writes/,
+});
+
+test('the card explains the wrong host, a misplaced line and an early read', async () => {
+  const { run } = await openLab(lesson);
+
+  expect(run('make-room', 'etcdctl defrag')).toContain('starts with a full database');
+  expect(run('find', 'kubectl create cm shop', 'etcdctl get /')).toContain(
+    'isn’t on your workstation',
+  );
+  const [key = '', write = '', copy = ''] = solutionOf('encryption-key');
+  const flat = write.replace('aescbc: {keys:', 'aescbc: null, {keys:');
+  expect(run('encryption-key', key, 'ssh cp-1 etcdctl version', flat)).toContain(
+    'doesn’t match the example',
+  );
+  const [flag = '', , read = ''] = solutionOf('encrypt');
+  expect(run('encrypt', write, copy, solutionOf('secret')[0]!, flag, read)).not.toMatch(
+    /Write every|passed/,
+  );
+  const misplaced = FILL_ETCD[0]!.replace('    -', ' -');
+  expect(run('fill', misplaced)).toContain('Check its indentation');
 });

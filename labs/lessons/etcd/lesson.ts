@@ -19,19 +19,14 @@ import {
   PROVIDER_FLAG,
 } from './encryption.ts';
 import { deleteKey, find, SAFE, secret, SHOP } from './keys.ts';
-import { deleteObject, DIARY, fill, isFull, makeRoom } from './quota.ts';
+import { deleteObject, DIARY, fill, isFull, makeRoom, QUOTA_FLAG } from './quota.ts';
 import { words } from './steps.ts';
 import { leaked, noCopies, yourTurn } from './your-turn.ts';
 
 const solutionOf = (step: string): readonly string[] =>
   words.steps.find(({ id }) => id === step)!.solution as string[];
 const [limit = '', restart = '', ...changes] = solutionOf('fill');
-const smallQuota = fileContains(
-  'cp-1',
-  manifestPath('etcd'),
-  '--quota-backend-bytes=16000000',
-  `${limit}; ${restart}`,
-);
+const smallQuota = fileContains('cp-1', manifestPath('etcd'), QUOTA_FLAG, `${limit}; ${restart}`);
 
 /**
  * The starting state in which a large object has filled etcd to its quota. If the reader has

@@ -1,4 +1,4 @@
-import { checklistStep, shown } from '../checklists/steps.ts';
+import { checklistStep, shown, typed } from '../checklists/steps.ts';
 import type { LessonText } from '../steps.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests';
@@ -101,7 +101,7 @@ export const words: LessonText = {
       highlight: ['etcd'],
       tasks: [
         {
-          text: 'Delete the key of the ConfigMap `shop`, with `etcdctl del`.',
+          text: 'Delete the key of the ConfigMap `shop`, with `etcdctl del` on `cp-1`.',
           hint: 'It takes the same key as `etcdctl get`.',
           command: 'ssh cp-1 etcdctl del /registry/configmaps/default/shop',
         },
@@ -120,8 +120,9 @@ export const words: LessonText = {
       highlight: ['etcd'],
       tasks: [
         {
-          ...shown('Add the flag to etcd’s manifest', SET_QUOTA, 45),
-          hint: 'This adds one line. The API is down while etcd restarts with it.',
+          text: 'Add `--quota-backend-bytes=16000000` to the flags in etcd’s static pod manifest.',
+          hint: `Run \`ssh cp-1\`, edit \`${MANIFESTS}/etcd.yaml\` with \`nano\`, then \`exit\`.`,
+          ...typed(SET_QUOTA, 45),
           waitSeconds: 30,
         },
         {
@@ -171,7 +172,7 @@ export const words: LessonText = {
           hint: 'The first half looks up the revision.',
         },
         {
-          text: 'Run `etcdctl defrag`.',
+          text: 'Shrink the file, with `etcdctl defrag` on `cp-1`.',
           hint: 'Like every `etcdctl` command, it runs on `cp-1`.',
           command: 'ssh cp-1 etcdctl defrag',
         },
@@ -204,8 +205,8 @@ export const words: LessonText = {
           command: WRITE_CONFIG,
         },
         {
-          text: 'Copy it to `/etc/kubernetes/pki/` on `cp-1`, which the API server’s pod mounts.',
-          hint: 'Use `scp FILE cp-1:DIRECTORY`.',
+          text: 'With `scp`, copy it to `cp-1:/etc/kubernetes/pki/`, which the API server mounts.',
+          hint: '`scp` takes a source and a destination, like `cp`.',
           command: 'scp enc.yaml cp-1:/etc/kubernetes/pki/',
         },
       ],
@@ -218,8 +219,11 @@ export const words: LessonText = {
       highlight: ['kube-apiserver', 'etcd'],
       tasks: [
         {
-          ...shown('Add the flag', SET_PROVIDER, 60),
-          hint: 'You can also edit the manifest under Files, on `cp-1`.',
+          text: 'Add `--encryption-provider-config=/etc/kubernetes/pki/enc.yaml` to its flags.',
+          hint:
+            `Run \`ssh cp-1\`, edit \`${MANIFESTS}/kube-apiserver.yaml\` with \`nano\`, ` +
+            `then \`exit\`.`,
+          ...typed(SET_PROVIDER, 60),
           waitSeconds: 30,
         },
         {

@@ -1,7 +1,7 @@
 /* The steps in which the pod `shop` waits for its init container, and fails its readiness probe. */
 import { findPod, isReady } from '../api-objects.ts';
 import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { holds, needsObject, optional, see } from '../checklists/tasks.ts';
+import { added, holds, needsObject, optional, see } from '../checklists/tasks.ts';
 import type { LabView } from '../lesson.ts';
 import { failed, GET_PODS, ran } from '../programs.ts';
 import { eventsOf, hasEvent } from './pod-history.ts';
@@ -48,11 +48,11 @@ export const readiness: Checklist = {
   requires: needsShopPod,
   tasks: [
     holds((view) => hasFailedProbe(view) || view.programs.some((one) => ran(one, MOVE_PAGE))),
-    {
+    added({
       ...see(GET_PODS, NOT_READY, 'It’s still ready. Look again in a few seconds.'),
       isWaiting: (_, view) => isReady(findPod(view, 'shop')),
-    },
+    }),
     { isProgram: (one) => failed(one, REQUEST) },
-    holds((view) => isReady(findPod(view, 'shop'))),
+    added(holds((view) => isReady(findPod(view, 'shop')))),
   ],
 };

@@ -238,6 +238,7 @@ export const words: LessonText = {
               '`shop.yaml`.',
             `To test it, run \`kubectl exec deploy/site -- rm ${PAGES}/index.html\`.`,
           ],
+          waitSeconds: 30,
           solution: [
             'kubectl apply -f site.yaml',
             `kubectl patch deployment site -p ` +

@@ -1,7 +1,7 @@
 /* The steps that delete a pod with a `preStop` hook, and one that ignores SIGTERM. */
 import { findPod } from '../api-objects.ts';
 import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { holds, optional, waitUntil } from '../checklists/tasks.ts';
+import { added, holds, optional, waitUntil } from '../checklists/tasks.ts';
 import type { LabView } from '../lesson.ts';
 import { kubectlOn, ran, requested } from '../programs.ts';
 
@@ -16,7 +16,7 @@ export const terminate: Checklist = {
       (one) => ran(one, READ_SLICES) && /terminating"?: +true/i.test(one.output),
       adviseEndpoint,
     ),
-    waitUntil((view) => !findPod(view, 'shop')?.metadata.deletionTimestamp),
+    added(waitUntil((view) => !findPod(view, 'shop')?.metadata.deletionTimestamp)),
   ],
 };
 

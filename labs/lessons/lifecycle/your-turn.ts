@@ -1,20 +1,30 @@
 /* The task: make nginx recover by itself when its home page is deleted, and show that it does. */
-import type { Pod } from '../../cluster/api/index.ts';
-import { isReady, livePods } from '../api-objects.ts';
+import { parseTimestamp, type Pod } from '../../cluster/api/index.ts';
+import { isReady, livePods, wallSecondsOf } from '../api-objects.ts';
 import type { Checklist } from '../checklists/index.ts';
 import { holds } from '../checklists/tasks.ts';
 import { desiredReplicas } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
+import { ran } from '../programs.ts';
 import { hasEvent, uptimeOf } from './pod-history.ts';
+
+const DELETE_PAGE = /(kubectl exec .*\b)?(rm|mv) .*index\.html/;
 
 export const yourTurn: Checklist = {
   tasks: [
     holds((view) =>
       Boolean(view.file?.('workstation', '/root/site.yaml') || desiredReplicas(view, 'site')),
     ),
-    { check: checkHealed },
+    { check: checkHealed, isWaiting: (_, view) => isBeingTested(view) },
   ],
 };
+
+/** Whether the reader has deleted the page since a pod with a liveness probe was created. */
+function isBeingTested(view: LabView): boolean {
+  const probed = livePods(view, 'site-').find(({ spec }) => spec.containers[0]?.livenessProbe);
+  const created = parseTimestamp(probed?.metadata.creationTimestamp) ?? Infinity;
+  return view.programs.some((one) => ran(one, DELETE_PAGE) && wallSecondsOf(one.scene) >= created);
+}
 
 function checkHealed(view: LabView): string | undefined {
   if (desiredReplicas(view, 'site') === undefined) return '';
@@ -29,7 +39,9 @@ function checkHealed(view: LabView): string | undefined {
     hasEvent(view, pod.metadata.name!, /failed liveness probe/),
   );
   if (restarted.length === 0) {
-    return 'No probe has restarted nginx. Delete the page, and if nothing happens, fix the probe.';
+    return isBeingTested(view)
+      ? 'No probe has restarted nginx yet. By default, that takes 30 seconds, if the probe notices.'
+      : 'The pod has a liveness probe. Now test it, by deleting the page.';
   }
   const hasRecovered = (pod: Pod): boolean =>
     isReady(pod) && uptimeOf(pod, view.scene) >= secondsToProve(pod);

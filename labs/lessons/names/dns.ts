@@ -1,19 +1,19 @@
 /* The steps about cluster DNS. They go by whether a lookup from a pod succeeded. */
 import type { ConfigMap } from '../../cluster/api/index.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { findPod, readObject } from '../api-objects.ts';
 import { ranOnce, type Checklist } from '../checklists/index.ts';
 import {
   afterFailure,
   deployed,
   exists,
-  freezeProxy,
   hasFrozenProxy,
   holds,
   needsObject,
   optional,
-  resumeProxy,
   run,
   see,
+  stateTask,
   when,
 } from '../checklists/tasks.ts';
 import type { LabView, ProgramRun } from '../lesson.ts';
@@ -26,6 +26,7 @@ const FETCH_SHOP = /\b(wget|curl)\b.*\bshop\b/;
 const LOOK_UP = /\b(nslookup|dig|host)\b/;
 const CLUSTER_NAME = /\b(svc|cluster\.local|10\.96\.0\.10|kube-dns)\b/;
 const READ_LOG = /kubectl logs .*(kube-dns|coredns)|crictl .*\blogs\b/;
+const EDIT_COREFILE = /^(PATCH|PUT) .*configmaps\/coredns/;
 const OUTSIDE = /example\.com|kubernetes\.io/;
 
 export const needsTools = needsObject(TOOLS, 'the pod `tools`');
@@ -57,7 +58,13 @@ export const outside: Checklist = {
   requires: needsTools,
   tasks: [
     optional(ranOnce((one) => isOnNode(one) && failed(one, FETCH_SHOP))),
-    optional(ranOnce(({ output }) => output.includes('nameserver 10.96.0.10'))),
+    optional(
+      ranOnce(
+        (one) =>
+          one.output.includes('nameserver 10.96.0.10') ||
+          (isSentFromPod(one) && /Server:\s+10\.96\.0\.10/.test(one.output)),
+      ),
+    ),
     ranOnce(
       (one) => isOnNode(one) && ran(one, LOOK_UP) && CLUSTER_NAME.test(one.command),
       ({ programs }) =>
@@ -73,12 +80,18 @@ export function isLogging(view: LabView): boolean {
   return /^\s*log\b/m.test(config?.data?.['Corefile'] ?? '');
 }
 
-export const queryLog: Checklist = { tasks: [holds(isLogging), holds(wasRestartedSinceEdit)] };
+export const queryLog: Checklist = {
+  tasks: [holds(isLogging, adviseCorefile), holds(wasRestartedSinceEdit)],
+};
+
+function adviseCorefile({ programs }: LabView): string | undefined {
+  return programs.some((one) => requested(one, EDIT_COREFILE))
+    ? 'The Corefile has no line with only `log`. CoreDNS won’t start with an unknown word in it.'
+    : undefined;
+}
 
 function wasRestartedSinceEdit({ programs }: LabView): boolean {
-  const edited = programs.findLastIndex((one) =>
-    requested(one, /^(PATCH|PUT) .*configmaps\/coredns/),
-  );
+  const edited = programs.findLastIndex((one) => requested(one, EDIT_COREFILE));
   return programs
     .slice(edited)
     .some((one) => requested(one, /^(PATCH .*deployments|DELETE .*pods)\/coredns/));
@@ -104,31 +117,42 @@ export const questions: Checklist = {
 const isFailedLookup = ({ code, command }: ProgramRun): boolean =>
   code !== 0 && (LOOK_UP.test(command) || !OUTSIDE.test(command));
 
+/** Only the rules on its own node matter to the pod. */
+export function isToolsFrozen({ machines }: Scene): boolean {
+  return machines.some(
+    ({ isProxyFrozen, userPods }) => isProxyFrozen && userPods?.some((one) => one.name === 'tools'),
+  );
+}
+
 export const stale: Checklist = {
   breaks: /kube-proxy/,
   requires: needsTools,
   tasks: [
-    freezeProxy,
+    { findMissing: when(isToolsFrozen), advise: adviseNode },
     run(
       CHANGE_REPLICAS,
-      when(hasFrozenProxy, 'kube-proxy is running everywhere. Freeze it first.'),
+      when(isToolsFrozen, 'kube-proxy is running on that node again. Freeze it first.'),
     ),
-    see(isSentFromPod, isFailedLookup, adviseNode),
+    see(
+      isSentFromPod,
+      (one) => isFailedLookup(one) && isToolsFrozen(one.scene),
+      'That still reached CoreDNS. Try again once all of its old pods are gone.',
+    ),
   ],
 };
 
-function adviseNode(view: LabView): string {
+function adviseNode(view: LabView): string | undefined {
   const node = findPod(view, 'tools')?.spec.nodeName;
-  return view.scene.machines.some((one) => one.name === node && one.isProxyFrozen)
-    ? 'That still reached an old CoreDNS pod. Delete them again, then retry.'
-    : `\`tools\` is on \`${node}\`. Freeze kube-proxy there, and replace the CoreDNS pods again.`;
+  return hasFrozenProxy(view.scene)
+    ? `That’s another node: \`tools\` is on \`${node}\`.`
+    : undefined;
 }
 
 export const awake: Checklist = {
   breaks: /kube-proxy/,
-  ...afterFailure(hasFrozenProxy, 'kube-proxy frozen on one node'),
+  ...afterFailure(isToolsFrozen, 'kube-proxy frozen on the node of `tools`'),
   tasks: [
-    resumeProxy,
+    stateTask(when((scene) => !isToolsFrozen(scene))),
     see(isSentFromPod, ({ code }) => code === 0, 'Give it a few seconds to sync, and try again.'),
   ],
 };

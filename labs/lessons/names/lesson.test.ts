@@ -17,10 +17,20 @@ testAttempts(lesson, [
     what: 'an alias that is tested too soon',
     lines: [
       REQUEST,
-      'kubectl create service externalname shop -n billing --external-name=shop.default',
+      'kubectl create service externalname shop -n billing ' +
+        '--external-name=shop.default.svc.cluster.local',
       REQUEST,
     ],
     refusal: 'caches answers',
+  },
+  {
+    what: 'an alias for a short name',
+    lines: [
+      REQUEST,
+      'kubectl create service externalname shop -n billing --external-name=shop.default',
+      REQUEST,
+    ],
+    refusal: 'fully qualified',
   },
   {
     what: 'an extra search domain',

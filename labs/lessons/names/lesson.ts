@@ -6,12 +6,20 @@
 import { stackedTopology, withCoreDns } from '../../topology/spec.ts';
 import { checklists } from '../checklists/index.ts';
 import { solutionOf } from '../checklists/steps.ts';
-import { hasFrozenProxy } from '../checklists/tasks.ts';
 import { findObject } from '../checks.ts';
 import type { Lesson } from '../lesson.ts';
 import { asSpecified, deploymentSpec, podSpec, serviceSpec, keptIfWorking } from '../specs.ts';
 import { keyExists, ensure } from '../starts.ts';
-import { awake, isLogging, name, outside, queryLog, questions, stale } from './dns.ts';
+import {
+  awake,
+  isLogging,
+  isToolsFrozen,
+  name,
+  outside,
+  queryLog,
+  questions,
+  stale,
+} from './dns.ts';
 import { partition, plugin } from './pod-network.ts';
 import { words } from './steps.ts';
 import { ALIAS_KEY, CLIENT_KEY, yourTurn } from './your-turn.ts';
@@ -34,7 +42,7 @@ const shop = [
 /**
  * Freezes a kube-proxy. `frozen` needs a host name, but the pod's node is known only at run time.
  */
-const asleep = ensure(({ scene }) => hasFrozenProxy(scene), linesOf('stale')[0]!);
+const asleep = ensure(({ scene }) => isToolsFrozen(scene), linesOf('stale')[0]!);
 
 const onBothWorkers = ensure(
   ({ scene }) =>

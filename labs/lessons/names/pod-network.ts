@@ -1,7 +1,7 @@
 /* The steps that partition the workers, and take away one node's CNI configuration. */
 import type { Scene } from '../../observers/scene-shape.ts';
 import type { Checklist } from '../checklists/index.ts';
-import { holds, see, stateTask, when } from '../checklists/tasks.ts';
+import { added, holds, see, stateTask, when } from '../checklists/tasks.ts';
 import type { LabView, ProgramRun } from '../lesson.ts';
 import { GET_NODES, ran } from '../programs.ts';
 import { isSentFromPod, needsTools } from './dns.ts';
@@ -52,15 +52,19 @@ export const plugin: Checklist = {
   requires: needsTools,
   tasks: [
     stateTask(when(isUnplugged)),
-    see(
-      /kubectl (describe|get) no/,
-      /cni plugin not initialized/,
-      'Describe the node. The kubelet takes up to 15 seconds to report it.',
+    added(
+      see(
+        /kubectl (describe|get) no/,
+        /cni plugin not initialized/,
+        'Describe the node. The kubelet takes up to 15 seconds to report it.',
+      ),
     ),
-    see(
-      isSentFromPod,
-      (one) => isToPod(one) && one.code === 0,
-      'Use the pod’s own IP, which starts with `10.244`.',
+    added(
+      see(
+        isSentFromPod,
+        (one) => isToPod(one) && one.code === 0,
+        'Use the pod’s own IP, which starts with `10.244`.',
+      ),
     ),
     stateTask(when((scene) => !isUnplugged(scene))),
   ],

@@ -175,17 +175,15 @@ export const words: LessonText = {
       highlight: ['worker-1', 'worker-2'],
       tasks: [
         {
-          text: 'In the diagram, partition `worker-1` from `worker-2`.',
-          hint:
-            'Select the name `worker-1`, then choose “Partition from worker-2” among ' +
-            'its actions.',
+          text:
+            'Select `worker-1` in the diagram. Under All actions, partition it ' +
+            'from `worker-2`.',
+          hint: '“Partition from worker-2” is at the end of that list.',
           select: 'worker-1',
           solution: [{ kind: 'cut', from: 'worker-1', to: 'worker-2' }],
         },
         {
-          text:
-            'From `tools`, fetch the IP of the `shop` pod on the other worker, with ' +
-            '`wget -T 3`.',
+          text: 'From `tools`, `wget -T 3` the `shop` pod on the other worker, by its IP.',
           hint: '`kubectl get pods -o wide` shows each pod’s IP and node. `-T 3` sets a timeout.',
           command: `kubectl exec tools -- wget -T 3 -qO- ${REMOTE_POD_IP}`,
           fails: 'timed out',
@@ -223,7 +221,7 @@ export const words: LessonText = {
           prints: 'cni plugin not initialized',
         },
         {
-          text: 'From `tools`, fetch the IP of the `shop` pod on that node.',
+          text: 'From `tools`, send the `shop` pod on that node a request, by its IP.',
           hint: '`kubectl get pods -o wide` shows it.',
           command:
             'kubectl exec tools -- wget -qO- $(kubectl get pods -o wide | awk ' +

@@ -42,6 +42,9 @@ function checkShortName(view: LabView): string | undefined {
     return 'The rest of that line hides whether the request worked. Run the request by itself.';
   }
   if (last.code === 0) return undefined;
+  if (/^shop(\.default(\.svc)?)?$/.test(String(service?.['externalName']))) {
+    return 'Search domains don’t apply to an alias, so it needs a fully qualified name.';
+  }
   return service === undefined
     ? 'The last request from `client` to `http://shop/` failed.'
     : 'The request failed. CoreDNS caches answers for 30 seconds, so retry before you change more.';

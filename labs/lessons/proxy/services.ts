@@ -1,6 +1,6 @@
 /* The steps that create Services, and look for their addresses on a node. */
 import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { deployed, exists, needsObject, optional } from '../checklists/tasks.ts';
+import { added, deployed, exists, needsObject, optional } from '../checklists/tasks.ts';
 import type { LabView, ProgramRun } from '../lesson.ts';
 import { HTTP_CLIENT, kubectlOn, matches, ran } from '../programs.ts';
 import { visitOf } from './visits.ts';
@@ -34,7 +34,7 @@ export const rules: Checklist = {
   tasks: [
     optional(ranOnce((one) => ran(one, /ip |ifconfig/))),
     ranOnce((one) => ran(one, /iptables-save|iptables .*\bnat\b/)),
-    ranOnce((one) => ran(one, kubectlOn('get|describe', 'endpointslices?|endpoints|ep'))),
+    added(ranOnce((one) => ran(one, kubectlOn('get|describe', 'endpointslices?|endpoints|ep')))),
   ],
 };
 

@@ -71,9 +71,9 @@ export const words: LessonText = {
           prints: 'KUBE-SVC-',
         },
         {
-          text: 'Compare the addresses after `--to-destination` with the Service’s EndpointSlice.',
+          text: 'List the EndpointSlices, and compare them with the rules’ destinations.',
           isSpoiler: true,
-          hint: 'List the `endpointslices`.',
+          hint: 'Use `kubectl get endpointslices`. Their names end in a random suffix.',
           command: 'kubectl get endpointslices',
           prints: 'shop-',
         },
@@ -119,7 +119,7 @@ export const words: LessonText = {
         },
         {
           text: 'Curl it from `worker-1`.',
-          hint: 'Keep the `-m 2`.',
+          hint: 'If it hangs, press Ctrl+C, or set a timeout with `-m 2`.',
           ...curlFrom('worker-1'),
           fails: 'curl:',
         },

@@ -29,11 +29,18 @@ export const orphan: Checklist = {
   tasks: [run(ORPHAN), run(GET)],
 };
 
+const NOT_THE_SAME =
+  'That Deployment is different, so it changed the pods. Give it four replicas of ' +
+  '`nginx:1.28`, orphan them again, and retry.';
+
 export const adopt: Checklist = {
   requires: (view) =>
     wasRun(view, ORPHAN) ? undefined : 'This step starts with orphans. Do the previous one first.',
   tasks: [
-    holds((view) => sinceRecreated(view).length > 0),
+    holds(
+      (view) => sinceRecreated(view).length > 0,
+      (view) => findShop(view) && NOT_THE_SAME,
+    ),
     holds((view) => sinceRecreated(view).some((one) => ran(one, GET_PODS))),
     holds((view) =>
       sinceRecreated(view).some((one) => ran(one, DELETE_DEPLOYMENT) && !matches(one, ORPHAN)),
@@ -45,7 +52,10 @@ export const adopt: Checklist = {
 function sinceRecreated({ programs }: LabView): ProgramRun[] {
   const orphaned = programs.findLastIndex((one) => ran(one, ORPHAN));
   const created = programs.findIndex((one, at) => at > orphaned && ran(one, CREATE_DEPLOYMENT));
-  return orphaned === -1 || created === -1 ? [] : programs.slice(created);
+  const isSame = programs[created]?.requests.some(
+    ({ body }) => /"replicas":4\b/.test(body) && body.includes('nginx:1.28'),
+  );
+  return orphaned !== -1 && isSame ? programs.slice(created) : [];
 }
 
 export const held: Checklist = {
@@ -58,9 +68,15 @@ export const held: Checklist = {
       ...ranOnce((one) => ran(one, GET) && /deletionTimestamp.*name"?: "?held/s.test(one.output)),
       isSetup: true,
     },
-    holds((view) => !findObject(view, HELD)),
+    holds((view) => !findObject(view, HELD), adviseNull),
   ],
 };
+
+function adviseNull({ programs }: LabView): string | undefined {
+  return programs.some(({ output }) => output.includes('held patched (no change)'))
+    ? 'A patch merges this list, so an empty one removes nothing. Set it to `null`.'
+    : undefined;
+}
 
 export const finalizer: Checklist = { tasks: [{ check: checkFinalizer }] };
 

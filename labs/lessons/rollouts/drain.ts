@@ -1,6 +1,6 @@
 /* The steps in which a PodDisruptionBudget first blocks a drain, and then paces it. */
 import { ranOnce, setUp, type Checklist } from '../checklists/index.ts';
-import { adviseWide, holds, needsShop } from '../checklists/tasks.ts';
+import { added, adviseWide, holds, needsShop } from '../checklists/tasks.ts';
 import { desiredReplicas, findObject } from '../checks.ts';
 import type { LabView, ProgramRun } from '../lesson.ts';
 import { showedPodNodes } from '../pod-nodes.ts';
@@ -53,12 +53,16 @@ export const drain: Checklist = {
           ? 'The drain hasn’t finished. Check its output and run it again.'
           : undefined,
     ),
-    holds((view) => !findObject(view, '/registry/minions/worker-1')?.spec?.['unschedulable']),
-    holds((view) => {
-      const since = sinceDrained(view);
-      const opened = since.findLastIndex((one) => ran(one, /kubectl (uncordon|patch|edit) /));
-      return since.slice(opened).some(showedPodNodes);
-    }, adviseWide),
+    added(
+      holds((view) => !findObject(view, '/registry/minions/worker-1')?.spec?.['unschedulable']),
+    ),
+    added(
+      holds((view) => {
+        const since = sinceDrained(view);
+        const opened = since.findLastIndex((one) => ran(one, /kubectl (uncordon|patch|edit) /));
+        return since.slice(opened).some(showedPodNodes);
+      }, adviseWide),
+    ),
   ],
 };
 

@@ -60,7 +60,17 @@ test('the rollouts lab explains each mistake, and Solve recovers from it', async
   expect(adviceAfter('kubectl delete deployment shop; kubectl get rs')).toContain(
     'Create it again',
   );
-  for (const step of ['orphan', 'adopt', 'held']) solve(step);
+  solve('orphan');
+
+  expect(adviceAfter('kubectl create deployment shop --image=nginx:1.28')).toContain(
+    'is different',
+  );
+  solve('adopt');
+
+  const [hold, remove, look] = lesson.words.steps.find(({ id }) => id === 'held')!.solution;
+  const empty = `kubectl patch cm held -p '{"metadata":{"finalizers":[]}}'`;
+  expect(adviceAfter([hold, remove, look, empty].join('; '))).toContain('`null`');
+  solve('held');
 
   expect(adviceAfter('kubectl delete ns staging --force --timeout=20s')).toContain('Terminating');
   solve('finalizer');

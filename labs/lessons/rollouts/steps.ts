@@ -55,8 +55,8 @@ export const words: LessonText = {
           ...typed(setImage('1.82'), 15),
         },
         {
-          text: 'Count the pods that are running.',
-          hint: 'List the pods.',
+          text: 'List the `shop` pods, and compare their statuses.',
+          hint: 'Use `kubectl get pods`.',
           command: 'kubectl get pods -l app=shop',
           prints: '0/1',
         },
@@ -200,18 +200,17 @@ export const words: LessonText = {
       id: 'held',
       edition: 2,
       title: 'Delete an object with a finalizer',
-      view: 'controllers',
       highlight: ['kube-controller-manager'],
       tasks: [
         {
           ...shown(
-            'Give a ConfigMap one',
+            'Create a ConfigMap with a finalizer',
             `kubectl create configmap held; ${setFinalizers('held', '["example.com/cleanup"]')}`,
           ),
           hint: '`kubectl patch` changes the fields that you name.',
         },
         {
-          text: 'Delete it. Add `--wait=false`, or press Ctrl+C if the command hangs.',
+          text: 'Delete it, with `--wait=false`.',
           hint: 'Use `kubectl delete configmap`.',
           command: 'kubectl delete configmap held --wait=false',
           prints: 'deleted',

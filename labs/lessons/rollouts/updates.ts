@@ -1,8 +1,8 @@
 /* The steps that update the Deployment, break it with a bad image and roll it back. */
 import { ranOnce, setUp, type Checklist } from '../checklists/index.ts';
-import { deployed, holds, needsShop } from '../checklists/tasks.ts';
-import type { LabView } from '../lesson.ts';
-import { failed, GET_PODS, kubectlOn, ran } from '../programs.ts';
+import { added, deployed, holds, needsShop } from '../checklists/tasks.ts';
+import type { LabView, ProgramRun } from '../lesson.ts';
+import { failed, GET, GET_PODS, kubectlOn, ran } from '../programs.ts';
 import { findShop, hasFailedToPull, isRolledOut, isStuck, revisionOf } from './deployment.ts';
 
 const CHANGE = /kubectl (set image|edit|patch|apply|rollout undo) /;
@@ -13,7 +13,7 @@ export const update: Checklist = {
   tasks: [
     deployed('shop', 4),
     setUp(checkUpdated),
-    ranOnce((one) => ran(one, EVENTS) && one.output.includes('Scaled down replica set')),
+    added(ranOnce((one) => ran(one, EVENTS) && one.output.includes('Scaled down replica set'))),
   ],
 };
 
@@ -29,13 +29,19 @@ export const stuck: Checklist = {
     holds(hasFailedToPull, (view) =>
       revisionOf(findShop(view)) > 2 ? 'No pod has failed to pull its image yet.' : undefined,
     ),
-    ranOnce((one) => ran(one, GET_PODS) && /ImagePull/.test(one.output)),
+    ranOnce((one) => ran(one, GET_PODS) && /ImagePull/.test(one.output), adviseAllPods),
     ranOnce((one) => failed(one, STATUS) && one.output.includes('Waiting for')),
   ],
 };
 
+function adviseAllPods(view: LabView): string | undefined {
+  return sinceChanged(view).some((one) => ran(one, GET))
+    ? 'That doesn’t show the new pods failing. List all the pods.'
+    : undefined;
+}
+
 export const undo: Checklist = {
-  tasks: [{ check: checkUndone }, holds(wasListedSinceChange)],
+  tasks: [{ check: checkUndone }, added({ check: checkImagesListed })],
 };
 
 function checkUndone(view: LabView): string | undefined {
@@ -51,9 +57,14 @@ function wasUndone({ programs }: LabView): boolean {
   return programs.some((one) => ran(one, /kubectl rollout undo /));
 }
 
-function wasListedSinceChange({ programs }: LabView): boolean {
-  const changed = programs.findLastIndex((one) => ran(one, CHANGE));
-  return programs
-    .slice(changed)
-    .some((one) => ran(one, kubectlOn('get|describe', 'rs|replicasets?|all')));
+function sinceChanged({ programs }: LabView): ProgramRun[] {
+  return programs.slice(programs.findLastIndex((one) => ran(one, CHANGE)));
+}
+
+function checkImagesListed(view: LabView): string | undefined {
+  const lists = sinceChanged(view).filter((one) =>
+    ran(one, kubectlOn('get|describe', 'rs|replicasets?|all')),
+  );
+  if (lists.some(({ output }) => output.includes('nginx:'))) return undefined;
+  return lists.length > 0 ? 'That list doesn’t show the images. Add `-o wide`.' : '';
 }

@@ -3,7 +3,7 @@ import type { Scene } from '../../observers/scene-shape.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
 import { wallSecondsOf } from '../api-objects.ts';
 import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { afterFailure, holds, optional, run, waitUntil } from '../checklists/tasks.ts';
+import { added, afterFailure, holds, optional, run, waitUntil } from '../checklists/tasks.ts';
 import { countServing } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 import { failed, matches, ran } from '../programs.ts';
@@ -23,7 +23,7 @@ const afterTypo = afterFailure(isDown, 'a misspelled flag in the API server’s 
 export const broken: Checklist = {
   tasks: [
     holds(hasTypo),
-    waitUntil((view) => wallSecondsOf(view.scene) - editedAt(view) >= CRASH_SECONDS),
+    added(waitUntil((view) => wallSecondsOf(view.scene) - editedAt(view) >= CRASH_SECONDS)),
     holds(({ programs }) => programs.some((one) => failed(one, KUBECTL) && isDown(one.scene))),
   ],
 };
@@ -44,7 +44,7 @@ function checkErrorRead({ programs }: LabView): string | undefined {
   const logs = programs.filter((one) => matches(one, LOGS) && isDown(one.scene));
   if (logs.some(({ output }) => output.includes('unknown flag'))) return undefined;
   return logs.length > 0
-    ? 'That doesn’t show the error. List the containers again, and take the newest ID.'
+    ? 'That doesn’t show the error. Use the newest ID in the `CONTAINER` column.'
     : '';
 }
 

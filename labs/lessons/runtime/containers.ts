@@ -1,7 +1,7 @@
 /* The steps that list containers, and stop one and then the runtime itself. */
 import type { Scene } from '../../observers/scene-shape.ts';
 import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { optional, run, see, stateTask, when } from '../checklists/tasks.ts';
+import { added, optional, run, see, stateTask, when } from '../checklists/tasks.ts';
 import type { ProgramRun } from '../lesson.ts';
 import { GET_NODES, GET_PODS, matches, ran, visitedWorkers } from '../programs.ts';
 
@@ -14,9 +14,9 @@ const isStopped = ({ machines }: Scene): boolean =>
 
 export const containers: Checklist = {
   tasks: [
-    optional(ranOnce((one) => matches(one, /ssh .*\bdocker\b/))),
+    added(optional(ranOnce((one) => matches(one, /ssh .*\bdocker\b/)))),
     ranOnce(listed('nginx')),
-    ranOnce(listed('kube-apiserver')),
+    added(ranOnce(listed('kube-apiserver'))),
   ],
 };
 
@@ -37,10 +37,10 @@ export const noRuntime: Checklist = {
         one.code === 0 && visitedWorkers(one).some(({ isRuntimeStopped }) => isRuntimeStopped),
       'Curl the web server on that node, while its runtime is stopped.',
     ),
-    {
+    added({
       ...see(GET_NODES, /NotReady/, 'It’s still `Ready`. Look again in a moment.'),
       isWaiting: isStopped,
-    },
-    stateTask(when((scene) => !isStopped(scene))),
+    }),
+    added(stateTask(when((scene) => !isStopped(scene)))),
   ],
 };

@@ -95,3 +95,15 @@ testKeyMoment(lesson, {
   cause: /containerd on worker-1: stopped/,
   effect: /no runtime/,
 });
+
+test('the card explains kubectl on a worker, and ignores an edit that failed', async () => {
+  const { run } = await openLab(lesson);
+
+  const stop = "ssh worker-1 'crictl stop $(crictl ps --name nginx -q)'";
+  expect(run('restarted', stop, 'ssh worker-1 kubectl get pods')).toContain(
+    'isn’t set up on `worker-1`',
+  );
+  expect(run('restarted', 'kubectl get pods -w &')).toContain('Ctrl+C');
+  const edit = lesson.words.steps.at(-1)!.tasks![0]!.command!;
+  expect(run('your-turn', edit.replace('.yaml', '.yml'))).toContain('Make their edit');
+});

@@ -76,7 +76,7 @@ export const words: LessonText = {
         },
         {
           ...shown(
-            'List its containers, including exited ones',
+            'List the API server’s containers, including exited ones',
             'ssh cp-1 crictl ps -a --name kube-apiserver',
           ),
           isSpoiler: true,
@@ -126,7 +126,7 @@ export const words: LessonText = {
           ...typed("ssh worker-1 'crictl stop $(crictl ps --name nginx -q)'", 10),
         },
         {
-          text: 'See what became of its pod.',
+          text: 'Ask `kubectl` what became of its pod.',
           hint: 'List the pods, and read `RESTARTS`.',
           command: 'kubectl get pods',
           prints: 'web-1',
@@ -144,7 +144,7 @@ export const words: LessonText = {
           hint: '`systemctl` manages a Linux host’s services.',
         },
         {
-          text: 'Find out with `curl` whether that node still serves its page.',
+          text: 'Find out with `curl` whether `http://worker-1/` still answers.',
           hint: 'The node’s name works as a URL.',
           command: 'curl http://worker-1/',
           prints: 'Hello from worker-1',

@@ -10,6 +10,7 @@ import type { Checklist } from '../checklists/index.ts';
 import { holds } from '../checklists/tasks.ts';
 import { countServing } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
+import { ran } from '../programs.ts';
 import { brokenManifest, type Start } from '../starts.ts';
 
 const FLAG = '--quota-backend-bytes=';
@@ -28,11 +29,8 @@ export const badQuota: Start = brokenManifest(
 export const yourTurn: Checklist = { tasks: [holds(wasEdited), { check: checkRepaired }] };
 
 function wasEdited(view: LabView): boolean {
-  const texts = [
-    view.file?.('cp-1', manifestPath('etcd')),
-    ...view.programs.map((one) => one.command),
-  ];
-  return texts.some((text) => text?.includes(FLAG));
+  const isSaved = view.file?.('cp-1', manifestPath('etcd'))?.includes(FLAG) === true;
+  return isSaved || view.programs.some((one) => ran(one, /sed /) && one.command.includes(FLAG));
 }
 
 function checkRepaired(view: LabView): string | undefined {

@@ -1,7 +1,7 @@
 /* The steps that lose a container's data, and keep it in a claim and in a StatefulSet's claims. */
 import { findPod, livePods } from '../api-objects.ts';
 import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { exists, holds, needsObject, optional, run, see } from '../checklists/tasks.ts';
+import { added, exists, holds, needsObject, run, see } from '../checklists/tasks.ts';
 import { findObject } from '../checks.ts';
 import type { LabView, ProgramRun } from '../lesson.ts';
 import { kubectlOn, matches, ran, requested } from '../programs.ts';
@@ -59,15 +59,22 @@ export const pendingClaim: Checklist = {
 export const claim: Checklist = {
   requires: needsObject(CACHE_CLAIM, 'the claim in `claim.yaml`'),
   tasks: [
-    optional(holds(hasScaledProvisioner)),
-    optional(holds((view) => livePods(view, 'cache-').length > 0)),
-    optional(sawEvent('ExternalProvisioning')),
+    added(holds(hasScaledProvisioner, adviseStartOver)),
+    holds((view) => livePods(view, 'cache-').length > 0),
+    added(sawEvent('ExternalProvisioning')),
     { check: checkBound, isWaiting: (_, view) => isProvisionerUp(view) },
   ],
 };
 
 function hasScaledProvisioner({ programs }: LabView): boolean {
   return programs.some((one) => requested(one, /^(PATCH|PUT) .*\/lab-provisioner\b/));
+}
+
+function adviseStartOver(view: LabView): string | undefined {
+  return findClaim(view, 'cache-data')?.status?.phase === 'Bound'
+    ? 'The provisioner has already done its job. To see a claim wait, delete `cache.yaml` and ' +
+        '`claim.yaml` with `kubectl delete -f`, and apply only the claim.'
+    : undefined;
 }
 
 function checkBound(view: LabView): string | undefined {
@@ -84,11 +91,17 @@ export const outlive: Checklist = {
       isProgram: (one) =>
         deletedPod('cache-')(one) || ran(one, /kubectl rollout restart .*\bcache\b/),
     },
-    run(redisIn('cache', 'get|incr|keys')),
-    ranOnce(
-      (one) =>
-        ran(one, kubectlOn('describe|get', 'pv|persistentvolumes?')) &&
-        one.output.includes('worker-1'),
+    see(
+      redisIn('cache', 'get|incr|keys'),
+      ({ code, output }) => code === 0 && /\w/.test(output.replace('(nil)', '')),
+      'That found nothing. Use the key that you set, once the new pod is running.',
+    ),
+    added(
+      ranOnce(
+        (one) =>
+          ran(one, kubectlOn('describe|get', 'pv|persistentvolumes?')) &&
+          one.output.includes('worker-1'),
+      ),
     ),
   ],
 };

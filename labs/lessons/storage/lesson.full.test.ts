@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { drawView } from '../../../src/diagram/index.ts';
 import { sceneAfter } from '../../../src/figures/scenes.ts';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
+import { openLab } from '../../../tests/lessons/step-cases.ts';
 import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
 import { SIZES } from '../../../tests/site/diagram/sizes.ts';
 import { shell } from '../../../tests/topology/observed-lab.ts';
@@ -103,4 +104,17 @@ test('a split brain fits a laptop’s screen, and each NFS claim names its pod',
   };
   expect(textsAt('1366×768')).toContain('PVC data-db-1 · used by db-1');
   expect(textsAt('390×844')).toContain('db-1 → data-db-1');
+});
+
+test('skipping the outage, or reading another key, doesn’t pass', async () => {
+  const { run } = await openLab(lesson);
+
+  const redis = 'kubectl exec deploy/cache -- redis-cli';
+  expect(run('claim', 'kubectl apply -f claim.yaml -f cache.yaml; sleep 20')).toContain(
+    'already done its job',
+  );
+  const replace = 'kubectl delete pod -l app=cache; sleep 10';
+  expect(run('outlive', `${redis} set a 1`, replace, `${redis} get typo`)).toContain(
+    'found nothing',
+  );
 });

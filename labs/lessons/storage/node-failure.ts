@@ -2,7 +2,7 @@
 import type { Scene } from '../../observers/scene-shape.ts';
 import { findPod } from '../api-objects.ts';
 import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { holds, needsObject, optional, run, stateTask, when } from '../checklists/tasks.ts';
+import { added, holds, needsObject, optional, run, stateTask, when } from '../checklists/tasks.ts';
 import type { LabView } from '../lesson.ts';
 import { GET_PODS, ran } from '../programs.ts';
 import { redisIn } from './claims.ts';
@@ -56,12 +56,12 @@ export const forceDelete: Checklist = {
   requires: needsEviction,
   tasks: [
     { ...run(FORCE_DELETE), check: (view) => (wasEvicted(view) ? undefined : '') },
-    { ...run(redisIn('db-0', 'incr')), advise: (view) => explainWait(view, 'db-0') },
+    added({ ...run(redisIn('db-0', 'incr')), advise: (view) => explainWait(view, 'db-0') }),
     // With the node off, there is no old container left to ask.
-    {
+    added({
       findMissing: ({ program, scene }) =>
         isOff(scene) || (program && ran(program, /crictl .*\bexec\b/)) ? undefined : '',
-    },
+    }),
   ],
 };
 
@@ -74,8 +74,8 @@ export const outOfService: Checklist = {
   tasks: [
     stateTask(when(isOff)),
     { check: checkTainted, isWaiting: (_, view) => isOutOfService(view) },
-    stateTask(when((scene) => !isOff(scene))),
-    holds((view) => !isOutOfService(view)),
+    added(stateTask(when((scene) => !isOff(scene)))),
+    added(holds((view) => !isOutOfService(view))),
   ],
 };
 

@@ -1,8 +1,10 @@
+import { expect, test } from 'vitest';
 import { CREATE_WITH_TYPO, DEPLOY_SHOP, TYPO_ADVICE } from '../../../tests/lessons/commands.ts';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
 import {
   fail,
   on,
+  openLab,
   testMistakes,
   testValidSolutions,
   testWrongSolutions,
@@ -63,4 +65,14 @@ testKeyMoment(lesson, {
   isRepaired: true,
   cause: /firewall blocks port 10250/,
   effect: /10250, Ready/,
+});
+
+test('a bare `ls` finds the log, and a reopened port doesn’t count as blocked', async () => {
+  const { run } = await openLab(lesson);
+
+  const list = "ssh worker-1 'cd /var/log/pods; ls'";
+  expect(run('fetch', 'curl worker-1', 'kubectl logs web-1', list)).toBe('passed');
+  const block = 'ssh worker-1 iptables -A INPUT -p tcp --dport 10250 -j DROP';
+  const late = 'ssh worker-1 iptables -F; sleep 30; kubectl get nodes';
+  expect(run('closed', block, 'kubectl logs web-1', late)).toContain('open again');
 });

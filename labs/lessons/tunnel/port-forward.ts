@@ -20,9 +20,13 @@ const countAnswered = ({ programs }: LabView): number =>
 function adviseForward(view: LabView): string | undefined {
   const closed = view.scene.machines.find(({ closedPorts }) => closedPorts?.includes(KUBELET_PORT));
   if (closed) return `Port ${KUBELET_PORT} of \`${closed.name}\` is still blocked. Open it first.`;
-  return isForwarding(view)
-    ? undefined
-    : 'No port is being forwarded. Run `kubectl port-forward service/shop 8080:80 > /dev/null &`.';
+  const last = view.programs.findLast((one) => matches(one, LOCAL_VISIT));
+  if (isForwarding(view))
+    return last?.code ? 'That request failed. Use the port that you forwarded.' : undefined;
+  return (
+    'No port is being forwarded. Run `kubectl port-forward service/shop 8080:80 > ' +
+    '/dev/null &`.'
+  );
 }
 
 export const forward: Checklist = {

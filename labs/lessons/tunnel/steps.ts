@@ -44,7 +44,7 @@ export const words: LessonText = {
       id: 'path',
       edition: 3,
       title: 'Follow the request',
-      highlight: ['kube-apiserver', 'worker-1/kubelet'],
+      highlight: ['Pod/web-1'],
       tasks: [
         {
           ...shown('See where it goes', `${LOGS} -v=6 2>&1 | grep -o 'url=.*'`),
@@ -84,8 +84,8 @@ export const words: LessonText = {
           waitSeconds: 30,
         },
         {
-          text: 'Remove the rule.',
-          hint: 'Repeat the first command, with `-D` in place of `-A`.',
+          text: 'Remove the rule, with `-D` in place of `-A`.',
+          hint: 'The rest of the command stays the same.',
           command: rule('-D', '-j DROP'),
         },
       ],
@@ -121,7 +121,7 @@ export const words: LessonText = {
           prints: 'Welcome to nginx!',
         },
       ],
-      done: 'port 8080 on your workstation reaches the shop.',
+      done: 'a port on your workstation reaches the shop.',
     }),
     checklistStep({
       id: 'one-pod',
@@ -133,7 +133,7 @@ export const words: LessonText = {
         {
           ...shown(
             'Send six requests',
-            'for i in $(seq 6); do curl -s -o /dev/null localhost:8080; done',
+            'for i in $(seq 6); do curl -sS -o /dev/null localhost:8080; done',
           ),
           hint: 'Each one is a new connection.',
         },

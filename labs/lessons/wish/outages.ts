@@ -2,6 +2,7 @@
 import type { Scene } from '../../observers/scene-shape.ts';
 import type { Checklist, Moment, Task } from '../checklists/index.ts';
 import {
+  added,
   afterFailure,
   countRunning,
   deployed,
@@ -79,7 +80,7 @@ export const visitor: Checklist = {
       ? 'The API server is already stopped. Select a `shop` pod under Workloads to see its IP.'
       : needsShop(view),
   tasks: [
-    { isProgram: curlPod, advise: adviseShopPod },
+    added({ isProgram: curlPod, advise: adviseShopPod }),
     stop(API_SERVER),
     seeKubectlFail(whileDown(API_SERVER)),
     { isProgram: curlPod, findMissing: whileDown(API_SERVER) },

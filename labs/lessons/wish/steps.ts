@@ -129,8 +129,8 @@ export const words: LessonText = {
         {
           text: 'Move the three manifests back.',
           hint:
-            'They’re in `/root/` on `cp-1`. Quote a command with a `*`, so that it ' +
-            'expands there.',
+            'They belong in `/etc/kubernetes/manifests/`. The steps so far put them ' +
+            'in `/root/`.',
           ...typed(`ssh cp-1 'mv /root/kube-*.yaml ${MANIFESTS}/'`, 60),
           waitSeconds: 20,
         },

@@ -40,7 +40,7 @@ export const features: readonly Feature[] = [
   {
     folders: ['components/quiz'],
     specs: ['embed', 'paths', 'progress', 'reading', 'reload'],
-    pages: ['/wish/'],
+    pages: ['/leases/', '/wish/'],
   },
   {
     folders: ['components/stepper'],

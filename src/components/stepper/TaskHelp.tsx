@@ -68,7 +68,7 @@ export default function TaskHelp({ session, step }: Props) {
         Hint
       </button>
       {isOpen.value && (
-        <div class="q-task-hint">
+        <div class="q-task-hint" ref={bringIntoView}>
           <Hint session={session} step={step} task={task} />
           {!step.tasks?.some(({ link }) => link) && (
             <button type="button" onClick={() => solve(step.id)}>
@@ -79,6 +79,11 @@ export default function TaskHelp({ session, step }: Props) {
       )}
     </div>
   );
+}
+
+/** The last task's hint would otherwise open under the footer. */
+function bringIntoView(hint: HTMLElement | null): void {
+  queueMicrotask(() => hint?.scrollIntoView({ block: 'nearest' }));
 }
 
 function Hint({ session, step, task }: Props & { task: ChecklistTask }) {

@@ -64,7 +64,8 @@ function followTask(session: LabSession): void {
   });
   // A phone shows one pane, so turn to the diagram when the next task is only to watch it.
   task.subscribe((next) => {
-    if (next?.waitSeconds && !next.command && !next.select) session.shownPart.value = 'picture';
+    if (next?.waitSeconds && !(next.command ?? next.select ?? next.moreHints))
+      session.shownPart.value = 'picture';
   });
   session.onType.add((_, text) => {
     if (task.peek()?.isTraced && text.endsWith('\r')) session.ask({ type: 'trace', isOn: true });

@@ -1,0 +1,35 @@
+/* The task of adding a flag to a static pod's manifest on `cp-1`. */
+import type { Pod } from '../../cluster/api/index.ts';
+import { parseOneYaml } from '../../cluster/encoding/yaml/yaml.ts';
+import { manifestPath } from '../../topology/static-pods.ts';
+import { readObject } from '../api-objects.ts';
+import { setUp, type Task } from '../checklists/index.ts';
+import { countServing } from '../checks.ts';
+import type { LabView } from '../lesson.ts';
+
+/** The value of a YAML document, or undefined if it's invalid. */
+export function parseValue(text: string): unknown {
+  const parsed = parseOneYaml(text);
+  return typeof parsed === 'string' ? undefined : parsed.value;
+}
+
+/** It's done once the pod runs with the flag, and the API is serving again. */
+export function addFlag(pod: string, flag: string): Task {
+  const hasFlag = (object: unknown): boolean => {
+    const command = (object as Partial<Pod> | undefined)?.spec?.containers?.[0]?.command;
+    return Array.isArray(command) && command.includes(flag);
+  };
+  const readManifest = (view: LabView): string => view.file?.('cp-1', manifestPath(pod)) ?? '';
+  const isSaved = (view: LabView): boolean => hasFlag(parseValue(readManifest(view)));
+  const check = (view: LabView): string | undefined => {
+    const mirror = readObject<Pod>(view, `/registry/pods/kube-system/${pod}-cp-1`);
+    if (hasFlag(mirror) && countServing(view.scene, 'kube-apiserver') > 0) return undefined;
+    if (isSaved(view)) return `\`${pod}\` is restarting, which can take up to a minute.`;
+    const isTried = readManifest(view).includes(flag.split('-')[2]!);
+    return isTried || countServing(view.scene, 'kube-apiserver') === 0
+      ? 'The new line doesn’t match the other flags. Check its indentation and spelling, ' +
+          'or use Undo.'
+      : '';
+  };
+  return setUp(check, (_, view) => isSaved(view));
+}
