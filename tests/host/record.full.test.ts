@@ -124,6 +124,8 @@ describe('in another build with twice the network latency', () => {
         ...network.defaultLink,
         latencyUs: 2 * network.defaultLink.latencyUs,
       };
+      // As with `rechecksSteps`, since a later step may undo what an earlier one checks.
+      again.beforeInput = () => void again.checkSteps();
       await playRecord(again, { ...session.recording(0), isOfOtherBuild: true });
       pass(again, 10_000_000);
       const undone = again.checkSteps().filter(({ state }) => state !== 'passed');
