@@ -65,7 +65,7 @@ function checkBound(view: LabView): string | undefined {
   if (hers.some(({ roleRef }) => findObject(view, `/registry/clusterroles/${roleRef.name}`)))
     return undefined;
   return view.programs.some((one) => requested(one, /^POST .*rolebindings\b/))
-    ? 'No ClusterRoleBinding gives `alice` a role that exists. Delete yours, and create it again.'
+    ? 'No ClusterRoleBinding gives `alice` a role that exists. To fix one, delete it first.'
     : '';
 }
 

@@ -16,7 +16,7 @@ export function adviseOnTerminal(
   ) {
     return 'Once you’ve seen it, press Ctrl+C to end the watch.';
   }
-  const last = view.programs.findLast((one) => matches(one, /(kubectl|etcdctl) /));
+  const last = view.programs.findLast((one) => !matches(one, /(ssh|bash|sleep)\b/));
   if (last === undefined) return undefined;
   const { machine, output } = last;
   if (failed(last, /kubectl /) && machine !== 'workstation' && output.includes('localhost:8080')) {

@@ -227,7 +227,7 @@ export const words: LessonText = {
           waitSeconds: 30,
         },
         {
-          text: 'Read `safe` from etcd.',
+          text: 'Now that it has restarted, read `safe` from etcd.',
           hint: 'Use the same key as before.',
           command: READ_SAFE,
           prints: 'aHVudGVyMg==',

@@ -55,7 +55,6 @@ testAttempts(lesson, [
 
 testKeyMoment(lesson, {
   step: 'readiness',
-  isRepaired: true,
   cause: /shop: Running, not ready/,
   effect: /no ready endpoints/,
 });

@@ -3,6 +3,7 @@
  * are brief, and the reader replaces the pods that had them, so the checks also read the kubelet's
  * events, which outlive a pod.
  */
+import type { Pod } from '../../cluster/api/index.ts';
 import { stackedTopology, withFiles, withCoreDns } from '../../topology/spec.ts';
 import { findPod, isReady, withoutDeployment } from '../api-objects.ts';
 import { checklists } from '../checklists/index.ts';
@@ -46,24 +47,28 @@ export const lesson: Lesson = {
     readiness: [...serving('catalog'), ...serving('shop')],
     'crash-loop': [absent('db')],
     diagnose: [withoutDeployment('report')],
-    terminate: [...serving('catalog'), ...serving('shop')],
+    terminate: [...serving('catalog'), ...serving('shop', isRunning)],
     sigterm: [absent('sleeper')],
     'your-turn': [withoutDeployment('site')],
   },
 };
 
+function isRunning(pod: Pod | undefined): boolean {
+  return pod?.status?.phase === 'Running' && !pod.metadata.deletionTimestamp;
+}
+
 function absent(name: string): Start {
   return ensure((view) => !findPod(view, name), `kubectl delete pod ${name} --now`);
 }
 
-/** Starting state: the pod and the Service in `NAME.yaml` exist, and the pod is ready. */
-function serving(name: string): Start[] {
+/** Starting state: the pod and the Service in `NAME.yaml` exist, and the pod works. */
+function serving(name: string, isWorking = isReady): Start[] {
   const apply = `kubectl apply -f ${name}.yaml`;
   const recreate =
     `kubectl delete pod ${name} --now --ignore-not-found; ${apply}; ` +
     `kubectl wait --for=condition=Ready pod/${name} --timeout=2m`;
   return [
-    ensure((view) => isReady(findPod(view, name)), recreate),
+    ensure((view) => isWorking(findPod(view, name)), recreate),
     keyExists(`/registry/services/specs/default/${name}`, apply),
   ];
 }

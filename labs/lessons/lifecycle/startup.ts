@@ -49,10 +49,9 @@ export const readiness: Checklist = {
   tasks: [
     holds((view) => hasFailedProbe(view) || view.programs.some((one) => ran(one, MOVE_PAGE))),
     added({
-      ...see(GET_PODS, NOT_READY, 'It’s still ready. Look again in a few seconds.'),
+      ...see(GET_PODS, NOT_READY, 'It takes three failed probes, or up to 15 seconds.'),
       isWaiting: (_, view) => isReady(findPod(view, 'shop')),
     }),
     { isProgram: (one) => failed(one, REQUEST) },
-    added(holds((view) => isReady(findPod(view, 'shop')))),
   ],
 };

@@ -91,14 +91,8 @@ export const words: LessonText = {
           hint: '`-I` asks only for the headers.',
           fails: 'Failed to connect',
         },
-        {
-          text: 'Get the pod ready again, without replacing it.',
-          isSpoiler: true,
-          hint: 'Move the page back.',
-          ...typed(`kubectl exec shop -- mv /tmp/index.html ${PAGES}/`, 10),
-        },
       ],
-      done: 'the container kept running, but got no traffic while it wasn’t ready.',
+      done: 'the container keeps running, but the Service sends it no traffic.',
     }),
     checklistStep({
       id: 'crash-loop',
@@ -183,6 +177,11 @@ export const words: LessonText = {
       inside: 'kubelet',
       highlight: ['Service/shop'],
       tasks: [
+        {
+          text: '`shop` still lacks its page. Get it ready again.',
+          hint: 'Move the page back. One successful probe is enough.',
+          ...typed(`kubectl exec shop -- mv /tmp/index.html ${PAGES}/`, 10),
+        },
         {
           ...shown(
             'Delete the pod, and read its endpoint at once',

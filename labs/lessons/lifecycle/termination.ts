@@ -1,5 +1,5 @@
 /* The steps that delete a pod with a `preStop` hook, and one that ignores SIGTERM. */
-import { findPod } from '../api-objects.ts';
+import { findPod, isReady } from '../api-objects.ts';
 import { ranOnce, type Checklist } from '../checklists/index.ts';
 import { added, holds, optional, waitUntil } from '../checklists/tasks.ts';
 import type { LabView } from '../lesson.ts';
@@ -10,13 +10,19 @@ const DELETE_SLEEPER = /^DELETE .*\/pods\/sleeper\b/;
 /** Most of the default grace period. */
 const SLOW_US = 25_000_000;
 
+const wasSeenTerminating = ({ programs }: LabView): boolean =>
+  programs.some((one) => ran(one, READ_SLICES) && /terminating"?: +true/i.test(one.output));
+
 export const terminate: Checklist = {
+  requires: adviseEndpoint,
   tasks: [
-    ranOnce(
-      (one) => ran(one, READ_SLICES) && /terminating"?: +true/i.test(one.output),
-      adviseEndpoint,
+    optional(holds((view) => isReady(findPod(view, 'shop')))),
+    holds(wasSeenTerminating, adviseEndpoint),
+    added(
+      waitUntil(
+        (view) => wasSeenTerminating(view) && !findPod(view, 'shop')?.metadata.deletionTimestamp,
+      ),
     ),
-    added(waitUntil((view) => !findPod(view, 'shop')?.metadata.deletionTimestamp)),
   ],
 };
 

@@ -144,7 +144,7 @@ export const stale: Checklist = {
 function adviseNode(view: LabView): string | undefined {
   const node = findPod(view, 'tools')?.spec.nodeName;
   return hasFrozenProxy(view.scene)
-    ? `That’s another node: \`tools\` is on \`${node}\`.`
+    ? `That’s another node: \`tools\` is on \`${node}\`. Resume this one.`
     : undefined;
 }
 

@@ -14,11 +14,11 @@ test('a failure that the pod’s shell hides doesn’t pass the task', async () 
 
 testAttempts(lesson, [
   {
-    what: 'an alias that is tested too soon',
+    what: 'an alias with a misspelled target',
     lines: [
       REQUEST,
       'kubectl create service externalname shop -n billing ' +
-        '--external-name=shop.default.svc.cluster.local',
+        '--external-name=shpo.default.svc.cluster.local',
       REQUEST,
     ],
     refusal: 'caches answers',

@@ -47,5 +47,6 @@ function checkShortName(view: LabView): string | undefined {
   }
   return service === undefined
     ? 'The last request from `client` to `http://shop/` failed.'
-    : 'The request failed. CoreDNS caches answers for 30 seconds, so retry before you change more.';
+    : 'The request failed. Check the Service, and retry in 30 seconds in case CoreDNS ' +
+        'caches answers.';
 }

@@ -60,6 +60,11 @@ testValidSolutions(lesson, [
 
 testWrongSolutions(lesson, [
   {
+    what: 'the workstation’s own rules',
+    step: 'rules',
+    runs: type(DEPLOY_SHOP, EXPOSE_SHOP, 'iptables-save -t nat', 'kubectl get endpointslices'),
+  },
+  {
     what: 'a request to the worker’s own website',
     step: 'service',
     runs: type(DEPLOY_SHOP, EXPOSE_SHOP, 'ssh worker-1 curl localhost'),

@@ -8,6 +8,8 @@ import { visitOf } from './visits.ts';
 const SHOP = '/registry/services/specs/default/shop';
 export const PUBLIC = '/registry/services/specs/default/public';
 const GET_SERVICES = kubectlOn('get|describe', 'svc|services?|all');
+const GET_ENDPOINTS = kubectlOn('get|describe', 'endpointslices?|endpoints|ep');
+const IPTABLES = /iptables-save|iptables .*\bnat\b/;
 const TO_NODE_PORT = /(curl|wget) .*:3\d{4}\b/;
 
 export const needsService = needsObject(SHOP, 'the Service `shop`');
@@ -32,11 +34,17 @@ function adviseNode({ programs }: LabView): string | undefined {
 export const rules: Checklist = {
   requires: needsService,
   tasks: [
-    optional(ranOnce((one) => ran(one, /ip |ifconfig/))),
-    ranOnce((one) => ran(one, /iptables-save|iptables .*\bnat\b/)),
-    added(ranOnce((one) => ran(one, kubectlOn('get|describe', 'endpointslices?|endpoints|ep')))),
+    optional(ranOnce((one) => ran(one, /ip |ifconfig/) && one.machine !== 'workstation')),
+    ranOnce((one) => ran(one, IPTABLES) && one.output.includes('KUBE-'), adviseOnNode),
+    added(ranOnce((one) => ran(one, GET_ENDPOINTS) && one.output.includes('shop'))),
   ],
 };
+
+function adviseOnNode({ programs }: LabView): string | undefined {
+  return programs.some((one) => matches(one, IPTABLES))
+    ? 'Only nodes have these rules. Use `ssh`.'
+    : undefined;
+}
 
 export const nodePort: Checklist = {
   requires: needsService,

@@ -30,8 +30,7 @@ export const orphan: Checklist = {
 };
 
 const NOT_THE_SAME =
-  'That Deployment is different, so it changed the pods. Give it four replicas of ' +
-  '`nginx:1.28`, orphan them again, and retry.';
+  'That Deployment is different: it needs four replicas of `nginx:1.28`. Undo it, and try again.';
 
 export const adopt: Checklist = {
   requires: (view) =>

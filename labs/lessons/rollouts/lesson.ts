@@ -1,6 +1,7 @@
 /**
  * The rollouts lab. The reader updates a Deployment, rolls back a bad image, drains a node, orphans
- * a ReplicaSet and removes a stale finalizer.
+ * a ReplicaSet and removes a stale finalizer. Later steps replace the Deployment's pods, so the
+ * checks also use events and what the reader's programs printed.
  */
 import { stackedTopology, withSetup } from '../../topology/spec.ts';
 import { livePods } from '../api-objects.ts';

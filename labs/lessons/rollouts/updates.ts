@@ -36,7 +36,7 @@ export const stuck: Checklist = {
 
 function adviseAllPods(view: LabView): string | undefined {
   return sinceChanged(view).some((one) => ran(one, GET))
-    ? 'That doesn’t show the new pods failing. List all the pods.'
+    ? 'That doesn’t show the new pods failing yet. List all the pods again.'
     : undefined;
 }
 

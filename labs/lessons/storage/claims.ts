@@ -1,5 +1,6 @@
 /* The steps that lose a container's data, and keep it in a claim and in a StatefulSet's claims. */
-import { findPod, livePods } from '../api-objects.ts';
+import { parseTimestamp } from '../../cluster/api/index.ts';
+import { findPod, livePods, wallSecondsOf } from '../api-objects.ts';
 import { ranOnce, type Checklist } from '../checklists/index.ts';
 import { added, exists, holds, needsObject, run, see } from '../checklists/tasks.ts';
 import { findObject } from '../checks.ts';
@@ -7,7 +8,7 @@ import type { LabView, ProgramRun } from '../lesson.ts';
 import { kubectlOn, matches, ran, requested } from '../programs.ts';
 import { countStarts } from './pod-events.ts';
 import { CACHE_CLAIM, DB, isProvisionerUp } from './starts.ts';
-import { findClaim } from './volumes.ts';
+import { findClaim, findVolumeOf } from './volumes.ts';
 
 const STOP_SCRATCH = /kubectl (exec .*\bscratch\b.*\b(kill|shutdown)|delete .*\bscratch)\b/i;
 const EVENTS = /kubectl (describe|(get )?events?)\b/;
@@ -66,14 +67,17 @@ export const claim: Checklist = {
   ],
 };
 
-function hasScaledProvisioner({ programs }: LabView): boolean {
-  return programs.some((one) => requested(one, /^(PATCH|PUT) .*\/lab-provisioner\b/));
+/** Whether the claim got no volume before the reader scaled the provisioner. */
+function hasScaledProvisioner(view: LabView): boolean {
+  const scaled = view.programs.find((one) => requested(one, /^(PATCH|PUT) .*\/lab-provisioner\b/));
+  const provisioned = parseTimestamp(findVolumeOf(view, 'cache-data')?.metadata.creationTimestamp);
+  return scaled !== undefined && (provisioned ?? Infinity) >= wallSecondsOf(scaled.scene);
 }
 
 function adviseStartOver(view: LabView): string | undefined {
-  return findClaim(view, 'cache-data')?.status?.phase === 'Bound'
-    ? 'The provisioner has already done its job. To see a claim wait, delete `cache.yaml` and ' +
-        '`claim.yaml` with `kubectl delete -f`, and apply only the claim.'
+  return findVolumeOf(view, 'cache-data')
+    ? 'The provisioner has already done its job. To see a claim wait, start again with ' +
+        '`kubectl delete -f cache.yaml -f claim.yaml; kubectl apply -f claim.yaml`.'
     : undefined;
 }
 

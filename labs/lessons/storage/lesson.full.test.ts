@@ -62,6 +62,8 @@ test('step "force-delete", opened by its link, passes once the node is powered o
   expect(attempt(session, 'force-delete', [force])).toContain('Take an order number');
   expect(shell(session, 'kubectl exec db-0 -- redis-cli incr orders')).toEqual(['3']);
   const powerOff = { kind: 'power-off', machine: 'worker-1' } as const;
+  const order = 'kubectl exec db-0 -- redis-cli incr orders';
+  expect(attempt(session, 'force-delete', [order])).toContain('Ask the old one');
   expect(attempt(session, 'force-delete', [powerOff])).toBeUndefined();
 });
 
@@ -113,6 +115,8 @@ test('skipping the outage, or reading another key, doesn’t pass', async () => 
   expect(run('claim', 'kubectl apply -f claim.yaml -f cache.yaml; sleep 20')).toContain(
     'already done its job',
   );
+  const late = 'kubectl scale deploy lab-provisioner -n kube-system --replicas=0';
+  expect(run('claim', late, 'kubectl describe pvc')).toContain('already done its job');
   const replace = 'kubectl delete pod -l app=cache; sleep 10';
   expect(run('outlive', `${redis} set a 1`, replace, `${redis} get typo`)).toContain(
     'found nothing',

@@ -124,7 +124,14 @@ export const starts: Readonly<Record<string, readonly Start[]>> = {
     ensure((view) => !findPod(view, 'scratch'), 'kubectl delete pod scratch'),
   ],
   'pending-claim': working,
-  claim: [...working, keyExists(CACHE_CLAIM, 'kubectl apply -f claim.yaml')],
+  claim: [
+    ...working,
+    ensure(
+      (view) => !findVolumeOf(view, 'cache-data'),
+      'kubectl delete -f cache.yaml -f claim.yaml --ignore-not-found',
+    ),
+    keyExists(CACHE_CLAIM, 'kubectl apply -f claim.yaml'),
+  ],
   outlive: [...working, cacheRunning],
   statefulset: working,
   unreachable: onWorker1('db-0', 'db-1'),

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { signal } from '@preact/signals';
 import { afterEach, expect, test, vi } from 'vitest';
-import { words as etcd } from '../../../labs/lessons/etcd/steps.ts';
+import { words as currentEtcd } from '../../../labs/lessons/etcd/steps.ts';
 import { lessons } from '../../../labs/lessons/index.ts';
 import { words as quorum } from '../../../labs/lessons/quorum/steps.ts';
 import type { LessonText } from '../../../labs/lessons/steps.ts';
@@ -22,6 +22,8 @@ afterEach(() => vi.unstubAllGlobals());
 
 /** Each line is a lab, an edition, and the steps that the edition added. */
 const released = readReleased('steps.txt');
+/** The lab as of its second edition, which added one guided step and *Your turn*. */
+const etcd = { ...currentEtcd, steps: currentEtcd.steps.filter(({ edition = 1 }) => edition <= 2) };
 const firstSix = ['find', 'secret', 'delete-key', 'fill', 'delete-object', 'make-room'];
 
 const newSteps = (words: LessonText): string[] => findNewSteps(outlineLab(words));
