@@ -261,7 +261,7 @@ test('the step card stays quiet until the reader acts, and after a restart', asy
 test('inline output shows a scroll hint, and offers to resume a paused lab', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const lab = new LabPage(page);
-  await page.goto('/leases/');
+  await page.goto('/write-operator/');
   const run = page.locator('q-run').first();
   const command = 'kubectl get pods -A -o wide; sleep 9999';
   await run.evaluate((one, text) => one.setAttribute('data-command', text), command);
