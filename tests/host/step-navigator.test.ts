@@ -7,8 +7,12 @@ import { StepNavigator } from '../../src/lab/steps/step-navigator.ts';
 
 const views = ['workloads', 'network', 'architecture'] as const;
 const steps = views.map((view, at) => ({
-  ...words.steps[0]!,
   id: `${at}`,
+  title: 'Look',
+  text: 'Look at the cluster.',
+  hints: [],
+  solution: [],
+  done: 'you looked.',
   view,
   highlight: [`cp-${at}`],
 }));

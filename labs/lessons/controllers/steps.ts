@@ -25,7 +25,6 @@ export const words: LessonText = {
       id: 'replaced',
       title: 'Delete a Deployment’s pods',
       view: 'controllers',
-      highlight: ['Deployment/shop'],
       tasks: [
         deploymentTask(
           'Create a Deployment `shop` with three nginx replicas.',
@@ -48,7 +47,6 @@ export const words: LessonText = {
       id: 'contradict',
       title: 'Scale the ReplicaSet directly',
       view: 'controllers',
-      highlight: ['Deployment/shop'],
       tasks: [
         {
           ...shown('Scale the ReplicaSet', 'kubectl scale rs -l app=shop --replicas=5', 5),
