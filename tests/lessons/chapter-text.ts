@@ -63,11 +63,15 @@ export function actionsOfTask(task: ChecklistTask): Action[] {
   );
 }
 
-function readChecklists(file: string, text: string): Chapter {
-  const lab = labOf(text);
-  const guided = findLesson(lab)!.words.steps.filter(({ isUnguided }) => !isUnguided);
-  const actions = guided.flatMap(({ tasks = [] }) => tasks.flatMap(actionsOfTask));
-  return { name: file.replace(/\.mdx$/, ''), lab, actions, taskSetup: [], hasChecklists: true };
+/** One part for each of the chapter's labs. The first has the chapter's name. */
+function readChecklists(file: string, text: string): Chapter[] {
+  const name = file.replace(/\.mdx$/, '');
+  const others = [...text.matchAll(/<StepperPage lab="([^"]+)"/g)].map(([, lab]) => lab!);
+  return [...new Set([labOf(text), ...others])].map((lab, at) => {
+    const guided = findLesson(lab)!.words.steps.filter(({ isUnguided }) => !isUnguided);
+    const actions = guided.flatMap(({ tasks = [] }) => tasks.flatMap(actionsOfTask));
+    return { name: at === 0 ? name : lab, lab, actions, taskSetup: [], hasChecklists: true };
+  });
 }
 
 function labOf(text: string): string {
@@ -77,7 +81,7 @@ function labOf(text: string): string {
 /** Splits a chapter at each `<ChangeCluster>`, so that each part has one lab. */
 function readParts(file: string, text: string): Chapter[] {
   // Essentials has several labs to a page, and its own tests.
-  if (hasChecklists(text)) return file.startsWith('essentials') ? [] : [readChecklists(file, text)];
+  if (hasChecklists(text)) return file.startsWith('essentials') ? [] : readChecklists(file, text);
   const [first = '', ...rest] = text.split(/<ChangeCluster\s+lesson="([^"]+)"/);
   const others = rest.flatMap((lab, at) =>
     at % 2 === 0 ? [{ ...readChapter(file, rest[at + 1]!), name: lab, lab }] : [],

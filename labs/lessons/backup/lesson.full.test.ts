@@ -24,7 +24,14 @@ testNearMisses(lesson, [
   {
     step: 'snapshot',
     command: 'kubectl delete pod web-2; ssh cp-1 etcdctl snapshot save backup.db',
-    advice: 'no ConfigMap `customers`',
+    advice: 'Create a ConfigMap `customers`',
+  },
+  {
+    step: 'snapshot',
+    command:
+      'ssh cp-1 etcdctl snapshot save backup.db; kubectl create cm customers; kubectl ' +
+      'delete pod web-2',
+    advice: 'too early',
   },
 ]);
 
