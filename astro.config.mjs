@@ -23,6 +23,7 @@ import { readBase, readSite } from './scripts/site/site-base.mjs';
 import { teamLabs } from './scripts/team/team-labs.mjs';
 import { teamLinks } from './scripts/team/team-links.mjs';
 import { teamAlias, teamPages } from './scripts/team/team.mjs';
+import { teamPagesForTests } from './scripts/testing/team-pages.ts';
 import { textLinks } from './scripts/site/text-links.mjs';
 import { webServerFiles } from './scripts/site/web-server-files.mjs';
 import { sidebarOf } from './src/chapters.ts';
@@ -73,6 +74,7 @@ export default defineConfig({
   trailingSlash: 'ignore',
   server: { headers: isolation, host: '127.0.0.1' },
   integrations: [
+    teamPagesForTests(),
     starlight({
       title: own.name,
       description: 'Kubernetes architecture beside a control plane that runs, and breaks.',

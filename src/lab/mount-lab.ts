@@ -9,7 +9,7 @@ import { followVisibility } from './session/follow-visibility.ts';
 import { LabSession } from './session/lab-session.ts';
 import { Relay } from './session/relay.ts';
 import { sharedLabFromUrl } from './records/lab-link.ts';
-import { confirmOwnLab } from './records/make-own-lab.ts';
+import { confirmOwnLab } from './records/own-lab-offer.ts';
 import { problemFromUrl } from './steps/problem-url.ts';
 import { reportUnsavedLab } from './records/report-unsaved-lab.ts';
 import { stepFromUrl, reloadOnHashChange } from './steps/step-url.ts';

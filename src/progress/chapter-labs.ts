@@ -5,9 +5,7 @@ import type { LabOutline } from './outline.ts';
 
 type Page = Pick<CollectionEntry<'docs'>, 'data' | 'body'>;
 
-const SECOND_LAB = /<(?:ChangeCluster\b[^>]*?\blesson|StepperPage\s+lab)=["']([^"']+)/g;
-
-const STEP_LAB = /<StepperPage\b[^>]*?\blab=["']([^"']+)/g;
+const SECOND_LAB = /<(?:ChangeCluster\b[^>]*?\blesson|StepperPage\b[^>]*?\blab)=["']([^"']+)/g;
 
 /**
  * Lists a page's own lab, then any labs it switches to. Empty for the playground and the lab
@@ -15,11 +13,11 @@ const STEP_LAB = /<StepperPage\b[^>]*?\blab=["']([^"']+)/g;
  */
 export async function outlineLabs({ data, body = '' }: Page): Promise<LabOutline[]> {
   if (data.lab === undefined || data.lab === 'markdown') return [];
-  const find = (pattern: RegExp): string[] => [...body.matchAll(pattern)].map(([, id]) => id!);
-  const stepLabs = find(STEP_LAB);
-  const ids = new Set([data.lab, ...stepLabs, ...find(SECOND_LAB)]);
+  const ids = new Set([data.lab, ...[...body.matchAll(SECOND_LAB)].map(([, id]) => id!)]);
+  // Elsewhere, a chapter has always been finished without its second lab.
+  const needsAll = data.lab.startsWith('essentials');
   const labs = await Promise.all([...ids].map(async (id) => outlineLab(await loadLessonText(id))));
   return labs
-    .map((lab, at) => (at > 0 && stepLabs.includes(lab.id) ? { ...lab, joinsFirst: true } : lab))
+    .map((lab, at) => (at > 0 && needsAll ? { ...lab, joinsFirst: true } : lab))
     .filter(({ guided, unguided }) => guided.length + unguided.length > 0);
 }

@@ -88,7 +88,7 @@ test('the comparison draws each result, and clears it when a setting changes', a
   test.slow();
   // On a phone, the chapter's own lab stays closed.
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('/external/');
+  await page.goto('/external/#side-by-side');
   const comparison = page.locator('q-side-by-side');
   const diagramOf = (layout: string) => comparison.locator(`[data-layout=${layout}] svg:visible`);
   await expect(diagramOf('external')).toContainText('etcd-3');

@@ -5,6 +5,7 @@ import { words } from '../../labs/lessons/quorum/steps.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
+import { useTeamPage } from './team-pages/use-team-page.ts';
 
 function scrollTo(element: Locator, share: number): Promise<void> {
   return element.evaluate(
@@ -77,6 +78,7 @@ test('a goal’s commands are collapsed, except in print or when they answer a p
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
+  await useTeamPage(page, 'external');
   await page.goto('/external/');
   const goal = page.locator('.try').first();
   const command = goal.locator('q-run');
@@ -88,6 +90,18 @@ test('a goal’s commands are collapsed, except in print or when they answer a p
   await goal.getByText('Show the command').press('Enter');
   await expect(runButton(page, 'kubectl create configmap still-here')).toBeVisible();
   expect(await findViolations(page)).toEqual([]);
+});
+
+test('a team’s page keeps its step card on a lab that has checklists', async ({ page }) => {
+  const lab = new LabPage(page);
+  await useTeamPage(page, 'external');
+  await lab.open('/external/');
+  await expect(lab.foot).toContainText('1 of 6');
+  await lab.terminal('workstation').focus();
+  await lab.run('kubectl get nodes; etcdctl member list');
+  await lab.expectDone(1);
+  await lab.run('true');
+  await expect(lab.steps.getByRole('heading')).toContainText('Power off two control-plane nodes');
 });
 
 test('a prediction stored by an earlier release keeps its answer', async ({ page }) => {

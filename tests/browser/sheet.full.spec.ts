@@ -1,6 +1,5 @@
 // On narrow screens the lab fills the window, and closing it restores the reading position.
 import type { CDPSession } from '@playwright/test';
-import { words as pair } from '../../labs/lessons/balancer-pair/steps.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { chapter, LabPage } from './lab-page.ts';
@@ -58,8 +57,9 @@ test('Run shows its output inline, and Back returns from the terminal to the tex
   expect(page.workers()).toHaveLength(0);
 
   await page.goto('/balancer/?lab=balancer-pair');
-  await expect(lab.progress).toHaveAccessibleName('0 of 3 steps done');
-  await expect(await lab.openStepMenu()).toContainText(pair.steps.map(({ title }) => title));
+  await expect(page.locator('[data-lab]')).toHaveAttribute('data-lesson', 'balancer-pair');
+  await expect(lab.progress).toHaveAccessibleName('0 of 9 steps done');
+  await expect(page.locator('.q-page[data-shown]')).toContainText('Failover with keepalived');
 });
 
 test('a command can be stopped from the text, and a fault opens the diagram', async ({ page }) => {

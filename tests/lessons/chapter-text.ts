@@ -1,7 +1,8 @@
 /* Extracts a chapter's commands and faults: from its MDX, or from the checklists that it shows. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import type { Fault } from '../../labs/host/protocol/protocol.ts';
-import { solutionOf, solvingLineOf } from '../../labs/lessons/checklists/steps.ts';
+import { solutionOf } from '../../labs/lessons/checklists/steps.ts';
+import { solvingLineOf } from '../../labs/lessons/checklists/task-text.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import type { ChecklistTask } from '../../labs/lessons/steps.ts';
 import { teamPages } from '../../scripts/team/team.mjs';

@@ -45,7 +45,7 @@ test.each([
   ['recover-from-one-member', 'stop_pods etcd', 'content/reference/runbooks.mdx', 'survivors last'],
   ['shut-down', 'retry is_off cp-2', 'src/rehearsals/changes/shut-down.md', 'ssh cp-2 systemctl'],
   ['stacked', 'kubectl delete node cp-3', 'labs/lessons/stacked/steps.ts', 'Power off `cp-3`'],
-  ['external', 'kubectl get nodes', 'content/external.mdx', '<Run'],
+  ['external', 'etcdctl member list', 'labs/lessons/external/steps.ts', 'Ask etcd'],
 ])('a failure of %s at `%s` is traced to its source', (name, command, path, above) => {
   const target = targets.find((one) => one.name === name)!;
   const { stages, text } = target.read();

@@ -65,7 +65,8 @@ test('every starting state still applies, and every recorded run has its procedu
 });
 
 test('a chapter says that it was compared only while its commands and faults are the same', () => {
-  const text = readFileSync('content/external.mdx', 'utf8');
+  const tags = '<Run command="sleep 20" />\n<Fault kind="power-off" machine="cp-1" />\n';
+  const text = readFileSync('content/external.mdx', 'utf8') + tags;
   const recorded = { ...run, fingerprint: fingerprintOfLab('external', () => text)! };
   const count = (old: string, replacement: string): number => {
     expect(text).toContain(old);

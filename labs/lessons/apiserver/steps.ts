@@ -1,4 +1,5 @@
-import { checklistStep, manifestTask, shown } from '../checklists/steps.ts';
+import { checklistStep } from '../checklists/steps.ts';
+import { manifestTask, shown } from '../checklists/task-text.ts';
 import type { LessonText, StepText } from '../steps.ts';
 
 const NODES = 'https://lb:6443/api/v1/nodes';

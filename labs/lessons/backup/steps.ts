@@ -1,4 +1,5 @@
-import { checklistStep, powerTask, shown, typed } from '../checklists/steps.ts';
+import { checklistStep, powerTask, typed } from '../checklists/steps.ts';
+import { shown } from '../checklists/task-text.ts';
 import type { ChecklistTask, LessonText } from '../steps.ts';
 
 const PEERS = 'cp-1=https://10.0.0.21:2380,cp-2=https://10.0.0.22:2380,cp-3=https://10.0.0.23:2380';

@@ -5,44 +5,62 @@
  */
 import type { Scene } from '../../observers/scene-shape.ts';
 import { virtualTopology } from '../../topology/spec.ts';
+import { checklists, ranOnce, setUp } from '../checklists/index.ts';
+import { holds } from '../checklists/tasks.ts';
 import type { LabView, Lesson } from '../lesson.ts';
-import { anyOrder } from '../needs.ts';
 import { GET_NODES, ran, wasRun } from '../programs.ts';
 import { words } from './steps.ts';
 import { checkOutOfRotation } from './your-turn.ts';
+
+const ADDRESSES = /ip (.* )?(a|addr|address)\b|hostname -I/;
 
 export const lesson: Lesson = {
   words,
   seed: 'balancer-pair-1',
   topology: virtualTopology(3, 2),
-  checks: {
-    holder: (view) =>
-      wasRun(view, /ip (.* )?(a|addr|address)\b/)
-        ? undefined
-        : 'List the IP addresses on both hosts.',
-    'taken-over': checkTakenOver,
-    'your-turn': checkOutOfRotation,
-  },
-  needs: anyOrder(words),
+  ...checklists(words, {
+    holder: {
+      tasks: [
+        ranOnce(
+          (one) => ran(one, ADDRESSES) && one.output.includes('10.0.0.10/'),
+          (view) => (wasRun(view, ADDRESSES) ? 'That host doesn’t have it. Try another.' : ''),
+        ),
+      ],
+      formerGoal: (view) => wasRun(view, ADDRESSES),
+    },
+    'taken-over': {
+      breaks: /^lb-/,
+      tasks: [
+        setUp(checkHolderOff),
+        holds((view) =>
+          view.programs.some((one) => ran(one, GET_NODES) && hasFailedOver(view, one.scene)),
+        ),
+      ],
+    },
+    'your-turn': {
+      breaks: /^(lb-|cp-3)/,
+      tasks: [holds(({ scene }) => findOff(scene) === undefined), { check: checkOutOfRotation }],
+    },
+  }),
   starts: {},
 };
 
-function checkTakenOver(view: LabView): string | undefined {
-  const { programs, scene } = view;
-  const hasFailedOver = (at: Scene): boolean => {
-    const before = programs.findLast((one) => one.atUs <= at.atUs && !findOff(one.scene));
-    // `lb-1` has the higher priority, so it holds the virtual IP at the start.
-    const former = (before && findHolder(before.scene)) ?? 'lb-1';
-    return findOff(at) === former && findHolder(at) !== undefined;
-  };
-  if (programs.some((one) => ran(one, GET_NODES) && hasFailedOver(one.scene))) return undefined;
-  if (hasFailedOver(scene)) return 'The virtual IP has failed over. List the nodes.';
-  const off = findOff(scene);
-  if (off === undefined)
-    return 'Both load balancers are on. Power off the one with the virtual IP.';
-  return findHolder(scene) === undefined
-    ? 'Neither load balancer holds the virtual IP yet.'
-    : `\`${off}\` was the standby, so nothing failed over. Power it on, and the other one off.`;
+function findFormerHolder({ programs }: LabView, at: Scene): string {
+  const before = programs.findLast((one) => one.atUs <= at.atUs && !findOff(one.scene));
+  // `lb-1` has the higher priority, so it holds the virtual IP at the start.
+  return (before && findHolder(before.scene)) ?? 'lb-1';
+}
+
+function hasFailedOver(view: LabView, at: Scene): boolean {
+  return findOff(at) === findFormerHolder(view, at) && findHolder(at) !== undefined;
+}
+
+function checkHolderOff(view: LabView): string | undefined {
+  const name = findOff(view.scene);
+  if (name === findFormerHolder(view, view.scene)) return undefined;
+  return name
+    ? `\`${name}\` was the standby, so nothing failed over. Power it on, and the other one off.`
+    : '';
 }
 
 function findOff({ machines }: Scene): string | undefined {

@@ -1,4 +1,6 @@
-import type { LessonText } from '../steps.ts';
+import { checklistStep, powerTask } from '../checklists/steps.ts';
+import { shown } from '../checklists/task-text.ts';
+import type { ChecklistTask, LessonText } from '../steps.ts';
 
 const PACKAGES = 'kubelet kubeadm kubectl';
 const NEW_KEY = 'key=$(ssh cp-1 kubeadm init phase upload-certs --upload-certs | tail -1)';
@@ -35,176 +37,267 @@ export function join(host: string): string[] {
     : [NEW_TOKEN, `ssh ${host} $join && sleep 5`];
 }
 
+const NODES = 'kubectl get nodes';
+
+function joinTask(host: string, text: string, hint: string): ChecklistTask {
+  const flags = host.startsWith('cp-') ? ' --control-plane --certificate-key $key' : '';
+  return {
+    text,
+    hint,
+    command: `ssh ${host} $join${flags}`,
+    waitSeconds: 30,
+    solution: [...join(host), waitFor(host)],
+  };
+}
+
 export const words: LessonText = {
   id: 'build-stacked',
   title: 'Build a stacked cluster',
   summary:
     'Turn empty hosts into a cluster with three control-plane nodes, then replace one that fails.',
-  minutes: 35,
+  minutes: 50,
   profile: 'kubernetes',
   firstTerminal: 'workstation',
   steps: [
-    {
+    checklistStep({
       id: 'packages',
       title: 'Install the packages',
-      view: 'architecture',
       highlight: ['cp-1', 'worker-1'],
-      text:
-        'Install `kubelet`, `kubeadm` and `kubectl` on `cp-1`, `cp-2`, `cp-3` and `worker-1`, ' +
-        'and put them on hold.',
-      done: 'each host has a kubelet, which keeps restarting until kubeadm configures it.',
-      hints: [
-        'The hosts already have the Kubernetes package repository.',
-        'Run `apt-get update`, then `apt-get install` and `apt-mark hold` with the three names.',
-        `Run \`${install('cp-1', 'cp-2', 'cp-3', 'worker-1')}\`.`,
+      tasks: [
+        {
+          ...shown(
+            'Install and hold them on four hosts',
+            install('cp-1', 'cp-2', 'cp-3', 'worker-1'),
+          ),
+          hint: 'Select the command to put it in the terminal.',
+          prints: 'set on hold',
+        },
+        {
+          text: 'The kubelet on `cp-1` keeps restarting. Find out why.',
+          hint: 'It’s a systemd service, so `journalctl -u kubelet` has its log.',
+          command: 'ssh cp-1 journalctl -u kubelet -n 5',
+          prints: 'config.yaml',
+        },
       ],
-      solution: [install('cp-1', 'cp-2', 'cp-3', 'worker-1')],
-    },
-    {
+      done: 'each host has a kubelet, which keeps restarting until kubeadm configures it.',
+    }),
+    checklistStep({
       id: 'balancer',
       title: 'Set up the load balancer',
-      view: 'architecture',
       highlight: ['lb'],
-      text: 'Make HAProxy on `lb` forward port 6443 to the three control-plane hosts.',
-      done: '`lb:6443` accepts connections, though it has no API server to send them to yet.',
-      hints: [
-        'There’s an example configuration in `/etc/haproxy` on `lb`.',
-        'Copy it over `haproxy.cfg`, then restart HAProxy.',
-        `Run \`${CONFIGURE_BALANCER}\`.`,
+      tasks: [
+        {
+          text: 'On `lb`, read `/etc/haproxy/kubernetes.cfg.example`.',
+          hint: 'Use `ssh` and `cat`.',
+          command: 'ssh lb tail -n 17 /etc/haproxy/kubernetes.cfg.example',
+          prints: 'cp-3',
+        },
+        {
+          text: 'Make HAProxy use it. Its configuration file is `haproxy.cfg`, in the same folder.',
+          hint: 'Copy the example over it, then restart the service `haproxy`.',
+          command: CONFIGURE_BALANCER,
+        },
       ],
-      solution: [CONFIGURE_BALANCER],
-    },
-    {
+      done: '`lb:6443` accepts connections, though it has no API server to send them to yet.',
+    }),
+    checklistStep({
       id: 'init',
       title: 'Initialize the first node',
-      view: 'architecture',
       highlight: ['cp-1'],
-      text:
-        'Run `kubeadm init` on `cp-1`, with `lb:6443` as the endpoint. Copy its `admin.conf` ' +
-        'to the workstation and list the nodes.',
-      done: 'the control plane is running on `cp-1`, and `kubectl` reaches it through `lb`.',
-      hints: [
-        'You need `--control-plane-endpoint`, `--upload-certs` and `--pod-network-cidr`.',
-        '`kubectl` reads `~/.kube/config`. Use `scp` to copy `/etc/kubernetes/admin.conf` there.',
-        `Run \`${INIT.join('; ')}\`, then \`${COPY_KUBECONFIG}\` and \`kubectl get nodes\`.`,
+      tasks: [
+        {
+          ...shown('Generate a certificate key', INIT[0]!),
+          hint: 'It’s kept in the shell variable `key`.',
+        },
+        {
+          ...shown('Initialize `cp-1`', INIT[1]!),
+          hint: 'Select the command to put it in the terminal.',
+          prints: 'initialized successfully',
+        },
+        {
+          text: 'Copy `/etc/kubernetes/admin.conf` from `cp-1` to your own `~/.kube/config`.',
+          hint: 'Create the folder, then use `scp`.',
+          command: COPY_KUBECONFIG,
+        },
+        { text: 'List the nodes.', hint: 'Use `kubectl get`.', command: NODES, prints: 'NotReady' },
       ],
-      solution: [...INIT, COPY_KUBECONFIG, 'kubectl get nodes'],
-    },
-    {
+      done: 'the control plane is running on `cp-1`, and `kubectl` reaches it through `lb`.',
+    }),
+    checklistStep({
       id: 'network',
       title: 'Install a CNI plugin',
-      view: 'architecture',
       highlight: ['cp-1/kubelet'],
-      text: 'Apply `cni.yaml` and wait until `cp-1` is `Ready`.',
-      done: '`cp-1` is `Ready`, so pods that need the pod network can start.',
-      hints: [
-        'A node stays `NotReady` until it has a pod network.',
-        'The plugin’s manifest is in your home directory on the workstation.',
-        `Run \`kubectl apply -f cni.yaml\`, then \`${waitFor('cp-1')}\`.`,
+      tasks: [
+        {
+          text: 'Find out why `cp-1` isn’t `Ready`.',
+          hint: 'Describe the Node, and read its `Ready` condition.',
+          command: "kubectl describe node cp-1 | grep -o 'Network plugin.*'",
+          prints: 'cni plugin not initialized',
+        },
+        {
+          text: 'Fix that with the manifest in your home directory.',
+          hint: 'Apply `cni.yaml`, and give the node a few seconds.',
+          command: 'kubectl apply -f cni.yaml',
+          waitSeconds: 10,
+          solution: ['kubectl apply -f cni.yaml', waitFor('cp-1')],
+        },
       ],
-      solution: ['kubectl apply -f cni.yaml', waitFor('cp-1')],
-    },
-    {
+      done: '`cp-1` is `Ready`, so pods that need the pod network can start.',
+    }),
+    checklistStep({
       id: 'second',
       title: 'Join a second control-plane node',
-      view: 'architecture',
       highlight: ['cp-2'],
-      text: 'Join `cp-2` as a control-plane node.',
-      done: 'there are two API servers and two etcd members.',
-      hints: [
-        '`kubeadm token create --print-join-command` on `cp-1` prints the command for a worker.',
-        'A control-plane node also needs `--control-plane` and `--certificate-key`.',
-        `Run \`${join('cp-2').join('; ')}\`.`,
+      tasks: [
+        {
+          ...shown('Get a join command', `${NEW_TOKEN}; echo $join`),
+          hint: 'It’s kept in the shell variable `join`.',
+          prints: 'kubeadm join lb:6443',
+        },
+        joinTask(
+          'cp-2',
+          'Run it on `cp-2`, with two more flags: `ssh cp-2 $join --control-plane ' +
+            '--certificate-key $key`.',
+          'Use the terminal in which you set both variables.',
+        ),
+        {
+          text: 'See what that did to etcd’s member list.',
+          hint: 'Run `etcdctl member list` on a control-plane node.',
+          command: 'ssh cp-1 etcdctl member list',
+          prints: 'cp-2',
+        },
       ],
-      solution: [...join('cp-2'), waitFor('cp-2')],
-    },
-    {
+      done: 'there are two API servers and two etcd members.',
+    }),
+    checklistStep({
       id: 'two-members',
       title: 'Lose one of two nodes',
-      view: 'architecture',
       highlight: ['cp-1/etcd', 'cp-2/etcd'],
-      text: 'Shut down `cp-2`, wait 20 seconds and list the nodes.',
-      done: 'one of two members isn’t a quorum, so the API is down.',
-      hints: [
-        '`cp-1` worked alone a moment ago. Does it still?',
-        'Use `poweroff` on `cp-2`, or select it in the diagram.',
-        'Run `ssh cp-2 poweroff`, wait 20 seconds, then run `kubectl get nodes`.',
+      tasks: [
+        {
+          text: 'Shut down `cp-2`.',
+          hint: 'Use `poweroff` there, or select it in the diagram.',
+          select: 'cp-2',
+          command: 'ssh cp-2 poweroff',
+          solution: ['ssh cp-2 poweroff; sleep 60'],
+        },
+        {
+          text: 'Try `kubectl`.',
+          hint: 'List the nodes, and wait for the command to finish.',
+          command: NODES,
+          fails: 'EOF',
+        },
+        {
+          text: 'Ask the etcd member on `cp-1` what’s wrong.',
+          isSpoiler: true,
+          hint: 'Use `etcdctl endpoint status`. The last field lists its errors.',
+          command: 'ssh cp-1 etcdctl endpoint status',
+          prints: 'no leader',
+        },
       ],
-      solution: ['ssh cp-2 poweroff; sleep 20', 'kubectl get nodes'],
-    },
-    {
+      done: 'one of two members isn’t a quorum, so the API is down.',
+    }),
+    checklistStep({
       id: 'third',
       title: 'Join the third control-plane node',
-      view: 'architecture',
       highlight: ['cp-3'],
-      text: 'Power `cp-2` back on. Once the API is back, join `cp-3` as a control-plane node.',
-      done: 'etcd has three members, so the cluster can lose any one of them.',
-      hints: [
-        'A join needs a working API, so `cp-2` comes first. Select it in the diagram.',
-        'Then join `cp-3` in the same way as `cp-2`.',
-        `Run \`${join('cp-3').join('; ')}\`.`,
+      tasks: [
+        {
+          ...powerTask('on', ['cp-2'], 'Power `cp-2` back on, and wait for the API.'),
+          waitSeconds: 30,
+          solution: [
+            { kind: 'power-on', machine: 'cp-2' },
+            `until ${NODES}; do sleep 10; done; sleep 15`,
+          ],
+        },
+        joinTask(
+          'cp-3',
+          'Join `cp-3` as a control-plane node.',
+          'It’s the same command as for `cp-2`.',
+        ),
       ],
-      solution: [...join('cp-3'), waitFor('cp-3')],
-    },
-    {
+      done: 'etcd has three members, so the cluster can lose any one of them.',
+    }),
+    checklistStep({
       id: 'worker',
       title: 'Join a worker',
-      view: 'architecture',
       highlight: ['worker-1'],
-      text: 'Join `worker-1` and wait until it’s `Ready`.',
-      done: 'the kubelet on `worker-1` exchanged the token for a certificate of its own.',
-      hints: [
-        'A worker needs only the token and the CA hash.',
-        'Run the join command without `--control-plane` and `--certificate-key`.',
-        `Run \`${join('worker-1').join('; ')}\`.`,
+      tasks: [
+        joinTask(
+          'worker-1',
+          'Join `worker-1` as a worker.',
+          'Leave out `--control-plane` and `--certificate-key`.',
+        ),
+        {
+          text: 'List the certificate signing requests. Their short name is `csr`.',
+          hint: 'Use `kubectl get`.',
+          command: 'kubectl get csr',
+          prints: 'Approved,Issued',
+        },
       ],
-      solution: [...join('worker-1'), waitFor('worker-1')],
-    },
-    {
+      done: 'the kubelet on `worker-1` exchanged the token for a certificate of its own.',
+    }),
+    checklistStep({
       id: 'replace',
       title: 'Replace a control-plane node',
-      view: 'architecture',
       highlight: ['cp-3'],
-      text:
-        'Power off `cp-3`, and remove its etcd member and its Node. Then power it on, reset it ' +
-        'and join it again.',
+      tasks: [
+        powerTask('off', ['cp-3'], 'Power off `cp-3`, as if its hardware had failed.'),
+        {
+          text: 'Remove it from etcd’s member list, and delete its Node.',
+          hint:
+            '`etcdctl member remove` takes the ID that `member list` shows. Then use `kubectl ' +
+            'delete node`.',
+          command:
+            'ssh cp-1 etcdctl member remove $(ssh cp-1 etcdctl member list | grep cp-3 | cut ' +
+            '-d, -f1); kubectl delete node cp-3',
+        },
+        {
+          text: 'There’s no spare host, so power `cp-3` on, and wipe it with `kubeadm reset`.',
+          hint:
+            'Give it a few seconds to boot. `-f` skips the confirmation, and warnings ' +
+            'are expected.',
+          select: 'cp-3',
+          command: 'ssh cp-3 kubeadm reset -f',
+          solution: [
+            { kind: 'power-on', machine: 'cp-3' },
+            'sleep 15',
+            'ssh cp-3 kubeadm reset -f',
+          ],
+        },
+        joinTask(
+          'cp-3',
+          'Join it as a control-plane node again.',
+          `If the certificates have expired, upload them again with \`${NEW_KEY}\`.`,
+        ),
+      ],
       done: '`cp-3` is back as a new etcd member, and the API stayed available throughout.',
-      hints: [
-        'A dead node can’t remove itself. Use `etcdctl member remove` and `kubectl delete node`.',
-        '`kubeadm reset` wipes the host. Upload the certificates again before you join it.',
-        'Run the commands in the chapter, in order.',
-      ],
-      solution: [
-        { kind: 'power-off', machine: 'cp-3' },
-        'sleep 20; id=$(ssh cp-1 etcdctl member list | grep cp-3 | cut -d, -f1)',
-        'ssh cp-1 etcdctl member remove $id',
-        'kubectl delete node cp-3',
-        { kind: 'power-on', machine: 'cp-3' },
-        'sleep 15; ssh cp-3 kubeadm reset -f',
-        ...join('cp-3'),
-        waitFor('cp-3'),
-      ],
-    },
-    {
+    }),
+    checklistStep({
       id: 'your-turn',
       title: 'Add the last worker and clean up',
       isUnguided: true,
-      view: 'architecture',
       highlight: ['worker-2'],
-      text: 'Make `worker-2` a `Ready` worker, then leave the cluster with no bootstrap tokens.',
+      tasks: [
+        {
+          text:
+            'Make `worker-2` a `Ready` worker, then leave the cluster with no ' +
+            'bootstrap tokens.',
+          hint: '`worker-2` is as empty as the other hosts were. What did you do to them first?',
+          moreHints: [
+            'Install the packages and join. Then see what `kubeadm token --help` offers.',
+            'After the join, run `kubeadm token list` on `cp-1`, and pass each token to ' +
+              '`kubeadm token delete`.',
+          ],
+          solution: [
+            install('worker-2'),
+            ...join('worker-2'),
+            "ssh cp-1 'kubeadm token delete $(kubeadm token list | tail -n +2 | cut -d. -f1)'",
+            waitFor('worker-2'),
+          ],
+        },
+      ],
       done: 'all five nodes are `Ready`. They use their own certificates, so they need no token.',
-      hints: [
-        '`worker-2` is as empty as the other hosts were. What did you do to them first?',
-        'Install the packages and join. Then see what `kubeadm token --help` offers.',
-        'After the join, run `kubeadm token list` on `cp-1`, and pass each token to ' +
-          '`kubeadm token delete`.',
-      ],
-      solution: [
-        install('worker-2'),
-        ...join('worker-2'),
-        "ssh cp-1 'kubeadm token delete $(kubeadm token list | tail -n +2 | cut -d. -f1)'",
-        waitFor('worker-2'),
-      ],
-    },
+    }),
   ],
 };

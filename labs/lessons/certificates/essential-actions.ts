@@ -8,4 +8,7 @@ export const essentialActions = {
   renew: 'certs renew',
   restart: 'pkill',
   'your-turn': 'certs renew',
+  request: 'certificate approve',
+  revoke: 'delete csr',
+  'san-config': 'sed -i',
 };

@@ -1,6 +1,6 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { run } from '../../../tests/host/records/terminal.ts';
-import { readChapters } from '../../../tests/lessons/chapter-text.ts';
 import { MANIFESTS } from '../../../tests/lessons/commands.ts';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
 import { explainUnpassedStep } from '../../../tests/lessons/selected-lessons.ts';
@@ -10,9 +10,12 @@ import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
 
+const solutionOf = (...ids: string[]): string[] =>
+  lesson.words.steps.flatMap(({ id, solution }) => (ids.includes(id) ? solution.map(String) : []));
+
 test('the user step passes only if the group is given read-only access', async () => {
-  const { run, session } = await openLab(lesson);
-  const { solution } = session.lesson.words.steps.find(({ id }) => id === 'user')!;
+  const { run } = await openLab(lesson);
+  const solution = solutionOf('request', 'user');
   const bind = (name: string, flags: string): string =>
     `kubectl create rolebinding ${name} ${flags}; kubectl --context kim get pods`;
   const toKim = bind('a', '--clusterrole=admin --user=kim');
@@ -69,14 +72,20 @@ test('the expiry step doesn’t pass if the certificates were renewed in time', 
   expect(verdict ?? 'The check passed.').toContain('haven’t expired');
 });
 
+test('the restart step accepts the commands in its explanation', async () => {
+  const session = await openSession({ lesson });
+  playStep(session, 'renew');
+  const [, block = ''] = /```sh\n(.*?)\n```/s.exec(
+    readFileSync('content/certificates.mdx', 'utf8'),
+  )!;
+  const lines = [1, 2, 3].map((n) => `ssh cp-${n} '${block.replaceAll('\n', '; ')}'; sleep 30`);
+  expect(attempt(session, 'restart', lines.slice(0, 2))).not.toBeUndefined();
+  expect(attempt(session, 'restart', lines.slice(2))).toBeUndefined();
+});
+
 test('the new certificate has the advertise address it was given', async () => {
   const session = await openAt(lesson, 'san');
-  const { solution } = session.lesson.words.steps.find(({ id }) => id === 'san')!;
-  const commands = readChapters()
-    .find(({ lab }) => lab === 'certificates')!
-    .actions.flatMap((action) => ('run' in action ? action.run.command : []));
-  const procedure = solution.slice(0, -1) as readonly string[];
-  expect(commands).toEqual(expect.arrayContaining([...procedure]));
+  const procedure = solutionOf('san-config', 'san').slice(1, -1);
   // As if each API server were on a second interface, which kubeadm wouldn't choose by itself.
   for (const line of procedure) run(session, line.replace('10.0.0.2$n', '192.168.7.2$n'));
   const certificate = '/etc/kubernetes/pki/apiserver.crt';

@@ -1,11 +1,5 @@
-import {
-  checklistStep,
-  deploymentTask,
-  manifestTask,
-  powerTask,
-  shown,
-  waitTask,
-} from '../checklists/steps.ts';
+import { checklistStep, powerTask } from '../checklists/steps.ts';
+import { deploymentTask, manifestTask, shown, waitTask } from '../checklists/task-text.ts';
 import type { LessonText } from '../steps.ts';
 
 const MANAGER = 'kube-controller-manager';

@@ -1,4 +1,5 @@
-import { checklistStep, serviceTask } from '../checklists/steps.ts';
+import { checklistStep } from '../checklists/steps.ts';
+import { serviceTask } from '../checklists/task-text.ts';
 import { CURL_SHOP } from '../essentials/steps.ts';
 import type { LessonText } from '../steps.ts';
 

@@ -1,4 +1,5 @@
-import { checklistStep, powerTask, serviceTask } from '../checklists/steps.ts';
+import { checklistStep, powerTask } from '../checklists/steps.ts';
+import { serviceTask } from '../checklists/task-text.ts';
 import { scaleTask } from '../essentials/steps.ts';
 import type { LessonText } from '../steps.ts';
 

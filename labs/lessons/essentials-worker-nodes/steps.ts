@@ -1,4 +1,5 @@
-import { checklistStep, powerTask, serviceTask } from '../checklists/steps.ts';
+import { checklistStep, powerTask } from '../checklists/steps.ts';
+import { serviceTask } from '../checklists/task-text.ts';
 import { CURL_SHOP } from '../essentials/steps.ts';
 import type { LessonText, ChecklistTask } from '../steps.ts';
 

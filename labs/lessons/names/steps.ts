@@ -1,4 +1,5 @@
-import { checklistStep, deploymentTask, shown, typed } from '../checklists/steps.ts';
+import { checklistStep, typed } from '../checklists/steps.ts';
+import { deploymentTask, shown } from '../checklists/task-text.ts';
 import type { LessonText } from '../steps.ts';
 
 const FETCH_SHOP = 'kubectl exec tools -- wget -qO- http://shop/';

@@ -1,9 +1,14 @@
 /* The state of the lab's two misbehaving clients. */
-import type { ConfigMap, KubeObject, Pod } from '../../cluster/api/index.ts';
+import {
+  parseTimestamp,
+  type ConfigMap,
+  type KubeObject,
+  type Pod,
+} from '../../cluster/api/index.ts';
 import { SECOND } from '../../cluster/kernel/index.ts';
 import { isReady, listObjects, readObject, wallSecondsOf } from '../api-objects.ts';
 import { findObject } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
+import type { LabView, ProgramRun } from '../lesson.ts';
 import { serviceAccount } from './containment.ts';
 
 export const AGENT = serviceAccount('monitoring', 'node-agent');
@@ -51,4 +56,14 @@ export function isReporting(view: LabView): boolean {
       wallSecondsOf(view.scene) - Number(data?.['updatedUnixMicro']) / SECOND <
       REPORT_AGE_MAX_SECONDS,
   );
+}
+
+/** The programs that have ended since the object was created. */
+export function programsSince(view: LabView, object: KubeObject | undefined): ProgramRun[] {
+  const createdSeconds = parseTimestamp(object?.metadata.creationTimestamp) ?? Infinity;
+  return view.programs.filter(({ scene }) => wallSecondsOf(scene) >= createdSeconds);
+}
+
+export function needAgent(view: LabView): string | undefined {
+  return findAgent(view) ? undefined : 'Start by applying `node-agent.yaml`.';
 }

@@ -8,4 +8,5 @@ export const essentialActions = {
   contain: 'kubectl apply',
   fix: 'kubectl apply',
   'your-turn': 'kubectl apply',
+  levels: 'flowschemas',
 };

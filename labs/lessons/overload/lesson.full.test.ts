@@ -5,6 +5,7 @@ import { SECOND } from '../../cluster/kernel/index.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
+import { COLLECT, COUNT } from './steps.ts';
 
 /** Applies a copy of contain.yaml for the reporter, with further `sed` edits. */
 function contain(...edits: string[]): string {
@@ -50,7 +51,7 @@ const floodMinutes = process.env['DEEP'] === '1' ? 10 : 2;
 test(`the lab can be finished after ${floodMinutes} minutes of flood`, async () => {
   const session = await openSession({ lesson });
   playStep(session, 'flood');
-  expect(attempt(session, 'your-turn', [])).toBe('Start by applying `addons.yaml`.');
+  expect(attempt(session, 'your-turn', [])).toContain('Install the add-on');
   session.advance(session.nowUs + floodMinutes * 60 * SECOND, Number.MAX_SAFE_INTEGER);
   for (const id of ['crash', 'audit', 'contain', 'fix']) {
     playStep(session, id);
@@ -58,10 +59,6 @@ test(`the lab can be finished after ${floodMinutes} minutes of flood`, async () 
   }
   // The agent's old entries must not hide the client in the last task.
   shell(session, 'cd; sleep 20; kubectl apply -f addons.yaml; sleep 45');
-  const { solution } = lesson.words.steps.find(({ id }) => id === 'audit')!;
-  const [top] = shell(
-    session,
-    ['cd', ...solution.filter((line) => typeof line === 'string')].join('; '),
-  );
+  const [top] = shell(session, `cd; ${COLLECT}; ${COUNT}`);
   expect(top).toContain('kube-system:pod-reporter');
 });

@@ -10,11 +10,7 @@ import {
   REPORTER,
 } from './clients.ts';
 import { findCollateral, findLeak, isUnrestricted, type Client } from './containment.ts';
-
-/** During the flood, any request can fail because its API server dies. */
-function retried(command: string): string {
-  return `for try in $(seq 20); do ${command} && break; sleep 3; done`;
-}
+import { retried } from './steps.ts';
 
 const DELETE_ALL = 'kubectl delete flowschemas,prioritylevelconfigurations --all';
 /** The API servers recreate the defaults within a minute. */
@@ -57,6 +53,7 @@ export const starts: Readonly<Record<string, readonly Start[]>> = {
   flood: [withDefaults(AGENT)],
   crash: [withDefaults(AGENT), flooding, outage],
   audit: [flooding, outage],
+  levels: [withDefaults(AGENT), flooding, outage],
   contain: [withDefaults(AGENT), flooding, outage],
   fix: [withDefaults(), notOverloaded],
   'your-turn': [withDefaults(REPORTER), notOverloaded, hotLoop],

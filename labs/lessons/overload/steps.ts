@@ -1,16 +1,31 @@
-import type { LessonText } from '../steps.ts';
+import { checklistStep, typed } from '../checklists/steps.ts';
+import { shown } from '../checklists/task-text.ts';
+import type { ChecklistTask, LessonText } from '../steps.ts';
 
 const OWN_NODE = "kubectl get --raw '/api/v1/pods?fieldSelector=spec.nodeName=worker-1'";
-const SLOW_LISTS =
-  "sh scrape.sh apiserver_request_duration_seconds_sum | awk '$3 > 10' | grep LIST";
+const SLOWEST =
+  'sh scrape.sh apiserver_request_duration_seconds_sum | grep LIST | sort -nk3 | tail -n 3';
 const FIND_OOM =
-  'kubectl describe pods -n kube-system -l component=kube-apiserver | grep -B1 OOMKilled';
-const COLLECT = 'sh audit.sh > audit.log';
-const COUNT =
-  `jq -r 'select(.verb == "list") | .user.username + " " + .requestURI' audit.log | ` +
-  'sort | uniq -c | sort -nr | head -n 5';
+  "kubectl describe pods -n kube-system -l component=kube-apiserver | grep -A1 'Last State'";
+export const COLLECT = 'sh audit.sh > audit.log';
+export const COUNT =
+  `jq -r 'select(.verb == "list") | .user.username' audit.log | ` + 'sort | uniq -c | sort -nr';
 const LEASES =
   'kubectl get leases -A -o custom-columns=RENEWED:.spec.renewTime,NAME:.metadata.name';
+const LOGS = 'kubectl logs daemonset/node-agent -n monitoring --tail=5';
+const AGAIN = 'If an API server dies during your request, run it again.';
+const inApiServer = { view: 'apiserver', highlight: ['kube-apiserver'] } as const;
+
+/** During the flood, any request can fail because its API server dies. */
+export function retried(command: string): string {
+  return `for try in $(seq 20); do ${command} && break; sleep 3; done`;
+}
+
+/** A task's command, which *Solve* repeats until it succeeds. */
+const inFlood = (command: string): Pick<ChecklistTask, 'command' | 'solution'> => ({
+  command,
+  solution: [retried(command)],
+});
 
 export const words: LessonText = {
   id: 'overload',
@@ -18,120 +33,203 @@ export const words: LessonText = {
   summary:
     'Crash three API servers with one DaemonSet, trace it in the metrics and the audit log, and ' +
     'contain it.',
-  minutes: 25,
+  minutes: 45,
   profile: 'kubernetes',
   firstTerminal: 'workstation',
   steps: [
-    {
+    checklistStep({
       id: 'list-cost',
       title: 'Time two lists',
-      view: 'apiserver',
-      highlight: ['kube-apiserver'],
-      text: 'Time a list of every pod, then a list of the pods on `worker-1`.',
-      done: 'a list’s cost depends on how much it returns.',
-      hints: [
-        '`kubectl get --raw` sends a request to any API path. Put `time` in front of it.',
-        'Pods are at `/api/v1/pods`, and a `fieldSelector` parameter narrows the list.',
-        `Run \`time kubectl get --raw /api/v1/pods | wc -c\`, then \`time ${OWN_NODE} | wc -c\`.`,
+      ...inApiServer,
+      tasks: [
+        {
+          ...shown('Time a list of every pod', 'time kubectl get --raw /api/v1/pods | wc -c'),
+          hint: '`--raw` sends a request to any API path, and `wc -c` counts the bytes.',
+          prints: 'real',
+        },
+        {
+          ...shown('Now ask for one node’s pods', `time ${OWN_NODE} | wc -c`),
+          hint: 'The `fieldSelector` parameter narrows the list.',
+          prints: 'real',
+        },
       ],
-      solution: ['time kubectl get --raw /api/v1/pods | wc -c', `time ${OWN_NODE} | wc -c`],
-    },
-    {
+      done: 'a list’s cost depends on how much it returns.',
+    }),
+    checklistStep({
       id: 'flood',
       title: 'Flood the API',
-      view: 'apiserver',
-      highlight: ['kube-apiserver'],
-      text: 'Apply `node-agent.yaml`, watch the servers slow down, then read the metrics.',
-      done: 'the metrics show what’s expensive, but not who’s asking for it.',
-      hints: [
-        '`sh scrape.sh METRIC` prints a metric from all three API servers.',
-        '`apiserver_request_duration_seconds_sum` is the total time spent on each kind of request.',
-        `Run \`kubectl apply -f node-agent.yaml\`, then \`${SLOW_LISTS}\` until it prints a line.`,
+      ...inApiServer,
+      tasks: [
+        {
+          text: 'Install the agent from `node-agent.yaml`, and watch the diagram.',
+          hint: 'Use `kubectl apply -f`.',
+          ...typed('kubectl apply -f node-agent.yaml', 20),
+        },
+        {
+          text: 'Time `kubectl get nodes` a few times.',
+          hint: `Put \`time\` in front of it. ${AGAIN}`,
+          ...inFlood('time kubectl get nodes'),
+        },
+        {
+          ...shown('Find the lists that took the most time', SLOWEST),
+          hint: `\`scrape.sh\` prints a metric from all three servers. ${AGAIN}`,
+          prints: 'resource="pods"',
+          solution: [retried(`${SLOWEST} | grep pods`)],
+        },
       ],
-      solution: ['kubectl apply -f node-agent.yaml', 'sleep 20', SLOW_LISTS],
-    },
-    {
+      done: 'the metrics show what’s expensive, but not who’s asking for it.',
+    }),
+    checklistStep({
       id: 'crash',
       title: 'See why the API servers restart',
-      view: 'apiserver',
-      highlight: ['kube-apiserver'],
-      text: 'Wait for an API server to crash, and find the reason in its pod’s status.',
-      done: 'an API server ran out of memory, and its clients had to reconnect.',
-      hints: [
-        'Watch each server’s memory in the diagram. The first crash takes about a minute.',
-        '`kubectl describe pod` shows why a container last stopped, under `Last State`.',
-        `Run \`${FIND_OOM}\`. If it fails or prints nothing, run it again.`,
+      ...inApiServer,
+      tasks: [
+        {
+          text: 'Once an API server has crashed, find the reason in its pod’s status.',
+          waitSeconds: 30,
+          hint: `\`kubectl describe pod\` shows that under \`Last State\`. ${AGAIN}`,
+          command: FIND_OOM,
+          solution: [retried(`${FIND_OOM} | grep -B1 OOMKilled`)],
+          prints: 'OOMKilled',
+        },
       ],
-      solution: ['sleep 30', FIND_OOM],
-    },
-    {
+      done: 'an API server ran out of memory, and its clients had to reconnect.',
+    }),
+    checklistStep({
       id: 'audit',
       title: 'Identify the client',
-      view: 'apiserver',
-      highlight: ['kube-apiserver'],
-      text: 'Collect the three audit logs, and count the list requests by user.',
-      done: 'the audit log names the user behind each request.',
-      hints: [
-        'Each API server has its own log. `sh audit.sh` prints the last minute of all three.',
-        'Each line is a JSON object, with a `verb`, a `user.username` and a `requestURI`.',
-        `Run \`${COLLECT}\`, then \`${COUNT}\`.`,
+      ...inApiServer,
+      tasks: [
+        {
+          ...shown('Collect the last minute of all three logs', COLLECT),
+          hint: 'The script reads each node’s file over SSH.',
+        },
+        {
+          ...shown('Look at one entry', 'head -n 1 audit.log | jq .'),
+          hint: '`jq` formats JSON, and can pick fields from it.',
+        },
+        {
+          text: 'Find the user who sends the most requests with the verb `list`.',
+          hint:
+            'Filter the entries by `.verb`, print `.user.username`, and count with `sort | ' +
+            'uniq -c`. If there are none, collect the logs again.',
+          command: COUNT,
+          prints: 'monitoring:node-agent',
+          solution: [retried(`${COUNT} | grep -q node-agent || ! ${COLLECT}`), COUNT],
+        },
       ],
-      solution: [COLLECT, COUNT],
-    },
-    {
+      done: 'the audit log names the user behind each request.',
+    }),
+    checklistStep({
+      id: 'levels',
+      edition: 2,
+      title: 'Find its priority level',
+      ...inApiServer,
+      tasks: [
+        {
+          text: 'List the FlowSchemas. Which is the first to match any ServiceAccount?',
+          hint: `The resource type is \`flowschemas\`. ${AGAIN}`,
+          ...inFlood('kubectl get flowschemas'),
+          prints: 'service-accounts',
+        },
+        {
+          text: 'List the PriorityLevelConfigurations, and compare their shares.',
+          hint: `The resource type is \`prioritylevelconfigurations\`. ${AGAIN}`,
+          ...inFlood('kubectl get prioritylevelconfigurations'),
+          prints: 'workload-low',
+        },
+      ],
+      done: 'the agent is in the level with the most seats.',
+    }),
+    checklistStep({
       id: 'contain',
       title: 'Contain the client',
-      view: 'apiserver',
-      highlight: ['kube-apiserver'],
-      text: 'Apply `contain.yaml`. When the API servers have recovered, check the Leases.',
-      done: 'the CPUs are still busy, but the agent’s lists can no longer fill the memory.',
-      hints: [
-        'If an API server dies during your request, send it again.',
-        'Lists that were already running can crash a server once more. Give it a minute.',
-        `Run \`kubectl apply -f contain.yaml\` until it succeeds, then \`${LEASES}\`.`,
+      ...inApiServer,
+      tasks: [
+        {
+          text: 'Read `contain.yaml`.',
+          hint: 'Use `cat`, or the Files pane.',
+          command: 'cat contain.yaml',
+        },
+        {
+          text: 'Apply it, and wait until all three API servers are ready.',
+          hint: `${AGAIN} Lists that are already running can crash each server once more.`,
+          command: 'kubectl apply -f contain.yaml',
+          waitSeconds: 60,
+          solution: [retried('kubectl apply -f contain.yaml'), 'sleep 60'],
+        },
+        {
+          ...shown(
+            'See who is rejected',
+            'sh scrape.sh apiserver_flowcontrol_rejected_requests_total',
+          ),
+          hint: 'Read the label `priority_level`.',
+          prints: 'restricted',
+        },
+        {
+          text: 'Check that leader election and the heartbeats are still renewing their Leases.',
+          hint: 'Each Lease has a `spec.renewTime`. Compare it with `date`.',
+          command: LEASES,
+          prints: 'kube-scheduler',
+        },
       ],
-      solution: ['kubectl apply -f contain.yaml', 'sleep 60', LEASES],
-    },
-    {
+      done: 'the CPUs are still busy, but the agent’s lists can no longer fill the memory.',
+    }),
+    checklistStep({
       id: 'fix',
       title: 'Fix the client',
-      view: 'apiserver',
-      highlight: ['kube-apiserver'],
-      text: 'Make each agent list only the pods on its own node.',
+      ...inApiServer,
+      tasks: [
+        {
+          text: 'Read the last log lines of the DaemonSet `node-agent`, in `monitoring`.',
+          hint: '`kubectl logs` accepts `daemonset/NAME`.',
+          command: LOGS,
+        },
+        {
+          text: 'Roll out `node-agent-fixed.yaml`, which lists only each node’s own pods.',
+          hint: 'Apply it, and wait until every agent has been replaced.',
+          command: 'kubectl apply -f node-agent-fixed.yaml',
+          waitSeconds: 30,
+          solution: [
+            'kubectl apply -f node-agent-fixed.yaml',
+            'kubectl rollout status daemonset node-agent -n monitoring --timeout=2m',
+          ],
+        },
+      ],
       done: 'the agent’s lists are now too small to need a queue.',
-      hints: [
-        'The agent has a `--field-selector` flag, and its node’s name is in `$(NODE_NAME)`.',
-        '`node-agent-fixed.yaml` has the change.',
-        'Run `kubectl apply -f node-agent-fixed.yaml`, and wait for the rollout.',
-      ],
-      solution: [
-        'kubectl apply -f node-agent-fixed.yaml',
-        'kubectl rollout status daemonset node-agent -n monitoring --timeout=2m',
-      ],
-    },
-    {
+    }),
+    checklistStep({
       id: 'your-turn',
       title: 'Contain another client',
       isUnguided: true,
-      view: 'apiserver',
-      highlight: ['kube-apiserver'],
-      text:
-        'Find the client that `addons.yaml` installs, and limit it to a few lists at a time. ' +
-        'Keep it working, and throttle nobody else.',
+      ...inApiServer,
+      tasks: [
+        {
+          ...shown(
+            'Install the add-on, without reading it',
+            'kubectl apply -f addons.yaml > /dev/null',
+            20,
+          ),
+          hint: 'Its load takes about half a minute to show.',
+        },
+        {
+          text: 'Find the client, and limit it to a few lists at a time. Throttle nobody else.',
+          hint: 'Collect the audit logs again. Who sends the lists now?',
+          moreHints: [
+            'Copy `contain.yaml`, and edit the copy. Which FlowSchema matches this ' +
+              'ServiceAccount today, and what’s its precedence?',
+            'In the copy, name the FlowSchema `pod-reporter`, and match the ServiceAccount ' +
+              '`pod-reporter` in `kube-system`. Set `matchingPrecedence` below 900, then apply it.',
+          ],
+          solution: [
+            "sed -e 's/node-agent/pod-reporter/' -e 's/monitoring/kube-system/' -e 's/1000/850/' " +
+              'contain.yaml > reporter.yaml',
+            'kubectl apply -f reporter.yaml',
+            'sleep 20',
+          ],
+        },
+      ],
       done: 'the add-on still works, and no longer competes with the built-in controllers.',
-      hints: [
-        `Who lists \`/api/v1/pods\` now? Run \`${COLLECT}\` again, then \`${COUNT}\`.`,
-        'Copy `contain.yaml`, and edit the copy in Files or in the terminal. Which FlowSchema ' +
-          'matches this ServiceAccount today, and what’s its precedence?',
-        'In the copy, name the FlowSchema `pod-reporter`, and match the ServiceAccount ' +
-          '`pod-reporter` in `kube-system`. Set `matchingPrecedence` below 900, then apply it.',
-      ],
-      solution: [
-        "sed -e 's/node-agent/pod-reporter/' -e 's/monitoring/kube-system/' -e 's/1000/850/' " +
-          'contain.yaml > reporter.yaml',
-        'kubectl apply -f reporter.yaml',
-        'sleep 20',
-      ],
-    },
+    }),
   ],
 };

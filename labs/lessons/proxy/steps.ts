@@ -1,4 +1,5 @@
-import { checklistStep, deploymentTask, shown, typed } from '../checklists/steps.ts';
+import { checklistStep, typed } from '../checklists/steps.ts';
+import { deploymentTask, shown } from '../checklists/task-text.ts';
 import type { ChecklistTask, LessonText } from '../steps.ts';
 
 const CLUSTER_IP = "$(kubectl get service shop -o jsonpath='{.spec.clusterIP}')";

@@ -1,4 +1,5 @@
-import { checklistStep, shown, typed, waitTask } from '../checklists/steps.ts';
+import { checklistStep, typed } from '../checklists/steps.ts';
+import { shown, waitTask } from '../checklists/task-text.ts';
 import type { LessonText } from '../steps.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests';

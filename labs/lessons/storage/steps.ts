@@ -1,4 +1,5 @@
-import { checklistStep, powerTask, shown, typed, waitTask } from '../checklists/steps.ts';
+import { checklistStep, powerTask, typed } from '../checklists/steps.ts';
+import { shown, waitTask } from '../checklists/task-text.ts';
 import type { LessonText } from '../steps.ts';
 
 const TAINT = 'kubectl taint node worker-1 node.kubernetes.io/out-of-service';

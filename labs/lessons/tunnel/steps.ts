@@ -1,4 +1,5 @@
-import { checklistStep, deploymentTask, manifestTask, shown, typed } from '../checklists/steps.ts';
+import { checklistStep, typed } from '../checklists/steps.ts';
+import { deploymentTask, manifestTask, shown } from '../checklists/task-text.ts';
 import type { LessonText } from '../steps.ts';
 
 const LOGS = 'kubectl logs web-1 --tail=1';

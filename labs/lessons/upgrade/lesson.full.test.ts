@@ -1,3 +1,6 @@
+import { expect, test } from 'vitest';
+import { run } from '../../../tests/host/records/terminal.ts';
+import { openAt } from '../../../tests/lessons/step-cases.ts';
 import { testAttempts } from '../../../tests/lessons/your-turn.ts';
 import { lesson } from './lesson.ts';
 import { words } from './steps.ts';
@@ -22,3 +25,9 @@ testAttempts(lesson, [
     refusal: 'stopped for a while',
   },
 ]);
+
+test('the plan prints the command that the next step asks for', async () => {
+  const session = await openAt(lesson, 'plan');
+  const outputs = words.steps[0]!.solution.map((line) => run(session, String(line)));
+  expect(outputs.at(-1)).toContain('kubeadm upgrade apply v1.36.3');
+});

@@ -10,31 +10,27 @@ import {
   withSetup,
   withVersion,
 } from '../../topology/spec.ts';
+import { checklists } from '../checklists/index.ts';
 import { findObject } from '../checks.ts';
-import type { Check, LabView, Lesson } from '../lesson.ts';
+import type { Check, Lesson } from '../lesson.ts';
 import { anyOrder } from '../needs.ts';
-import { GET_NODES, ran } from '../programs.ts';
 import { doneBy, ensure, type Start } from '../starts.ts';
+import { checkKubelet, checkPackage } from './nodes.ts';
 import {
-  checkDrained,
-  checkKubelet,
-  checkPackage,
-  checkStaticPods,
-  checkWorker,
-  hasNewVersion,
-  newMinor,
-} from './nodes.ts';
+  apply,
+  checkApply,
+  checkControlPlane,
+  checkKubelets,
+  isSwitched,
+  kubelets,
+  otherNodes,
+  plan,
+  skew,
+  worker,
+} from './procedure.ts';
 import { DEPLOY_SHOP, isTrafficRunning, shopFiles, START_TRAFFIC } from './shop.ts';
 import { words } from './steps.ts';
 import { checkLastWorker, isAllOnLastWorker, RETRY } from './your-turn.ts';
-
-const CONTROL_PLANE = ['cp-1', 'cp-2', 'cp-3'];
-const NODES = [...CONTROL_PLANE, 'worker-1', 'worker-2'];
-const SOURCES = '/etc/apt/sources.list.d/kubernetes.list';
-
-const INSTALL = /apt(-get)? .*\b(install|upgrade)\b/;
-const PLAN = /kubeadm .*\bupgrade plan\b/;
-const APPLY = /kubeadm .*\bupgrade apply\b/;
 
 const solutionOf = (step: string): string[] =>
   words.steps.find(({ id }) => id === step)!.solution.map(String);
@@ -42,10 +38,7 @@ const after = (step: string, check: Check): Start =>
   doneBy((view) => check(view) === undefined, solutionOf(step));
 
 const [switchRepository, installKubeadm] = solutionOf('plan');
-const switched = ensure(
-  (view) => NODES.every((node) => view.file?.(node, SOURCES)?.includes(`v${newMinor(view)}`)),
-  switchRepository!,
-);
+const switched = ensure(isSwitched, switchRepository!);
 const installed = ensure((view) => !checkPackage(view, 'cp-1', 'kubeadm'), installKubeadm!);
 const applied = [switched, installed, after('apply', checkApply)];
 const controlPlaneDone = [...applied, after('control-plane', checkControlPlane)];
@@ -79,15 +72,15 @@ export const lesson: Lesson = {
     DEPLOY_SHOP,
     START_TRAFFIC,
   ),
-  checks: {
-    plan: checkPlan,
-    apply: checkApply,
-    skew: checkSkew,
-    'control-plane': checkControlPlane,
-    kubelets: checkKubelets,
-    worker: checkFirstWorker,
-    'your-turn': checkLastWorker,
-  },
+  ...checklists(words, {
+    plan,
+    apply,
+    skew,
+    'control-plane': otherNodes,
+    kubelets,
+    worker,
+    'your-turn': { tasks: [{ check: checkLastWorker }] },
+  }),
   needs: anyOrder(words, {
     kubelets: ['control-plane'],
     worker: ['control-plane'],
@@ -107,52 +100,3 @@ export const lesson: Lesson = {
     ],
   },
 };
-
-function findOnAny(
-  nodes: readonly string[],
-  check: (node: string) => string | undefined,
-): string | undefined {
-  return nodes.map(check).find((message) => message !== undefined);
-}
-
-/** True if `first` and then `later` match successful programs. */
-function hasRunAfter({ programs }: LabView, first: RegExp, later: RegExp): boolean {
-  const at = programs.findIndex((program) => ran(program, first));
-  return at !== -1 && programs.slice(at).some((program) => ran(program, later));
-}
-
-function checkPlan(view: LabView): string | undefined {
-  const missing = checkPackage(view, 'cp-1', 'kubeadm');
-  if (missing !== undefined || hasRunAfter(view, INSTALL, PLAN)) return missing;
-  return 'The new kubeadm is installed. Run `kubeadm upgrade plan` on `cp-1`.';
-}
-
-function checkApply(view: LabView): string | undefined {
-  const isStored = hasNewVersion(view, 'configmaps/kubeadm-config', 'data.ClusterConfiguration');
-  const unfinished =
-    '`kubeadm upgrade apply` hasn’t finished. If it was interrupted, run it again.';
-  return checkStaticPods(view, 'cp-1') ?? (isStored ? undefined : unfinished);
-}
-
-function checkSkew(view: LabView): string | undefined {
-  return hasRunAfter(view, APPLY, GET_NODES)
-    ? undefined
-    : 'List the nodes once `kubeadm upgrade apply` has finished.';
-}
-
-function checkControlPlane(view: LabView): string | undefined {
-  const image = 'spec.template.spec.containers.0.image';
-  const addons = hasNewVersion(view, 'daemonsets/kube-proxy', image)
-    ? undefined
-    : 'kube-proxy isn’t upgraded yet. If `kubeadm upgrade node` was interrupted, run it again.';
-  return findOnAny(CONTROL_PLANE, (node) => checkStaticPods(view, node)) ?? addons;
-}
-
-function checkKubelets(view: LabView): string | undefined {
-  return findOnAny(CONTROL_PLANE, (node) => checkKubelet(view, node));
-}
-
-function checkFirstWorker(view: LabView): string | undefined {
-  const scenes = [...view.programs.map(({ scene }) => scene), view.scene];
-  return checkWorker(view, 'worker-1') ?? checkDrained(scenes, 'worker-1');
-}

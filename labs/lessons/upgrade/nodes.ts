@@ -40,10 +40,15 @@ export function checkStaticPods(view: LabView, node: string): string | undefined
   );
 }
 
+export function hasNewKubelet(view: LabView, name: string): boolean {
+  const node = findObject(view, `/registry/minions/${name}`);
+  return node !== undefined && fieldOf(node, 'status.nodeInfo.kubeletVersion') === newVersion(view);
+}
+
 export function checkKubelet(view: LabView, name: string): string | undefined {
   const node = findObject(view, `/registry/minions/${name}`);
   if (node === undefined) return `There is no node \`${name}\`.`;
-  if (fieldOf(node, 'status.nodeInfo.kubeletVersion') !== newVersion(view)) {
+  if (!hasNewKubelet(view, name)) {
     // A restarted kubelet takes a moment to update its Node.
     const restart = `\`${name}\` still reports the old kubelet. Restart it if you haven’t yet.`;
     return checkPackage(view, name, 'kubelet') ?? restart;

@@ -90,7 +90,6 @@ export const starts: Readonly<Record<string, readonly Start[]>> = {
   deadlock: stopped,
   recover: [
     ...stopped,
-    withoutPod('checked'),
     ensure(
       (view) => replicasOf(view, 'policy', 'policy-webhook') === 2,
       `kubectl scale ${POLICY_SERVER} --replicas=2; sleep 5`,

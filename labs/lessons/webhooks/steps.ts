@@ -1,3 +1,5 @@
+import { checklistStep, typed } from '../checklists/steps.ts';
+import { shown } from '../checklists/task-text.ts';
 import type { LessonText } from '../steps.ts';
 
 const PATCH = 'kubectl patch validatingwebhookconfiguration policy';
@@ -16,196 +18,299 @@ function setFailurePolicy(policy: string): string {
   return `${PATCH} -p '{"webhooks":[{"name":"labels.example.com","failurePolicy":"${policy}"}]}'`;
 }
 
+const RUN_HINT = 'Use `kubectl run NAME --image=nginx`.';
+const APPLY_HINT = 'Use `kubectl apply -f`.';
+const inApiServer = { view: 'apiserver', highlight: ['kube-apiserver'] } as const;
+
 export const words: LessonText = {
   id: 'webhooks',
   title: 'Break and recover a webhook and an aggregated API',
   summary:
     'Stop an admission webhook and metrics-server, and see what breaks on all three API servers.',
-  minutes: 20,
+  minutes: 50,
   profile: 'kubernetes',
   firstTerminal: 'workstation',
   steps: [
-    {
+    checklistStep({
       id: 'validate',
       title: 'Register a validating webhook',
-      view: 'apiserver',
-      highlight: ['kube-apiserver'],
-      text: 'Apply `policy/validating.yaml`, then create a pod without a `team` label.',
-      done: 'the API server called the webhook, which denied the pod.',
-      hints: [
-        'The webhook’s server is already running. It only has to be registered.',
-        '`kubectl run` doesn’t set a `team` label unless you ask for one.',
-        'Run `kubectl apply -f policy/validating.yaml`, then `kubectl run one --image=nginx`.',
+      ...inApiServer,
+      tasks: [
+        {
+          text: 'Register the webhook, which is in `policy/validating.yaml`.',
+          hint: APPLY_HINT,
+          command: 'kubectl apply -f policy/validating.yaml',
+        },
+        {
+          text: 'Create an nginx pod named `one`, and follow it in the diagram.',
+          hint: RUN_HINT,
+          command: 'kubectl run one --image=nginx',
+          fails: 'denied the request',
+        },
+        {
+          ...shown('Read the configuration', 'grep -v caBundle policy/validating.yaml'),
+          hint: '`grep -v` leaves out a long certificate.',
+          prints: 'failurePolicy: Fail',
+        },
       ],
-      solution: ['kubectl apply -f policy/validating.yaml', 'kubectl run one --image=nginx'],
-    },
-    {
+      done: 'the API server called the webhook, which denied the pod.',
+    }),
+    checklistStep({
       id: 'mutate',
       title: 'Register a mutating webhook',
-      view: 'apiserver',
-      highlight: ['kube-apiserver'],
-      text: 'Apply `policy/mutating.yaml`, then create the same pod.',
+      ...inApiServer,
+      tasks: [
+        {
+          text: 'Register the one in `policy/mutating.yaml`.',
+          hint: APPLY_HINT,
+          command: 'kubectl apply -f policy/mutating.yaml',
+        },
+        {
+          text: 'Try the same pod again.',
+          hint: RUN_HINT,
+          command: 'kubectl run one --image=nginx',
+          prints: 'created',
+        },
+        {
+          text: 'Look at its labels.',
+          isSpoiler: true,
+          hint: '`kubectl get` has a `--show-labels` flag.',
+          command: 'kubectl get pod one --show-labels',
+          prints: 'team=unassigned',
+        },
+      ],
       done: 'the mutating webhook added the label before validation.',
-      hints: [
-        'Mutating webhooks run before validating ones.',
-        'Leave the label out again, so that there’s something to add.',
-        'Run `kubectl apply -f policy/mutating.yaml`, then `kubectl run one --image=nginx`.',
-      ],
-      solution: [
-        'kubectl apply -f policy/mutating.yaml',
-        'kubectl run one --image=nginx',
-        'kubectl get pod one --show-labels',
-      ],
-    },
-    {
+    }),
+    checklistStep({
       id: 'fail-closed',
       title: 'Stop the webhook',
-      view: 'apiserver',
-      highlight: ['kube-apiserver'],
-      text: 'Scale `policy-webhook`, in the namespace `policy`, to zero. Then try to create a pod.',
-      done: 'with `Fail`, a healthy API server rejects what it can’t check.',
-      hints: [
-        'The webhook’s server is an ordinary Deployment.',
-        'Wait for its pods to go before you create yours.',
-        `Run \`kubectl scale ${POLICY_SERVER} --replicas=0\`, then ` +
-          '`kubectl run two --image=nginx -l team=shop`.',
+      ...inApiServer,
+      tasks: [
+        {
+          text: 'Scale the Deployment `policy-webhook`, in `policy`, to zero.',
+          hint: 'Use `kubectl scale`, with `-n policy`.',
+          command: `kubectl scale ${POLICY_SERVER} --replicas=0`,
+          waitSeconds: 10,
+          solution: [STOP_WEBHOOK],
+        },
+        {
+          text: 'Create a pod named `two`, with the label `team=shop`.',
+          hint: '`kubectl run` takes labels with `-l`.',
+          command: 'kubectl run two --image=nginx -l team=shop',
+          fails: 'failed calling webhook',
+        },
+        {
+          ...shown('Ask the API server whether it’s healthy', 'kubectl get --raw /readyz'),
+          hint: 'Load balancers and probes ask the same question.',
+          prints: 'ok',
+        },
       ],
-      solution: [STOP_WEBHOOK, 'kubectl run two --image=nginx -l team=shop'],
-    },
-    {
+      done: 'with `Fail`, a healthy API server rejects what it can’t check.',
+    }),
+    checklistStep({
       id: 'fail-open',
       title: 'Fail open',
-      view: 'apiserver',
-      highlight: ['kube-apiserver'],
-      text: 'Set `failurePolicy` to `Ignore`, create an unlabelled pod, then restore `Fail`.',
+      ...inApiServer,
+      tasks: [
+        {
+          text: 'Change the validating webhook’s `failurePolicy` to `Ignore`.',
+          hint: 'Use `kubectl edit validatingwebhookconfiguration policy`, or a patch.',
+          command: setFailurePolicy('Ignore'),
+        },
+        {
+          text: 'Create the pod `two`, without a `team` label.',
+          hint: RUN_HINT,
+          command: 'kubectl run two --image=nginx',
+          prints: 'created',
+        },
+        {
+          text: 'Go back to `Fail`.',
+          hint: 'Make the same change in reverse.',
+          command: setFailurePolicy('Fail'),
+        },
+      ],
       done: 'with `Ignore`, a pod got in without being checked.',
-      hints: [
-        'The field is in the ValidatingWebhookConfiguration `policy`.',
-        'Use `kubectl edit` or `kubectl patch`. Applying the manifest again restores `Fail`.',
-        `Run \`${setFailurePolicy('Ignore')}\`, \`kubectl run two --image=nginx\` and ` +
-          '`kubectl apply -f policy/validating.yaml`.',
-      ],
-      solution: [
-        setFailurePolicy('Ignore'),
-        'kubectl run two --image=nginx',
-        setFailurePolicy('Fail'),
-      ],
-    },
-    {
+    }),
+    checklistStep({
       id: 'deadlock',
       title: 'Try to start the webhook',
-      view: 'apiserver',
-      highlight: ['kube-apiserver'],
-      text: 'With the failure policy on `Fail`, scale `policy-webhook` back to two replicas.',
+      ...inApiServer,
+      tasks: [
+        {
+          text: 'Scale `policy-webhook` back to two replicas.',
+          hint: 'Use `kubectl scale`, with `-n policy`.',
+          ...typed(`kubectl scale ${POLICY_SERVER} --replicas=2`, 2),
+        },
+        {
+          text: 'Check on its pods.',
+          hint: 'List the pods in `policy`.',
+          command: 'kubectl get pods -n policy',
+          prints: 'No resources found',
+        },
+        {
+          text: 'Find out why there are none.',
+          isSpoiler: true,
+          hint: 'A pod that was never created has no events, but its ReplicaSet does.',
+          command: 'kubectl events -n policy --types=Warning | tail -n 1',
+          prints: 'FailedCreate',
+        },
+      ],
       done: 'the webhook blocked the creation of its own pods.',
-      hints: [
-        'The webhook must have no pods left when you scale it up.',
-        'A pod that was never created has no events, but its ReplicaSet does.',
-        `Run \`kubectl scale ${POLICY_SERVER} --replicas=2\`, then \`kubectl events -n policy\`.`,
-      ],
-      solution: [
-        `kubectl scale ${POLICY_SERVER} --replicas=2`,
-        'sleep 2; kubectl events -n policy --types=Warning | tail -n 1',
-      ],
-    },
-    {
+    }),
+    checklistStep({
       id: 'recover',
       title: 'Break the deadlock',
-      view: 'apiserver',
-      highlight: ['kube-apiserver'],
-      text: 'Exclude `policy` and `kube-system` from the webhook, and get its pods running.',
+      ...inApiServer,
+      tasks: [
+        {
+          text: 'Save a copy of the ValidatingWebhookConfiguration.',
+          hint: 'Get it with `-o yaml`, and redirect that to a file.',
+          command: 'kubectl get validatingwebhookconfiguration policy -o yaml > saved.yaml',
+        },
+        {
+          ...shown('Exclude `policy` and `kube-system`', EXCLUDE),
+          hint: 'Read `policy/exclude.yaml` to see the selector.',
+        },
+        {
+          text: 'Get the webhook’s pods running.',
+          hint:
+            'The ReplicaSet controller backs off for minutes after a failure. `kubectl rollout ' +
+            'restart` makes a new ReplicaSet, which tries at once.',
+          command: `kubectl rollout restart ${POLICY_SERVER}`,
+          solution: [
+            `kubectl rollout restart ${POLICY_SERVER}`,
+            `kubectl rollout status ${POLICY_SERVER} --timeout=1m`,
+            'sleep 2',
+          ],
+        },
+        {
+          text: 'Find the pods that have no `team` label.',
+          hint: "The selector `'!team'` matches them.",
+          command: "kubectl get pods -l '!team'",
+          prints: 'two',
+        },
+      ],
       done: 'the webhook still fails closed, but it can’t block its own pods.',
-      hints: [
-        'Webhooks are never called for changes to webhook configurations.',
-        '`policy/exclude.yaml` is a patch that adds a `namespaceSelector`.',
-        `Run \`${EXCLUDE}\`, then \`kubectl rollout restart ${POLICY_SERVER}\`.`,
-      ],
-      solution: [
-        'kubectl get validatingwebhookconfiguration policy -o yaml > saved.yaml',
-        EXCLUDE,
-        `kubectl rollout restart ${POLICY_SERVER}`,
-        `kubectl rollout status ${POLICY_SERVER} --timeout=1m`,
-        'sleep 2; kubectl run checked --image=nginx',
-      ],
-    },
-    {
+    }),
+    checklistStep({
       id: 'aggregate',
       title: 'Install metrics-server',
-      view: 'apiserver',
-      highlight: ['kube-apiserver'],
-      text: 'Apply `metrics-server.yaml`, wait for its APIService, then run `kubectl top nodes`.',
-      done: 'the API server proxied your request to metrics-server.',
-      hints: [
-        'The manifest registers the APIService `v1beta1.metrics.k8s.io`.',
-        'It takes about half a minute to become `Available`.',
-        `Run \`kubectl apply -f metrics-server.yaml\`, \`${WAIT_FOR_METRICS}\` and ` +
-          '`kubectl top nodes`.',
+      ...inApiServer,
+      tasks: [
+        {
+          ...shown('Ask for the nodes’ CPU and memory use', 'kubectl top nodes'),
+          hint: 'It’s meant to fail.',
+          fails: 'Metrics API not available',
+        },
+        {
+          text: 'Install `metrics-server.yaml`, and give it half a minute to start.',
+          hint: APPLY_HINT,
+          command: 'kubectl apply -f metrics-server.yaml',
+          waitSeconds: 30,
+          solution: ['kubectl apply -f metrics-server.yaml', WAIT_FOR_METRICS],
+        },
+        {
+          text: 'Ask again, and follow the request in the diagram.',
+          hint: 'Use `kubectl top`, for nodes or pods.',
+          command: 'kubectl top node',
+          prints: 'worker-1',
+        },
       ],
-      solution: ['kubectl apply -f metrics-server.yaml', WAIT_FOR_METRICS, 'kubectl top nodes'],
-    },
-    {
+      done: 'the API server proxied your request to metrics-server.',
+    }),
+    checklistStep({
       id: 'discovery',
       title: 'Stop metrics-server',
-      view: 'apiserver',
-      highlight: ['kube-apiserver'],
-      text: 'Scale `metrics-server` to zero, then delete the namespace `staging`.',
+      ...inApiServer,
+      tasks: [
+        {
+          text: 'Scale `metrics-server`, in `kube-system`, to zero.',
+          hint: 'It’s a Deployment.',
+          command: `${SCALE_METRICS}=0`,
+          waitSeconds: 10,
+          solution: [`${SCALE_METRICS}=0`, `${WAIT}=condition=Available=false ${METRICS_API}`],
+        },
+        {
+          text: 'Delete the namespace `staging`, with `--wait=false`.',
+          hint: 'Without that flag, `kubectl delete` waits until the namespace is gone.',
+          command: 'kubectl delete namespace staging --wait=false',
+          waitSeconds: 10,
+          solution: [
+            'kubectl get namespace staging || kubectl create namespace staging',
+            'kubectl delete namespace staging --wait=false',
+            'sleep 10',
+          ],
+        },
+        {
+          text: 'Find out what’s holding it up.',
+          isSpoiler: true,
+          hint: 'Describe the namespace, and read its conditions.',
+          command: 'kubectl describe namespace staging',
+          prints: 'DiscoveryFailure',
+        },
+      ],
       done: 'the namespace is stuck in `Terminating`, because discovery fails.',
-      hints: [
-        'Wait until `kubectl get apiservices` shows that the metrics API is unavailable.',
-        'Add `--wait=false`, or `kubectl delete` waits for as long as the namespace exists.',
-        `Run \`${SCALE_METRICS}=0\`, then \`kubectl delete namespace staging --wait=false\`.`,
-      ],
-      solution: [
-        `${SCALE_METRICS}=0`,
-        `kubectl wait --for=condition=Available=false ${METRICS_API}`,
-        'kubectl get namespace staging || kubectl create namespace staging',
-        'kubectl delete namespace staging --wait=false',
-        'sleep 10; kubectl describe namespace staging | grep -e Status: -e Discovery',
-      ],
-    },
-    {
+    }),
+    checklistStep({
       id: 'available',
       title: 'Unblock the namespace',
-      view: 'apiserver',
-      highlight: ['kube-apiserver'],
-      text: 'Bring metrics-server back, and give the namespace a minute or two to go.',
-      done: 'discovery works again, so the namespace controller could finish.',
-      hints: [
-        'Leave the namespace alone, and fix the cause.',
-        'The namespace controller keeps retrying, at least once a minute.',
-        `Run \`${SCALE_METRICS}=1\`, then ` +
-          '`kubectl wait --for=delete namespace/staging --timeout=3m`.',
+      ...inApiServer,
+      tasks: [
+        {
+          text: 'List the APIServices. Which isn’t available, and which Service is behind it?',
+          hint: 'The `Local` ones are served by kube-apiserver itself, so leave them out.',
+          command: 'kubectl get apiservices | grep -v Local',
+          prints: 'MissingEndpoints',
+        },
+        {
+          text: 'Fix the cause, and wait for `staging` to go.',
+          hint:
+            'Bring metrics-server back. The namespace controller retries at least ' +
+            'once a minute.',
+          command: `${SCALE_METRICS}=1`,
+          waitSeconds: 60,
+          solution: [
+            `${SCALE_METRICS}=1`,
+            'kubectl wait --for=delete namespace/staging --timeout=3m',
+          ],
+        },
       ],
-      solution: [`${SCALE_METRICS}=1`, 'kubectl wait --for=delete namespace/staging --timeout=3m'],
-    },
-    {
+      done: 'discovery works again, so the namespace controller could finish.',
+    }),
+    checklistStep({
       id: 'your-turn',
       title: 'Repair an add-on',
       isUnguided: true,
-      view: 'apiserver',
-      highlight: ['kube-apiserver'],
-      text:
-        'After `billing.yaml` is applied, nobody can create a pod. Get its webhook to label a ' +
-        'new pod in `default`, still failing closed, and keep this from happening again.',
+      ...inApiServer,
+      tasks: [
+        {
+          ...shown('Install the add-on', 'kubectl apply -f billing.yaml', 5),
+          hint: 'Don’t read it yet.',
+        },
+        {
+          text: 'Get it to label a new pod in `default`, and keep the outage from happening again.',
+          hint:
+            'The error names the webhook and its Service. Does that Service have any ' +
+            'pods? Why not?',
+          moreHints: [
+            'Compare the namespaces that the MutatingWebhookConfiguration `billing` excludes ' +
+              'with the one that its server is in.',
+            'In `billing.yaml`, change `billing-system` to `billing`, and apply it again. ' +
+              'Restart the rollout of `billing-webhook`, then create a pod.',
+          ],
+          solution: [
+            'kubectl get mutatingwebhookconfiguration billing -o yaml > saved-billing.yaml',
+            `kubectl patch mutatingwebhookconfiguration billing -p '{"webhooks":[{` +
+              '"name":"cost-center.example.com","namespaceSelector":{"matchExpressions":[{' +
+              '"key":"kubernetes.io/metadata.name","operator":"NotIn",' +
+              `"values":["kube-system","policy","billing"]}]}}]}'`,
+            'kubectl rollout restart deployment billing-webhook -n billing',
+            'kubectl rollout status deployment billing-webhook -n billing --timeout=1m',
+            'sleep 2; kubectl run three --image=nginx; kubectl get pod three --show-labels',
+          ],
+        },
+      ],
       done: 'the add-on labels new pods, and can recover if it loses its own.',
-      hints: [
-        'The error names the webhook and its Service. Does that Service have any pods? Why not?',
-        'Compare the namespaces that the MutatingWebhookConfiguration `billing` excludes ' +
-          'with the one that its server is in.',
-        'Open `billing.yaml` in Files, change `billing-system` to `billing` and apply it again. ' +
-          'Run `kubectl rollout restart deployment billing-webhook -n billing` and then create ' +
-          'a pod.',
-      ],
-      solution: [
-        'kubectl get mutatingwebhookconfiguration billing -o yaml > saved-billing.yaml',
-        `kubectl patch mutatingwebhookconfiguration billing -p '{"webhooks":[{` +
-          '"name":"cost-center.example.com","namespaceSelector":{"matchExpressions":[{' +
-          '"key":"kubernetes.io/metadata.name","operator":"NotIn",' +
-          `"values":["kube-system","policy","billing"]}]}}]}'`,
-        'kubectl rollout restart deployment billing-webhook -n billing',
-        'kubectl rollout status deployment billing-webhook -n billing --timeout=1m',
-        'sleep 2; kubectl run three --image=nginx; kubectl get pod three --show-labels',
-      ],
-    },
+    }),
   ],
 };

@@ -1,4 +1,5 @@
-import { checklistStep, manifestTask, shown, typed } from '../checklists/steps.ts';
+import { checklistStep, typed } from '../checklists/steps.ts';
+import { manifestTask, shown } from '../checklists/task-text.ts';
 import type { LessonText } from '../steps.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests';

@@ -5,7 +5,7 @@ import type { LessonText } from '../../../labs/lessons/steps.ts';
 import { isFromTeam, parts } from '../../chapters.ts';
 import { incidentOfLab } from '../../incidents/lab-name.ts';
 import { loadLessonText } from '../../lab/steps/load-steps.ts';
-import { isStepperLab } from '../../lab/steps/stepper-lab.ts';
+import { hasStepper } from '../../lab/steps/stepper-page.ts';
 import { linkTo } from '../../link-to.ts';
 import type { FrameStep } from './frame.ts';
 
@@ -48,7 +48,7 @@ export async function outlineFrame({ entry, id }: StarlightRouteData): Promise<F
   const words = await loadLessonText(lab);
   const part = parts.find(({ pages }) => pages.includes(id));
   const section = isFromTeam(id) ? teamLabel : (part?.label ?? 'Chapter');
-  if (isStepperLab(words)) return { ...page, section, isStepper: true };
+  if (hasStepper(entry.body)) return { ...page, section, isStepper: true };
   return { ...page, section, steps: outlineSteps(words), isFramed: words.steps.length > 0 };
 }
 

@@ -3,7 +3,7 @@ import { useRef } from 'preact/hooks';
 import { targetId, type Target } from '../../diagram/target.ts';
 import { codeSpan } from '../widgets/code-span.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import { isStepperLab } from '../steps/stepper-lab.ts';
+import { isStepperPage } from '../steps/stepper-page.ts';
 import CodeText from '../widgets/CodeText.tsx';
 import { formatFault } from '../../components/format-fault.ts';
 import { isPowerAction, WORKSTATION, type Action } from './actions/action.ts';
@@ -90,8 +90,8 @@ export default function Inspector({ session }: { session: LabSession }) {
 function performAction(session: LabSession, { fault, command, isRestore }: Action): void {
   if (fault) session.fault(fault, `${formatFault(fault)}: ${codeSpan(command)}`);
   else session.runCommand(command, WORKSTATION);
-  // On a phone, Essentials asks the reader to watch the diagram, not the command.
-  if (isStepperLab(session.words)) session.shownPart.value = 'picture';
+  // On a phone, a checklist asks the reader to watch the diagram, not the command.
+  if (isStepperPage()) session.shownPart.value = 'picture';
   // Keep the trace open after a repair, which may unblock it. Any other action closes the trace.
   if (!isRestore) session.leaveTrace();
 }

@@ -1,6 +1,6 @@
 import { useComputed } from '@preact/signals';
 import type { LabSession } from '../session/lab-session.ts';
-import { canMakeOwnLab, makeOwnLab } from './make-own-lab.ts';
+import { canMakeOwnLab } from './own-lab-offer.ts';
 import { needsAttention, recordNotes } from './record-notes.ts';
 import { urlWithoutHash } from '../steps/step-url.ts';
 import CodeText from '../widgets/CodeText.tsx';
@@ -16,6 +16,12 @@ export default function RecordNote({ session }: { session: LabSession }) {
   const isWarning = needsAttention(note.value);
   // Hold warnings until the restore finishes, since they describe its result.
   if (isWarning && isRestoring) return null;
+  const makeOwn = (): void => {
+    import('./make-own-lab.ts').then(
+      ({ makeOwnLab }) => makeOwnLab(session.recordStore!),
+      () => (note.value = 'That couldn’t be loaded. Check your connection and reload.'),
+    );
+  };
   return (
     <div class={isWarning ? 'q-record is-warning' : 'q-record'}>
       <p role="status">
@@ -23,11 +29,7 @@ export default function RecordNote({ session }: { session: LabSession }) {
         <CodeText text={note.value} />
       </p>
       {canMakeOwnLab(session) && (
-        <button
-          type="button"
-          disabled={isRestoring}
-          onClick={() => makeOwnLab(session.recordStore!)}
-        >
+        <button type="button" disabled={isRestoring} onClick={makeOwn}>
           Make this my lab
         </button>
       )}

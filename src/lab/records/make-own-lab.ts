@@ -1,14 +1,10 @@
 /* Copies a lab that came from a link or file over the reader's own saved lab. */
-import { incidentOfLab } from '../../incidents/lab-name.ts';
 import { Branches, BRANCHES_KEPT, type LeaveOutcome } from '../timeline/branches.ts';
 import { Drafts } from '../files/drafts.ts';
-import type { LabSession } from '../session/lab-session.ts';
 import { storedKeys, textKeysOf } from './file-texts.ts';
+import { CONFIRMATION } from './own-lab-offer.ts';
 import type { RecordStore } from './record-store.ts';
 import { urlWithoutHash } from '../steps/step-url.ts';
-
-/** The sessionStorage key that holds the confirmation message across the page load. */
-const CONFIRMATION = 'quorate:made-own-lab';
 
 const DONE = 'This is now your lab.';
 const REPLACED = `${DONE} The one it replaced is under “Previous runs” in the clock menu.`;
@@ -27,14 +23,6 @@ const confirmations: Readonly<Record<Exclude<LeaveOutcome, 'full'>, string>> = {
 interface Outcome {
   readonly isSaved: boolean;
   readonly text: string;
-}
-
-/**
- * Whether a shared lab can replace the reader's own. An incident can't, because someone else's
- * commands would then count as the reader's result.
- */
-export function canMakeOwnLab({ recordStore, words }: LabSession): boolean {
-  return recordStore?.isFromLink === true && incidentOfLab(words.id) === undefined;
 }
 
 /** Stores both the new lab and the one it replaces, or leaves the storage as it was. */
@@ -73,16 +61,4 @@ export function makeOwnLab(linked: RecordStore): void {
     // The lab is saved either way.
   }
   location.assign(urlWithoutHash());
-}
-
-/** Shows the confirmation that `makeOwnLab` stored before reloading. Call after opening the lab. */
-export function confirmOwnLab(session: LabSession): void {
-  try {
-    const text = sessionStorage.getItem(CONFIRMATION);
-    if (text === null) return;
-    sessionStorage.removeItem(CONFIRMATION);
-    session.statusMessage.value = text;
-  } catch {
-    // Storage is blocked, so no lab was saved.
-  }
 }

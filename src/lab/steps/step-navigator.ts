@@ -2,7 +2,7 @@ import { batch, computed, effect, untracked } from '@preact/signals';
 import type { StepResult } from '../../../labs/host/protocol/protocol.ts';
 import type { StepText } from '../../../labs/lessons/steps.ts';
 import type { LabState } from '../session/lab-state.ts';
-import { isStepperLab } from './stepper-lab.ts';
+import { isStepperPage } from './stepper-page.ts';
 
 /** The first unfinished step after `id`, or else the first unfinished step before it. */
 export function nextOpenStep(steps: readonly StepResult[], id: string): string | undefined {
@@ -29,12 +29,11 @@ export class StepNavigator {
   /** Whether `show` was called since the last command. */
   #isChosen = false;
   /** In a stepper, the reader turns the pages, so a passed step never moves on by itself. */
-  readonly #isPaged: boolean;
+  readonly #isPaged = isStepperPage();
 
   constructor(lab: LabState, closeTrace: () => void) {
     this.#lab = lab;
     this.#closeTrace = closeTrace;
-    this.#isPaged = isStepperLab(lab.words);
     this.showFirst();
     lab.steps.subscribe((steps) => this.#handleResults(steps));
     effect(() => {

@@ -2,7 +2,6 @@ import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { LabSession } from '../session/lab-session.ts';
 import CodeText from '../widgets/CodeText.tsx';
-import { findPasteProblems } from './paste-problems.ts';
 import type { ShellLocations } from './shell-locations.ts';
 
 const PASTE_START = '\x1b[200~';
@@ -19,7 +18,12 @@ export default function PasteHint({ session, shells }: Props) {
     let linesEntered = 0;
     const check = (terminal: string, text: string): void => {
       if (text.startsWith(PASTE_START) && shells.isAtPrompt(terminal)) {
-        hint.value = findPasteProblems(text.slice(PASTE_START.length)).join(' ');
+        import('./paste-problems.ts').then(
+          ({ findPasteProblems }) =>
+            (hint.value = findPasteProblems(text.slice(PASTE_START.length)).join(' ')),
+          // The paste itself works without the hint.
+          () => (hint.value = ''),
+        );
         linesEntered = 0;
       } else if (text.includes('\r') && ++linesEntered > 1) {
         // Clear the hint only on the second Enter, so that it's still shown when the error appears.

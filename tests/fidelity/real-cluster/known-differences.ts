@@ -10,7 +10,7 @@ const SLOW_REPLACEMENT =
 
 /** Why the simulator differs from a recording, by the recording's name and the difference's key. */
 export const knownDifferences: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  backup: { '31 error': NEWER_CURL },
+  backup: { '29 error': NEWER_CURL },
   'essentials-external': { '7 error': OLDER_SCALE },
   'essentials-single-node': { '2 error': OLDER_SCALE },
   'essentials-stacked': { '18 error': OLDER_SCALE },

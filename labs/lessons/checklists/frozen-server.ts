@@ -1,0 +1,28 @@
+/* Tasks about an API server that the reader freezes. Its liveness probe restarts it in the end. */
+import type { MachineSnapshot, Scene } from '../../observers/scene-shape.ts';
+import type { LabView } from '../lesson.ts';
+import { wasRun } from '../programs.ts';
+import { setUp, type Task } from './index.ts';
+
+export function isServerFrozen({ isOn, pods }: MachineSnapshot): boolean {
+  return isOn && pods.some(({ isFrozen, name }) => name === 'kube-apiserver' && isFrozen);
+}
+
+export const hasFrozenServer = ({ machines }: Scene): boolean => machines.some(isServerFrozen);
+
+/** The cluster at the end of each program, before each fault and now, oldest first. */
+export function listScenes({ programs, scene, scenesBeforeFaults = [] }: LabView): Scene[] {
+  const past = [...programs.map((one) => one.scene), ...scenesBeforeFaults];
+  return [...past.sort((a, b) => a.atUs - b.atUs), scene];
+}
+
+export const resumeServer: Task = setUp((view) => {
+  if (hasFrozenServer(view.scene)) return '';
+  if (!listScenes(view).some(hasFrozenServer)) return 'No API server has been frozen yet.';
+  const isResumed =
+    wasRun(view, /(p?kill|killall) .*(CONT|-18)\b/) ||
+    view.scenesBeforeFaults?.some(hasFrozenServer);
+  return isResumed
+    ? undefined
+    : 'Its liveness probe failed, so the kubelet has already restarted it. Go on to the next task.';
+});

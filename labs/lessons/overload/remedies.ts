@@ -1,0 +1,96 @@
+/* The steps that limit a client with API Priority and Fairness, and then fix it. */
+import { ranOnce, type Checklist, type Task } from '../checklists/index.ts';
+import { holds, optional } from '../checklists/tasks.ts';
+import { countServing } from '../checks.ts';
+import type { LabView, ProgramRun } from '../lesson.ts';
+import { GET, kubectlOn, ran, requested, wasRun } from '../programs.ts';
+import {
+  AGENT,
+  countAgents,
+  findAgent,
+  findReporter,
+  hasHotLoop,
+  isReporting,
+  mayListPods,
+  needAgent,
+  programsSince,
+  REPORTER,
+} from './clients.ts';
+import { findCollateral, findLeak, isUnrestricted, schemaOf } from './containment.ts';
+
+const READ_LEASES = kubectlOn('get|describe', 'leases?');
+
+const findProblem = (view: LabView): string | undefined =>
+  findCollateral(view) ?? findLeak(view, AGENT);
+
+export const contain: Checklist = {
+  requires: needAgent,
+  tasks: [
+    optional(ranOnce(({ command }) => command.includes('contain.yaml'))),
+    { check: checkContained, isWaiting: (_, view) => !findProblem(view) },
+    optional(sinceContained((one) => requested(one, /^GET \/metrics\b/))),
+    sinceContained((one) => ran(one, READ_LEASES)),
+  ],
+};
+
+export const fix: Checklist = {
+  requires: needAgent,
+  tasks: [
+    optional(ranOnce((one) => ran(one, /kubectl logs .*node-agent/))),
+    { check: checkFix, isWaiting: (_, view) => countAgents(view).fixed > 0 },
+  ],
+};
+
+export const yourTurn: Checklist = {
+  tasks: [
+    optional(
+      holds((view) => findReporter(view) !== undefined || mayListPods(view, 'pod-reporter')),
+    ),
+    { check: checkYourTurn },
+  ],
+};
+
+function sinceContained(isMatch: (program: ProgramRun) => boolean): Task {
+  return holds(
+    (view) =>
+      !isUnrestricted(view, AGENT) && programsSince(view, schemaOf(view, AGENT)).some(isMatch),
+  );
+}
+
+function checkContained(view: LabView): string | undefined {
+  if (!findAgent(view)) return needAgent(view);
+  if (
+    !wasRun(view, /kubectl (apply|create) .*contain/) &&
+    isUnrestricted(view, AGENT) &&
+    !findCollateral(view)
+  )
+    return '';
+  const ready = countServing(view.scene, 'kube-apiserver');
+  return (
+    findProblem(view) ??
+    (ready < 3 ? `Ready API servers: ${ready} of 3. Wait for the rest.` : undefined)
+  );
+}
+
+function checkFix(view: LabView): string | undefined {
+  const { all, fixed } = countAgents(view);
+  if (!findAgent(view) || fixed === 0) return '';
+  return fixed < all ? 'Some agents still list every pod. Wait for the rollout.' : undefined;
+}
+
+function checkYourTurn(view: LabView): string | undefined {
+  const reporter = findReporter(view);
+  if (!reporter && !mayListPods(view, 'pod-reporter')) return 'Start by applying `addons.yaml`.';
+  if (!reporter) return 'The add-on isn’t running. If you stopped it, apply `addons.yaml` again.';
+  if (!hasHotLoop(reporter)) {
+    return 'A rollback would work, but the team needs this version. Apply `addons.yaml` again.';
+  }
+  if (!mayListPods(view, 'pod-reporter')) {
+    return 'The add-on can’t work without its permissions. Apply `addons.yaml` again.';
+  }
+  const problem = findCollateral(view) ?? findLeak(view, REPORTER);
+  if (problem) return problem;
+  return isReporting(view)
+    ? undefined
+    : 'The add-on hasn’t written a report lately. If that lasts, check its logs.';
+}

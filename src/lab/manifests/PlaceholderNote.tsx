@@ -1,0 +1,36 @@
+import type { LabSession } from '../session/lab-session.ts';
+
+interface Props {
+  session: LabSession;
+  images: readonly string[];
+  onDecline: () => void;
+}
+
+/**
+ * Accepting types a command. The course's steps use only images that the lab has, so there the
+ * cause is more likely a typo.
+ */
+export default function PlaceholderNote({ images, onDecline, session }: Props) {
+  const others = images.length - 1;
+  const { id, markdown, steps } = session.words;
+  const isChapter = steps.length > 0 && !markdown && !id.startsWith('team/');
+  return (
+    <div class="q-record">
+      <p role="status" title={images.join('\n')}>
+        The lab doesn’t have <code>{images[0]!.replace(/^.*\/|@.*/g, '')}</code>
+        {others > 0 && ` or ${others} other ${others === 1 ? 'image' : 'images'}`}.{' '}
+        {isChapter
+          ? 'Check the image name for a typo, then delete what you created and try again.'
+          : 'Placeholders pass probes, but run none of your code.'}
+      </p>
+      {!isChapter && (
+        <button type="button" onClick={() => session.runCommand('placeholders on')}>
+          Run as placeholders
+        </button>
+      )}
+      <button type="button" onClick={onDecline}>
+        {isChapter ? 'Dismiss' : 'Not now'}
+      </button>
+    </div>
+  );
+}
