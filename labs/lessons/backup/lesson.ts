@@ -1,6 +1,7 @@
 /**
  * The etcd backup and restore lab. The reader saves a snapshot, loses an object, restores one
- * member and then all three, and finds a running pod that's no longer in the API.
+ * member and then all three, and finds a running pod that's no longer in the API. The checks
+ * look at the members' state and files, so any way of stopping and restoring them counts.
  */
 import { stackedTopology } from '../../topology/spec.ts';
 import { checklists } from '../checklists/index.ts';

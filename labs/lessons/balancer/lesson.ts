@@ -1,6 +1,7 @@
 /**
  * The load balancer lab. The reader stops and freezes API servers, then powers off the load
- * balancer until the workers' pods are evicted.
+ * balancer until the workers' pods are evicted. The chapter continues in `balancer-pair`, because
+ * a second load balancer needs a different cluster.
  */
 import { stackedTopology } from '../../topology/spec.ts';
 import { withoutConfigMap } from '../api-objects.ts';

@@ -3,7 +3,7 @@ import { ranOnce, type Checklist } from '../checklists/index.ts';
 import { added, holds, optional } from '../checklists/tasks.ts';
 import { countServing } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
-import { matches, ran } from '../programs.ts';
+import { matches, ran, wasRun } from '../programs.ts';
 import { breaks, KUBECTL } from './joins.ts';
 import {
   countBackends,
@@ -45,7 +45,7 @@ export const balancer: Checklist = {
 export const init: Checklist = {
   breaks,
   tasks: [
-    optional(ranOnce((one) => ran(one, /kubeadm certs certificate-key/))),
+    holds((view) => wasRun(view, /kubeadm certs certificate-key/) || hasJoined(view, 'cp-1')),
     { check: checkInit },
     holds(hasKubeconfig),
     ranOnce((one) => ran(one, KUBECTL) && countServing(one.scene, 'kube-apiserver') > 0),

@@ -5,7 +5,7 @@ import { ranOnce, setUp, type Checklist, type Task } from '../checklists/index.t
 import { added, holds, optional } from '../checklists/tasks.ts';
 import { controlPlane, countInRotation, countPoweredOff, findLoss, podsNamed } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
-import { failed, findRuns, kubectlOn, matches, ran, requested } from '../programs.ts';
+import { failed, findRuns, kubectlOn, matches, ran, requested, wasRun } from '../programs.ts';
 import {
   findNode,
   hasJoined,
@@ -27,7 +27,7 @@ const isThirdOff = (at: Scene): boolean =>
 export const second: Checklist = {
   breaks,
   tasks: [
-    optional(ranOnce((one) => ran(one, /kubeadm token create/))),
+    holds((view) => wasRun(view, /kubeadm token create/) || hasJoined(view, 'cp-2')),
     joinNode('cp-2'),
     added(ranOnce((one) => ran(one, /etcdctl member list/) && one.output.includes('cp-2'))),
   ],

@@ -1,6 +1,7 @@
 /**
  * The external etcd lab. The reader fails two control-plane nodes, then one etcd member, then two.
- * In the stacked lab, the same two node failures also cost etcd its quorum.
+ * In the stacked lab, the same two node failures also cost etcd its quorum. Here they don't,
+ * because the members run on hosts of their own.
  */
 import { externalTopology } from '../../topology/spec.ts';
 import { withoutConfigMap } from '../api-objects.ts';

@@ -4,7 +4,7 @@ import { listObjects } from '../api-objects.ts';
 import { ranOnce, type Checklist, type Task } from '../checklists/index.ts';
 import { holds, optional } from '../checklists/tasks.ts';
 import type { Check, LabView, ProgramRun } from '../lesson.ts';
-import { GET, GET_NODES, kubectlOn, ran, requested } from '../programs.ts';
+import { GET_NODES, kubectlOn, ran, requested } from '../programs.ts';
 import { AGENT, countAgents, findAgent, needAgent, programsSince } from './clients.ts';
 import { isUnrestricted } from './containment.ts';
 

@@ -3,7 +3,7 @@ import { ranOnce, type Checklist, type Task } from '../checklists/index.ts';
 import { holds, optional } from '../checklists/tasks.ts';
 import { countServing } from '../checks.ts';
 import type { LabView, ProgramRun } from '../lesson.ts';
-import { GET, kubectlOn, ran, requested, wasRun } from '../programs.ts';
+import { kubectlOn, ran, requested, wasRun } from '../programs.ts';
 import {
   AGENT,
   countAgents,

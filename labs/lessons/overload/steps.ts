@@ -9,7 +9,8 @@ const FIND_OOM =
   "kubectl describe pods -n kube-system -l component=kube-apiserver | grep -A1 'Last State'";
 export const COLLECT = 'sh audit.sh > audit.log';
 export const COUNT =
-  `jq -r 'select(.verb == "list") | .user.username' audit.log | ` + 'sort | uniq -c | sort -nr';
+  `jq -r 'select(.verb == "list") | .user.username + " " + .requestURI' audit.log | ` +
+  'sort | uniq -c | sort -nr | head -n 5';
 const LEASES =
   'kubectl get leases -A -o custom-columns=RENEWED:.spec.renewTime,NAME:.metadata.name';
 const LOGS = 'kubectl logs daemonset/node-agent -n monitoring --tail=5';
@@ -109,10 +110,10 @@ export const words: LessonText = {
           hint: '`jq` formats JSON, and can pick fields from it.',
         },
         {
-          text: 'Find the user who sends the most requests with the verb `list`.',
+          text: 'Count the requests with the verb `list`, by user and URL. Who is at the top?',
           hint:
-            'Filter the entries by `.verb`, print `.user.username`, and count with `sort | ' +
-            'uniq -c`. If there are none, collect the logs again.',
+            'With `jq`, select by `.verb`, and print `.user.username` and `.requestURI`. Count ' +
+            'with `sort | uniq -c`. If there are none, collect the logs again.',
           command: COUNT,
           prints: 'monitoring:node-agent',
           solution: [retried(`${COUNT} | grep -q node-agent || ! ${COLLECT}`), COUNT],
@@ -214,7 +215,7 @@ export const words: LessonText = {
         },
         {
           text: 'Find the client, and limit it to a few lists at a time. Throttle nobody else.',
-          hint: 'Collect the audit logs again. Who sends the lists now?',
+          hint: 'Collect the audit logs again. Who lists all the pods now?',
           moreHints: [
             'Copy `contain.yaml`, and edit the copy. Which FlowSchema matches this ' +
               'ServiceAccount today, and what’s its precedence?',

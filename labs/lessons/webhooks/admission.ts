@@ -3,9 +3,9 @@ import type { Event } from '../../cluster/api/index.ts';
 import type { WebhookSpec } from '../../cluster/apiserver/admission/webhooks/configurations.ts';
 import { listObjects } from '../api-objects.ts';
 import { ranOnce, setUp, type Checklist, type Task } from '../checklists/index.ts';
-import { added, holds, optional, run } from '../checklists/tasks.ts';
+import { added, holds, optional } from '../checklists/tasks.ts';
 import type { Check, LabView } from '../lesson.ts';
-import { failed, GET, ran, requested } from '../programs.ts';
+import { failed, ran, requested } from '../programs.ts';
 import {
   callsTo,
   covers,
