@@ -50,7 +50,10 @@ export const lesson: Lesson = {
       breaks: /^cp-\d/,
       tasks: [
         optional(holds(({ scene }) => countPoweredOff(scene) === 2)),
-        { check: checkSurvivor },
+        {
+          check: checkSurvivor,
+          isWaiting: (_, view) => checkSurvivor(view)?.endsWith('yet.') === true,
+        },
       ],
     },
   }),

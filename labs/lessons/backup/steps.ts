@@ -30,7 +30,7 @@ const restoreAll = (flags?: string): string =>
   onAll(`"mv /var/lib/etcd etcd-$(date +%s); ${restore('$n', flags)}"`);
 
 const stopAll: ChecklistTask = {
-  text: 'Stop the control plane on all three nodes.',
+  text: 'Stop the control plane on all three nodes, and wait until it has exited.',
   hint: 'Move the manifests to `off/` on each. A `for` loop saves typing.',
   command: onAll(STOP),
   waitSeconds: 30,
@@ -105,7 +105,7 @@ export const words: LessonText = {
       highlight: ['cp-1/etcd'],
       tasks: [
         {
-          ...shown('Stop the control plane on `cp-1`', `ssh cp-1 ${STOP}`),
+          ...shown('Stop the control plane on `cp-1`, and let it exit', `ssh cp-1 ${STOP}`),
           hint: 'The API server takes about 30 seconds to exit.',
           waitSeconds: 30,
           solution: [`ssh cp-1 ${STOP}`, `ssh cp-1 ${AWAIT_EXIT}`],
@@ -218,6 +218,7 @@ export const words: LessonText = {
             'Get the API working on `cp-1` alone, with its latest data, and with no kubelet ' +
             'missing changes.',
           hint: 'A restore creates a new cluster. What decides how many members it has?',
+          waitSeconds: 30,
           moreHints: [
             'Take a new snapshot before you stop etcd, and list only `cp-1` in ' +
               '`--initial-cluster`.',

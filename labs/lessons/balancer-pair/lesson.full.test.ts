@@ -11,6 +11,12 @@ test('powering off the standby load balancer doesn’t count as a failover', asy
   );
 });
 
+test('any command that shows the virtual IP on its host finds it', async () => {
+  const { run } = await openLab(lesson);
+  expect(run('holder', 'ssh lb-2 hostname -I')).not.toBe('passed');
+  expect(run('holder', 'ssh lb-1 hostname -I')).toBe('passed');
+});
+
 const dropBackend = (n: number): string =>
   `ssh lb-${n} "sed -i /cp-3/d /etc/haproxy/haproxy.cfg; systemctl restart haproxy"`;
 

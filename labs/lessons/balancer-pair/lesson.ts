@@ -22,7 +22,7 @@ export const lesson: Lesson = {
     holder: {
       tasks: [
         ranOnce(
-          (one) => ran(one, ADDRESSES) && one.output.includes('10.0.0.10/'),
+          (one) => ran(one, ADDRESSES) && /\b10\.0\.0\.10\b/.test(one.output),
           (view) => (wasRun(view, ADDRESSES) ? 'That host doesn’t have it. Try another.' : ''),
         ),
       ],

@@ -19,7 +19,7 @@ export const words: LessonText = {
       highlight: ['lb-1', 'lb-2'],
       tasks: [
         {
-          text: 'Find out which of `lb-1` and `lb-2` has the address `10.0.0.10`.',
+          text: 'Confirm, on the host itself, which load balancer has the address `10.0.0.10`.',
           hint: '`ip addr` lists a host’s IP addresses.',
           command: 'ssh lb-1 ip addr show eth0',
           prints: '10.0.0.10',
@@ -34,14 +34,14 @@ export const words: LessonText = {
       tasks: [
         powerTask('off', ['lb-1'], 'Power off the host that holds the virtual IP.'),
         {
-          text: 'Check whether `kubectl` works, and whether the workers are `Ready`.',
+          text: 'Check whether `kubectl` still works.',
           hint: 'List the nodes.',
           command: NODES,
           prints: 'Ready',
           solution: ['sleep 60', NODES],
         },
       ],
-      done: 'the virtual IP failed over, and every worker stayed `Ready`.',
+      done: 'the virtual IP failed over, and the API stayed available.',
     }),
     checklistStep({
       id: 'your-turn',

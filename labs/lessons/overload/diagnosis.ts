@@ -4,7 +4,7 @@ import { listObjects } from '../api-objects.ts';
 import { ranOnce, type Checklist, type Task } from '../checklists/index.ts';
 import { holds, optional } from '../checklists/tasks.ts';
 import type { Check, LabView, ProgramRun } from '../lesson.ts';
-import { GET_NODES, kubectlOn, ran, requested } from '../programs.ts';
+import { GET_NODES, kubectlOn, ran, requested, wasRun } from '../programs.ts';
 import { AGENT, countAgents, findAgent, needAgent, programsSince } from './clients.ts';
 import { isUnrestricted } from './containment.ts';
 
@@ -97,9 +97,11 @@ function wasOomKilled({ status }: Pod): boolean {
 function explainCalm(view: LabView): string | undefined {
   if (hasCrash(view)) return undefined;
   if (countAgents(view).fixed > 0) return 'The agent is fixed. Apply `node-agent.yaml` again.';
-  return isUnrestricted(view, AGENT)
-    ? undefined
-    : 'The agent is already contained. Delete its FlowSchema to see the crash.';
+  if (!isUnrestricted(view, AGENT))
+    return 'The agent is already contained. Delete its FlowSchema to see the crash.';
+  return wasRun(view, /kubectl describe /)
+    ? 'None has reported a crash yet. Wait, then look again.'
+    : undefined;
 }
 
 function findSearches(view: LabView): ProgramRun[] {

@@ -207,7 +207,7 @@ export const words: LessonText = {
       tasks: [
         {
           ...shown(
-            'Install the add-on, without reading it',
+            'Install the add-on without reading it, and give it a minute',
             'kubectl apply -f addons.yaml > /dev/null',
             20,
           ),
