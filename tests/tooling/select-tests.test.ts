@@ -244,7 +244,7 @@ test('the feature table names every spec, and only folders and specs that exist'
 
 test('the graph has the imports of pages, components and globs, but not of types', async () => {
   const expected = {
-    'content/external.mdx': 'src/components/Run.astro',
+    'content/external.mdx': 'src/components/stepper/Stepper.astro',
     'src/lab/Lab.astro': 'src/lab/loader.ts',
     'labs/lessons/overload/lesson.ts': 'labs/lessons/overload/files/audit.sh',
     'labs/lessons/index.ts': 'labs/lessons/quorum/lesson.ts',

@@ -43,7 +43,12 @@ export const twoMembers: Checklist = {
         : '';
     }),
     ranOnce((one) => failed(one, KUBECTL) && isStranded(one.scene)),
-    added(ranOnce((one) => matches(one, /etcdctl endpoint /) && isStranded(one.scene))),
+    added(
+      ranOnce(
+        (one) => matches(one, /etcdctl endpoint /) && isStranded(one.scene),
+        ({ scene }) => (isStranded(scene) ? '' : 'This needs `cp-2` to be off.'),
+      ),
+    ),
   ],
 };
 

@@ -66,7 +66,7 @@ export const words: LessonText = {
       tasks: [
         {
           ...shown(
-            'Install and hold them on four hosts',
+            'Install and hold the Kubernetes packages on four hosts',
             install('cp-1', 'cp-2', 'cp-3', 'worker-1'),
           ),
           hint: 'Select the command to put it in the terminal.',
@@ -190,7 +190,7 @@ export const words: LessonText = {
         {
           text: 'Ask the etcd member on `cp-1` what’s wrong.',
           isSpoiler: true,
-          hint: 'Use `etcdctl endpoint status`. The last field lists its errors.',
+          hint: 'Use `etcdctl endpoint status`. Its errors are near the end.',
           command: 'ssh cp-1 etcdctl endpoint status',
           prints: 'no leader',
         },

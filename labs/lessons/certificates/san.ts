@@ -19,7 +19,7 @@ export const isPrepared = (view: LabView): boolean =>
 
 export const sanConfig: Checklist = {
   tasks: [
-    optional(ranOnce((one) => matches(one, GET_BY_IP))),
+    optional(ranOnce((one) => matches(one, GET_BY_IP) && one.command.includes(':6443'))),
     holds((view) => readConfig(view, 'workstation').includes('kind: ClusterConfiguration')),
     holds(
       (view) =>

@@ -73,12 +73,14 @@ export const words: LessonText = {
         },
         {
           text: 'As the administrator, find out whose name the CSR `kim` claims.',
+          isSpoiler: true,
           hint: 'Describe it, and read `Subject`.',
           command: 'kubectl describe csr kim',
           prints: 'Common Name',
         },
         {
           text: 'Approve it.',
+          isSpoiler: true,
           hint: 'See what `kubectl certificate` can do.',
           ...typed('kubectl certificate approve kim', 2),
         },
@@ -155,7 +157,7 @@ export const words: LessonText = {
       highlight: ['kube-apiserver'],
       tasks: [
         {
-          text: 'List the nodes through the load balancer’s IP address, `10.0.0.10`.',
+          text: 'List the nodes through the load balancer’s IP address, at `10.0.0.10:6443`.',
           hint: 'Use `--server`, with HTTPS and port 6443.',
           command: BY_IP,
           fails: 'not 10.0.0.10',
@@ -320,7 +322,7 @@ export const words: LessonText = {
           hint: 'Don’t read it yet.',
         },
         {
-          text: 'Get all three API servers ready again, without changing what etcd trusts.',
+          text: 'Get all three API servers ready again, without weakening the cluster’s security.',
           hint:
             'Which connection is failing? Read the logs with `crictl` on `cp-2`. `kubectl ' +
             'logs` can fail there, because that kubelet depends on the broken API server.',

@@ -44,7 +44,9 @@ export const revoke: Checklist = {
     holds(
       (view) =>
         findDeletion(view) !== -1 &&
-        view.programs.slice(findDeletion(view)).some((one) => ran(one, GET_AS_KIM)),
+        view.programs
+          .slice(findDeletion(view))
+          .some((one) => ran(one, /kubectl (?!config).*--(context|user)=kim\b/)),
     ),
   ],
 };

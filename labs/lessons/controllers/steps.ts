@@ -19,6 +19,7 @@ export const words: LessonText = {
       id: 'replaced',
       title: 'Delete a Deployment’s pods',
       view: 'controllers',
+      highlight: [MANAGER],
       tasks: [
         deploymentTask(
           'Create a Deployment `shop` with three nginx replicas.',
@@ -41,6 +42,7 @@ export const words: LessonText = {
       id: 'contradict',
       title: 'Scale the ReplicaSet directly',
       view: 'controllers',
+      highlight: [MANAGER],
       tasks: [
         {
           ...shown('Scale the ReplicaSet', 'kubectl scale rs -l app=shop --replicas=5', 5),

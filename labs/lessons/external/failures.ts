@@ -64,7 +64,9 @@ export const oneMember: Checklist = {
       ),
       isWaiting: (scene) => !hasSettled(scene),
     },
-    ranOnce(({ output }) => output.includes('--etcd-servers=')),
+    ranOnce(
+      ({ output, scene }) => output.includes('--etcd-servers=') && countMembersDown(scene) > 0,
+    ),
   ],
   formerGoal: ({ programs }) => programs.some(isListed),
 };

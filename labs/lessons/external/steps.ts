@@ -20,7 +20,7 @@ export const words: LessonText = {
       highlight: ['etcd'],
       tasks: [
         {
-          text: 'List the nodes. Which of the diagram’s hosts are missing?',
+          text: 'List the nodes, and see which of the diagram’s hosts are missing.',
           hint: 'Use `kubectl get`.',
           command: NODES,
           prints: 'control-plane',
@@ -103,7 +103,7 @@ export const words: LessonText = {
         {
           text: 'Find the cause: ask the last member for its status.',
           isSpoiler: true,
-          hint: 'Run `etcdctl endpoint status` on `etcd-3`. The last field lists its errors.',
+          hint: 'Run `etcdctl endpoint status` on `etcd-3`. Its errors are near the end.',
           command: STATUS,
           prints: 'no leader',
         },

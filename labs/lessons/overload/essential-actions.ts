@@ -5,8 +5,8 @@ export const essentialActions = {
   flood: 'kubectl apply',
   crash: 'kubectl describe',
   audit: 'jq',
+  levels: 'flowschemas',
   contain: 'kubectl apply',
   fix: 'kubectl apply',
   'your-turn': 'kubectl apply',
-  levels: 'flowschemas',
 };

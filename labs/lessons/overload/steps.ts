@@ -128,7 +128,7 @@ export const words: LessonText = {
       ...inApiServer,
       tasks: [
         {
-          text: 'List the FlowSchemas. Which is the first to match any ServiceAccount?',
+          text: 'List the FlowSchemas, and find the one for ServiceAccounts in general.',
           hint: `The resource type is \`flowschemas\`. ${AGAIN}`,
           ...inFlood('kubectl get flowschemas'),
           prints: 'service-accounts',

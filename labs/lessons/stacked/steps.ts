@@ -144,7 +144,7 @@ export const words: LessonText = {
         },
         {
           text: 'Ask the last etcd member: `ssh cp-1 etcdctl endpoint status`.',
-          hint: 'The last field lists its errors.',
+          hint: 'Its errors are near the end.',
           command: 'ssh cp-1 etcdctl endpoint status',
           prints: 'no leader',
         },

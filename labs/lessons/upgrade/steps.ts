@@ -113,7 +113,7 @@ export const words: LessonText = {
           text: 'Find out which version each API server runs.',
           isSpoiler: true,
           hint:
-            'Look at the images of the pods labelled `component=kube-apiserver`, in ' +
+            'Look at the images of the pods labeled `component=kube-apiserver`, in ' +
             '`kube-system`.',
           command: LIST_IMAGES,
           prints: 'kube-apiserver:v1.36.3',

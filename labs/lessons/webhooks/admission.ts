@@ -4,7 +4,7 @@ import type { WebhookSpec } from '../../cluster/apiserver/admission/webhooks/con
 import { listObjects } from '../api-objects.ts';
 import { ranOnce, setUp, type Checklist, type Task } from '../checklists/index.ts';
 import { added, holds, optional } from '../checklists/tasks.ts';
-import type { Check, LabView } from '../lesson.ts';
+import type { Check, LabView, ProgramRun } from '../lesson.ts';
 import { failed, ran, requested } from '../programs.ts';
 import {
   callsTo,
@@ -78,21 +78,26 @@ export const deadlock: Checklist = {
 export const recover: Checklist = {
   requires,
   tasks: [
-    optional(ranOnce((one) => ran(one, /kubectl get validatingwebhook.*--output=(yaml|json)/))),
+    optional(ranOnce((one) => ran(one, /kubectl get validatingwebhook.*--output=(yaml|json)\b/))),
     setUp((view) => {
       const webhook = findWebhook(view, LABELS);
       return webhook && !covers(view, webhook, 'policy') ? undefined : '';
     }),
     { check: checkRecover },
-    added(
-      ranOnce(
-        (one) =>
-          ran(one, /kubectl get .*--(selector=.*team|show-labels|label-columns)/) &&
-          one.output.includes('web-1'),
-      ),
-    ),
+    added(holds(hasListedLabels)),
   ],
 };
+
+/** An earlier step also looks at labels, which mustn't tick off the repair. */
+function hasListedLabels(view: LabView): boolean {
+  const changed = view.programs.findLastIndex((one) =>
+    requested(one, /^(POST|PUT|PATCH) .*validatingwebhook/),
+  );
+  const isListed = (one: ProgramRun): boolean =>
+    ran(one, /kubectl get .*--(selector=.*team|show-labels|label-columns)/) &&
+    one.output.includes('web-1');
+  return checkRecover(view) === undefined && view.programs.slice(changed + 1).some(isListed);
+}
 
 function hasSlippedIn(view: LabView): boolean {
   const hasUnlabelled = podsIn(view, 'default').some(

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { startTask, testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { openAt } from '../../../tests/lessons/step-cases.ts';
+import { attempt, startTask, testAttempts } from '../../../tests/lessons/your-turn.ts';
 import { lesson } from './lesson.ts';
 
 const RESTART =
@@ -47,4 +48,13 @@ test('your turn: each shortcut is refused, until the webhook is safe and enforce
   expect(type(optIn, safe)).toContain('`objectSelector`');
   expect(type(set('rules/0/operations', ['DELETE']), set('objectSelector', {}))).toContain('rules');
   expect(type(set('rules/0/operations', ['CREATE']))).toBe('passed');
+});
+
+test('an early look at the labels doesn’t tick off the repair', async () => {
+  const session = await openAt(lesson, 'recover');
+  attempt(session, 'recover', [
+    'kubectl apply -f policy/validating.yaml',
+    'kubectl get pods --show-labels',
+  ]);
+  expect(session.checkSteps().find(({ id }) => id === 'recover')?.tasksDone).toBe(0);
 });

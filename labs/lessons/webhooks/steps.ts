@@ -257,7 +257,7 @@ export const words: LessonText = {
       ...inApiServer,
       tasks: [
         {
-          text: 'List the APIServices. Which isn’t available, and which Service is behind it?',
+          text: 'Find the APIService that isn’t available, and the Service behind it.',
           hint: 'The `Local` ones are served by kube-apiserver itself, so leave them out.',
           command: 'kubectl get apiservices | grep -v Local',
           prints: 'MissingEndpoints',

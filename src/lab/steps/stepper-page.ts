@@ -7,4 +7,4 @@
 export const hasStepper = (source = ''): boolean => source.includes('<Stepper');
 
 export const isStepperPage = (): boolean =>
-  Boolean(globalThis.document?.querySelector('.q-stepper'));
+  Boolean(globalThis.document?.querySelector?.('.q-stepper'));

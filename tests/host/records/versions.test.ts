@@ -80,7 +80,8 @@ describe('after a generation with a new version is appended', () => {
     const [kept, shifted] = [old, raised].map((topology) => withOwnVersions(upgrade, topology));
     expect(kept).toEqual(upgrade);
     const apply = `ssh cp-1 kubeadm upgrade apply ${next} --yes`;
-    expect(shifted!.words.steps[1]!.solution).toEqual([apply]);
+    const diff = `ssh cp-1 kubeadm upgrade diff ${next}`;
+    expect(shifted!.words.steps[1]!.solution.slice(0, 2)).toEqual([diff, apply]);
     expect(JSON.stringify(shifted!.starts['skew'])).toContain(apply);
   });
 
