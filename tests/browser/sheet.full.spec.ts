@@ -58,7 +58,7 @@ test('Run shows its output inline, and Back returns from the terminal to the tex
 
   await page.goto('/balancer/?lab=balancer-pair');
   await expect(page.locator('[data-lab]')).toHaveAttribute('data-lesson', 'balancer-pair');
-  await expect(lab.progress).toHaveAccessibleName('0 of 9 steps done');
+  await expect(lab.progress).toHaveAccessibleName('0 of 12 steps done');
   await expect(page.locator('.q-page[data-shown]')).toContainText('Failover with keepalived');
 });
 

@@ -52,7 +52,8 @@ const componentNames = [
 /** The messages between the page and a lab, and their framing. */
 const protocol = /^labs\/host\/protocol\//;
 /** A lesson's text, and the playgrounds' names. Like the protocol, they import only types. */
-const lessonSteps = /^labs\/lessons\/(?:(?:[\w*-]+\/)?steps|playground\/cluster-name)\.ts$/;
+const lessonSteps =
+  /^labs\/lessons\/(?:(?:[\w*-]+\/)?steps|checklists\/task-text|playground\/cluster-name)\.ts$/;
 /** Designs and their reports, which the designer's page and `quorate drill` share. */
 const designer = /^labs\/designer\//;
 /** src/figures/ may import this module, since the build draws figures by running a lab. */
