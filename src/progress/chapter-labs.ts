@@ -14,7 +14,7 @@ const SECOND_LAB = /<(?:ChangeCluster\b[^>]*?\blesson|StepperPage\b[^>]*?\blab)=
 export async function outlineLabs({ data, body = '' }: Page): Promise<LabOutline[]> {
   if (data.lab === undefined || data.lab === 'markdown') return [];
   const ids = new Set([data.lab, ...[...body.matchAll(SECOND_LAB)].map(([, id]) => id!)]);
-  // Elsewhere, a chapter has always been finished without its second lab.
+  // Outside Essentials, a chapter counts as finished without its second lab.
   const needsAll = data.lab.startsWith('essentials');
   const labs = await Promise.all([...ids].map(async (id) => outlineLab(await loadLessonText(id))));
   return labs

@@ -100,10 +100,10 @@ function hasListedLabels(view: LabView): boolean {
 }
 
 function hasSlippedIn(view: LabView): boolean {
-  const hasUnlabelled = podsIn(view, 'default').some(
+  const hasUnlabeled = podsIn(view, 'default').some(
     ({ metadata: { labels, name = '' } }) => !name.startsWith('web-') && !labels?.['team'],
   );
-  return hasUnlabelled && hasFailedUnder(view, 'Ignore');
+  return hasUnlabeled && hasFailedUnder(view, 'Ignore');
 }
 
 function checkValidate(view: LabView): string | undefined {
