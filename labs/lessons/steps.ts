@@ -74,6 +74,8 @@ export interface StepText {
    * In Essentials: the page secretly stops one of these components, and the reader must name it.
    */
   readonly suspects?: readonly Suspect[];
+  /** A name that the reader must find. Until they pass, the lab's commentary doesn't mention it. */
+  readonly culprit?: string;
   /** Marks *Your turn*: the chapter sets a task and gives no commands. */
   readonly isUnguided?: true;
   /**

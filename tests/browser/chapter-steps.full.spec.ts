@@ -107,3 +107,17 @@ test('a hint opens in view, with the cluster IP in its command', async ({ page }
   await hint.getByRole('button', { name: 'Run', exact: true }).click();
   await lab.expectDone(1);
 });
+
+test('the lab doesn’t name the culprit of Your turn', async ({ page }) => {
+  const lab = new LabPage(page);
+  await lab.open('/overload/#your-turn');
+  await lab.terminal('workstation').focus();
+  await lab.run('kubectl apply -f addons.yaml > /dev/null; sleep 1');
+  await expect(lab.stage).toContainText('Run a kubectl command');
+  await lab.run('kubectl create deployment shop --image=nginx');
+  const lines = new Set<string>();
+  const readLines = async (): Promise<string> =>
+    [...lines.add(await lab.lab.locator('.q-notes').innerText())].join('\n');
+  await expect.poll(readLines, { intervals: [100] }).toContain('Deployment shop was created');
+  expect(await readLines()).not.toContain('pod-reporter');
+});

@@ -49,6 +49,13 @@ export function readChapters(): Chapter[] {
     .filter(({ actions }) => actions.length > 0);
 }
 
+/** The command in a chapter's *Your turn* for readers who skipped the earlier steps. */
+export function readCatchUp(name: string): string {
+  return /<summary>Catch up.*?```sh\n(.*?)\n```/s.exec(
+    readFileSync(`content/${name}.mdx`, 'utf8'),
+  )![1]!;
+}
+
 export function hasChecklists(text: string): boolean {
   return text.includes('<StepperPage');
 }

@@ -1,7 +1,7 @@
 /* Tasks about an API server that the reader freezes. Its liveness probe restarts it in the end. */
 import type { MachineSnapshot, Scene } from '../../observers/scene-shape.ts';
 import type { LabView } from '../lesson.ts';
-import { wasRun } from '../programs.ts';
+import { ran } from '../programs.ts';
 import { setUp, type Task } from './index.ts';
 
 export function isServerFrozen({ isOn, pods }: MachineSnapshot): boolean {
@@ -16,13 +16,16 @@ export function listScenes({ programs, scene, scenesBeforeFaults = [] }: LabView
   return [...past.sort((a, b) => a.atUs - b.atUs), scene];
 }
 
+/** When the reader resumed the API server, with a signal or in the diagram. */
+export function findResumeUs({ programs, scenesBeforeFaults }: LabView): number | undefined {
+  const signal = programs.find((one) => ran(one, /(p?kill|killall) .*(CONT|-18)\b/));
+  return (signal ?? scenesBeforeFaults?.find(hasFrozenServer))?.atUs;
+}
+
 export const resumeServer: Task = setUp((view) => {
   if (hasFrozenServer(view.scene)) return '';
   if (!listScenes(view).some(hasFrozenServer)) return 'No API server has been frozen yet.';
-  const isResumed =
-    wasRun(view, /(p?kill|killall) .*(CONT|-18)\b/) ||
-    view.scenesBeforeFaults?.some(hasFrozenServer);
-  return isResumed
+  return findResumeUs(view) !== undefined
     ? undefined
     : 'Its liveness probe failed, so the kubelet has already restarted it. Go on to the next task.';
 });

@@ -5,6 +5,6 @@ export const essentialActions = {
   'two-elections': 'move-leader',
   'cannot-renew': '-STOP',
   'go-on': '-CONT',
-  'holder-off': 'power-off',
+  'holder-off': 'poweroff',
   'your-turn': 'lease-duration',
 };

@@ -10,7 +10,7 @@ testNearMisses(lesson, [
     // The first step has already listed the Leases, which mustn't count.
     step: 'two-elections',
     command: 'ssh cp-1 etcdctl move-leader 74538ef5dc383e39',
-    advice: 'Now check the Lease',
+    advice: 'Check who holds',
   },
   {
     step: 'holder-off',

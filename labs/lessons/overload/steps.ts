@@ -203,6 +203,7 @@ export const words: LessonText = {
       id: 'your-turn',
       title: 'Contain another client',
       isUnguided: true,
+      culprit: 'pod-reporter',
       ...inApiServer,
       tasks: [
         {

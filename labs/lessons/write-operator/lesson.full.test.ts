@@ -1,11 +1,12 @@
 // These tests share one lab and run in step order. Each tries faulty operators, then a correct one.
 import { beforeAll, expect, test } from 'vitest';
-import { readChapters } from '../../../tests/lessons/chapter-text.ts';
+import { readCatchUp } from '../../../tests/lessons/chapter-text.ts';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
 import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
 import { openSession } from '../../host/open-session.ts';
 import type { Session } from '../../host/session.ts';
 import { lesson } from './lesson.ts';
+import { SCALE } from './steps.ts';
 
 let session: Session;
 
@@ -46,8 +47,7 @@ const TIMESTAMP = 's/observedGeneration:/lastUpdateTime: new Date().toISOString(
 test('a missing status, a missing watch and a hot loop each get their own advice', () => {
   const clear = `kubectl patch site hello --subresource=status --type=merge -p '{"status":null}'`;
   expect(attempt(session, 'status', [clear])).toContain('no `status.readyReplicas`');
-  const scale = solutionOf('status')[1]!;
-  expect(attempt(session, 'status', [runEdited(WATCH_DEPLOYMENTS), scale])).toContain(
+  expect(attempt(session, 'status', [runEdited(WATCH_DEPLOYMENTS), SCALE])).toContain(
     'Does a change to the Deployment trigger a reconcile?',
   );
   expect(attempt(session, 'status', [runEdited(TIMESTAMP)])).toContain('hot loop');
@@ -133,9 +133,8 @@ testAttempts(lesson, [
 test('your turn: catching up works in a new lab, and a save can’t replace the watch', async () => {
   session = await openSession({ lesson });
   const run = (...lines: string[]) => attempt(session, 'your-turn', lines) ?? 'passed';
-  const { taskSetup } = readChapters().find(({ name }) => name === 'write-operator')!;
-  const catchUp = taskSetup.flatMap((action) => ('run' in action ? action.run.command : []));
-  expect(run(...catchUp)).toBe('There is no Service `hello` yet.');
+  const catchUp = readCatchUp('write-operator');
+  expect(run(catchUp)).toBe('There is no Service `hello` yet.');
   expect(session.isDone('create')).toBe(true);
 
   const save = (script: string) => `sed '${script}' solutions/operator-service.ts > operator.ts`;
@@ -146,7 +145,7 @@ test('your turn: catching up works in a new lab, and a save can’t replace the 
   expect(run(`${DELETE}; pkill node; node operator.ts &`)).toContain('leave the operator running');
   expect(run(DELETE, 'kubectl annotate website hello a=b')).toContain('leave the Website alone');
 
-  expect(run(...catchUp, 'sleep 2', save(''))).toContain('Now delete it');
+  expect(run(catchUp, 'sleep 2', save(''))).toContain('Now delete it');
   expect(run('echo // >> operator.ts; sleep 1.5', 'kubectl delete service hello')).toBe('passed');
 });
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { drawView } from '../../../src/diagram/index.ts';
 import { sceneAfter } from '../../../src/figures/scenes.ts';
 import { followText } from '../../../tests/lessons/chapter-reader.ts';
-import { readChapters } from '../../../tests/lessons/chapter-text.ts';
+import { readCatchUp } from '../../../tests/lessons/chapter-text.ts';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
 import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
 import { SIZES } from '../../../tests/site/diagram/sizes.ts';
@@ -12,6 +12,7 @@ import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { exerciseFiles } from './exercise.ts';
 import { lesson } from './lesson.ts';
+import { START_JOB } from './steps.ts';
 
 type Edit = readonly [from: string, to: string];
 
@@ -36,7 +37,9 @@ test('each step explains typical mistakes, and passes once they are fixed', asyn
   expect(run('bind', ...start('scheduler-bind'))).toContain('from before your last edit');
   expect(run('bind', recreate('theirs'))).toBe('passed');
 
-  expect(run('filter', 'kubectl apply -f scheduler-tests/filter.yaml')).toContain('cordon');
+  expect(run('filter', 'kubectl apply -f scheduler-tests/filter.yaml')).toContain(
+    'Cordon `worker-1`',
+  );
   const faults = 'kubectl cordon worker-1; ssh worker-2 systemctl stop kubelet; sleep 60';
   expect(run('filter', faults)).toMatch(/`cp-1`, which has the taint.*before the nodes changed/);
   const filterBy = (condition: string) => {
@@ -71,20 +74,18 @@ test('each step explains typical mistakes, and passes once they are fixed', asyn
   expect(files.read('/root/running.txt')).toBe('');
 });
 
-const RUN_JOB = 'kubectl replace --force -f scheduler-tests/batch.yaml; sleep 20';
+const RUN_JOB = `${START_JOB}; sleep 20`;
 const RESTART = 'pkill node; node scheduler.ts &';
 
 test('your turn: catching up restores the workers, and working code is never blamed', async () => {
   const session = await openSession({ lesson });
   const run = (...lines: string[]) => attempt(session, 'your-turn', lines);
-  const { taskSetup } = readChapters().find(({ name }) => name === 'write-scheduler')!;
-  const [catchUp, runJob] = taskSetup.flatMap((one) => ('run' in one ? one.run.command : []));
   run('kubectl cordon worker-1; ssh worker-2 systemctl stop kubelet; sleep 40');
-  run(catchUp!);
-  expect(run(runJob!)).toContain('OutOfcpu');
+  run(readCatchUp('write-scheduler'));
+  expect(run(START_JOB)).toContain('OutOfcpu');
 
   run('cp solutions/scheduler.ts .');
-  expect(followText(session, [{ run: { command: `${runJob}; sleep 1` } }], 0)).toEqual([]);
+  expect(followText(session, [{ run: { command: `${START_JOB}; sleep 1` } }], 0)).toEqual([]);
   const messages = new Set<string | undefined>();
   for (let second = 0; second < 60 && !session.isDone('your-turn'); second++) {
     messages.add(session.checkSteps().at(-1)!.why);

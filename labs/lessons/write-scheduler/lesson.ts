@@ -3,27 +3,18 @@
  * files/scheduler-tests/, and its check looks only at where those pods ended up. The program
  * may therefore run in the lab, in a WebContainer or on the reader's computer.
  */
-import type { Node, Pod } from '../../cluster/api/index.ts';
+import type { Node } from '../../cluster/api/index.ts';
 import { stackedTopology, withFiles } from '../../topology/spec.ts';
-import { findPod, listObjects, livePods } from '../api-objects.ts';
-import type { LabView, Lesson } from '../lesson.ts';
-import { anyOrder } from '../needs.ts';
-import { wasRun } from '../programs.ts';
+import { findPod } from '../api-objects.ts';
+import { checklists } from '../checklists/index.ts';
+import { exists, optional } from '../checklists/tasks.ts';
+import type { Lesson } from '../lesson.ts';
 import { ensure, type Start } from '../starts.ts';
 import { exerciseFiles } from './exercise.ts';
-import { explain } from './leftovers.ts';
-import {
-  findMisplaced,
-  findUnscheduled,
-  listNodes,
-  SCHEDULER,
-  whyUnfit,
-  type Finding,
-} from './placement.ts';
+import { listNodes } from './placement.ts';
+import { bind, byHand, filter, findUnfitWorker, score, TAINT } from './stages.ts';
 import { words } from './steps.ts';
 import { checkYourTurn } from './your-turn.ts';
-
-const TAINT = 'node-role.kubernetes.io/control-plane';
 
 const usualNodes: readonly Start[] = [
   ensure(
@@ -46,14 +37,15 @@ export const lesson: Lesson = {
   words,
   seed: 'write-scheduler-1',
   topology: withFiles(stackedTopology(1, 3), exerciseFiles),
-  checks: {
-    'by-hand': checkByHand,
-    bind: checkBind,
-    filter: checkFilter,
-    score: checkScore,
-    'your-turn': checkYourTurn,
-  },
-  needs: anyOrder(words),
+  ...checklists(words, {
+    'by-hand': byHand,
+    bind,
+    filter,
+    score,
+    'your-turn': {
+      tasks: [optional(exists('/registry/jobs/default/batch')), { check: checkYourTurn }],
+    },
+  }),
   starts: {
     'by-hand': [ensure((view) => !findPod(view, 'hello'), 'kubectl delete pod hello --now')],
     bind: usualNodes,
@@ -62,120 +54,6 @@ export const lesson: Lesson = {
     'your-turn': usualNodes,
   },
 };
-
-function retry(app: string): string {
-  return `kubectl delete pods -l app=${app} --wait=false`;
-}
-
-function checkByHand(view: LabView): string | undefined {
-  const pod = findPod(view, 'hello');
-  if (pod === undefined) return 'Apply `scheduler-tests/hello.yaml`.';
-  const { nodeName, schedulerName } = pod.spec;
-  const again = 'Delete the pod and apply `scheduler-tests/hello.yaml` again.';
-  if (schedulerName !== SCHEDULER) return `\`hello\` must ask for \`${SCHEDULER}\`. ${again}`;
-  if (!nodeName) return '`hello` is `Pending`. Create a Binding for it.';
-  const exists = listNodes(view).some(({ metadata }) => metadata.name === nodeName);
-  return exists ? undefined : `There is no node named \`${nodeName}\`. ${again}`;
-}
-
-function checkBind(view: LabView): string | undefined {
-  const theirs = livePods(view, 'theirs-');
-  if (theirs.some(({ spec }) => spec.nodeName)) {
-    const problem = 'A `theirs` pod was bound, but its `schedulerName` is `other-scheduler`.';
-    return explain(view, { pods: theirs, problem }, retry('theirs'));
-  }
-  const mine = livePods(view, 'mine-');
-  if (mine.length < 2 || theirs.length === 0) return 'Apply `scheduler-tests/bind.yaml`.';
-  const names = listNodes(view).map(({ metadata }) => metadata.name);
-  const lost = mine.find(({ spec }) => spec.nodeName && !names.includes(spec.nodeName));
-  if (lost) {
-    const problem = `There is no node named \`${lost.spec.nodeName}\`.`;
-    return explain(view, { pods: [lost], problem }, retry('mine'));
-  }
-  // Waiting until the pods run also gives a faulty scheduler time to bind the pod it should ignore.
-  const isRunning = mine.every(({ status }) => status?.phase === 'Running');
-  return findUnscheduled(view, mine) ?? (isRunning ? undefined : 'The `mine` pods are starting.');
-}
-
-function checkFilter(view: LabView): string | undefined {
-  const pods = livePods(view, 'careful-');
-  const isOnFeasible = pods.length > 0 && pods.every(({ spec }) => spec.nodeName === 'worker-3');
-  const missing = findMissingFault(view);
-  // The reader may have restored the workers already.
-  const wasSetUp = wasRun(view, /kubectl cordon /) && wasRun(view, /systemctl .*\bstop kubelet\b/);
-  if (missing !== undefined && !(isOnFeasible && wasSetUp)) return missing;
-  if (pods.length < 3) return 'Apply `scheduler-tests/filter.yaml`.';
-  const misplaced = findMisplaced(view, pods);
-  if (misplaced !== undefined) return explain(view, misplaced, retry('careful'));
-  const stray = pods.find(({ spec }) => spec.nodeName && spec.nodeName !== 'worker-3');
-  if (stray) return `\`${stray.spec.nodeName}\` has lost its taint. Restore \`${TAINT}\`.`;
-  return findUnscheduled(view, pods);
-}
-
-function findMissingFault(view: LabView): string | undefined {
-  const why = (name: string): string | undefined =>
-    whyUnfit(listNodes(view).find(({ metadata }) => metadata.name === name));
-  if (why('worker-1') === undefined) return 'Run `kubectl cordon worker-1`.';
-  if (why('worker-2') === undefined) {
-    return 'Run `ssh worker-2 systemctl stop kubelet`, and wait until the node is `NotReady`.';
-  }
-  return undefined;
-}
-
-function checkScore(view: LabView): string | undefined {
-  const unfit = findUnfitWorker(view);
-  if (unfit !== undefined) {
-    return `\`${unfit.metadata.name}\` ${whyUnfit(unfit)}. This step needs all three workers.`;
-  }
-  const pods = livePods(view, 'spread-');
-  if (pods.length < 9) return 'Apply `scheduler-tests/score.yaml`, which has nine replicas.';
-  // Accept a spread that is even with or without the Job's completed pods, as either is reasonable.
-  const all = livePods(view, '');
-  const unfinished = all.filter(({ metadata }) => !metadata.name?.startsWith('batch-'));
-  // A scheduler that lists every namespace also counts CoreDNS, which may have moved to a worker.
-  const system = listObjects<Pod>(view, '/registry/pods/kube-system/');
-  const countings = [[...all, ...system], [...unfinished, ...system], all, unfinished];
-  const imbalances = countings.map((counted) => findImbalance(view, pods, counted));
-  const imbalance = imbalances.every(Boolean) ? imbalances.at(-1) : undefined;
-  const finding = findMisplaced(view, pods) ?? imbalance;
-  return finding ? explain(view, finding, retry('spread')) : findUnscheduled(view, pods);
-}
-
-/**
- * Reports a node that was given one of the `placed` pods and has at least two more pods than the
- * emptiest node. That can't happen if the scheduler always picks the emptiest node.
- */
-function findImbalance(
-  view: LabView,
-  placed: readonly Pod[],
-  all: readonly Pod[],
-): Finding | undefined {
-  const loads = listWorkers(view)
-    .map(({ metadata: { name } }) => {
-      const isHere = ({ spec }: Pod): boolean => spec.nodeName === name;
-      return { name, count: all.filter(isHere).length, isChosen: placed.some(isHere) };
-    })
-    .sort((a, b) => a.count - b.count);
-  const [emptiest, fullest] = [loads[0], loads.findLast(({ isChosen }) => isChosen)];
-  if (!emptiest || !fullest || fullest.count - emptiest.count <= 1) return undefined;
-  return {
-    pods: placed,
-    problem:
-      `In \`default\`, \`${fullest.name}\` has ${fullest.count} pods and \`${emptiest.name}\` ` +
-      `has ${emptiest.count}.`,
-    advice:
-      'Count the pods you’ve just bound, which aren’t running yet, and skip terminating ones.',
-    ownCommands: /\bspread\b|\bscore\.yaml\b/,
-  };
-}
-
-function listWorkers(view: LabView): Node[] {
-  return listNodes(view).filter(({ metadata }) => metadata.name?.startsWith('worker-'));
-}
-
-function findUnfitWorker(view: LabView): Node | undefined {
-  return listWorkers(view).find((node) => whyUnfit(node) !== undefined);
-}
 
 function hasDiskPressure({ status }: Node): boolean {
   return status?.conditions?.find(({ type }) => type === 'DiskPressure')?.status === 'True';

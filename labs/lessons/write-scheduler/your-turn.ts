@@ -7,9 +7,9 @@ import { livePods, readObject } from '../api-objects.ts';
 import type { LabView } from '../lesson.ts';
 import { explain, wasEditedSince, wasRestartedDuring } from './leftovers.ts';
 import { findMisplaced, findUnscheduled, type Finding } from './placement.ts';
+import { START_JOB } from './steps.ts';
 
 const PODS = 12;
-const RETRY = 'kubectl replace --force -f scheduler-tests/batch.yaml';
 
 export function checkYourTurn(view: LabView): string | undefined {
   const job = readObject<Job>(view, '/registry/jobs/default/batch');
@@ -25,13 +25,13 @@ export function checkYourTurn(view: LabView): string | undefined {
   const hasFailed = (job.status?.failed ?? 0) > 0;
   const failure = hasFailed ? { pods, problem: 'One of the Job’s pods failed.' } : undefined;
   const finding = findRejected(pods) ?? findMisplaced(view, pods) ?? failure;
-  if (finding) return explain(view, finding, RETRY);
+  if (finding) return explain(view, finding, START_JOB);
   const unfinished = describeProgress(view, pods, job.status?.succeeded ?? 0);
   if (unfinished !== undefined) return unfinished;
   // A restarted scheduler lists the pending pods again, which would hide a missing retry.
   const cause = wasEditedSince(view, pods) ? 'a save' : wasRestartedDuring(view, pods) && 'you';
   if (!cause) return undefined;
-  return `The Job finished, but ${cause} restarted your scheduler partway. Run \`${RETRY}\`.`;
+  return `The Job finished, but ${cause} restarted your scheduler partway. Run \`${START_JOB}\`.`;
 }
 
 /** Half the pods have to wait, so a pod without a node is a fault only while none is active. */

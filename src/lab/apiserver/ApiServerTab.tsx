@@ -8,6 +8,7 @@ import { useRef } from 'preact/hooks';
 import ScrollCue from '../diagram/ScrollCue.tsx';
 import { useSize } from '../diagram/use-size.ts';
 import type { LabSession } from '../session/lab-session.ts';
+import { namesCulprit } from '../steps/culprit.ts';
 import Calls from './Calls.tsx';
 import Load from './Load.tsx';
 import { listCalls } from './call-rows.ts';
@@ -19,12 +20,15 @@ export default function ApiServerTab({ session }: { session: LabSession }) {
   const cluster = session.scene.value?.cluster;
   const calls = cluster ? listCalls(cluster) : [];
   const hasLoad = cluster?.apiHistory !== undefined;
+  const isConcealed = namesCulprit(session, cluster?.apiRequest?.request ?? '');
   return (
     <div class="q-apiserver">
       <div role="group" aria-label="API server details" tabIndex={0} ref={frame}>
         {cluster && hasLoad && <Load cluster={cluster} />}
         {cluster && calls.length > 0 && <Calls session={session} cluster={cluster} rows={calls} />}
-        {calls.length === 0 && <LatestRequest request={cluster?.apiRequest} />}
+        {calls.length === 0 && (
+          <LatestRequest request={isConcealed ? undefined : cluster?.apiRequest} />
+        )}
       </div>
       <ScrollCue frame={frame} content={[cluster, size]} />
     </div>

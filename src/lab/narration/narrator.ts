@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
 import type { LabSession } from '../session/lab-session.ts';
+import { namesCulprit } from '../steps/culprit.ts';
 import { formatClock } from '../time/clock.ts';
 import { CHANGE_RANK } from './change.ts';
 import { CrashLoops } from './crash-loops.ts';
@@ -51,14 +52,17 @@ class Narrator {
     session.onTraffic.add(() => this.#see(session));
   }
 
-  #see({ scene, boot, clock }: LabSession): void {
+  #see(session: LabSession): void {
+    const { scene, boot, clock } = session;
     const [before, after] = [this.#scene, scene.peek()];
     // Don't narrate changes during a boot or a replay.
     if (before && after && before !== after && boot.peek() === 'ready') {
       const isCatchUp = after.atUs - this.#seenUs > EXACT_US;
       const time = (isCatchUp ? 'By ' : '') + formatClock(after.atUs).slice(0, -2);
       // The order of changes within a gap is unknown, so only the most important one is shown.
-      const changes = narrate(before, after, this.#loops).slice(0, isCatchUp ? 1 : undefined);
+      const changes = narrate(before, after, this.#loops)
+        .filter(({ text }) => !namesCulprit(session, text))
+        .slice(0, isCatchUp ? 1 : undefined);
       this.#queue.add(changes.map((change) => ({ ...change, time })));
       if (after.cluster) this.#queue.dropOutdated(after.cluster);
       this.#publish();
