@@ -51,9 +51,7 @@ for (const kind of ['isolated', 'plain']) {
     const lastMessage = (): Promise<unknown> =>
       page.evaluate(() => (globalThis as unknown as { received: unknown[] }).received.at(-1));
     await expect.poll(lastMessage).toMatchObject({ lab: 'quorum', done: [] });
-    for (const name of ['Hint', 'Next hint', 'Next hint']) {
-      await frame.getByRole('button', { name }).click();
-    }
+    await frame.getByRole('button', { name: 'Hint' }).click();
     await frame.getByRole('button', { name: 'Solve this step' }).click();
     await expect.poll(lastMessage).toMatchObject({
       type: 'quorate:progress',

@@ -3,6 +3,7 @@
 import type { Locator } from '@playwright/test';
 import { trackControls } from './control-tracker.ts';
 import { expect } from './fixtures.ts';
+import { useTeamPage } from './team-pages/use-team-page.ts';
 import { useFiles } from './use-files.ts';
 import { ContainerPage, test } from './webcontainer/container-page.ts';
 
@@ -13,6 +14,7 @@ test.use({
 });
 
 test('every control of a Kubernetes lab works', async ({ double, page }) => {
+  await useTeamPage(page, 'leases');
   test.slow();
   const { rendered, used } = await trackControls(page);
   const lab = new ContainerPage(page);
@@ -88,11 +90,12 @@ async function useTimeline(lab: ContainerPage): Promise<void> {
     await lab.lab.getByRole('toolbar', { name: 'Rewind' }).getByRole('button').last().click();
   };
   // A rewind replays in a new worker. Stalling its download leaves time to cancel.
-  await lab.page.route(/worker[^/]*\.js$/, () => undefined, { times: 1 });
+  const worker = /worker[^/]*\.js$/;
+  await lab.page.route(worker, () => undefined, { times: 1 });
   await rewind();
   await button(lab, 'Cancel').click();
   await expect(lab.screen).toContainText('rewound');
-  await lab.page.unrouteAll();
+  await lab.page.unroute(worker);
 
   await rewind();
   await expect(lab.lab).toContainText('Restored to before', { timeout: 60_000 });

@@ -1,8 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
+import { useTeamPage } from './team-pages/use-team-page.ts';
 
 test('edits, drops and downloads files over ssh, and keeps them on reload', async ({ page }) => {
+  await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);
   const files = lab.lab.getByRole('region', { name: 'Files' });
   const editor = files.getByRole('textbox', { name: 'Contents of etcd-2:/root/a.yaml' });

@@ -151,6 +151,15 @@ export class LabPage {
     await this.turn('Next');
   }
 
+  /** Turns a chapter's pages until a step is shown, and returns the number of its page. */
+  async turnTo(step: string): Promise<number> {
+    const ids = await this.page.locator('.q-page').evaluateAll((all) => all.map(({ id }) => id));
+    const shown = await this.page.locator('.q-page[data-shown]').evaluate(({ id }) => id);
+    const number = ids.indexOf(`step-${step}`) + 1;
+    for (let at = ids.indexOf(shown) + 1; at < number; at++) await this.turn('Next');
+    return number;
+  }
+
   async turn(name: 'Back' | 'Next'): Promise<void> {
     await this.foot.getByRole('button', { name }).click();
   }

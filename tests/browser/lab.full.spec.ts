@@ -3,6 +3,7 @@
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
+import { useTeamPage } from './team-pages/use-team-page.ts';
 
 test('the quorum lab can be completed by typing', { tag: '@firefox' }, async ({ page }) => {
   // Two of the commands take five seconds to time out.
@@ -21,30 +22,31 @@ test('the quorum lab can be completed by typing', { tag: '@firefox' }, async ({ 
   await lab.run('etcdctl put course two-down');
   await lab.expectDone(4);
   await lab.run('etcdctl get course --consistency=s');
-  await lab.expectDone(5);
+  await lab.expectDone(6);
   await lab.run('ssh etcd-2 systemctl start etcd');
   await lab.run('etcdctl put course back');
   await lab.run('etcdctl get course');
-  await lab.expectDone(6);
+  await lab.expectDone(7);
   await lab.run('ssh etcd-3 systemctl start etcd');
-  for (const other of ['etcd-2', 'etcd-3']) {
-    await page.getByRole('button', { name: `Do it: Partition etcd-1 from ${other}` }).click();
-  }
+  const linkTo = (other: string) =>
+    lab.picture.getByRole('button', { name: new RegExp(`^Link etcd-1 to ${other}`) });
+  for (const other of ['etcd-2', 'etcd-3']) await lab.perform(linkTo(other), 'Partition');
   await lab.terminal('workstation').focus();
   await lab.run('ssh etcd-1 etcdctl put course alone');
   await lab.run('ssh etcd-2 etcdctl put course together');
-  await lab.expectDone(7);
+  await lab.run('ssh etcd-1 etcdctl get course --consistency=s');
+  await lab.expectDone(8);
   // The Your turn step. etcd-1 has just missed a write, so it can't win an election against etcd-3.
   await lab.run('ssh etcd-2 systemctl stop etcd');
   // Wait for it to stop. A leader that's still shutting down would bring etcd-1 up to date.
   await lab.run('ssh etcd-3 systemctl stop etcd');
   await lab.run('ssh etcd-3 systemctl start --no-block etcd');
-  await page.getByRole('button', { name: /^Do it: Restore.*etcd-1.*etcd-3/ }).click();
-  await lab.expectDone(8);
-  await expect(lab.lab.getByRole('heading', { name: 'All 8 steps are done' })).toBeVisible();
+  await lab.perform(linkTo('etcd-3'), 'Restore network');
+  await lab.expectDone(9);
+  await expect(lab.progress).toHaveAccessibleName(/^9 of 12/);
 
   await page.reload();
-  await lab.expectDone(8);
+  await lab.expectDone(9);
 });
 
 test('the lab can be used without a mouse', async ({ page }) => {
@@ -88,14 +90,15 @@ test('the lab can be used without a mouse', async ({ page }) => {
   await lab.expectDone(4);
   await lab.tabTo(terminal);
   await lab.run('etcdctl get course --consistency=s');
-  await lab.expectDone(5);
+  await lab.expectDone(6);
   await fault('etcd-2', 2, 'Start etcd');
   await lab.run('etcdctl put course back');
   await lab.run('etcdctl get course');
-  await lab.expectDone(6);
+  await lab.expectDone(7);
 });
 
 test('the diagram, the terminal and the clock respond to input', async ({ page }) => {
+  await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);
   await lab.open();
 
@@ -172,6 +175,7 @@ test('the diagram, the terminal and the clock respond to input', async ({ page }
 });
 
 test('a solved step stays done until Start over', async ({ page }) => {
+  await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);
   await lab.open();
 
@@ -226,6 +230,7 @@ test('has a tab for each opened terminal, and restores the used ones', async ({ 
 });
 
 test('runs commands from the chapter text', { tag: '@smoke' }, async ({ page }) => {
+  await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);
   await lab.open();
   const run = page.locator('q-run[data-command^="etcdctl put"]').first();
@@ -289,6 +294,7 @@ test('detects an unresponsive worker', async ({ page }) => {
 });
 
 test('distinguishes a network failure from a site update, and retries', async ({ page }) => {
+  await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);
   const alert = lab.lab.getByRole('alert');
   const again = alert.getByRole('button', { name: 'Restart the lab' });
@@ -313,6 +319,7 @@ test('distinguishes a network failure from a site update, and retries', async ({
 });
 
 test('passes axe with the lab open', async ({ page }) => {
+  await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);
   await lab.open();
   await lab.solve();

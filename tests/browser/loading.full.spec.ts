@@ -6,6 +6,7 @@ import { firstAnswerScripts } from '../../scripts/site/page-scripts.ts';
 import { expect, test } from './fixtures.ts';
 import { chapter, LabPage } from './lab-page.ts';
 import { previewServer } from './servers.ts';
+import { useTeamPage } from './team-pages/use-team-page.ts';
 
 const XTERM = '**/_astro/screen.*.js';
 const WORKER = '**/_astro/etcd-worker-*.js';
@@ -61,6 +62,7 @@ test(
 );
 
 test('keys typed after clicking Run during boot aren’t lost', async ({ page }) => {
+  await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);
   const release = await hold(page, WORKER);
   await page.goto(chapter, { waitUntil: 'commit' });

@@ -1,4 +1,4 @@
-// The chapter beside its lab: predictions, step sync and progress in the sidebar.
+// A team's page beside its lab: predictions, step sync and progress in the sidebar.
 import type { Locator, Page } from '@playwright/test';
 import { words as leases } from '../../labs/lessons/leases/steps.ts';
 import { words } from '../../labs/lessons/quorum/steps.ts';
@@ -19,6 +19,7 @@ function runButton(page: Page, command: string): Locator {
 }
 
 test('a prediction’s answer appears once its command is run or typed', async ({ page }) => {
+  await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);
   await lab.open();
   const [questions, results] = [page.locator('.predict'), page.locator('.prediction-result')];
@@ -61,6 +62,7 @@ test('a prediction’s answer appears once its command is run or typed', async (
 });
 
 test('a reader can continue through the chapter without running the lab', async ({ page }) => {
+  await useTeamPage(page, 'quorum');
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/quorum/');
   const results = page.locator('.prediction-result');
@@ -105,6 +107,7 @@ test('a team’s page keeps its step card on a lab that has checklists', async (
 });
 
 test('a prediction stored by an earlier release keeps its answer', async ({ page }) => {
+  await useTeamPage(page, 'quorum');
   const stored = JSON.stringify({ 'choice-you-stop-etcd-2-can-you-still-write-': ['Yes.'] });
   await page.addInitScript(
     (text) => localStorage.setItem('quorate:answers:1:/quorum', text),
@@ -115,11 +118,7 @@ test('a prediction stored by an earlier release keeps its answer', async ({ page
 });
 
 test('a prediction with nothing to run is checked at once', async ({ page }) => {
-  await page.route('**/quorum/', async (route) => {
-    const response = await route.fetch();
-    const body = (await response.text()).replace(/<q-run\b.*?<\/q-run>/gs, '');
-    await route.fulfill({ response, body });
-  });
+  await useTeamPage(page, 'quorum', (html) => html.replace(/<q-run\b.*?<\/q-run>/gs, ''));
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/quorum/');
   const question = page.locator('.predict').first();
@@ -129,6 +128,7 @@ test('a prediction with nothing to run is checked at once', async ({ page }) => 
 });
 
 test('Next brings the text along for a reader who has typed ahead of it', async ({ page }) => {
+  await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);
   await lab.open();
   await lab.terminal('workstation').focus();
@@ -142,6 +142,7 @@ test('Next brings the text along for a reader who has typed ahead of it', async 
 });
 
 test('the chapter text, the frame and the step card stay in sync', async ({ page }) => {
+  await useTeamPage(page, 'leases');
   const lab = new LabPage(page);
   const heading = (name: string): Locator => page.getByRole('main').getByRole('heading', { name });
   const expectStep = async (step: number): Promise<void> => {
@@ -224,6 +225,7 @@ test('the sidebar ticks a chapter as soon as its last guided step passes', async
 });
 
 test('an answer revealed without a guess survives a reload', async ({ page }) => {
+  await useTeamPage(page, 'quorum');
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/quorum/');
   const results = page.locator('.prediction-result');
@@ -255,6 +257,7 @@ test('a typed command is traced, and the next action replaces the trace', async 
 });
 
 test('the step card stays quiet until the reader acts, and after a restart', async ({ page }) => {
+  await useTeamPage(page, 'leases');
   const lab = new LabPage(page);
   await lab.open('/leases/');
   await lab.steps.getByRole('button', { name: 'Hint', exact: true }).click();
@@ -273,9 +276,10 @@ test('the step card stays quiet until the reader acts, and after a restart', asy
 });
 
 test('inline output shows a scroll hint, and offers to resume a paused lab', async ({ page }) => {
+  await useTeamPage(page, 'leases');
   await page.setViewportSize({ width: 390, height: 844 });
   const lab = new LabPage(page);
-  await page.goto('/write-operator/');
+  await page.goto('/leases/');
   const run = page.locator('q-run').first();
   const command = 'kubectl get pods -A -o wide; sleep 9999';
   await run.evaluate((one, text) => one.setAttribute('data-command', text), command);

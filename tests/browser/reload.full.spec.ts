@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
+import { useTeamPage } from './team-pages/use-team-page.ts';
 
 test('a reload restores the lab', { tag: ['@firefox', '@smoke'] }, async ({ page }) => {
   const lab = new LabPage(page);
@@ -28,6 +29,7 @@ test('a reload restores the lab', { tag: ['@firefox', '@smoke'] }, async ({ page
 });
 
 test('answers and predictions survive a reload', async ({ page }) => {
+  await useTeamPage(page, 'quorum');
   await page.goto('/quorum/');
   const prediction = page.locator('q-choice.predict').first();
   await prediction.getByRole('radio').first().check();

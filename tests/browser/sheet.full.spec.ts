@@ -3,12 +3,14 @@ import type { CDPSession } from '@playwright/test';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { chapter, LabPage } from './lab-page.ts';
+import { useTeamPage } from './team-pages/use-team-page.ts';
 
 const phone = { width: 390, height: 844 };
 
 test('Run shows its output inline, and Back returns from the terminal to the text', async ({
   page,
 }) => {
+  await useTeamPage(page, 'quorum');
   await page.setViewportSize(phone);
   const lab = new LabPage(page);
   await page.goto(chapter);
@@ -63,6 +65,7 @@ test('Run shows its output inline, and Back returns from the terminal to the tex
 });
 
 test('a command can be stopped from the text, and a fault opens the diagram', async ({ page }) => {
+  await useTeamPage(page, 'quorum');
   await page.setViewportSize(phone);
   const lab = new LabPage(page);
   await page.goto(chapter);
@@ -86,6 +89,7 @@ test('a command can be stopped from the text, and a fault opens the diagram', as
 });
 
 test('shows the task above one pane, and the etcd members above the terminal', async ({ page }) => {
+  await useTeamPage(page, 'quorum');
   await page.setViewportSize(phone);
   const lab = new LabPage(page);
   await page.goto(chapter);

@@ -2,6 +2,7 @@
 // browser's toolbars taking space. Tests one lab of each layout.
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
+import { useTeamPage } from './team-pages/use-team-page.ts';
 
 const addresses = [
   '/quorum/',
@@ -30,6 +31,7 @@ for (const address of addresses) {
   test(`${address} fits in the viewport`, async ({ page }) => {
     const lab = new LabPage(page);
     await page.setViewportSize({ width: 1366, height: 768 });
+    if (address === '/quorum/') await useTeamPage(page, 'quorum');
     await lab.open(address);
     await expect(lab.lab.getByRole('button', { name: 'Pause' })).toBeEnabled();
     const controls = await lab.lab.evaluate(listControls);

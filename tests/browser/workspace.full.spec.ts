@@ -1,8 +1,10 @@
 // The lab's layouts: beside the text, below it, and at full width.
 import { expect, test } from './fixtures.ts';
 import { chapter, LabPage } from './lab-page.ts';
+import { useTeamPage } from './team-pages/use-team-page.ts';
 
 test('toggles full width by keyboard', async ({ page }) => {
+  await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);
   await lab.open();
   const text = page.locator('main');

@@ -13,11 +13,6 @@ test('an operator saved in the editor passes, and survives a reload and a rewind
   const errors = collectErrors(page);
   const lab = new LabPage(page);
   const editor = lab.lab.getByRole('textbox', { name: 'Contents of workstation:/root/operator' });
-  const run = (command: string) =>
-    page
-      .getByRole('button', { name: `Run ${command}` })
-      .first()
-      .click();
   const expectRestored = async (replicas: number): Promise<void> => {
     await lab.terminal('workstation').focus();
     await lab.run('clear; kubectl delete deploy hello; sleep 1; kubectl get deploy hello');
@@ -26,7 +21,9 @@ test('an operator saved in the editor passes, and survives a reload and a rewind
   await lab.open('/write-operator/');
   await lab.solve();
   await lab.expectDone(1);
-  await run('node --watch operator.ts &');
+  await lab.turn('Next');
+  await lab.terminal('workstation').focus();
+  await lab.type('node --watch operator.ts &');
   await expect(lab.screen).toContainText('want 2 replicas, have 0', { timeout: 30_000 });
 
   await page.getByRole('button', { name: 'Open operator.ts' }).first().click();
@@ -35,9 +32,10 @@ test('an operator saved in the editor passes, and survives a reload and a rewind
   await page.keyboard.insertText(readFileSync(solution, 'utf8'));
   await editor.press('ControlOrMeta+s');
   await lab.expectDone(2, 60_000);
-  await run('sed s/hello/temp/');
-  await run('kubectl wait --for=create deployment/temp');
-  await run('kubectl delete website temp');
+  await lab.terminal('workstation').focus();
+  await lab.type(
+    'sed s/hello/temp/ website.yaml | kubectl apply -f -; sleep 2; k delete site temp',
+  );
   await lab.expectDone(3);
 
   await page.reload();

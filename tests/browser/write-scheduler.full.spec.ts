@@ -13,7 +13,6 @@ test('a scheduler saved in the editor passes, and survives a reload and a rewind
   const errors = collectErrors(page);
   const lab = new LabPage(page);
   const editor = lab.lab.getByRole('textbox', { name: 'Contents of workstation:/root/scheduler' });
-  const run = (command: string) => page.getByRole('button', { name: `Run ${command}` }).click();
   const expectPlaced = async (count: number): Promise<void> => {
     await lab.terminal('workstation').focus();
     await lab.run('clear; echo placed=$(kubectl get pods -l app=mine -o wide | grep -c worker)');
@@ -22,8 +21,9 @@ test('a scheduler saved in the editor passes, and survives a reload and a rewind
   await lab.open('/write-scheduler/');
   await lab.solve();
   await lab.expectDone(1);
-  await run('node --watch scheduler.ts &');
-  await run('kubectl apply -f scheduler-tests/bind.yaml');
+  await lab.turn('Next');
+  await lab.terminal('workstation').focus();
+  await lab.type('kubectl apply -f scheduler-tests/bind.yaml; node --watch scheduler.ts &');
   await expect(lab.screen).toContainText('needs one of 4 nodes', { timeout: 30_000 });
 
   await page.getByRole('button', { name: 'Open scheduler.ts' }).first().click();
@@ -52,7 +52,7 @@ test('a scheduler saved in the editor passes, and survives a reload and a rewind
   await expectPlaced(2);
   await lab.type('node -e "for (;;);"');
   await expect(lab.screen).toContainText('ran for too long', { timeout: 30_000 });
-  await run('kubectl replace --force -f scheduler-tests/batch.yaml');
+  await lab.type('kubectl replace --force -f scheduler-tests/batch.yaml');
   await expect(lab.screen).toContainText(/batch-\S+ -> worker/);
   expect(errors).toEqual([]);
 });
@@ -61,8 +61,8 @@ test('node runs TypeScript that calls the API @firefox', async ({ page }) => {
   const lab = new LabPage(page);
   // A link to a heading selects that heading's step.
   await lab.open('/write-scheduler/#your-turn');
-  await expect(lab.steps).toContainText('Run a batch Job', { timeout: 60_000 });
-  await page.getByRole('button', { name: 'Run node --watch scheduler.ts &' }).click();
-  await page.getByRole('button', { name: 'Run kubectl apply -f scheduler-tests/bind' }).click();
+  await expect(page.locator('#step-your-turn')).toBeVisible();
+  await lab.terminal('workstation').focus();
+  await lab.type('kubectl apply -f scheduler-tests/bind.yaml; node --watch scheduler.ts &');
   await expect(lab.screen).toContainText('needs one of 4 nodes', { timeout: 60_000 });
 });

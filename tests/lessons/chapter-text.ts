@@ -31,10 +31,7 @@ export interface Chapter {
 
 const FOLDERS = ['content', teamPages];
 const VALUE = String.raw`"[^"]*"|'[^']*'|\{[^{}]*\}`;
-const TAG = new RegExp(
-  String.raw`<(Run|Fault|OpenFile(?=[^>]* solution=))((?:\s+\w+(?:=(?:${VALUE}))?)*)\s*/>`,
-  'g',
-);
+const TAG = new RegExp(String.raw`<(Run|Fault)((?:\s+\w+(?:=(?:${VALUE}))?)*)\s*/>`, 'g');
 const PROP = new RegExp(String.raw`(\w+)(?:=(${VALUE}))?`, 'g');
 const entities = { '&quot;': '"', '&apos;': "'", '&lt;': '<', '&gt;': '>', '&amp;': '&' };
 
@@ -100,7 +97,7 @@ function readParts(file: string, text: string): Chapter[] {
 /** @throws if a tag can't be parsed, so that none is silently skipped. */
 export function readChapter(file: string, text: string): Chapter {
   const actions = readActions(text);
-  const tags = text.match(/^\s*<(Run|Fault|OpenFile(?=[^>]* solution=))\b/gm)?.length ?? 0;
+  const tags = text.match(/^\s*<(Run|Fault)\b/gm)?.length ?? 0;
   if (actions.length !== tags) {
     throw new Error(`${file}: ${tags} tags Run or Fault, of which ${actions.length} can be read`);
   }
@@ -109,33 +106,11 @@ export function readChapter(file: string, text: string): Chapter {
   return { name: file.replace(/\.mdx$/, ''), lab, actions, taskSetup };
 }
 
-/**
- * Tags that make the reader decide something: a question, a goal, a collapsed solution, code to
- * write, a choice of failures or the final task.
- */
-const DECISIONS = [
-  /<Predict\b/,
-  /<Try\b.*?<\/Try>/,
-  /<details>.*?<\/details>/,
-  /<OpenFile[^>]* solution=[^>]*>/,
-  /<SideBySide\b/,
-  /^## Your turn$/,
-];
-const DECISION = new RegExp(DECISIONS.map(({ source }) => source).join('|'), 'ms');
-
-/** The stretches of commands that a reader can click through without deciding anything. */
-export function readClickRuns(text: string): Action[][] {
-  return text.split(DECISION).map(readActions);
-}
-
 function readActions(text: string): Action[] {
   return [...text.matchAll(TAG)].map(([, name, props = '']) => {
     const values = Object.fromEntries(
       [...props.matchAll(PROP)].map(([, prop = '', value]) => [prop, readValue(value)]),
     );
-    // The pause lets `node --watch` notice the change.
-    if (name === 'OpenFile')
-      return { run: { command: `cp ${values['solution']} ${values['path']}; sleep 1` } };
     return name === 'Run' ? { run: values as never } : { fault: values as never };
   });
 }

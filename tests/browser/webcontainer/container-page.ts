@@ -66,16 +66,16 @@ export class ContainerPage extends LabPage {
     expect(await findViolations(this.page, '#lab')).toEqual([]);
   }
 
-  async solveAll(steps: number): Promise<void> {
+  async solveAll(steps: readonly { readonly id: string }[]): Promise<void> {
     await this.setSpeed(60);
-    for (let step = 1; step <= steps; step++) {
+    for (const { id } of steps) {
+      const step = await this.turnTo(id);
       // A click in Firefox first centers its button, which scrolls the text back to another step.
       await this.lab.getByRole('button', { name: 'More', exact: true }).press('Enter');
       const solve = this.lab.locator('#q-more').getByRole('button', { name: 'Solve this step' });
       await expect(solve).toBeEnabled();
       await solve.press('Enter');
       await this.expectDone(step, 100_000);
-      if (step < steps) await this.continueToNextStep();
     }
   }
 }

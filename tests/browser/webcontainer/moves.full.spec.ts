@@ -22,7 +22,7 @@ for (const words of process.env['DEEP'] === '1' ? [quorum, stacked] : [quorum]) 
       expect(double.running).toEqual(['node', 'jsh']);
       await lab.runHere('echo $marker');
       await expect(lab.screen).toContainText(/before.*kept/s);
-      await lab.solveAll(words.steps.length);
+      await lab.solveAll(words.steps);
 
       await lab.press();
       await expect(lab.switch).toHaveAttribute('aria-pressed', 'false');

@@ -3,9 +3,12 @@ import { expect, type Page } from '@playwright/test';
 import { ContainerPage, test } from './container-page.ts';
 
 const CHAPTER = '/write-scheduler/';
+const OFFER = `${CHAPTER}#watch-for-unscheduled-pods`;
 
 const offerOf = (page: Page) => page.locator('q-container-offer');
 const buttonOf = (page: Page) => offerOf(page).getByRole('button');
+
+const showOffer = (page: Page) => page.getByText('Where your code runs').click();
 
 async function typeInShell(lab: ContainerPage, line: string): Promise<void> {
   await lab.lab.getByRole('tab', { name: 'WebContainer' }).click();
@@ -25,7 +28,8 @@ async function saveScheduler({ lab, page }: ContainerPage, source: string): Prom
 test('the reader’s file runs in the shell, and no edit is lost', async ({ double, page }) => {
   test.slow();
   const lab = new ContainerPage(page);
-  await lab.open(CHAPTER);
+  await lab.open(OFFER);
+  await showOffer(page);
   await saveScheduler(lab, "const why: string = 'before';\nthrow new Error(`${why} the move`);");
   await expect(offerOf(page)).toContainText(/stackblitz\.com.*stand-in/s);
   await buttonOf(page).click();
@@ -58,7 +62,8 @@ test('a page without cross-origin isolation explains why it offers no WebContain
     const { 'cross-origin-opener-policy': _, ...headers } = response.headers();
     await route.fulfill({ response, headers });
   });
-  await page.goto(CHAPTER);
+  await page.goto(OFFER);
+  await showOffer(page);
   await expect(offerOf(page).getByText('isn’t cross-origin isolated')).toBeVisible();
   await expect(buttonOf(page)).toHaveCount(0);
   expect(double.running).toEqual([]);
@@ -77,7 +82,8 @@ test('a site that disables WebContainers says so, and hides the menu item', asyn
     });
   });
   const lab = new ContainerPage(page);
-  await lab.open(CHAPTER);
+  await lab.open(OFFER);
+  await showOffer(page);
   await expect(offerOf(page).getByText('has turned it off')).toBeVisible();
   await expect(buttonOf(page)).toHaveCount(0);
   await expect(lab.switch).toHaveCount(0);

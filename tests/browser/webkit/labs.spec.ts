@@ -27,17 +27,19 @@ async function expectPrompt(window: Window): Promise<void> {
     .toMatch(/root@workstation:~#$/);
 }
 
-async function expectDone(window: Window, step: number): Promise<void> {
-  const mark = `//*[@class="q-frame-bar"]/*[${step}][@data-done]`;
+async function expectDone(window: Window, step: string): Promise<void> {
+  const page = await window.count(`//section[@id="step-${step}"]/preceding-sibling::section`);
+  const mark = `//*[@class="q-frame-bar"]/*[${page + 1}][@data-done]`;
   await expect.poll(() => window.count(mark), { timeout: 100_000 }).toBeGreaterThan(0);
 }
 
-/** Clicks Solve this step, after moving on from the previous step if there is one. */
-async function solve(window: Window, index: number): Promise<void> {
-  if (index > 0) await press(window, 'Next', FOOT);
-  for (const name of ['Hint', 'Next hint', 'Next hint']) await press(window, name);
-  // The closed More menu has a button of the same name.
-  await press(window, 'Solve this step', '//*[@class="q-hint"]');
+/** Turns to a step's page, and clicks Solve this step. */
+async function solve(window: Window, step: string): Promise<void> {
+  while ((await window.count(`${SHOWN_PAGE}[@id="step-${step}"]`)) === 0) {
+    await press(window, 'Next', FOOT);
+  }
+  await press(window, 'Hint', SHOWN_PAGE);
+  await press(window, 'Solve this step', SHOWN_PAGE);
 }
 
 async function setSpeed(window: Window, speed: number): Promise<void> {
@@ -69,13 +71,13 @@ test('the quorum lab can be completed by typing', async ({ window }) => {
   await openLab(window, '/quorum/');
   await setSpeed(window, 10);
   await window.click(TERMINAL);
-  for (const [index, { solution }] of quorum.steps.entries()) {
+  for (const { id, solution } of quorum.steps) {
     if (solution.every((line) => typeof line === 'string')) {
       for (const line of solution) await run(window, line);
     } else {
-      await solve(window, index);
+      await solve(window, id);
     }
-    await expectDone(window, index + 1);
+    await expectDone(window, id);
   }
 });
 
@@ -83,11 +85,9 @@ test('the stacked lab can be completed with the Solve this step button', async (
   const { steps } = stacked;
   await openLab(window, '/stacked/');
   await setSpeed(window, 60);
-  for (const [index] of (process.env['DEEP'] === '1' ? steps : steps.slice(0, 2)).entries()) {
-    if (index > 0) await press(window, 'Next', FOOT);
-    await press(window, 'Hint', SHOWN_PAGE);
-    await press(window, 'Solve this step', SHOWN_PAGE);
-    await expectDone(window, index + 1);
+  for (const { id } of process.env['DEEP'] === '1' ? steps : steps.slice(0, 2)) {
+    await solve(window, id);
+    await expectDone(window, id);
   }
 });
 
