@@ -133,3 +133,9 @@ export function findLoss(scene: Scene): string | undefined {
   const taken = countInRotation(scene);
   return taken < all ? `The load balancer has ${taken} of ${all} API servers up.` : undefined;
 }
+
+/** The cluster at the end of each program, before each fault and now, oldest first. */
+export function listScenes({ programs, scene, scenesBeforeFaults = [] }: LabView): Scene[] {
+  const past = [...programs.map((one) => one.scene), ...scenesBeforeFaults];
+  return [...past.sort((a, b) => a.atUs - b.atUs), scene];
+}

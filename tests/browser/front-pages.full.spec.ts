@@ -99,6 +99,7 @@ test('the comparison draws each result, and clears it when a setting changes', a
     timeout: 90_000,
   });
   await expect(comparison.getByRole('progressbar')).toBeHidden();
+  await expect(comparison.locator('.fates')).toBeInViewport({ ratio: 0.3 });
   await expect(diagramOf('stacked')).toContainText('2 of 3 API servers');
   await expect(diagramOf('external')).toContainText('3 of 3 API servers');
   await expect(diagramOf('external')).toContainText('stopped');

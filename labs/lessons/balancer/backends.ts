@@ -1,6 +1,6 @@
 /* The steps that stop and freeze API servers behind a working load balancer. */
 import type { Scene } from '../../observers/scene-shape.ts';
-import { hasFrozenServer, listScenes, resumeServer } from '../checklists/frozen-server.ts';
+import { hasFrozenServer, resumeServer } from '../checklists/frozen-server.ts';
 import { ranOnce, setUp, type Checklist } from '../checklists/index.ts';
 import { holds } from '../checklists/tasks.ts';
 import { writeWhile } from '../checklists/writes.ts';
@@ -10,6 +10,7 @@ import {
   countPoweredOff,
   findObject,
   inspectedThenReached,
+  listScenes,
   staticPods,
 } from '../checks.ts';
 import type { LabView, ProgramRun } from '../lesson.ts';

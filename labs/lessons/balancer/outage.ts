@@ -3,10 +3,9 @@
  * the API says.
  */
 import type { Scene } from '../../observers/scene-shape.ts';
-import { listScenes } from '../checklists/frozen-server.ts';
 import { ranOnce, type Checklist } from '../checklists/index.ts';
 import { holds, KUBECTL_READ, optional } from '../checklists/tasks.ts';
-import { EARLIEST_EVICTION_US, findLostSite, isLostSite } from '../checks.ts';
+import { EARLIEST_EVICTION_US, findLostSite, isLostSite, listScenes } from '../checks.ts';
 import type { LabView, ProgramRun } from '../lesson.ts';
 import { GET_NODES, GET_PODS, matches, ran, visitedWorkers } from '../programs.ts';
 

@@ -42,7 +42,11 @@ export const members: Checklist = {
   breaks,
   tasks: [
     optional(holds((view) => hasManifest(view, 'etcd-1'))),
-    optional(ranOnce((one) => matches(one, /etcdctl endpoint /))),
+    optional(
+      ranOnce(
+        (one) => matches(one, /etcdctl endpoint /) && MEMBERS.some((host) => host === one.machine),
+      ),
+    ),
     {
       check: untilFormed(checkMembers),
       isWaiting: (_, view) => MEMBERS.every((host) => hasManifest(view, host)),

@@ -51,8 +51,8 @@ export const words: LessonText = {
         },
         {
           text:
-            'Copy its folder to `/etc/systemd/system/` on the three etcd hosts, and restart ' +
-            'their kubelets.',
+            'Copy its folder to `/etc/systemd/system/` on the three etcd hosts. Reload ' +
+            'systemd there, and restart the kubelets.',
           hint: 'Use `scp -r`. systemd needs a `systemctl daemon-reload` before the restart.',
           command: START_KUBELETS,
         },
@@ -101,7 +101,7 @@ export const words: LessonText = {
           hint: 'This phase writes only etcd’s manifest.',
         },
         {
-          text: 'Check its health.',
+          text: 'On that host, check its health.',
           hint: 'Run `etcdctl endpoint health` on `etcd-1`.',
           command: 'ssh etcd-1 etcdctl endpoint health',
           fails: 'unhealthy',
@@ -129,7 +129,8 @@ export const words: LessonText = {
         {
           text: 'Copy the three files that it’s missing from `etcd-1`, to the same paths.',
           hint:
-            'They’re under `/etc/kubernetes/pki`. `tar` keeps their paths. Leave `ca.key` ' +
+            'They’re under `/etc/kubernetes/pki`. `scp` needs the folders to exist, and ' +
+            '`tar` creates them. Leave `ca.key` ' +
             'where it is.',
           command: COPY_CLIENT_FILES,
         },

@@ -3,15 +3,22 @@ import type { Scene } from '../../observers/scene-shape.ts';
 import { listObjects } from '../api-objects.ts';
 import { ranOnce, setUp, type Checklist, type Task } from '../checklists/index.ts';
 import { added, holds, optional } from '../checklists/tasks.ts';
-import { controlPlane, countInRotation, countPoweredOff, findLoss, podsNamed } from '../checks.ts';
+import {
+  controlPlane,
+  countInRotation,
+  countPoweredOff,
+  findLoss,
+  listScenes,
+  podsNamed,
+} from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 import { failed, findRuns, kubectlOn, matches, ran, requested, wasRun } from '../programs.ts';
 import {
+  canJoin,
   findNode,
   hasJoined,
   hasJoinedInRole,
   hasNetworkPlugin,
-  hasPackages,
   isHalfJoined,
   isNodeReady,
   memberOn,
@@ -38,10 +45,11 @@ export const twoMembers: Checklist = {
   tasks: [
     setUp(({ scene }) => {
       if (isStranded(scene)) return undefined;
+      if (isShuttingDown(scene)) return '`cp-2` is shutting down. Wait until it’s off.';
       return (memberOn(scene, 'cp-1')?.voters.length ?? 0) > 2
         ? 'This step needs two members. Run `kubeadm reset` on `cp-3` and delete its Node first.'
         : '';
-    }),
+    }, isShuttingDown),
     ranOnce((one) => failed(one, KUBECTL) && isStranded(one.scene)),
     added(
       ranOnce(
@@ -109,7 +117,7 @@ function checkNode(view: LabView, host: string): string | undefined {
   if (isHalfJoined(view, host)) {
     return `\`${host}\` hasn’t finished joining. If the join failed, reset the host and try again.`;
   }
-  if (!hasPackages(view, host)) return `\`${host}\` doesn’t have the Kubernetes packages yet.`;
+  if (!canJoin(view, host)) return `\`${host}\` doesn’t have the Kubernetes packages yet.`;
   if (!hasJoined(view, host)) return '';
   if (!hasJoinedInRole(view, host)) {
     const role = isControlPlane ? 'a worker' : 'a control-plane node';
@@ -122,14 +130,21 @@ function checkNode(view: LabView, host: string): string | undefined {
   return checkReady(view, host);
 }
 
+/** A shutdown stops the container runtime well before the containers. */
+function isShuttingDown({ machines }: Scene): boolean {
+  return machines.some(
+    ({ isOn, isRuntimeStopped, name }) => name === 'cp-2' && isOn && isRuntimeStopped,
+  );
+}
+
 function isStranded(scene: Scene): boolean {
   const members = podsNamed(scene, 'etcd');
   return members.length === 1 && members[0]!.etcd?.voters.length === 2;
 }
 
 /** The first etcd member of `cp-3`, once that node has been powered off. */
-function findLostMember({ programs, scene }: LabView): { id: string; atUs: number } | undefined {
-  const scenes = [...programs.map((program) => program.scene), scene];
+function findLostMember(view: LabView): { id: string; atUs: number } | undefined {
+  const scenes = listScenes(view);
   const joinedAt = scenes.findIndex((at) => memberOn(at, 'cp-3') !== undefined);
   const lost = joinedAt === -1 ? undefined : scenes.slice(joinedAt).find(isThirdOff);
   return lost && { id: memberOn(scenes[joinedAt]!, 'cp-3')!.memberId, atUs: lost.atUs };
@@ -138,9 +153,11 @@ function findLostMember({ programs, scene }: LabView): { id: string; atUs: numbe
 function checkRemoved(view: LabView): string | undefined {
   const lost = findLostMember(view);
   const isMember = !lost || memberOn(view.scene, 'cp-1')?.voters.includes(lost.id) !== false;
-  const isDeleted = view.programs.some(
-    (one) => one.atUs >= (lost?.atUs ?? Infinity) && requested(one, /^DELETE .*\/nodes\/cp-3/),
-  );
+  const isDeleted =
+    (lost && !findNode(view, 'cp-3')) ||
+    view.programs.some(
+      (one) => one.atUs >= (lost?.atUs ?? Infinity) && requested(one, /^DELETE .*\/nodes\/cp-3/),
+    );
   if (isMember) return isDeleted ? 'Its member is still in etcd’s list.' : '';
   return isDeleted ? undefined : 'The member is gone. Now delete the Node.';
 }

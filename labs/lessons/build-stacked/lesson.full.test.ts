@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { followText } from '../../../tests/lessons/chapter-reader.ts';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
 import { explainUnpassedStep } from '../../../tests/lessons/selected-lessons.ts';
 import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
@@ -11,6 +12,14 @@ const addWorker = [install('worker-2'), ...join('worker-2')];
 const selector = '--field-selector type=bootstrap.kubernetes.io/token';
 
 testAttempts(lesson, [
+  {
+    what: 'a worker without kubectl',
+    lines: [
+      "ssh worker-2 'apt-get update && apt-get install -y kubelet kubeadm'",
+      ...join('worker-2'),
+      `kubectl -n kube-system delete secret ${selector}`,
+    ],
+  },
   {
     what: 'deleting the tokens as Secrets',
     lines: [...addWorker, `kubectl -n kube-system delete secret ${selector}`],
@@ -38,6 +47,13 @@ test('Solve recovers from a wrong init, a join in the wrong role and a failed jo
   expect(attempt(session, 'second', unfinished)).toContain('hasn’t finished joining');
   playStep(session, 'second');
   expect(explainUnpassedStep(session, 'second')).toBe('');
+
+  followText(session, [{ run: { command: 'ssh cp-2 poweroff; sleep 2' } }], 0);
+  const shutdown = session.checkSteps().find(({ id }) => id === 'two-members');
+  expect(shutdown).toMatchObject({
+    why: expect.stringContaining('shutting down'),
+    isWaiting: true,
+  });
 });
 
 testKeyMoment(lesson, { step: 'two-members', cause: /cp-2: powered off/, effect: /no quorum/ });

@@ -13,11 +13,18 @@ function read(view: LabView, host: string, path: string): string {
   return view.file?.(host, path) ?? '';
 }
 
-export function hasPackages(view: LabView, host: string, status = '\\w+'): boolean {
+function hasPackage(view: LabView, host: string, name: string, status = '\\w+'): boolean {
   const installed = read(view, host, '/var/lib/dpkg/status');
-  return PACKAGES.every((name) =>
-    new RegExp(`Package: ${name}\nStatus: ${status} ok installed`).test(installed),
-  );
+  return new RegExp(`Package: ${name}\nStatus: ${status} ok installed`).test(installed);
+}
+
+export function hasPackages(view: LabView, host: string, status?: string): boolean {
+  return PACKAGES.every((name) => hasPackage(view, host, name, status));
+}
+
+/** A node doesn't need kubectl. */
+export function canJoin(view: LabView, host: string): boolean {
+  return hasPackage(view, host, 'kubelet') && hasPackage(view, host, 'kubeadm');
 }
 
 export function countBackends({ machines }: Scene): number {

@@ -115,8 +115,10 @@ export const words: LessonText = {
           prints: 'initialized successfully',
         },
         {
-          text: 'Copy `/etc/kubernetes/admin.conf` from `cp-1` to your own `~/.kube/config`.',
-          hint: 'Create the folder, then use `scp`.',
+          text:
+            'Create `~/.kube`, and copy `cp-1`’s `/etc/kubernetes/admin.conf` there ' +
+            'as `config`.',
+          hint: 'Use `mkdir`, then `scp`.',
           command: COPY_KUBECONFIG,
         },
         { text: 'List the nodes.', hint: 'Use `kubectl get`.', command: NODES, prints: 'NotReady' },
@@ -135,8 +137,9 @@ export const words: LessonText = {
           prints: 'cni plugin not initialized',
         },
         {
-          text: 'Fix that with the manifest in your home directory.',
-          hint: 'Apply `cni.yaml`, and give the node a few seconds.',
+          text: 'Fix that with `cni.yaml`.',
+          isSpoiler: true,
+          hint: 'Apply it, and give the node a few seconds.',
           command: 'kubectl apply -f cni.yaml',
           waitSeconds: 10,
           solution: ['kubectl apply -f cni.yaml', waitFor('cp-1')],
@@ -179,6 +182,7 @@ export const words: LessonText = {
           hint: 'Use `poweroff` there, or select it in the diagram.',
           select: 'cp-2',
           command: 'ssh cp-2 poweroff',
+          waitSeconds: 30,
           solution: ['ssh cp-2 poweroff; sleep 60'],
         },
         {

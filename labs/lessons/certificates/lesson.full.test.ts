@@ -18,6 +18,9 @@ test('the user step passes only if the group is given read-only access', async (
   const solution = solutionOf('request', 'user');
   const bind = (name: string, flags: string): string =>
     `kubectl create rolebinding ${name} ${flags}; kubectl --context kim get pods`;
+  const decode = "kubectl get csr kim -o jsonpath='{.spec.request}' | base64 -d";
+  const inspect = `${decode} | openssl req -noout -subject`;
+  expect(run('request', ...solution.slice(0, 3), inspect)).toBe('Approve it.');
   const toKim = bind('a', '--clusterrole=admin --user=kim');
   expect(run('user', ...solution.slice(0, -2), toKim)).toContain('her group `dev` doesn’t');
   expect(run('user', bind('b', '--clusterrole=edit --group=dev'))).toContain('`dev` write');

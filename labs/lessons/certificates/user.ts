@@ -7,6 +7,7 @@ import { matches, ran, requested, wasRun } from '../programs.ts';
 
 const WRITING_ROLES = ['edit', 'admin', 'cluster-admin'];
 const GET_AS_KIM = /kubectl get .*--(context|user)=kim\b/;
+const SHOW_SUBJECT = /openssl req (?!.*-new).*-(subject|text)\b/;
 const REQUEST = '/registry/certificatesigningrequests/kim';
 
 const hasFile = (view: LabView, name: string): boolean =>
@@ -22,7 +23,7 @@ export const request: Checklist = {
   tasks: [
     optional(holds((view) => hasFile(view, 'kim.csr'))),
     optional(holds((view) => findObject(view, REQUEST) !== undefined)),
-    optional(ranOnce(({ output }) => /Common Name: +kim|CN ?= ?kim/.test(output))),
+    optional(ranOnce((one) => /Common Name: +kim/.test(one.output) || ran(one, SHOW_SUBJECT))),
     ranOnce((one) => ran(one, /kubectl certificate approve /)),
   ],
 };

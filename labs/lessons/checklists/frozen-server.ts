@@ -1,5 +1,6 @@
 /* Tasks about an API server that the reader freezes. Its liveness probe restarts it in the end. */
 import type { MachineSnapshot, Scene } from '../../observers/scene-shape.ts';
+import { listScenes } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
 import { ran } from '../programs.ts';
 import { setUp, type Task } from './index.ts';
@@ -9,12 +10,6 @@ export function isServerFrozen({ isOn, pods }: MachineSnapshot): boolean {
 }
 
 export const hasFrozenServer = ({ machines }: Scene): boolean => machines.some(isServerFrozen);
-
-/** The cluster at the end of each program, before each fault and now, oldest first. */
-export function listScenes({ programs, scene, scenesBeforeFaults = [] }: LabView): Scene[] {
-  const past = [...programs.map((one) => one.scene), ...scenesBeforeFaults];
-  return [...past.sort((a, b) => a.atUs - b.atUs), scene];
-}
 
 /** When the reader resumed the API server, with a signal or in the diagram. */
 export function findResumeUs({ programs, scenesBeforeFaults }: LabView): number | undefined {

@@ -4,12 +4,11 @@ import {
   findResumeUs,
   hasFrozenServer,
   isServerFrozen,
-  listScenes,
   resumeServer,
 } from '../checklists/frozen-server.ts';
 import { ranOnce, type Checklist } from '../checklists/index.ts';
 import { added, holds, optional } from '../checklists/tasks.ts';
-import { controlPlane, inspectedThenReached } from '../checks.ts';
+import { controlPlane, inspectedThenReached, listScenes } from '../checks.ts';
 import type { Check, LabView, ProgramRun } from '../lesson.ts';
 import { failed, kubectlOn, ran, readKubeSystem, wasRun } from '../programs.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { run } from '../../../tests/host/records/terminal.ts';
 import { openAt } from '../../../tests/lessons/step-cases.ts';
-import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
 import { lesson } from './lesson.ts';
 import { words } from './steps.ts';
 
@@ -30,4 +30,12 @@ test('the plan prints the command that the next step asks for', async () => {
   const session = await openAt(lesson, 'plan');
   const outputs = words.steps[0]!.solution.map((line) => run(session, String(line)));
   expect(outputs.at(-1)).toContain('kubeadm upgrade apply v1.36.3');
+});
+
+test('a drain that fails isn’t ticked off', async () => {
+  const session = await openAt(lesson, 'kubelets');
+  expect(attempt(session, 'kubelets', ['kubectl drain cp-1'])).toContain('The drain stopped');
+  expect(attempt(session, 'kubelets', ['kubectl drain cp-1 --ignore-daemonsets'])).toContain(
+    'restart its kubelet',
+  );
 });

@@ -3,7 +3,7 @@ import { ranOnce, type Checklist, type Task } from '../checklists/index.ts';
 import { added, holds, optional } from '../checklists/tasks.ts';
 import { findObject } from '../checks.ts';
 import type { LabView, ProgramRun } from '../lesson.ts';
-import { findRuns, findStarts, GET_NODES, matches, ran } from '../programs.ts';
+import { failed, findRuns, findStarts, GET_NODES, matches, ran, wasRun } from '../programs.ts';
 import {
   checkDrained,
   checkKubelet,
@@ -28,12 +28,6 @@ export const isSwitched = (view: LabView): boolean =>
 
 const installKubeadm = (node: string): Task =>
   holds((view) => !checkPackage(view, node, 'kubeadm'));
-const drain = (node: string): Task =>
-  optional(
-    holds((view) =>
-      Boolean(findObject(view, `/registry/minions/${node}`)?.spec?.['unschedulable']),
-    ),
-  );
 
 export const plan: Checklist = {
   tasks: [
@@ -49,6 +43,7 @@ export const apply: Checklist = {
     {
       check: (view) =>
         checkApply(view) && findStarts(view, APPLY).length === 0 ? '' : checkApply(view),
+      isWaiting: (_, { running }) => running?.().some((one) => matches(one, APPLY)) === true,
     },
     added(afterApply(({ command }) => command.includes('traffic.log'))),
   ],
@@ -98,6 +93,22 @@ export const worker: Checklist = {
     { check: checkFirstWorker },
   ],
 };
+
+/** A drain that fails has still cordoned the node. */
+function drain(node: string): Task {
+  const pattern = new RegExp(`kubectl drain (?:.* )?(?:\\S+/)?${node}\\b`);
+  const isCordoned = (view: LabView): boolean =>
+    Boolean(findObject(view, `/registry/minions/${node}`)?.spec?.['unschedulable']);
+  return optional(
+    holds(
+      (view) => isCordoned(view) && wasRun(view, pattern),
+      (view) =>
+        isCordoned(view) && view.programs.some((one) => failed(one, pattern))
+          ? 'The drain stopped before it had evicted the pods. Its error says why.'
+          : '',
+    ),
+  );
+}
 
 function upgradeKubelet(node: string): Task {
   const isInstalled = (view: LabView): boolean => !checkPackage(view, node, 'kubelet');

@@ -88,6 +88,7 @@ export const words: LessonText = {
           hint: '`--yes` skips the confirmation.',
           command: 'ssh cp-1 kubeadm upgrade apply v1.36.3 --yes',
           prints: 'SUCCESS!',
+          waitSeconds: 30,
         },
         {
           text: 'Check `traffic.log` for failed requests.',
@@ -219,7 +220,7 @@ export const words: LessonText = {
       highlight: ['worker-2'],
       tasks: [
         {
-          text: 'Upgrade `worker-2` without a single failed request in `traffic.log`.',
+          text: 'Upgrade `worker-2` without a single new failure in `traffic.log`.',
           hint: 'Look at where the `shop` pods run. What will a drain do to them?',
           moreHints: [
             'A drain evicts all pods at once, unless a PodDisruptionBudget makes it wait.',

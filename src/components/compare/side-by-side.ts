@@ -27,6 +27,8 @@ class SideBySide extends HTMLElement {
       const losses = data.getAll('loss') as Loss[];
       if (losses.length === 0) this.#showStatus('Choose at least one failure.');
       else this.#start({ losses, checkSeconds: Number(data.get('check')) });
+      // On a phone, the form fills the screen.
+      this.querySelector('.state')!.scrollIntoView({ block: 'center' });
     });
   }
 
