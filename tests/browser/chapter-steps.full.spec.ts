@@ -88,7 +88,7 @@ test('one page has the commands and their output, but keeps Your turn’s soluti
   expect(await findViolations(page, 'main')).toEqual([]);
 });
 
-test('a hint opens in view, with the cluster IP in its command', async ({ page }) => {
+test('the next task and its hint come into view, with the cluster IP', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 600 });
   const lab = new LabPage(page);
   await lab.open('/proxy/');
@@ -96,13 +96,14 @@ test('a hint opens in view, with the cluster IP in its command', async ({ page }
   await lab.run('k create deploy shop --image nginx --replicas 3; k expose deploy shop --port 80');
   await lab.run('sleep 5; k get svc');
   const task = shown(page).locator('li[aria-current=step]', { hasText: 'from worker-1' });
-  await task.getByRole('button', { name: 'Hint', exact: true }).click();
   const hint = task.locator('.q-task-hint');
   const bottomOf = async (one: Locator): Promise<number> => {
     const { height, y } = (await one.boundingBox())!;
     return y + height;
   };
   const footTop = (await lab.foot.boundingBox())!.y;
+  await expect.poll(() => bottomOf(task)).toBeLessThanOrEqual(footTop + 1);
+  await task.getByRole('button', { name: 'Hint', exact: true }).click();
   await expect.poll(() => bottomOf(hint)).toBeLessThanOrEqual(footTop);
   await hint.getByRole('button', { name: 'Run', exact: true }).click();
   await lab.expectDone(1);

@@ -43,8 +43,8 @@ export const words: LessonText = {
       inside: 'etcd',
       tasks: [
         {
-          text: 'Look up the ID of the etcd member on `cp-2`.',
-          hint: 'Run `etcdctl member list` on a control-plane node.',
+          text: 'On `cp-1`, look up the ID of `cp-2`’s etcd member.',
+          hint: 'Run `etcdctl member list`, over `ssh`.',
           command: 'ssh cp-1 etcdctl member list',
           prints: '74538ef5dc383e39',
         },
@@ -77,7 +77,7 @@ export const words: LessonText = {
           hint: 'If the Lease is no longer on `cp-1`, use its holder’s node.',
         },
         {
-          text: 'Watch the controller managers for half a minute, then check the Lease.',
+          text: 'Watch the diagram for half a minute, then check the Lease.',
           hint: LEASE_HINT,
           command: LEASE,
           prints: 'HOLDER',

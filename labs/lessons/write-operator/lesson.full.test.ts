@@ -58,7 +58,11 @@ const DRILL = 'bash drill.sh';
 
 test.each([
   ['no operator', STOP, 'Is the operator running?'],
-  ['event handlers', `${STOP}; node event-operator.ts &`, 'watch Deployments too'],
+  [
+    'event handlers',
+    `${STOP}; node event-operator.ts &`,
+    'not your code. Its first failure: A deleted Deployment stayed deleted.',
+  ],
   ['no patch', runEdited('s/if (actual) await.*/if (actual) {}/'), 'manual change was not undone'],
   ['no owner', runEdited('s/desired.metadata.ownerReferences/const _/'), 'set an owner reference'],
   ['no status', runEdited('s/await kube.patchStatus/void /'), 'status is missing or stale'],

@@ -21,6 +21,7 @@ import {
 import { START_OPERATOR } from './your-turn.ts';
 
 const DRILL = /(ba)?sh .*drill\.sh/;
+const EVENT_OPERATOR = /node .*event-operator/;
 /** `HOT_WRITES` writes to one Website within `HOT_SECONDS` mean that the operator is in a loop. */
 const HOT_WRITES = 15;
 const HOT_SECONDS = 6;
@@ -65,7 +66,7 @@ export const status: Checklist = {
 };
 
 export const drill: Checklist = {
-  tasks: [started(/node .*event-operator/), optional(exists(VERDICT)), { check: checkDrill }],
+  tasks: [started(EVENT_OPERATOR), optional(exists(VERDICT)), { check: checkDrill }],
 };
 
 function checkCreate(view: LabView): string | undefined {
@@ -126,7 +127,11 @@ function checkDrill(view: LabView): string | undefined {
   const failure = verdict.data?.['failure'];
   if (!failure) return checkCreate(view);
   const drillUs = view.programs.findLast((one) => matches(one, DRILL))?.atUs ?? 0;
-  const isRestarted = findStarts(view, START_OPERATOR).some(({ startedUs }) => startedUs > drillUs);
+  const lastStart = findStarts(view, START_OPERATOR).at(-1);
+  const isRestarted = lastStart !== undefined && lastStart.startedUs > drillUs;
+  if (!isRestarted && lastStart && matches(lastStart, EVENT_OPERATOR)) {
+    return `That was \`event-operator.ts\`, not your code. Its first failure: ${failure}`;
+  }
   return isRestarted || predatesEdit(view, verdict)
     ? 'You’ve changed or restarted the operator since the last drill. Run `bash drill.sh` again.'
     : `The last drill failed. ${failure}`;

@@ -124,14 +124,14 @@ export const words: LessonText = {
           hint: 'Custom resources don’t support kubectl’s default type of patch.',
         },
         {
-          text: 'Make the status follow the Deployment whenever that changes.',
+          text: 'Make a change to the Deployment update the status. The next step tests that.',
           isSpoiler: true,
           hint: 'Add an entry to `watches`. Each Deployment has the same name as its Website.',
           moreHints: ['Add `kube.watch(Deployment, (_type, deployment) => enqueue(deployment))`.'],
           solution: [run('operator.ts'), 'sleep 5'],
         },
       ],
-      done: 'the Website’s status follows its Deployment.',
+      done: 'the Website’s status is up to date.',
     }),
     checklistStep({
       id: 'drill',

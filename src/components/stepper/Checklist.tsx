@@ -5,7 +5,7 @@ import { useSceneUpdates } from '../../lab/diagram/use-scene-updates.ts';
 import BreakButton from './BreakButton.tsx';
 import { isWaitingToBreak } from './mystery.ts';
 import { progressOf } from './step-progress.ts';
-import { revealExplanation } from './stepper.ts';
+import { revealExplanation, scrollToTask } from './stepper.ts';
 import TaskAnswer from './TaskAnswer.tsx';
 import TaskHelp from './TaskHelp.tsx';
 import TaskText from './TaskText.tsx';
@@ -22,7 +22,7 @@ interface Props {
  * A step's tasks, each ticked off when its check passes. It replaces the static list in the HTML.
  */
 export default function Checklist({ outputs, session, step }: Props) {
-  const { isPassed, task, tasksDone } = progressOf(session, step);
+  const { advice, isPassed, task, tasksDone } = progressOf(session, step);
   const list = useRef<HTMLOListElement>(null);
   // Hints and mystery steps need the cluster's state, even while a phone shows only the text.
   useSceneUpdates(list, session);
@@ -30,6 +30,12 @@ export default function Checklist({ outputs, session, step }: Props) {
     const page = list.current!.closest<HTMLElement>('.q-page')!;
     if (isPassed) revealExplanation(page);
   }, [isPassed]);
+  // A count that goes up isn't news, and mustn't pull the reader away from the text above.
+  const news = advice?.replace(/\d+/g, '');
+  useEffect(() => {
+    const item = list.current!.children[tasksDone];
+    if (item && (tasksDone > 0 || news)) scrollToTask(item);
+  }, [tasksDone, news]);
   const current = isWaitingToBreak(session, step) ? -1 : tasksDone;
   const announcement = isPassed ? `Done: ${step.done}` : `Next task: ${task?.text}`;
   return (

@@ -15,7 +15,7 @@ import TaskText from './TaskText.tsx';
 import InsideButton from './InsideButton.tsx';
 
 /** Matches commands whose output is too wide for a phone to show the column that matters. */
-const WIDE = /-o wide|get services/;
+const WIDE = /-o wide|-w table|get services/;
 
 /** The current task alone, for when the lab covers the text: on a phone, or in an embed. */
 export default function TaskCard({ session }: { session: LabSession }) {

@@ -81,11 +81,21 @@ function scrollToExplanation(): void {
   isExplanationUnseen = isSheetOpen() && isNarrow();
   if (isExplanationUnseen || !isPaged()) return;
   const page = shownPage();
-  const hidden = page.getBoundingClientRect().bottom - findPart('foot').getBoundingClientRect().top;
-  const top = page.querySelector('.verdict, .q-checklist')?.getBoundingClientRect().top ?? 0;
-  // Stop before the verdict on the prediction would go under the frame's head.
-  const room = top - VERDICT_MARGIN_PX - findPart('head').getBoundingClientRect().bottom;
-  scrollBy({ top: Math.max(0, Math.min(hidden, room)) });
+  scrollToEnd(page, page.querySelector('.verdict, .q-checklist') ?? page);
+}
+
+/** For a task that has become the current one, or has new advice. */
+export function scrollToTask(task: Element): void {
+  const isTextShown = isPaged() && !(isSheetOpen() && isNarrow());
+  if (isTextShown && shownPage().contains(task)) scrollToEnd(task, task);
+}
+
+/** Scrolls down to the end of `element`, but stops before `kept` would go under the frame's head. */
+function scrollToEnd(element: Element, kept: Element): void {
+  const [head, foot] = [findPart('head'), findPart('foot')];
+  const hidden = element.getBoundingClientRect().bottom - foot.getBoundingClientRect().top;
+  const room = kept.getBoundingClientRect().top - head.getBoundingClientRect().bottom;
+  scrollBy({ top: Math.max(0, Math.min(hidden, room - VERDICT_MARGIN_PX)) });
 }
 
 function toFrameStep(page: HTMLElement): FrameStep {
