@@ -157,7 +157,7 @@ test('the diagram, the terminal and the clock respond to input', async ({ page }
     await lab.expectLastLine(/# echo unbroken$/);
     await page.keyboard.press('Control+c');
     await page.keyboard.press('Alt+Shift+L');
-    await expect(page.locator('#step-two-down')).toBeFocused();
+    await expect(page.locator('main #step-two-down')).toBeFocused();
   });
 
   await test.step('doesn’t trap keyboard focus in the terminal', async () => {
@@ -183,7 +183,7 @@ test('a solved step stays done until Start over', async ({ page }) => {
     for (const name of ['Hint', 'Next hint', 'Next hint']) {
       await lab.steps.getByRole('button', { name }).click();
     }
-    await expect(lab.steps.getByText('Run etcdctl endpoint status')).toBeVisible();
+    await expect(lab.steps.getByText('The commands are etcdctl endpoint status')).toBeVisible();
     await lab.solve();
     await lab.expectDone(1);
   });
@@ -253,7 +253,7 @@ test('opens on request on a phone, with buttons for the keys that a phone lacks'
   const lab = new LabPage(page);
   await page.goto('/quorum/');
   expect(page.workers()).toHaveLength(0);
-  await lab.lab.getByRole('button', { name: 'Open the lab' }).click();
+  await page.getByRole('link', { name: 'Open the lab' }).click();
   await lab.show('Terminal');
   await lab.expectPrompt();
   const fits = await page.evaluate(

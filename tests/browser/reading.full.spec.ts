@@ -177,7 +177,7 @@ test('the chapter text, the frame and the step card stay in sync', async ({ page
   await lab.expectDone(5, 60_000);
   await lab.turn('Back');
   await lab.turn('Next');
-  const marker = page.locator('#step-holder-off');
+  const marker = page.locator('main #step-holder-off');
   await expect.poll(async () => (await marker.boundingBox())!.y).toBeLessThan(150);
   const before = await page.evaluate(() => scrollY);
   await lab.continueToNextStep();
@@ -190,10 +190,8 @@ test('the chapter text, the frame and the step card stay in sync', async ({ page
     await lab.turn('Next');
     await expect(page.locator(heading)).toBeInViewport();
   }
-  await expect(lab.foot.getByRole('link', { name: 'Next page' })).toHaveAttribute(
-    'href',
-    '/balancer/',
-  );
+  const nextPage = lab.foot.getByRole('link', { name: 'Next page' });
+  await expect(nextPage).toBeVisible();
 
   const items = await lab.openStepMenu();
   await expect(items).toHaveCount(6);
@@ -203,6 +201,11 @@ test('the chapter text, the frame and the step card stay in sync', async ({ page
   await expect(heading('The etcd leader and the Lease')).toBeInViewport({ ratio: 1 });
   await expectStep(2);
   await expect(lab.steps.getByRole('button', { name: /^(Next|Previous)/ })).toHaveCount(0);
+
+  // The course's own chapter leads on to the next one.
+  await page.unrouteAll();
+  await page.goto('/leases/?again#summary');
+  await expect(nextPage).toHaveAttribute('href', '/balancer/');
 });
 
 test('the sidebar ticks a chapter as soon as its last guided step passes', async ({ page }) => {
@@ -261,7 +264,9 @@ test('the step card stays quiet until the reader acts, and after a restart', asy
   const lab = new LabPage(page);
   await lab.open('/leases/');
   await lab.steps.getByRole('button', { name: 'Hint', exact: true }).click();
-  const status = lab.steps.getByText('List the Leases in kube-system.', { exact: true });
+  const status = lab.steps.getByText(leases.steps[0]!.tasks![0]!.text.replaceAll('`', ''), {
+    exact: true,
+  });
   await expect(status).toBeHidden();
   await lab.terminal('workstation').focus();
   await lab.run('true');
@@ -276,10 +281,10 @@ test('the step card stays quiet until the reader acts, and after a restart', asy
 });
 
 test('inline output shows a scroll hint, and offers to resume a paused lab', async ({ page }) => {
-  await useTeamPage(page, 'leases');
+  await useTeamPage(page, 'write-operator');
   await page.setViewportSize({ width: 390, height: 844 });
   const lab = new LabPage(page);
-  await page.goto('/leases/');
+  await page.goto('/write-operator/');
   const run = page.locator('q-run').first();
   const command = 'kubectl get pods -A -o wide; sleep 9999';
   await run.evaluate((one, text) => one.setAttribute('data-command', text), command);

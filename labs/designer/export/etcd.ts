@@ -18,7 +18,6 @@ authentication:
     enabled: false
 authorization:
   mode: AlwaysAllow
-# Kubernetes 1.38 plans to reject this setting, and to ask the container runtime instead.
 cgroupDriver: systemd
 containerRuntimeEndpoint: unix:///var/run/containerd/containerd.sock
 staticPodPath: /etc/kubernetes/manifests

@@ -81,7 +81,7 @@ export const words: LessonText = {
       highlight: ['Pod/web-2'],
       tasks: [
         {
-          text: 'Recreate `web-2` from `web.yaml`.',
+          text: 'Recreate `web-2` by applying `web.yaml`, which has both pods.',
           hint: '`kubectl apply -f` creates the objects in a manifest.',
           ...typed('kubectl apply -f web.yaml', 15),
         },

@@ -58,6 +58,10 @@ export function isReporting(view: LabView): boolean {
   );
 }
 
+export function ageSeconds({ scene }: LabView, object: KubeObject | undefined): number {
+  return wallSecondsOf(scene) - (parseTimestamp(object?.metadata.creationTimestamp) ?? Infinity);
+}
+
 /** The programs that have ended since the object was created. */
 export function programsSince(view: LabView, object: KubeObject | undefined): ProgramRun[] {
   const createdSeconds = parseTimestamp(object?.metadata.creationTimestamp) ?? Infinity;

@@ -19,7 +19,8 @@ const REINSTALL = 'kubectl apply -f addons.yaml';
 // The attempts share one cluster, because each new one would have to boot three API servers.
 test('your turn refuses shortcuts and mistakes, then accepts a level that rejects', async () => {
   const type = await startTask(lesson);
-  expect(type(contain())).toContain('`kube-system-service-accounts` is tried first');
+  expect(type()).toContain('give it a minute');
+  expect(type(contain(), 'sleep 30')).toContain('`kube-system-service-accounts` is tried first');
   expect(type(contain(FIRST, '/clusterScope/d'))).toContain('No FlowSchema of yours');
   expect(type(contain(FIRST, 's/^    name: restricted/    name: typo/'))).toContain('is ignored');
   expect(type(contain(FIRST, '/borrowing/d'))).toContain('can borrow seats');

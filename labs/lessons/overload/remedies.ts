@@ -1,4 +1,6 @@
 /* The steps that limit a client with API Priority and Fairness, and then fix it. */
+import type { KubeObject } from '../../cluster/api/index.ts';
+import { readObject } from '../api-objects.ts';
 import { ranOnce, type Checklist, type Task } from '../checklists/index.ts';
 import { holds, optional } from '../checklists/tasks.ts';
 import { countServing } from '../checks.ts';
@@ -6,6 +8,7 @@ import type { LabView, ProgramRun } from '../lesson.ts';
 import { kubectlOn, ran, requested, wasRun } from '../programs.ts';
 import {
   AGENT,
+  ageSeconds,
   countAgents,
   findAgent,
   findReporter,
@@ -20,6 +23,11 @@ import { findCollateral, findLeak, isUnrestricted, schemaOf } from './containmen
 
 const READ_LEASES = kubectlOn('get|describe', 'leases?');
 
+/** Lists that were already running can crash a server for this long after the containment. */
+const DRAIN_SECONDS = 15;
+
+const findReporterRole = (view: LabView): KubeObject | undefined =>
+  readObject<KubeObject>(view, '/registry/clusterroles/pod-reporter');
 const findProblem = (view: LabView): string | undefined =>
   findCollateral(view) ?? findLeak(view, AGENT);
 
@@ -43,9 +51,11 @@ export const fix: Checklist = {
 
 export const yourTurn: Checklist = {
   tasks: [
-    optional(
-      holds((view) => findReporter(view) !== undefined || mayListPods(view, 'pod-reporter')),
-    ),
+    optional({
+      // Until then, the last minute of the audit log still has the agent at the top.
+      ...holds((view) => ageSeconds(view, findReporterRole(view)) >= 60),
+      isWaiting: (_, view) => findReporterRole(view) !== undefined,
+    }),
     { check: checkYourTurn },
   ],
 };
@@ -66,10 +76,11 @@ function checkContained(view: LabView): string | undefined {
   )
     return '';
   const ready = countServing(view.scene, 'kube-apiserver');
-  return (
-    findProblem(view) ??
-    (ready < 3 ? `Ready API servers: ${ready} of 3. Wait for the rest.` : undefined)
-  );
+  const problem = findProblem(view);
+  if (problem) return problem;
+  if (ready < 3) return `Ready API servers: ${ready} of 3. Wait for the rest.`;
+  const isDraining = view.needsEveryTask && ageSeconds(view, schemaOf(view, AGENT)) < DRAIN_SECONDS;
+  return isDraining ? 'Lists that are already running can still crash a server.' : undefined;
 }
 
 function checkFix(view: LabView): string | undefined {

@@ -168,8 +168,8 @@ export const words: LessonText = {
           prints: 'restricted',
         },
         {
-          text: 'Check that leader election and the heartbeats are still renewing their Leases.',
-          hint: 'Each Lease has a `spec.renewTime`. Compare it with `date`.',
+          text: 'Check the `renewTime` of the Leases for leader election and heartbeats.',
+          hint: 'It’s in each Lease’s `spec`. Compare it with `date`.',
           command: LEASES,
           prints: 'kube-scheduler',
         },
@@ -212,7 +212,8 @@ export const words: LessonText = {
             'kubectl apply -f addons.yaml > /dev/null',
             20,
           ),
-          hint: 'Its load takes about half a minute to show.',
+          hint: 'Its load takes a while to show.',
+          waitSeconds: 60,
         },
         {
           text: 'Find the client, and limit it to a few lists at a time. Throttle nobody else.',

@@ -100,7 +100,7 @@ export const words: LessonText = {
           fails: 'failed calling webhook',
         },
         {
-          ...shown('Ask the API server whether it’s healthy', 'kubectl get --raw /readyz'),
+          ...shown('Ask the API server whether it’s healthy', 'kubectl get --raw /readyz; echo'),
           hint: 'Load balancers and probes ask the same question.',
           prints: 'ok',
         },

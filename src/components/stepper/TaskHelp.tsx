@@ -27,9 +27,14 @@ export default function TaskHelp({ session, step }: Props) {
     session.solve(id);
   };
   if (waitsFor !== undefined) {
+    const earlier = session.words.steps.find(({ id }) => id === waitsFor)!;
+    const missing = progressOf(session, earlier).task?.text ?? '';
     return (
       <div class="q-task-help">
-        <p class="q-advice">This starts where the previous step ends, so finish that one first.</p>
+        <p class="q-advice">
+          This starts where the previous step ends, so finish that one first.{' '}
+          <TaskText text={missing && `Its next task: ${missing}`} />
+        </p>
         <button type="button" onClick={() => solve(waitsFor)}>
           Solve the previous step
         </button>
