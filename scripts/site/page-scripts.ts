@@ -9,7 +9,7 @@ const LAB_CHUNKS = ['screen', 'mount-lab'];
 const chapters = {
   stacked: { chunks: ['connect-lab', 'LiveDiagram'], modules: ['steps.ts', 'lesson.ts'] },
   // The etcd worker includes its lessons.
-  quorum: { chunks: ['document-workspace', 'Ring'], modules: ['steps.ts'] },
+  quorum: { chunks: ['connect-lab', 'Ring'], modules: ['steps.ts'] },
 };
 
 export type Chapter = keyof typeof chapters;

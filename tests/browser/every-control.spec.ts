@@ -71,13 +71,14 @@ async function useSteps(lab: ContainerPage): Promise<void> {
   await lab.turn('Next');
   await expect(lab.steps).toContainText('Move the etcd leader');
   // A check says what's missing only once the reader has done something.
-  await expect(lab.steps).not.toContainText('hasn’t been moved yet');
+  const missing = lab.steps.getByText(/look up the ID of cp-2’s etcd member\.$/);
+  await expect(missing).toHaveCount(0);
   await lab.turn('Back');
   await lab.solve();
   await lab.expectDone(1);
   await lab.expectLastLine(/root@workstation:~#$/);
   await lab.continueToNextStep();
-  await expect(lab.steps).toContainText('hasn’t been moved yet');
+  await expect(missing).toBeVisible();
   await expect(lab.foot).toContainText('2 of');
   await lab.turn('Next');
   await lab.steps.getByRole('button', { name: /^Skip/ }).click();

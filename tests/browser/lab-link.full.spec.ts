@@ -43,7 +43,7 @@ test('a shared link opens the same cluster, after a confirmation', async ({ brow
   await other.goto(link);
   await expect(theirs.lab).toContainText('saved with it, not in your own lab');
   await theirs.lab.getByRole('button', { name: 'Make this my lab' }).click();
-  await expect(other).toHaveURL(/\/quorum\/$/);
+  await expect(other).toHaveURL(/\/quorum\/(#(?!step-)[\w-]+)?$/);
   await expect(theirs.screen).toContainText('etcdctl get colour');
   await expect(theirs.lab).toContainText('This is now your lab.');
 

@@ -36,6 +36,11 @@ test('answers and predictions survive a reload', async ({ page }) => {
   const result = page.locator('.prediction-result').first();
   await result.getByRole('button', { name: 'Show it now' }).click();
   const verdict = await result.locator('.verdict').innerText();
+  await page.reload();
+  await expect(result.locator('.verdict')).toHaveText(verdict);
+  await expect(prediction.getByRole('radio').first()).toBeChecked();
+
+  await page.goto('/leases/#quiz');
   const quiz = page.locator('q-quiz');
   const questions = await quiz.locator('q-choice').all();
   for (const question of questions) {
@@ -46,12 +51,11 @@ test('answers and predictions survive a reload', async ({ page }) => {
   expect(score).toContain(`of ${questions.length} right`);
 
   await page.reload();
-  await expect(result.locator('.verdict')).toHaveText(verdict);
-  await expect(prediction.getByRole('radio').first()).toBeChecked();
   await expect(quiz.locator('.score')).toHaveText(score);
 });
 
 test('a long replay shows its progress, and offers to start over', async ({ page }) => {
+  await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);
   await lab.open();
   await lab.terminal('workstation').focus();

@@ -10,12 +10,15 @@ test('a link to a step opens a separate lab at that step, and keeps the readerâ€
   await lab.run('etcdctl put mine kept');
 
   await lab.expectProgress('Preparing the lab', () => page.goto('/quorum/#step-two-down'));
-  await lab.expectDone(3);
+  await expect(page.locator('#step-one-down li.is-done')).toHaveCount(2, { timeout: 20_000 });
   await lab.solve();
   await lab.expectDone(4);
 
   await lab.lab.getByRole('link', { name: 'Back to my lab' }).click();
-  await expect(page).toHaveURL(/\/quorum\/$/);
+  await expect(page).toHaveURL(/\/quorum\/(#(?!step-)[\w-]+)?$/);
+  // The chapter resumes after the passed step, on a page without the lab.
+  await expect(page.getByRole('heading', { name: 'Quorum and split brain' })).toBeVisible();
+  await lab.turn('Back');
   await lab.expectPrompt();
   await lab.terminal('workstation').focus();
   await lab.run('etcdctl get mine');

@@ -32,8 +32,9 @@ export function startStepper(): void {
   const first = addressed ?? findPageToResume();
   // The stepper's own move to another cluster comes from this same page.
   const isTurned = readIsTurned() ?? (!addressed || isFromThisPage());
-  const url = urlOf(first, location.hash || (isPaged() ? undefined : ''));
-  history.replaceState({ ...history.state, isTurned }, '', url);
+  history.replaceState({ ...history.state, isTurned }, '', urlOf(first, location.hash));
+  // If the URL has a fragment during the load, Tab starts from there and misses the skip links.
+  addEventListener('pageshow', recordShownPage, { once: true });
   openedLab = labIdFromUrl();
   if (!isTurned) revealLinkedPage(first);
   setSteps(pages.map(toFrameStep));
@@ -58,6 +59,10 @@ export function startStepper(): void {
   new MutationObserver(() => {
     if (isExplanationUnseen) requestAnimationFrame(scrollToExplanation);
   }).observe(document.documentElement, { attributeFilter: ['data-lab-sheet'] });
+}
+
+function recordShownPage(): void {
+  if (isPaged() && !location.hash) history.replaceState(history.state, '', urlOf(shownPage()));
 }
 
 export function goToPage(page: HTMLElement | undefined): void {
