@@ -86,6 +86,9 @@ test('one page has the commands and their output, but keeps Your turn’s soluti
   await page.getByRole('button', { name: 'Show a solution' }).click();
   await expect(solution).toBeVisible();
   expect(await findViolations(page, 'main')).toEqual([]);
+
+  await page.goto('/quorum/');
+  await expect(page.getByRole('group', { name: 'Output' }).first()).toHaveCSS('white-space', 'pre');
 });
 
 test('the next task and its hint come into view, with the cluster IP', async ({ page }) => {

@@ -4,7 +4,7 @@ import { ranOnce, setUp, type Checklist } from '../checklists/index.ts';
 import { optional } from '../checklists/tasks.ts';
 import { countInRotation, countServing, findObject } from '../checks.ts';
 import type { LabView } from '../lesson.ts';
-import { matches, ran } from '../programs.ts';
+import { failed, matches, ran } from '../programs.ts';
 import { breaks } from './etcd-cluster.ts';
 import { addressOf, MEMBERS } from './files.ts';
 
@@ -38,6 +38,9 @@ function checkClientFiles(view: LabView): string | undefined {
     (name) => !view.file?.('cp-1', `/etc/kubernetes/pki/${name}`),
   );
   if (missing.length === 0) return undefined;
+  const copy = view.programs.findLast((one) => matches(one, /scp /));
+  if (copy && failed(copy, /scp .*pki/))
+    return '`scp` creates no folders. Use `mkdir -p` on `cp-1`.';
   return missing.length < CLIENT_FILES.length ? `\`pki/${missing[0]}\` is still missing.` : '';
 }
 

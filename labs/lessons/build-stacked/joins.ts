@@ -28,6 +28,8 @@ import {
 export const breaks = /./;
 export const KUBECTL = /kubectl /;
 
+const SHUTTING_DOWN = 'It’s still shutting down. Wait until it’s off.';
+
 const isThirdOff = (at: Scene): boolean =>
   controlPlane(at).some(({ isOn, name }) => name === 'cp-3' && !isOn);
 
@@ -45,7 +47,7 @@ export const twoMembers: Checklist = {
   tasks: [
     setUp(({ scene }) => {
       if (isStranded(scene)) return undefined;
-      if (isShuttingDown(scene)) return '`cp-2` is shutting down. Wait until it’s off.';
+      if (isShuttingDown(scene)) return SHUTTING_DOWN;
       return (memberOn(scene, 'cp-1')?.voters.length ?? 0) > 2
         ? 'This step needs two members. Run `kubeadm reset` on `cp-3` and delete its Node first.'
         : '';
@@ -82,7 +84,10 @@ export const worker: Checklist = {
 export const replace: Checklist = {
   breaks,
   tasks: [
-    holds((view) => findLostMember(view) !== undefined),
+    holds(
+      (view) => findLostMember(view) !== undefined,
+      ({ scene }) => (isShuttingDown(scene) ? SHUTTING_DOWN : ''),
+    ),
     setUp(checkRemoved),
     optional(
       holds((view) =>
@@ -132,9 +137,7 @@ function checkNode(view: LabView, host: string): string | undefined {
 
 /** A shutdown stops the container runtime well before the containers. */
 function isShuttingDown({ machines }: Scene): boolean {
-  return machines.some(
-    ({ isOn, isRuntimeStopped, name }) => name === 'cp-2' && isOn && isRuntimeStopped,
-  );
+  return machines.some(({ isOn, isRuntimeStopped }) => isOn && isRuntimeStopped);
 }
 
 function isStranded(scene: Scene): boolean {

@@ -7,7 +7,7 @@ import { matches, ran, requested, wasRun } from '../programs.ts';
 
 const WRITING_ROLES = ['edit', 'admin', 'cluster-admin'];
 const GET_AS_KIM = /kubectl get .*--(context|user)=kim\b/;
-const SHOW_SUBJECT = /openssl req (?!.*-new).*-(subject|text)\b/;
+const SHOW_SUBJECT = /openssl req (?!.*(-new|kim\.csr)).*-(subject|text)\b/;
 const REQUEST = '/registry/certificatesigningrequests/kim';
 
 const hasFile = (view: LabView, name: string): boolean =>

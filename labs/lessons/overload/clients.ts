@@ -58,7 +58,10 @@ export function isReporting(view: LabView): boolean {
   );
 }
 
-export function ageSeconds({ scene }: LabView, object: KubeObject | undefined): number {
+export function ageSeconds(
+  { scene }: Pick<LabView, 'scene'>,
+  object: KubeObject | undefined,
+): number {
   return wallSecondsOf(scene) - (parseTimestamp(object?.metadata.creationTimestamp) ?? Infinity);
 }
 

@@ -36,7 +36,7 @@ export const contain: Checklist = {
   tasks: [
     optional(ranOnce(({ command }) => command.includes('contain.yaml'))),
     { check: checkContained, isWaiting: (_, view) => !findProblem(view) },
-    optional(sinceContained((one) => requested(one, /^GET \/metrics\b/))),
+    optional({ check: checkRejections }),
     sinceContained((one) => ran(one, READ_LEASES)),
   ],
 };
@@ -65,6 +65,15 @@ function sinceContained(isMatch: (program: ProgramRun) => boolean): Task {
     (view) =>
       !isUnrestricted(view, AGENT) && programsSince(view, schemaOf(view, AGENT)).some(isMatch),
   );
+}
+
+/** The new level has rejected nothing yet in a scrape that directly follows the containment. */
+function checkRejections(view: LabView): string | undefined {
+  const schema = schemaOf(view, AGENT);
+  const scrapes = programsSince(view, schema).filter((one) => requested(one, /^GET \/metrics\b/));
+  if (scrapes.length === 0 || isUnrestricted(view, AGENT)) return '';
+  const isSettled = scrapes.some((one) => ageSeconds(one, schema) >= DRAIN_SECONDS);
+  return isSettled ? undefined : 'That was too soon after the change. Run it again.';
 }
 
 function checkContained(view: LabView): string | undefined {

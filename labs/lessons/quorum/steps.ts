@@ -137,7 +137,7 @@ export const words: LessonText = {
           command: 'ssh etcd-3 systemctl start etcd',
         },
         {
-          text: 'In the diagram, cut `etcd-1` off from the other two members.',
+          text: 'In the diagram, partition the links from `etcd-1` to the other members.',
           hint:
             'Select a line between two members, then choose “Partition”. Do the same ' +
             'for the other.',

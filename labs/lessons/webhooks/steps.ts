@@ -148,7 +148,7 @@ export const words: LessonText = {
           prints: 'No resources found',
         },
         {
-          text: 'Find out why there are none.',
+          text: 'Find out why the webhook has no pods.',
           isSpoiler: true,
           hint: 'A pod that was never created has no events, but its ReplicaSet does.',
           command: 'kubectl events -n policy --types=Warning | tail -n 1',

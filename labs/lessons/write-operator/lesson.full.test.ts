@@ -47,6 +47,8 @@ const TIMESTAMP = 's/observedGeneration:/lastUpdateTime: new Date().toISOString(
 test('a missing status, a missing watch and a hot loop each get their own advice', () => {
   const clear = `kubectl patch site hello --subresource=status --type=merge -p '{"status":null}'`;
   expect(attempt(session, 'status', [clear])).toContain('no `status.readyReplicas`');
+  const noGeneration = runEdited('s/site.metadata.generation/undefined/');
+  expect(attempt(session, 'status', [noGeneration])).toContain('Set `status.observedGeneration`');
   expect(attempt(session, 'status', [runEdited(WATCH_DEPLOYMENTS), SCALE])).toContain(
     'Does a change to the Deployment trigger a reconcile?',
   );

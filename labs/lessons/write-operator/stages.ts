@@ -28,6 +28,7 @@ const HOT_SECONDS = 6;
 /** Timestamps are rounded down, so an age of 2 s guarantees a full second without a write. */
 const SETTLED_SECONDS = 2;
 
+const SET_GENERATION = 'Set `status.observedGeneration` to the Website’s `metadata.generation`.';
 const VERDICT = '/registry/configmaps/default/drill';
 
 const onHello =
@@ -94,11 +95,9 @@ function checkTempDeleted(view: LabView): string | undefined {
 
 function checkReported({ status: reported }: Website, view: LabView): string | undefined {
   if (reported?.readyReplicas === undefined) {
-    return (
-      'The Website has no `status.readyReplicas`. Pass it to `kube.patchStatus`, and check ' +
-      'its spelling.'
-    );
+    return 'The Website has no `status.readyReplicas` yet. `kube.patchStatus` writes it.';
   }
+  if (reported.observedGeneration === undefined) return SET_GENERATION;
   const recent = versionsOf(view, siteKey('hello'), HOT_WRITES);
   if (recent.length === HOT_WRITES && secondsSinceWrite(view, recent[0]!) < HOT_SECONDS) {
     return 'The operator is in a hot loop: every write changes the Website and triggers another.';
@@ -114,9 +113,7 @@ function checkFollows(site: Website, view: LabView): string | undefined {
     const stale = `Three pods are ready, but the status says ${reported.readyReplicas}.`;
     return `${stale} Does a change to the Deployment trigger a reconcile?`;
   }
-  if (reported.observedGeneration !== metadata.generation) {
-    return 'Set `status.observedGeneration` to the Website’s `metadata.generation`.';
-  }
+  if (reported.observedGeneration !== metadata.generation) return SET_GENERATION;
   const isSettled = secondsSinceWrite(view, site) >= SETTLED_SECONDS;
   return isSettled ? undefined : 'The status is correct. Waiting for the writes to stop.';
 }

@@ -2,7 +2,7 @@ import type { ChecklistTask } from '../../../labs/lessons/steps.ts';
 import { Code } from './TaskText.tsx';
 
 /** Output with column headings scrolls sideways. Anything else wraps, so that its end is seen. */
-const TABLE = /^[A-Z]+ {2}/;
+const TABLE = /^([A-Z]+ {2}|\+-{3})/;
 
 interface Props {
   task: ChecklistTask;

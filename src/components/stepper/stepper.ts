@@ -20,6 +20,7 @@ const LAB_HASH = /^#(step-|lab=)/;
 
 /** Leaves the reader's guess in view above the verdict. */
 const VERDICT_MARGIN_PX = 40;
+const TASK_GAP_PX = 12;
 
 let openedLab: string | undefined;
 let isExplanationUnseen = false;
@@ -92,13 +93,13 @@ function scrollToExplanation(): void {
 /** For a task that has become the current one, or has new advice. */
 export function scrollToTask(task: Element): void {
   const isTextShown = isPaged() && !(isSheetOpen() && isNarrow());
-  if (isTextShown && shownPage().contains(task)) scrollToEnd(task, task);
+  if (isTextShown && shownPage().contains(task)) scrollToEnd(task, task, TASK_GAP_PX);
 }
 
 /** Scrolls down to the end of `element`, but stops before `kept` would go under the frame's head. */
-function scrollToEnd(element: Element, kept: Element): void {
+function scrollToEnd(element: Element, kept: Element, gapPx = 0): void {
   const [head, foot] = [findPart('head'), findPart('foot')];
-  const hidden = element.getBoundingClientRect().bottom - foot.getBoundingClientRect().top;
+  const hidden = element.getBoundingClientRect().bottom - foot.getBoundingClientRect().top + gapPx;
   const room = kept.getBoundingClientRect().top - head.getBoundingClientRect().bottom;
   scrollBy({ top: Math.max(0, Math.min(hidden, room - VERDICT_MARGIN_PX)) });
 }
