@@ -9,9 +9,9 @@ import { isSelected } from './selected-lessons.ts';
 import { attempt } from './your-turn.ts';
 
 /*
- * Following a page with `Run` tags must produce the output it describes, with or without pauses between
- * commands. It must also pass every step except the unguided task, which only its own solution may
- * pass. checklists.full.test.ts does the same for the chapters that have checklists.
+ * Following a page's `Run` tags must produce the output it describes, with or without pauses. It
+ * must also pass every step except the unguided task, which only its own solution may pass.
+ * checklists.full.test.ts does the same for the chapters that have checklists.
  */
 const chapters = readChapters()
   .map((chapter, at) => ({
