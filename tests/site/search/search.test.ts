@@ -137,7 +137,7 @@ describe('the index', () => {
   test('leaves out the answers to predictions, and the hints of rehearsals', () => {
     const answers = [
       ['/names/', 'content/names.mdx', 'The connection would work'],
-      ['/write-operator/', 'content/write-operator.mdx', 'A CRD only defines data'],
+      ['/write-operator/', 'content/write-operator.mdx', 'is just an integer'],
       ['/rehearse/init-timeout/', 'src/rehearsals/changes/init-timeout.md', 'no longer has a'],
     ] as const;
     for (const [url, file, answer] of answers) {
