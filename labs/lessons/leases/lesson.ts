@@ -1,6 +1,7 @@
 /**
  * The leader election lab. The reader moves etcd's leadership, freezes the API server next to the
- * active controller manager, and powers off the Lease holder's node.
+ * active controller manager, and powers off the Lease holder's node. The guided steps' checks are
+ * in failover.ts. The last step, in your-turn.ts, shortens the failover.
  */
 import { stackedTopology } from '../../topology/spec.ts';
 import { checklists } from '../checklists/index.ts';

@@ -1,6 +1,7 @@
 /**
  * The quorum lab, with three etcd members. The reader stops one, then two, restores quorum,
- * partitions the network and finally rigs an election.
+ * partitions the network and finally rigs an election. The guided steps' checks are in
+ * failures.ts, and the last one's in your-turn.ts.
  */
 import { etcdTopology } from '../../topology/spec.ts';
 import { checklists } from '../checklists/index.ts';

@@ -96,7 +96,7 @@ export function scrollToTask(task: Element): void {
   if (isTextShown && shownPage().contains(task)) scrollToEnd(task, task, TASK_GAP_PX);
 }
 
-/** Scrolls down to the end of `element`, but stops before `kept` would go under the frame's head. */
+/** Scrolls down to the end of `element`, but keeps `kept` below the frame's head. */
 function scrollToEnd(element: Element, kept: Element, gapPx = 0): void {
   const [head, foot] = [findPart('head'), findPart('foot')];
   const hidden = element.getBoundingClientRect().bottom - foot.getBoundingClientRect().top + gapPx;
