@@ -92,7 +92,7 @@ test('one page has the commands and their output, but keeps Your turn’s soluti
 });
 
 test('the next task and its hint come into view, with the cluster IP', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 600 });
+  await page.setViewportSize({ width: 1366, height: 480 });
   const lab = new LabPage(page);
   await lab.open('/proxy/');
   await lab.terminal('workstation').focus();
