@@ -40,7 +40,7 @@ function checkClientFiles(view: LabView): string | undefined {
   if (missing.length === 0) return undefined;
   const copy = view.programs.findLast((one) => matches(one, /scp /));
   if (copy && failed(copy, /scp .*pki/))
-    return '`scp` creates no folders. Use `mkdir -p` on `cp-1`.';
+    return '`scp` doesn’t create directories. Use `mkdir -p` on `cp-1`.';
   return missing.length < CLIENT_FILES.length ? `\`pki/${missing[0]}\` is still missing.` : '';
 }
 

@@ -129,9 +129,8 @@ export const words: LessonText = {
         {
           text: 'Copy the three files that it’s missing from `etcd-1`, to the same paths.',
           hint:
-            'They’re under `/etc/kubernetes/pki`. `scp` needs the folders to exist, and ' +
-            '`tar` creates them. Leave `ca.key` ' +
-            'where it is.',
+            'They’re under `/etc/kubernetes/pki`. `scp` needs the directories to exist, and ' +
+            '`tar` creates them. Leave `ca.key` where it is.',
           command: COPY_CLIENT_FILES,
         },
         {

@@ -135,9 +135,14 @@ function checkNode(view: LabView, host: string): string | undefined {
   return checkReady(view, host);
 }
 
-/** A shutdown stops the container runtime well before the containers. */
+/** A shutdown stops the kubelet and the runtime well before the containers. */
 function isShuttingDown({ machines }: Scene): boolean {
-  return machines.some(({ isOn, isRuntimeStopped }) => isOn && isRuntimeStopped);
+  return machines.some(
+    ({ isOn, isRuntimeStopped, units }) =>
+      isOn &&
+      isRuntimeStopped &&
+      !units.some(({ name, state }) => name === 'kubelet' && state === 'active'),
+  );
 }
 
 function isStranded(scene: Scene): boolean {

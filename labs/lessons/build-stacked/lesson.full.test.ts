@@ -48,6 +48,8 @@ test('Solve recovers from a wrong init, a join in the wrong role and a failed jo
   playStep(session, 'second');
   expect(explainUnpassedStep(session, 'second')).toBe('');
 
+  const runtime = 'ssh cp-2 systemctl stop containerd';
+  expect(attempt(session, 'two-members', [runtime])).toBe('Shut down `cp-2`.');
   followText(session, [{ run: { command: 'ssh cp-2 poweroff; sleep 2' } }], 0);
   const shutdown = session.checkSteps().find(({ id }) => id === 'two-members');
   expect(shutdown).toMatchObject({

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { followText } from '../../../tests/lessons/chapter-reader.ts';
 import { attempt, startTask } from '../../../tests/lessons/your-turn.ts';
 import { shell } from '../../../tests/topology/observed-lab.ts';
 import { SECOND } from '../../cluster/kernel/index.ts';
@@ -45,6 +46,16 @@ test('your turn refuses shortcuts and mistakes, then accepts a level that reject
   const reject = contain(FIRST, 's/restricted/tiny/', 's/Queue$/Reject/', '/queuing/d');
   const restore = 'kubectl delete prioritylevelconfiguration workload-high; sleep 60';
   expect(type(reject, restore)).toBe('passed');
+});
+
+test('the containment needs time to settle, and so do its metrics', async () => {
+  const session = await openSession({ lesson });
+  const run = (command: string): void => void followText(session, [{ run: { command } }], 0);
+  const advice = () => session.checkSteps().find(({ id }) => id === 'contain')!.why;
+  run('kubectl apply -f node-agent.yaml -f contain.yaml; kubectl get --raw /metrics | wc -l');
+  expect(advice()).toContain('can still crash a server');
+  run('sleep 20');
+  expect(advice()).toContain('too soon');
 });
 
 const floodMinutes = process.env['DEEP'] === '1' ? 10 : 2;

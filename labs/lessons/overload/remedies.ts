@@ -23,8 +23,8 @@ import { findCollateral, findLeak, isUnrestricted, schemaOf } from './containmen
 
 const READ_LEASES = kubectlOn('get|describe', 'leases?');
 
-/** Lists that were already running can crash a server for this long after the containment. */
-const DRAIN_SECONDS = 15;
+/** Lists that were already running can still crash a server just after the containment. */
+const SETTLE_SECONDS = 15;
 
 const findReporterRole = (view: LabView): KubeObject | undefined =>
   readObject<KubeObject>(view, '/registry/clusterroles/pod-reporter');
@@ -72,7 +72,7 @@ function checkRejections(view: LabView): string | undefined {
   const schema = schemaOf(view, AGENT);
   const scrapes = programsSince(view, schema).filter((one) => requested(one, /^GET \/metrics\b/));
   if (scrapes.length === 0 || isUnrestricted(view, AGENT)) return '';
-  const isSettled = scrapes.some((one) => ageSeconds(one, schema) >= DRAIN_SECONDS);
+  const isSettled = scrapes.some((one) => ageSeconds(one, schema) >= SETTLE_SECONDS);
   return isSettled ? undefined : 'That was too soon after the change. Run it again.';
 }
 
@@ -88,8 +88,9 @@ function checkContained(view: LabView): string | undefined {
   const problem = findProblem(view);
   if (problem) return problem;
   if (ready < 3) return `Ready API servers: ${ready} of 3. Wait for the rest.`;
-  const isDraining = view.needsEveryTask && ageSeconds(view, schemaOf(view, AGENT)) < DRAIN_SECONDS;
-  return isDraining ? 'Lists that are already running can still crash a server.' : undefined;
+  const isSettling =
+    view.needsEveryTask && ageSeconds(view, schemaOf(view, AGENT)) < SETTLE_SECONDS;
+  return isSettling ? 'Lists that are already running can still crash a server.' : undefined;
 }
 
 function checkFix(view: LabView): string | undefined {

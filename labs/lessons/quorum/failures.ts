@@ -40,7 +40,7 @@ export const twoDown: Checklist = {
 export const staleRead: Checklist = {
   breaks,
   tasks: [
-    // Whoever knows the answer may go straight to the read that works.
+    // A reader who knows the answer may go straight to the read that works.
     optional(ranOnce((one) => failed(one, READ) && countDown(one) === 2, needLastMember)),
     ranOnce((one) => ran(one, LOCAL_READ) && countDown(one) === 2, needLastMember),
   ],

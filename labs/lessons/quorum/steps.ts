@@ -111,7 +111,7 @@ export const words: LessonText = {
           command: 'ssh etcd-2 systemctl start etcd',
         },
         {
-          text: 'Read `course` with a default read. Which value has it got?',
+          text: 'Read `course` with a default read. What’s its value?',
           hint: 'Use `etcdctl get`, without `--consistency`.',
           command: READ,
           prints: '-down',
