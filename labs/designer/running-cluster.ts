@@ -58,7 +58,7 @@ function advise(running: RunningWorkload, level: Loss['level']): string {
   if (workload.kind === 'DaemonSet') return `Give it nodes to run on outside this ${noun}.`;
   const isOperated = ![...STATELESS, 'StatefulSet'].includes(workload.kind);
   const constraints =
-    `topology spread constraints on \`${KEYS.host}\` and \`${KEYS.zone}\`` +
+    `topology spread constraints on both \`${KEYS.host}\` and \`${KEYS.zone}\`` +
     (isOperated ? ' (in its operator’s settings)' : '');
   if (desired === 1) {
     const how = hasVolumes ? ' that replicate its data to volumes of their own' : '';
@@ -79,9 +79,9 @@ function advise(running: RunningWorkload, level: Loss['level']): string {
   }
   const keys = workload.kind === 'Deployment' ? ' with `matchLabelKeys: [pod-template-hash]`' : '';
   return (
-    `${room} Kubernetes doesn’t rebalance running pods, so add \`ScheduleAnyway\` ` +
-    `${constraints}${keys} if it has ` +
-    'none, replace its pods one at a time, and check where they land.'
+    `${room} Kubernetes doesn’t rebalance running pods, so give it \`ScheduleAnyway\` ` +
+    `${constraints}${keys}, keeping any stricter ones that it has. ` +
+    'Then replace its pods one at a time, and check where they land.'
   );
 }
 

@@ -55,7 +55,6 @@ export function adviseWorkload(
   const isLimited = hasAllowedTopologies(manifest);
   const hasOtherFix = isShort || change !== '' || isLimited || isRestricted(manifest);
   const where = count(places, isZonal ? 'zone' : 'node');
-  const isAutoscaled = isShort && manifest.object?.metadata.annotations?.[AUTOSCALED];
   // Causes come first, since spreading does nothing until they're removed.
   const parts = [
     larger && 'Other pods can fill the nodes that it needs.',
@@ -65,8 +64,7 @@ export function adviseWorkload(
       'It’s confined to certain nodes. Its node selector and affinity must allow at least ' +
         `${Math.max(3, places)} nodes${isZonal ? ` in ${where}` : ''}.`,
     isLimited && `Its StorageClass’s \`allowedTopologies\` must cover at least ${where}.`,
-    isAutoscaled &&
-      `It can be scaled down to ${replicas}, so raise its autoscaler’s \`minReplicas\`.`,
+    isShort && adviseOnAutoscaler(manifest, replicas),
     isShort
       ? `If the application supports it, run at least ${wanted} replicas.`
       : `Spread its replicas over at least ${where}.`,
@@ -79,6 +77,16 @@ export function adviseWorkload(
     ...(isStateful ? adviseOnVolumes(manifest, Math.max(replicas, wanted), isShort) : []),
   ];
   return { advice: parts.filter(Boolean).join(' '), ...(change !== '' && { design: workers }) };
+}
+
+function adviseOnAutoscaler({ object }: Manifest, replicas: number): string {
+  const setting = object?.metadata.annotations?.[AUTOSCALED];
+  if (setting === undefined) return '';
+  if (setting === 'paused-replicas') {
+    return `KEDA holds it at ${replicas}, so raise \`autoscaling.keda.sh/paused-replicas\`.`;
+  }
+  const name = /^(?:min|idle)ReplicaCount$/.test(setting) ? setting : 'minReplicas';
+  return `It can be scaled down to ${replicas}, so raise its autoscaler’s \`${name}\`.`;
 }
 
 function adviseOnVolumes({ object }: Manifest, replicas: number, isShort: boolean): string[] {

@@ -56,7 +56,7 @@ export interface Workloads {
   readonly running?: readonly RunningWorkload[];
 }
 
-/** The annotation on a workload whose replicas come from an autoscaler's `minReplicas`. */
+/** Names the autoscaler's setting that gave a workload its replicas. `true` means `minReplicas`. */
 export const AUTOSCALED = 'lab.example.com/autoscaled';
 
 /** The annotation that holds a workload's `priorityClassName` if the manifests don't define it. */

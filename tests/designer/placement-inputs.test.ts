@@ -189,12 +189,12 @@ test('KEDA’s minimum is the number of replicas', () => {
 
 test.for<[object, number, string]>([
   [paused('-replicas', '1'), 1, '`paused-replicas`'],
-  [paused('', 'false'), 3, '`minReplicas`'],
+  [paused('', 'false'), 3, '`minReplicaCount`'],
   [hpa({ ...web, kind: 'statefulset' }), 1, '`minReplicas`'],
   [
     keda({ scaleTargetRef: { ...web, kind: 'statefulset' }, minReplicaCount: 1 }),
     1,
-    '`minReplicas`',
+    '`minReplicaCount`',
   ],
   [hpa({ ...web, name: 'wbe' }), 2, 'ignored: StatefulSet default/wbe'],
   [keda({ scaleTargetRef: { name: 'web' } }), 2, 'ignored: Deployment default/web'],

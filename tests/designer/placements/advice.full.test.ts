@@ -3,6 +3,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { findingsOf, idOf, type Finding } from '../../../labs/designer/findings.ts';
 import type { Drill } from '../../../labs/designer/results.ts';
 import { runFailureInNode } from '../../../labs/host/drill/run-in-node.ts';
+import { read } from '../inputs.ts';
 import { apart, budget, containersWith, deployment, designWith, explore } from './explore.ts';
 import { HOST, object, required, spreading, statefulSet, workload, ZONE } from './explore.ts';
 
@@ -26,6 +27,36 @@ const onWorkers = (count: number): object => {
   const rule = { nodeSelectorTerms: [workers(count)] };
   return { affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: rule } } };
 };
+
+const withKeda = (name: string, minReplicaCount: number, annotations: object): object[] => [
+  deployment(name, 1, both(name)),
+  object('keda.sh/v1alpha1', 'ScaledObject', name, {
+    metadata: { name, annotations },
+    spec: { scaleTargetRef: { name }, minReplicaCount },
+  }),
+];
+
+/** A workload in a dump, with all its pods on one node, and the manifest that its advice asks for. */
+const dumps: [kind: string, replicas: number, advice: RegExp, fixed: object][] = [
+  [
+    'Deployment',
+    2,
+    /`ScheduleAnyway` .* on both .* with `matchLabelKeys: \[pod-template-hash\]`, keeping/,
+    deployment(
+      'bunched',
+      2,
+      spreading(
+        'bunched',
+        ...[HOST, ZONE].map((topologyKey) => ({
+          topologyKey,
+          matchLabelKeys: ['pod-template-hash'],
+        })),
+      ),
+    ),
+  ],
+  ['Deployment', 1, /run more replicas\. .* on both/, deployment('lone', 2, both('lone'))],
+  ['DaemonSet', 1, /outside this node/, workload('DaemonSet', 'local', {}, onWorkers(3))],
+];
 
 const cases: [name: string, advice: RegExp, manifests: Manifests][] = [
   ['single', /at least 2 replicas\. Use `ScheduleAnyway` .* on both/, scaled],
@@ -90,6 +121,17 @@ const cases: [name: string, advice: RegExp, manifests: Manifests][] = [
         object('autoscaling/v2', 'HorizontalPodAutoscaler', name, { spec }),
       ];
     },
+  ],
+  [
+    'events',
+    /autoscaler’s `minReplicaCount`/,
+    (name, isFixed) => withKeda(name, isFixed ? 2 : 1, {}),
+  ],
+  [
+    'paused',
+    /raise `autoscaling.keda.sh\/paused-replicas`/,
+    (name, isFixed) =>
+      withKeda(name, 3, { 'autoscaling.keda.sh/paused-replicas': isFixed ? '2' : '1' }),
   ],
   [
     'quota',
@@ -211,10 +253,10 @@ describe('a change to the manifests', () => {
   let [before, after]: Finding[][] = [];
   beforeAll(async () => {
     const [broken, fixed] = [false, true].map((isFixed) =>
-      explore(
-        designWith(6, 3, 16),
-        cases.flatMap(([name, , manifests]) => manifests(name, isFixed)),
-      ),
+      explore(designWith(6, 3, 16), [
+        ...cases.flatMap(([name, , manifests]) => manifests(name, isFixed)),
+        ...(isFixed ? dumps.map(([, , , manifest]) => manifest) : []),
+      ]),
     );
     expect([fixed!.workloads!.unjudged, fixed!.results[0]!.baseline.unjudged]).toEqual([[], []]);
     [before, after] = [findingsOf(await withDrains(broken!)), findingsOf(fixed!)];
@@ -223,6 +265,18 @@ describe('a change to the manifests', () => {
   test.for(cases)('is advised for %s', ([name, advice]) => {
     const own = before!.filter(({ subject }) => subject.endsWith(`/${name}`));
     expect(own.map((finding) => finding.advice)).toContainEqual(expect.stringMatching(advice));
+  });
+
+  test.for(dumps)('is advised for a running %s of %i', ([kind, replicas, advice]) => {
+    const pods = Array.from({ length: replicas }, (_, at) =>
+      object('v1', 'Pod', '', {
+        metadata: { name: `web-${at}`, ownerReferences: [{ kind, name: 'web', controller: true }] },
+        spec: { ...containersWith('0'), nodeName: 'a' },
+        status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
+      }),
+    );
+    const drill = { design: designWith(6, 3), workloads: read(pods), results: [] };
+    expect(findingsOf(drill)).toMatchObject([{ advice: expect.stringMatching(advice) }]);
   });
 
   test('is advised once for budgets that overlap', () => {
@@ -265,6 +319,13 @@ describe('a change to the design', () => {
     const finding = findingsOf(explore(design, objects)).find((one) => idOf(one) === id);
     expect(finding?.advice).toMatch(advice);
     expect(findingsOf(explore(finding!.design!, objects)).map(idOf)).toEqual([]);
+  });
+
+  test('gives way to lower requests when no design has room', () => {
+    const find = (cpu: string): Finding[] =>
+      findingsOf(explore(designWith(9, 0, 128), [deployment('web', 9, containersWith(cpu))]));
+    expect(find('100')).toMatchObject([{ advice: 'Use larger workers, or lower the requests.' }]);
+    expect(find('50')).toEqual([]);
   });
 
   test('and a budget keep two workers’ replicas serving through drains', () => {

@@ -9,8 +9,8 @@ export interface Control {
   /** The only namespace that a policy applies to. */
   readonly namespace?: string;
   readonly minReplicas?: number;
-  /** Whether KEDA holds its target at `minReplicas`. */
-  readonly isPaused?: boolean;
+  /** What the autoscaler calls its `minReplicas`, if it has another name for it. */
+  readonly setting?: string;
   /** Why its targets can't be judged. */
   readonly doubt?: string;
 }
@@ -81,7 +81,9 @@ function readScaledObject({ metadata, spec }: JsonFields): Control {
   const isPaused =
     held !== undefined || !/^"?(?:0|f|false)"?$/i.test(JSON.stringify(paused ?? false));
   const minReplicas = Number(isPaused ? held : (idleReplicaCount ?? minReplicaCount));
-  if (Number.isInteger(minReplicas) && minReplicas > 0) return { minReplicas, isPaused };
+  const minimum = idleReplicaCount ? 'idleReplicaCount' : 'minReplicaCount';
+  const setting = isPaused ? 'paused-replicas' : minimum;
+  if (Number.isInteger(minReplicas) && minReplicas > 0) return { minReplicas, setting };
   const problem = isPaused
     ? `KEDA has paused it at ${minReplicas === 0 ? 'zero' : 'an unknown number of'} replicas`
     : 'KEDA can scale it to zero';

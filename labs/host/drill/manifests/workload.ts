@@ -84,9 +84,9 @@ export function reduceWorkloads(inventory: Inventory, running: Running): Workloa
     const workload = reduceWorkload(entry.object, template, replicas, namespaces, inventory);
     if (!inventory.accepts(entry, workload.object)) continue;
     if (scaler) {
-      annotate(workload, AUTOSCALED, 'true');
-      const setting = scaler.isPaused ? '`paused-replicas`' : '`minReplicas`';
-      inventory.warn(`These ran with their autoscaler’s ${setting}`, what);
+      const { setting = 'minReplicas' } = scaler;
+      annotate(workload, AUTOSCALED, setting);
+      inventory.warn(`These ran with their autoscaler’s \`${setting}\``, what);
     }
     dropUndefinedPriority(workload, inventory);
     warnAboutOmissions(entry.object, template, inventory);
