@@ -72,7 +72,7 @@ test.each([
   ['cd /var/lib\nmv etcd old\netcdctl snapshot restore a.db', /isn’t safe without .*restore/],
   [`service etcd stop\n${WIPE}\netcdutl snapshot restore a --data-dir /var/lib/etcd`, /depends on/],
   [`systemctl stop kubelet\n${WIPE}\netcdutl snapshot restore a.db`, /^$/],
-  ['etcdctl --key=… alarm list\netcdctl --cert ... defrag', /left out.\n.*left out/],
+  ['etcdctl --key=… alarm list\netcdctl --cert ... defrag', /left out. This step is for cp-1.\n.*left out/],
   ['oc debug node/a\nchroot /host', /belongs in the shell/],
   ['kubeadm join --token <token> --certificate-key <hash>', /`<token>` and `<hash>`/],
   ['chroot /host', /debug pod/],

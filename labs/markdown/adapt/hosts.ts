@@ -2,6 +2,7 @@
 import { shorten, type PlannedCommand } from './entry.ts';
 import { changesLocalMember, findRemovedId, hostOfMember } from './etcd-member.ts';
 import { toOptions, type Guesses } from './guesses.ts';
+import { guessHostGroup, listHostGroups } from './host-groups.ts';
 import type { Place } from './inventory.ts';
 import { findNodes, parseKubectl, withContainerCalls } from './kubectl.ts';
 import { guessPlace, type LabHosts } from './lab-hosts.ts';
@@ -33,34 +34,56 @@ const NETWORK_TOOL = /^(?:curl|ping|nc)$/;
 const KUBECONFIG = /^(?:~|\/root)\/\.kube\/config$/;
 const MAINTENANCE = /^(?:drain|cordon|uncordon)$/;
 
-/** Sets `host` and `on`. */
+/** Sets `host` and `on`. A manual step gets only a `host`, and has no effect on the others. */
 export function pickHosts(
-  running: readonly PlannedCommand[],
+  commands: readonly PlannedCommand[],
   picker: HostPicker,
   guesses: Guesses,
 ): void {
+  const running = commands.filter(({ manual }) => !manual);
   const groups = groupByState(running);
-  for (const [at, command] of running.entries()) {
-    if (command.headingLine !== running[at - 1]?.headingLine)
-      picker.startSection(running.slice(at));
-    const { fixedHost, line, shell, text } = command;
+  for (const [at, command] of commands.entries()) {
+    const { fixedHost, headingLine, manual, shell } = command;
+    if (headingLine !== commands[at - 1]?.headingLine) {
+      const remaining = commands.slice(at).filter((one) => !one.manual);
+      if (remaining[0]?.headingLine === headingLine) picker.startSection(remaining);
+    }
+    const block = running.filter(({ blockLine }) => blockLine === command.blockLine);
     if (shell && !shell.manual && (shell.isClosed || entersContainer(shell))) {
       command.host = picker.hosts.find(loginOf(shell))?.name ?? WORKSTATION;
-      if (shell.on) command.on = shell.on;
+      if (shell.on && !manual) command.on = shell.on;
     } else if (fixedHost !== undefined) command.host = fixedHost;
-    else {
-      const block = running.filter(({ blockLine }) => blockLine === command.blockLine);
-      const pick = picker.pick(command, groups.get(command)!, block);
-      command.host = pick?.host ?? WORKSTATION;
-      if (pick && (pick.host !== WORKSTATION || command.promptHost !== undefined)) {
-        const options = toOptions(picker.hosts.machines.map(({ name }) => name));
-        const guess = { id: `host:${line}`, line, subject: shorten(text), reason: pick.reason };
-        command.host = guesses.decide({ ...guess, kind: 'host', chosen: pick.host, options });
-        command.on = command.host;
-      }
-    }
-    picker.notice(command);
+    else if (manual) {
+      command.host = picker.pick(command, [...command.uses, command], block)?.host ?? WORKSTATION;
+    } else decideHost(command, groups.get(command)!, block, picker, guesses);
+    if (!manual) picker.notice(command);
   }
+}
+
+function decideHost(
+  command: PlannedCommand,
+  group: readonly PlannedCommand[],
+  block: readonly PlannedCommand[],
+  picker: HostPicker,
+  guesses: Guesses,
+): void {
+  const { line, promptHost, text } = command;
+  const { hosts } = picker;
+  const earlier = group.find(({ host }) => host !== undefined);
+  const pick = picker.pick(command, group, block);
+  command.host = pick?.host ?? WORKSTATION;
+  if (!pick || (pick.host === WORKSTATION && promptHost === undefined)) return;
+  const fits = (host: string): boolean =>
+    picker.fits(host, needOf(group)?.place, group.some(usesKubectl));
+  const every =
+    earlier?.host === pick.host
+      ? { on: earlier.on, reason: pick.reason }
+      : guessHostGroup(command, [...block, ...group], hosts, fits);
+  const options = [...toOptions(hosts.machines.map(({ name }) => name)), ...listHostGroups(hosts)];
+  const guess = { id: `host:${line}`, line, subject: shorten(text), options };
+  const { reason } = every ?? pick;
+  command.on = guesses.decide({ ...guess, kind: 'host', chosen: every?.on ?? pick.host, reason });
+  command.host = hosts.find(command.on)?.name ?? pick.host;
 }
 
 /** Each host has its own shell and disk, so commands that share either must stay together. */
@@ -207,9 +230,7 @@ export class HostPicker {
       isLocal ? this.#fromSurroundings(command) : undefined,
       offer(WORKSTATION, 'It needs nothing from a node.'),
     ];
-    const fitting = candidates.filter(
-      (one) => one && this.#fits(one.host, need?.place, hasKubectl),
-    );
+    const fitting = candidates.filter((one) => one && this.fits(one.host, need?.place, hasKubectl));
     const avoided = earlier ? [] : this.#listAvoided(command);
     return fitting.find((one) => !avoided.includes(one!.host)) ?? fitting[0];
   }
@@ -253,11 +274,11 @@ export class HostPicker {
   #fromLogin({ shell }: PlannedCommand, block: readonly PlannedCommand[]): Pick | undefined {
     const host = shell && this.hosts.find(loginOf(shell))?.name;
     if (shell === undefined || host === undefined) return undefined;
-    const reaches = block.includes(shell) || this.#fits(host, needOf(block)?.place, false);
+    const reaches = block.includes(shell) || this.fits(host, needOf(block)?.place, false);
     return reaches ? offer(host, `Line ${shell.line} logs in to that host.`) : undefined;
   }
 
-  #fits(host: string, place: Place | undefined, hasKubectl: boolean): boolean {
+  fits(host: string, place: Place | undefined, hasKubectl: boolean): boolean {
     const { role } = this.hosts.find(host)!;
     if (hasKubectl && role !== 'workstation' && role !== 'control-plane') return false;
     if (place === undefined) return true;

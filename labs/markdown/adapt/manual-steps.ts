@@ -20,6 +20,8 @@ import { findVariables } from './variables.ts';
 const INTERNET = /\.(?:com|org|net|io|dev|sh|co|cloud|ai|edu|gov|[a-z]{2}\.[a-z]{2})$/;
 const COMMON_TYPES = ['pods', 'nodes', 'deployment', 'configmap', 'namespace', 'statefulset'];
 const SHELL_WORDS = [...BUILTINS, 'for', 'test', 'true', 'false'];
+/** Reasons why a reader can't or shouldn't do the step in the lab either. */
+const IMPOSSIBLE = /^(?:The lab|The pod|There is nothing|It removes|It’s a PromQL)/;
 const DEFINITION = /^\s*(?:alias ([\w-]+)=|function ([\w-]+)|([\w-]+) ?\(\))/;
 
 export class ManualSteps {
@@ -163,6 +165,19 @@ export function makeManual(
   const isManual = guesses.confirm({ ...guess, kind: 'manual' }, 'Manual step', 'Run it');
   if (isManual) command.manual = reason;
   return isManual;
+}
+
+/** Tells a reader who does a manual step which terminal to use. */
+export function nameHosts(
+  commands: readonly PlannedCommand[],
+  exists: (host: string) => boolean,
+): void {
+  for (const command of commands) {
+    const { host = 'workstation', manual, shell } = command;
+    if (!manual || host === 'workstation' || manual.includes(host) || !exists(host)) continue;
+    if (IMPOSSIBLE.test(manual) || (shell && entersContainer(shell))) continue;
+    command.manual = `${manual} This step is for ${host}.`;
+  }
 }
 
 export function dependsOn(others: readonly (PlannedCommand | undefined)[]): string | undefined {

@@ -11,6 +11,18 @@ const OWN_IMAGE = /(?:--image[= ]|\bimage: |set image .*=)(?!(?:nginx|busybox)(?
 
 const SAMPLE_PODS = /\bweb(?:-\d|\.yaml)\b/;
 
+interface ClusterSize {
+  readonly controlPlanes: number | undefined;
+  readonly workers: number;
+  readonly storage: true | undefined;
+}
+
+/** The cluster is sized for the commands that run, so a manual step's host may be missing. */
+export function hasHost(size: ClusterSize | undefined, host: string): boolean {
+  const count = host.startsWith('cp-') ? (size?.controlPlanes ?? 3) : (size?.workers ?? 2);
+  return Number(/\d+$/.exec(host)?.[0] ?? 0) <= count;
+}
+
 /**
  * Undefined if the default cluster will do.
  *
@@ -19,7 +31,7 @@ const SAMPLE_PODS = /\bweb(?:-\d|\.yaml)\b/;
 export function chooseCluster(
   commands: readonly PlannedCommand[],
   guesses: Guesses,
-): object | undefined {
+): ClusterSize | undefined {
   const find = (pattern: RegExp): PlannedCommand | undefined =>
     commands.find(({ filled, host }) => pattern.test(`${filled} ${host}`));
   const text = commands.map(({ filled, host }) => `${filled} ${host}`).join('\n');

@@ -1,0 +1,59 @@
+// Commands for several hosts, and the hosts of manual steps.
+import { describe, expect, test } from 'vitest';
+import { adaptRunbook } from '../../labs/markdown/adapt/index.ts';
+import { fence, frontmatter, read } from './lab-files.ts';
+
+const runbook = (prose: string, ...lines: string[]): string =>
+  `${prose}\n\n${fence('sh', ...lines)}`;
+const hostsOf = (text: string, choices = {}): string[] =>
+  read(adaptRunbook(text, choices).text).closingBlocks.flatMap(({ commands, hosts }) =>
+    commands.map(() => hosts.join(' ')),
+  );
+
+const RESTART = 'systemctl restart kubelet';
+
+describe('a command for every host', () => {
+  test.each([
+    ['On **each** master node:', 'cp-1 cp-2 cp-3'],
+    ['Run this on all the workers.', 'worker-1 worker-2'],
+    ['# Restart (all nodes)', 'cp-1 cp-2 cp-3 worker-1 worker-2'],
+    ['The kubelet runs on every node. Restart the one that failed:', 'worker-1'],
+    ['Don’t run this on all workers:', 'worker-1'],
+  ])('after “%s” runs on %s', (prose, hosts) => {
+    expect(hostsOf(runbook(prose, RESTART))).toEqual([hosts]);
+  });
+
+  test.each([
+    ['On every master:', 'systemctl stop kubelet'],
+    ['On every master:', 'etcdctl --endpoints 10.0.0.21:2379 defrag'],
+    ['On every master, one at a time:', RESTART],
+    ['On every node:', 'kubeadm certs renew all'],
+  ])('“%s” %s runs on one, and its guess says so', (prose, command) => {
+    expect(adaptRunbook(runbook(prose, command)).guesses).toMatchObject([
+      { chosen: 'cp-1', reason: expect.stringMatching(/“every \w+”, but .* runs on one/) },
+    ]);
+  });
+
+  test('can be chosen, and takes along the commands that use its variable', () => {
+    const text = runbook('Look:', 'DIR=/var/lib/kubelet', 'ls $DIR');
+    expect(hostsOf(text, { 'host:4': 'worker' })).toEqual(Array(2).fill('worker-1 worker-2'));
+  });
+
+  test('isn’t offered a role that the cluster lacks', () => {
+    const text = `${frontmatter('cluster: { workers: 0 }')}\n${runbook('On all nodes:', RESTART)}`;
+    const { options } = adaptRunbook(text).guesses[0]!;
+    expect(options.map(({ value }) => value).slice(-3)).toEqual(['cp-3', 'control-plane', 'etcd']);
+  });
+});
+
+test.each([
+  ['Edit it:', 'vi /etc/kubernetes/manifests/etcd.yaml', 'cp-1'],
+  ['On worker-2:', 'journalctl -u kubelet -f', 'worker-2'],
+  // The cluster gets only two workers.
+  ['On worker-4:', 'journalctl -u kubelet -f', undefined],
+  ['On worker-2:', 'terraform apply', undefined],
+  ['Edit it:', 'kubectl edit pod web-1', undefined],
+])('the manual step “%s” %s is for %s', (prose, command, host) => {
+  const [step] = read(adaptRunbook(runbook(prose, command)).text).manualSteps;
+  expect(/This step is for (.*)\.$/.exec(step!.reason)?.[1]).toBe(host);
+});
