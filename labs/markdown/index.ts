@@ -23,7 +23,7 @@ export type * from './markdown-lab.ts';
 export { FILE_BYTES_MAX } from './text.ts';
 
 /** The parser's time grows with the square of the number of lists and quotes. */
-const LINES_MAX = 2_000;
+export const LINES_MAX = 2_000;
 
 /** The Markdown that the reader sees of some consecutive sections. */
 type TextOf = (sections: readonly Section[], omitted?: readonly LineRange[]) => string;

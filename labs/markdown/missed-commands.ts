@@ -25,6 +25,11 @@ const SHELL_SYNTAX = new RegExp(
   String.raw`^(?:sudo \S|\./[\w/.-]+(?:\.sh$| [\w-])|\w+="?\$\(|for \w+ in .*; *do|` +
     String.raw`[a-z][\w-]*(?: [a-z][\w-]*){0,3} --?[a-z])`,
 );
+/** Whole commands whose first word or spacing could also be a table's. */
+const OTHER_COMMAND = new RegExp(
+  String.raw`^(?:hostname|uptime|date|whoami|free|service \S+ (?:(?:re)?start|stop|status)|` +
+    String.raw`(?:kubectl|kubeadm|etcdctl|crictl|systemctl)\s{2,}[a-z-]+(?: \S+)+)$`,
+);
 /** After a program's name, these mark a table, a setting or a sentence. */
 const NOT_ARGUMENTS =
   /^(?: {2,}[^\s-]|\t| [=:{(]| (?:is|are|was|has|the|sure|version:|v?\d+\.\d+\.\d+(?!\.))(?!\w))/;
@@ -48,6 +53,7 @@ export function mightBeCommand(line: string): boolean {
   const text = code.replace(OTHER_PROMPT, '');
   const command = text.replace(/^(?:\w+=\S* +)*(?:\/[\w/]*bin\/(?=\S+ ))?/, '');
   const [program = ''] = command.split(/\s/, 1);
+  if (OTHER_COMMAND.test(command)) return true;
   if (!PROGRAMS.has(program)) return SHELL_SYNTAX.test(text) || startsWithClusterTool(text);
   if (program === command) return /^(?:reboot|ls|df|su|dmesg|lsblk|iptables-save)$/.test(program);
   const rest = command.slice(program.length);
@@ -59,6 +65,7 @@ export function findMissedCommands(element: CodeElement, contents: BlockContents
   const { code, codeLine, info } = element;
   const commands = [...contents.blocks.flatMap((block) => block.commands), ...contents.manualSteps];
   const lines = code.split('\n');
+  const hasPrompts = lines.some((text) => PROMPT.test(text));
   for (const { line, text } of commands) {
     lines.fill('', line - codeLine, line - codeLine + text.split('\n').length);
   }
@@ -66,8 +73,10 @@ export function findMissedCommands(element: CodeElement, contents: BlockContents
   const isData = DATA_LANGUAGE.test(info) || code.startsWith('apiVersion:');
   const isMissed = (text: string): boolean => {
     if (isData) return /^\S/.test(text) && !text.startsWith('export') && mightBeCommand(text);
-    // Next to other commands, `# kubectl …` was commented out. On its own, it has root's prompt.
-    return mightBeCommand(commands.length === 0 ? text.replace(/^\s*# /, '') : text);
+    // Next to unprompted commands, `# kubectl …` was commented out. Otherwise, it's root's prompt.
+    const typed = text.replace(/^\s*# /, '');
+    const isRoot = commands.length === 0 || (hasPrompts && startsWithClusterTool(typed));
+    return mightBeCommand(isRoot ? typed : text);
   };
   // A program's output may suggest the next command, indented below a sentence.
   const isSuggested = (at: number): boolean =>

@@ -8,6 +8,7 @@ import { collectMistakes } from '../mistakes.ts';
 import { AppliedSettings, type BlockContents, type Fence } from '../settings/apply.ts';
 import type { RunbookSettings } from '../settings/index.ts';
 import type { Manifest } from './files.ts';
+import { findPlaceholders } from './placeholders.ts';
 
 export interface Block extends CodeElement {
   readonly tab: ReturnType<typeof listCode>[number]['tab'];
@@ -69,12 +70,26 @@ export function listBlocks(file: readonly string[], frontmatter: Frontmatter): B
   return blocks;
 }
 
-export function listManifests(blocks: readonly Block[]): Manifest[] {
+export function listChecks(blocks: readonly Block[]): string[] {
+  return blocks.flatMap(({ code, info }) => (/\scheck\b/.test(info) ? `${info}\n${code}` : []));
+}
+
+/** Fills in the commands' values, and leaves out a manifest that needs others. */
+export function listManifests(
+  blocks: readonly Block[],
+  values: ReadonlyMap<string, string>,
+): Manifest[] {
   return blocks.flatMap(({ code, file, line, prose }, at) => {
     const isWhole = [/^apiVersion:/m, /^kind:/m, /^metadata:|kubeadm\.k8s/m].every((key) =>
       key.test(code),
     );
     if (file || !isWhole || /<<|^\s*\.\.\.|^(?:\$|kubectl) /m.test(code)) return [];
-    return { line, code, prose, nextBlockLine: blocks[at + 1]?.line };
+    const placeholders = findPlaceholders(code.replaceAll(/(?:^|\s)#.*/g, '')).filter(
+      (one) => one.startsWith('<') || values.has(one),
+    );
+    // Anything else would need YAML's quoting.
+    if (placeholders.some((one) => !/^\w[\w./:-]*$/.test(values.get(one) ?? ''))) return [];
+    const filled = placeholders.reduce((text, one) => text.replaceAll(one, values.get(one)!), code);
+    return { line, code: filled, prose, nextBlockLine: blocks[at + 1]?.line };
   });
 }

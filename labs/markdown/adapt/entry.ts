@@ -32,6 +32,8 @@ export interface PlannedCommand extends Entry {
   /** Where it takes effect, and the terminal for it if that isn't the default. */
   host?: string;
   on?: string;
+  /** Every host that `on` stands for. */
+  hosts?: readonly string[];
   waitSeconds?: number;
 }
 

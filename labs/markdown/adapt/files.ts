@@ -34,6 +34,7 @@ export class Files {
   readonly #manifests: readonly Manifest[];
   readonly #supplies: Supply[] = [];
   #folder = '/root';
+  #previousFolder = '/root';
   #lastCd: PlannedCommand | undefined;
 
   /** @param given the workstation's files, by absolute path */
@@ -59,16 +60,23 @@ export class Files {
       for (const one of isIntoFolder ? copies : [path]) this.#writers.set(one, command);
     }
     if (call.program === 'cd' && missing === undefined && !call.remote) {
-      this.#folder = this.#resolve(call.args[0] ?? '~', command);
-      this.#lastCd = command;
+      const target = this.#resolve(call.args[0] ?? '~', command);
+      const isBack = call.args[0] === '-';
+      [this.#folder, this.#previousFolder] = [isBack ? this.#previousFolder : target, this.#folder];
+      // Every host's shell starts in /root, so the commands that follow can run anywhere.
+      this.#lastCd = isBack && this.#folder === '/root' ? undefined : command;
     }
     return missing;
   }
 
   /** Call it once the hosts are chosen. */
   listPreparations(): Preparation[] {
-    return this.#supplies.flatMap(({ path, reason, remote, script, user }) => {
-      const host = remote ?? user.host ?? 'workstation';
+    const placed = this.#supplies.flatMap((supply) => {
+      const { remote, user } = supply;
+      const hosts = remote ? [remote] : (user.hosts ?? [user.host ?? 'workstation']);
+      return hosts.map((host) => ({ ...supply, host }));
+    });
+    return placed.flatMap(({ host, path, reason, script, user }) => {
       if (user.manual || user.line === 0 || !/^\w[\w@.-]*$/.test(host)) return [];
       const [first, ...body] = script.split(/(?= <<)/);
       const command = host === 'workstation' ? script : `ssh ${host} '${first}'${body.join('')}`;

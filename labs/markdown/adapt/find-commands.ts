@@ -11,6 +11,8 @@ import { findPromptHost, hasRootPrompts, mayHoldCommands } from './prompts.ts';
 
 const ASSIGNMENT = /^(?:export )?[A-Za-z_]\w*\+?=/;
 const SHELL_START = /^(?:(?:if|for|while|until|case|function) |\[\[? |! |[\w-]+ ?\(\)|"?\$[\w({])/;
+/** Emptying a file, sourcing one, or a program in a folder that is a placeholder. */
+const PATH_START = /^(?:>>? ?[/~$]|\. [~/.]|<[\w-]+>\/[\w/]+ )/;
 const OUTPUT_FORMS = [
   // A table's header or border, a sentence, a log line, JSON or a list.
   /^(?![a-z_~/]|\.{1,2}\/|\($)/,
@@ -29,7 +31,11 @@ function isSurelyCommand(text: string): boolean {
   // These are more often a row's first column or an answer.
   const isAmbiguous = /^(?:node|service|kubelet|containerd|haproxy|yes|kubeadm|kubectl)$/;
   const isCall = isInstalled(program) && !isAmbiguous.test(program) && !/^\S+ [ =:]/.test(text);
-  return mightBeCommand(text) || ASSIGNMENT.test(text) || SHELL_START.test(text) || isCall;
+  return (
+    mightBeCommand(text) ||
+    [ASSIGNMENT, SHELL_START, PATH_START].some((one) => one.test(text)) ||
+    isCall
+  );
 }
 
 /** @param previous whether the line before was a command. Undefined for the first line */
@@ -38,8 +44,11 @@ function isCommand(text: string, previous: boolean | undefined, block: Block): b
   if (/ (?:->|→) |^[^#'"<]*[^\t -~]/.test(text) && !fence!.hasCommands) return false;
   const isAnnounced = ANNOUNCES_OUTPUT.test(prose);
   if (previous === false) {
-    const isLikely = fence!.hasCommands && !isAnnounced && /^[a-z]+ \S+(?!.* {2})/.test(text);
-    return mightBeCommand(text) && (isLikely || (startsWithClusterTool(text) && !isAnnounced));
+    const isLikely = fence!.hasCommands && !isAnnounced && /^[a-z]+(?:$| \S+(?!.* {2}))/.test(text);
+    // A block that starts with a command isn't the output that the text announces.
+    const isMixed = startsWithClusterTool(code) && !code.includes('kubeadm join');
+    const isTool = startsWithClusterTool(text) && (!isAnnounced || isMixed);
+    return mightBeCommand(text) && (isLikely || isTool);
   }
   if (previous === undefined && !fence!.hasCommands) {
     return isSurelyCommand(text) && code.split('\n').some(mightBeCommand);

@@ -27,6 +27,19 @@ export function listHostGroups({ machines }: LabHosts): Guess['options'] {
   );
 }
 
+/** Sets `hosts`. Call it once the cluster's size is chosen. */
+export function expandHostGroups(
+  commands: readonly PlannedCommand[],
+  hosts: LabHosts,
+  exists: (host: string) => boolean,
+): void {
+  for (const command of commands) {
+    if (command.on === undefined || hosts.find(command.on)) continue;
+    const machines = command.on.split(',').flatMap((role) => hosts.at(guessPlace(role)!));
+    command.hosts = machines.map(({ name }) => name).filter(exists);
+  }
+}
+
 /**
  * @param related the commands of its block, and those that share their variables or files
  * @param fits whether the command can run on a host

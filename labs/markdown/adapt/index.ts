@@ -9,15 +9,13 @@
  * Each decision goes through guesses.ts, where the author's choice can replace it.
  */
 import { readFrontmatter } from '../frontmatter.ts';
-import { LabFileError, readLabFile } from '../index.ts';
+import { LabFileError, LINES_MAX, readLabFile } from '../index.ts';
 import { decodeLabFile, normalizeText } from '../text.ts';
 import { addSettings, copyStraySettings } from './edit-frontmatter.ts';
 import { Guesses, type Guess } from './guesses.ts';
 import { planSettings } from './plan.ts';
 
 export type { Guess };
-
-const LINES_MAX = 2_000;
 
 /**
  * Returns a file that already has `quorate:` settings as it is, since even a missing rule may be

@@ -3,12 +3,13 @@ import type { TopologySpec } from '../../topology/spec.ts';
 import { readFrontmatter, type Frontmatter } from '../frontmatter.ts';
 import type { FilledValue } from '../markdown-lab.ts';
 import { fillCommand, refuseSecondShell } from '../settings/values.ts';
-import { listBlocks, listManifests } from './blocks.ts';
+import { listBlocks, listChecks, listManifests } from './blocks.ts';
 import type { Additions } from './edit-frontmatter.ts';
 import type { Entry, PlannedCommand } from './entry.ts';
 import { Files } from './files.ts';
 import { findEntries } from './find-commands.ts';
 import type { Guesses } from './guesses.ts';
+import { expandHostGroups } from './host-groups.ts';
 import { HostPicker, pickHosts } from './hosts.ts';
 import { LabHosts } from './lab-hosts.ts';
 import { ManualSteps, nameHosts } from './manual-steps.ts';
@@ -55,7 +56,10 @@ export function planSettings(
 
   const given = blocks.flatMap(({ file }) => (file ? [[file.path, file.text] as const] : []));
   const sample = topology.isForManifests ? {} : { '/root/web.yaml': '' };
-  const files = new Files({ ...sample, ...Object.fromEntries(given) }, listManifests(blocks));
+  const files = new Files(
+    { ...sample, ...Object.fromEntries(given) },
+    listManifests(blocks, bound),
+  );
   const unbound = [...bound.keys()].filter((text) => !bound.get(text) && !/^[a-z\d/~]/.test(text));
   const manualSteps = new ManualSteps(hosts, files, unbound, upgrade);
   markShells(commands);
@@ -65,8 +69,10 @@ export function planSettings(
   const running = commands.filter(({ manual }) => !manual);
   addWaits(running.slice(setupEntries.length), guesses);
 
-  const size = isClusterOpen ? chooseCluster(running, guesses) : undefined;
-  nameHosts(commands, isClusterOpen ? (host) => hasHost(size, host) : () => true);
+  const size = isClusterOpen ? chooseCluster(running, listChecks(blocks), guesses) : undefined;
+  const exists = (host: string): boolean => !isClusterOpen || hasHost(size, host);
+  nameHosts(commands, exists);
+  expandHostGroups(running, hosts, exists);
   const cluster = upgrade?.version ? { ...size, version: upgrade.version } : size;
   const packages = prepareUpgrade(upgrade, commands);
   const pods = cluster || topology.isForManifests ? [] : ['web-1', 'web-2'];

@@ -27,14 +27,19 @@ export function hasHost(size: ClusterSize | undefined, host: string): boolean {
  * Undefined if the default cluster will do.
  *
  * @param commands those that run
+ * @param checks the text of the check blocks, whose hosts and pods must exist too
  */
 export function chooseCluster(
   commands: readonly PlannedCommand[],
+  checks: readonly string[],
   guesses: Guesses,
 ): ClusterSize | undefined {
   const find = (pattern: RegExp): PlannedCommand | undefined =>
     commands.find(({ filled, host }) => pattern.test(`${filled} ${host}`));
-  const text = commands.map(({ filled, host }) => `${filled} ${host}`).join('\n');
+  const text = commands
+    .map(({ filled, host }) => `${filled} ${host}`)
+    .concat(checks)
+    .join('\n');
   const workers = Math.max(2, ...(text.match(/(?<=\bworker-|10\.0\.0\.3)\d\b/g) ?? []).map(Number));
   const storage = find(/\bkubectl\b[^]*\b(?:pvc|persistentvolumeclaims?|sc|storageclass)\b/i);
   const drain = find(/\bkubectl\b.* drain (?!.*--force)/s);

@@ -16,6 +16,7 @@ import { findNeed } from './needs.ts';
 import { findMissingProgram, isAbbreviated } from './obstacles.ts';
 import { findLogins, findOutputs, isLoopback } from './operands.ts';
 import { describeName, findPlaceholders } from './placeholders.ts';
+import { hasOtherMeaning } from './shared-words.ts';
 import { findSlots, type Slot } from './slots.ts';
 import { guessFolder, guessRole, isLowercaseRole, SAMPLE, VALUES } from './value-table.ts';
 import { findVariables, Variables } from './variables.ts';
@@ -44,6 +45,8 @@ export class Values {
   readonly #guesses: Guesses;
   readonly #version: string;
   readonly #created: ReadonlySet<string>;
+  readonly #calls: readonly Call[];
+  readonly #ambiguous = new Set<string>();
   #memberCount = 0;
 
   constructor(entries: readonly Entry[], hosts: LabHosts, version: string, guesses: Guesses) {
@@ -51,7 +54,8 @@ export class Values {
     this.#guesses = guesses;
     this.#version = version;
     this.#uses = findUses(entries);
-    this.#created = new Set(this.#uses.flatMap(({ calls }) => calls.flatMap(findCreated)));
+    this.#calls = this.#uses.flatMap(({ calls }) => calls);
+    this.#created = new Set(this.#calls.flatMap(findCreated));
     this.#bindRemovedMember();
     for (const use of this.#uses) {
       const { entry, placeholders, slots } = use;
@@ -86,11 +90,11 @@ export class Values {
       options: toOptions(value === '' ? [] : [value, ...others]),
       isFreeText: true,
     });
-    this.bound.set(text, chosen);
+    this.bound.set(text, chosen.trim());
   }
 
   #bindRemovedMember(): void {
-    const calls = this.#uses.flatMap((use) => use.calls);
+    const calls = this.#calls;
     const id = findRemovedId(calls);
     const use = this.#uses.find((one) => findRemovedId(one.calls));
     if (id === undefined || use === undefined || use.entry.isMarked || id.includes('$(')) return;
@@ -140,15 +144,24 @@ export class Values {
 
   /** Binds a word that is valid as it stands, but names something of the team's. */
   #bindExample({ role, word }: Slot, use: Use): void {
-    const bind = (propose: () => Proposal, text = word): void => this.#bind(text, use, propose);
+    const bind = (propose: () => Proposal, text = word): void => {
+      if (this.bound.has(text) || this.#ambiguous.has(text)) return;
+      if (hasOtherMeaning(text, this.#calls)) this.#ambiguous.add(text);
+      else this.#bind(text, use, propose);
+    };
     if (this.#created.has(word) || word.includes('$')) return;
     if (role === 'version' && !word.includes(this.#version.slice(1))) {
       return bind(() => this.#proposeVersion(word));
     }
     if (role === 'login' && /^(?!root@)[a-z_][\w.-]*@/.test(word)) {
       const host = word.replace(/.*@/, '');
+      // The login must follow the author's choice for the host on its own.
+      const isAlsoAlone = this.#slotsOf(host).some(
+        (one) => one.word === host && one.role === 'node',
+      );
+      if (isAlsoAlone) bind(() => this.#proposeHost(host), host);
       const what = 'a login, and the lab’s only user is root';
-      return bind(() => [`root@${this.bound.get(host) ?? this.#proposeHost(host)[0]}`, what]);
+      return bind(() => [`root@${this.bound.get(host) || this.#proposeHost(host)[0]}`, what]);
     }
     if (use.placeholders.some((one) => word.includes(one)) || /[<{]/.test(word)) return;
     if (/^(?:cacert|cert|key|kubeconfig|runtime)$/.test(role)) {
@@ -248,10 +261,11 @@ export class Values {
 
   #proposeHost(text: string): Proposal {
     const slots = this.#slotsOf(text);
-    const calls = this.#uses.flatMap((use) => use.calls);
     const needs = [
       ...this.#listCallsAfterLogin(text).map((call) => findNeed(call)?.place),
-      ...calls.flatMap((call) => (call.remote?.endsWith(text) && findNeed(call)?.place) || []),
+      ...this.#calls.flatMap(
+        (call) => (call.remote?.endsWith(text) && findNeed(call)?.place) || [],
+      ),
       ...slots.map(({ role, word }): Place | undefined => {
         if (role === 'pod' && STATIC_POD.test(word)) return 'control-plane';
         return role === 'etcd-host' ? 'etcd' : PORTS.get(role.replace('host:', ''));

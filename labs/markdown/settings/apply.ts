@@ -3,6 +3,7 @@ import type { TopologySpec } from '../../topology/spec.ts';
 import { isBlankOrComment, isLogin, readCommand, withoutPs2 } from '../commands.ts';
 import type { CodeElement } from '../elements.ts';
 import type { Command, CommandBlock, ManualStep, Warning } from '../markdown-lab.ts';
+import { mightBeCommand } from '../missed-commands.ts';
 import type { CommandRule, RunbookSettings } from './index.ts';
 import { matchRules, readPrompt, withRootPrompts } from './rules.ts';
 import { fillCommand, findVariable, refuseSecondShell } from './values.ts';
@@ -33,6 +34,9 @@ interface Entry {
 }
 
 type Placed = Pick<CommandBlock, 'hosts' | 'mayFail'> & { readonly command: Command };
+
+/** A manual step keeps placeholders such as `<host>`, which would end it at its first line. */
+const UNFILLED = /\{\{[<%][^{}\n]{1,60}\}\}|(?<!<)<\p{L}[\p{L}\w .:/|,#()-]{0,60}(?<! | \d)>/gu;
 
 export class AppliedSettings {
   readonly #settings: RunbookSettings;
@@ -72,7 +76,24 @@ export class AppliedSettings {
     for (const line of outputLines) {
       if (this.#rules.get(line)?.as === 'output') this.#used.add(this.#rules.get(line));
     }
+    this.#noteHiddenCommands(element, outputLines);
     return { blocks: makeBlocks(element.line, placed), manualSteps, outputLines };
+  }
+
+  /** `as: output` also covers the lines below its match, which the author may not have noticed. */
+  #noteHiddenCommands(element: CodeElement, outputLines: readonly number[]): void {
+    const lines = withRootPrompts(element);
+    // A rule that calls a command output shows that the author has read these lines.
+    let isIntended = false;
+    for (const line of outputLines) {
+      const text = lines[line - element.codeLine]!;
+      if (this.#rules.get(line)?.as) isIntended = mightBeCommand(text);
+      if (isIntended || !/^\S/.test(text) || !mightBeCommand(text)) continue;
+      const message =
+        'This looks like a command, but follows sample output, so it isn’t run. ' +
+        'Give it a rule with `as: command` or `as: output`.';
+      this.#warnings.push({ line, message });
+    }
   }
 
   /** A file can be in any language, so there's no telling how to quote a value in it. */
@@ -130,7 +151,7 @@ export class AppliedSettings {
         : hasPrompt || (fence.hasCommands && !isPrompted);
       if (!isCommand || isBlankOrComment(text)) continue;
       const command = readCommand([text, ...continued.slice(at + 1)], line, (script) =>
-        this.#mask(line, script),
+        this.#mask(line, rule?.manual ? script.replaceAll(UNFILLED, '_') : script),
       );
       entries.push({ command, prompt, rule });
       at += command.text.split('\n').length - 1;

@@ -20,7 +20,8 @@ const CLOSERS: Partial<Record<Context, string>> = {
 };
 const HERE_DOCUMENT = /^<<-?[ \t]*((?:'[^'\n]*'|"[^"\n]*"|[^\s;&|<>()'"])+)/;
 const BEFORE_ASSIGNMENT = /(?<=(?:^|[\n;&|(]|\b(?:export|local|readonly|env|sudo) )[ \t]*)/y;
-const SECOND_SHELL = /(?:^|[\s|;&(/])(?:ssh|eval|watch|su|sh|bash)(?:\s|$)/;
+const SECOND_SHELL =
+  /(?:^|[\s|;&(/])(?:ssh|eval|watch|su|alias|trap|(?:[bd]?a|z)?sh)(?:\s|$)|\$\{?SHELL\b/;
 const FILLS_MAX = 200;
 
 /** Whether a value means the same in every context, and so never needs quotes. */
