@@ -8,7 +8,7 @@ import type { Drill, FailureResult, WorkloadImpact } from './results.ts';
 import { runningPlacementsOf } from './running-cluster.ts';
 import { describeChange, reasonFor, suggestDesign } from './suggestions.ts';
 import { describeRisk, explorationOf, verdictsOf } from './survival.ts';
-import { adviseWorkload, type Advice } from './workload-advice.ts';
+import { adviseWorkload, PER_REVISION, type Advice } from './workload-advice.ts';
 import { formatWorkload, type WorkloadName } from './workloads.ts';
 
 export interface Finding extends Advice {
@@ -31,7 +31,8 @@ const REPLACEMENT_ADVICE: Readonly<Record<Obstacle, string>> = {
   affinity:
     'Required pod affinity or anti-affinity rules out the other nodes, and a lost pod counts ' +
     'until it’s deleted. If replicas may share a node or zone after a failure, replace the rule ' +
-    'with a `DoNotSchedule` topology spread constraint that has `nodeTaintsPolicy: Honor`.',
+    'with a `DoNotSchedule` topology spread constraint that has `nodeTaintsPolicy: Honor`. ' +
+    PER_REVISION,
   toleration:
     'It tolerates `node.kubernetes.io/unreachable` forever, so its pods are never evicted. ' +
     'Tolerate only the taints that it needs, or set `tolerationSeconds`.',
@@ -194,14 +195,21 @@ function describeEffect(effect: 'down' | 'majority'): string {
 
 /** For a dump of a running cluster. No simulated failure is behind these. */
 function runningFindings({ workloads }: Drill): Finding[] {
-  return runningPlacementsOf(workloads).flatMap(({ losses: [loss], workload }) => {
-    if (loss === undefined) return [];
-    const { advice, domains, effect, level } = loss;
-    const subject = formatWorkload(workload);
-    const when = `if ${formatList(domains, 'or')} fails`;
-    const title = `As it runs now, ${subject} ${describeEffect(effect)} ${when}`;
-    return { level, subject, title, advice, results: [] };
-  });
+  return runningPlacementsOf(workloads).flatMap(
+    ({ isDown, losses: [loss], workload }): Finding | [] => {
+      const subject = formatWorkload(workload);
+      if (isDown) {
+        const title = `As it runs now, ${subject} has no ready pod`;
+        const advice = 'Find out why its pods aren’t ready, fix that, and drill a new dump.';
+        return { level: 'host', subject: `unready/${subject}`, title, advice, results: [] };
+      }
+      if (loss === undefined) return [];
+      const { advice, domains, effect, level } = loss;
+      const when = `if ${formatList(domains, 'or')} fails`;
+      const title = `As it runs now, ${subject} ${describeEffect(effect)} ${when}`;
+      return { level, subject, title, advice, results: [] };
+    },
+  );
 }
 
 function roomFindings(drill: Drill): Finding[] {
@@ -265,10 +273,12 @@ function budgetFindings(drill: Drill): Finding[] {
   const simulated = group(blocks, ({ budget }) => budget).map((same): Finding => {
     const { advice, budget, why } = same[0]!;
     const nodes = [...new Set(same.map(({ node }) => node))].toSorted();
+    // A dump's nodes aren't the simulated ones.
+    const where = drill.workloads?.running ? 'its pods’ nodes' : formatList(nodes);
     return {
       level: 'maintenance',
       subject: `budget/${budget}`,
-      title: `PodDisruptionBudget ${budget} blocks the drain of ${formatList(nodes)}`,
+      title: `PodDisruptionBudget ${budget} blocks the drain of ${where}`,
       advice: `${why} ${advice}`,
       results: [...new Set(same.map(({ result }) => result))],
     };

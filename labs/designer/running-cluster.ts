@@ -16,6 +16,8 @@ export interface RunningPlacement {
   readonly losses: Loss[];
   /** False if the zone of a ready pod is unknown, so that `losses` may be incomplete. */
   readonly hasZones: boolean;
+  /** True if the dump has some of its pods, and none is ready. */
+  readonly isDown: boolean;
   readonly summary: string;
 }
 
@@ -30,7 +32,15 @@ export function runningPlacementsOf(workloads?: Workloads): RunningPlacement[] {
     const losses = [...findLoss(running, 'host'), ...findLoss(running, 'zone')];
     const hasZones = pods.length > 0 && pods.every(({ zone }) => zone !== undefined);
     const nodes = pods.map(({ node }) => node).toSorted();
-    return { workload, nodes, losses, hasZones, summary: summarize(running, losses, hasZones) };
+    const isDown = running.pods?.length === 0;
+    return {
+      workload,
+      nodes,
+      losses,
+      hasZones,
+      isDown,
+      summary: summarize(running, losses, hasZones),
+    };
   });
 }
 
@@ -101,17 +111,16 @@ function summarize(running: RunningWorkload, losses: readonly Loss[], hasZones: 
     (hasZones ? ` in ${list(distinct(pods.map(({ zone }) => zone)), 'zone', 'and')}.` : '.');
   const effects = losses.map(
     ({ domains, effect, level }) =>
-      `${effect === 'down' ? 'go down' : 'have no majority'} without ${list(domains, level, 'or')}`,
+      `${effect === 'down' ? 'goes down' : 'has no majority'} if ${list(domains, level, 'or')} fails`,
   );
   const kept = countNeeded(running) > 1 ? 'a majority' : 'a ready pod';
   const result =
-    effects.join(', and it would ') ||
-    `keep ${kept} without any one node${hasZones ? ' or zone' : ''}`;
-  if (hasZones) return `${where} It would ${result}.`;
+    effects.join(', and it ') || `keeps ${kept} if any one node${hasZones ? ' or zone' : ''} fails`;
+  if (hasZones) return `${where} It ${result}.`;
   const gap = hasNodes
     ? `not all of its nodes have the label \`${KEYS.zone}\``
     : 'add the output of `kubectl get nodes -o yaml`';
-  return `${where} It would ${result}. The drill can’t tell which zones it’s in: ${gap}.`;
+  return `${where} It ${result}. The drill can’t tell which zones it’s in: ${gap}.`;
 }
 
 function distinct(names: readonly (string | undefined)[]): string[] {

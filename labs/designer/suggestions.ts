@@ -58,9 +58,12 @@ export function reasonFor(design: Design, failure: Failure): string {
   }
   if (!runsEtcd(design, failure.role))
     return 'With external etcd, the API works while one API server is left.';
-  return failure.kind === 'host'
-    ? 'etcd needs a majority, so it takes three members to survive the loss of one.'
-    : 'etcd needs a majority, so it takes five members to survive the loss of two.';
+  const reason =
+    failure.kind === 'host'
+      ? 'etcd needs a majority, so it takes three members to survive the loss of one.'
+      : 'etcd needs a majority, so it takes five members to survive the loss of two.';
+  const third = ' To survive a zone failure too, put some of them in a third zone instead.';
+  return reason + (zonesOf(design).length === 2 ? third : '');
 }
 
 const SIZE_KEYS = {

@@ -25,7 +25,8 @@ const COLUMNS: Readonly<Record<Level, string>> = {
 export const SURVIVAL_KEY =
   '“Guaranteed” means that the scheduler can’t place its replicas unsafely on these nodes. ' +
   '“Likely” means that every placement tried was safe, but no required rule ensures it, such as ' +
-  'pod anti-affinity or a `DoNotSchedule` spread constraint. ' +
+  'pod anti-affinity or a `DoNotSchedule` spread constraint. A Deployment’s constraint also ' +
+  'needs `matchLabelKeys: [pod-template-hash]`, or a rollout can leave its replicas together. ' +
   '“Depends on placement” means that some were safe and some weren’t.';
 
 export function explorationOf({ results }: Drill): Exploration | undefined {
@@ -85,7 +86,8 @@ export function describeRisk({ drained, effect, failure, lost, nodes }: Risk): s
   const [kind, target] = failure.split('/');
   if (kind === 'drain') return `${start} at first, it ${outcome} when the drains reach ${drained}.`;
   const gone = kind === 'zone' || kind === 'partition' ? target : formatList(lost);
-  return `${start}, it ${outcome} without ${gone}${drained ? ` while ${drained} is drained` : ''}.`;
+  const during = drained ? ` while ${drained} is drained` : '';
+  return `${start}, it ${outcome} after the loss of ${gone}${during}.`;
 }
 
 function hasOutage({ workloads }: FailureResult, workload: WorkloadName): boolean {

@@ -23,8 +23,11 @@ export interface Advice {
 
 const [ZONE, HOST] = ['`topology.kubernetes.io/zone`', '`kubernetes.io/hostname`'];
 const SINGLE_WRITER =
-  'More replicas won’t help, because its `ReadWriteOnce` volume attaches to one node. Use a ' +
-  'StatefulSet that replicates its data, or a `ReadWriteMany` volume if writers can share one.';
+  'More replicas won’t help while they share a `ReadWriteOnce` volume, which attaches to one ' +
+  'node. Use a StatefulSet that replicates its data, or a `ReadWriteMany` volume that survives ' +
+  'a zone failure if writers can share one. Then run at least 2 replicas.';
+export const PER_REVISION =
+  'A Deployment also needs `matchLabelKeys: [pod-template-hash]`, to stay spread after a rollout.';
 const REPLICATION =
   'Set up replication first, because a new replica starts with no data. If it uses a quorum, ' +
   'run 3.';
@@ -68,7 +71,10 @@ export function adviseWorkload(
     isShort
       ? `If the application supports it, run at least ${wanted} replicas.`
       : `Spread its replicas over at least ${where}.`,
-    isQuorum && isShort && 'That keeps a majority, which the drill assumes that it needs.',
+    isQuorum &&
+      isShort &&
+      `That keeps a majority. If it doesn’t use a quorum, ${losses + 1} replicas are enough, ` +
+        'and you can accept the finding that remains.',
     isStateful && replicas === 1 && REPLICATION,
     adviseConstraints(workers, manifest, places, hasOtherFix),
     isShort &&
@@ -83,7 +89,10 @@ function adviseOnAutoscaler({ object }: Manifest, replicas: number): string {
   const setting = object?.metadata.annotations?.[AUTOSCALED];
   if (setting === undefined) return '';
   if (setting === 'paused-replicas') {
-    return `KEDA holds it at ${replicas}, so raise \`autoscaling.keda.sh/paused-replicas\`.`;
+    return (
+      `KEDA has paused it at ${count(replicas, 'replica')}. Find out why, and then remove or ` +
+      'raise `autoscaling.keda.sh/paused-replicas`.'
+    );
   }
   const name = /^(?:min|idle)ReplicaCount$/.test(setting) ? setting : 'minReplicas';
   return `It can be scaled down to ${replicas}, so raise its autoscaler’s \`${name}\`.`;
@@ -106,18 +115,27 @@ function adviseConstraints(
 ): string {
   const zones = new Set(hostsOf(design, 'worker').map(({ zone }) => zone));
   const isZoned = !zones.has(undefined);
-  const keys = (manifest.pod.topologySpreadConstraints ?? []).map((one) => one.topologyKey);
+  const constraints = manifest.pod.topologySpreadConstraints ?? [];
+  const keys = constraints.map((one) => one.topologyKey);
   const hasAll = (isZoned ? [ZONE, HOST] : [HOST]).every((key) => keys.includes(key.slice(1, -1)));
-  const details = 'Set `maxSkew: 1`, and select only its own pods.';
+  const details = 'Set `maxSkew: 1`, and a `labelSelector` that matches only its own pods.';
   if (hasAttraction(manifest) || (hasAll && !hasOtherFix)) {
     const [required, preferred] = isZoned && zones.size >= places ? [ZONE, HOST] : [HOST, ZONE];
     return (
       'Other scores can outweigh a preference for spreading, so use a `DoNotSchedule` topology ' +
       `spread constraint on ${required} with \`nodeTaintsPolicy: Honor\`` +
-      `${isZoned ? `, and a \`ScheduleAnyway\` one on ${preferred}` : ''}. ${details}`
+      `${isZoned ? `, and a \`ScheduleAnyway\` one on ${preferred}` : ''}. ${details}` +
+      (manifest.object?.kind === 'Deployment' ? ` ${PER_REVISION}` : '')
     );
   }
   if (hasAll) return '';
+  const missing = [HOST, ZONE].filter((key) => !keys.includes(key.slice(1, -1)));
+  if (constraints.some(({ whenUnsatisfiable }) => whenUnsatisfiable === 'DoNotSchedule')) {
+    return (
+      'Keep its `DoNotSchedule` topology spread constraint, and add a `ScheduleAnyway` one on ' +
+      `${isZoned ? missing.join(' and on ') : HOST}. ${details}`
+    );
+  }
   const why = `because any constraint replaces the scheduler’s default spreading. ${details}`;
   if (isZoned) {
     return `Use \`ScheduleAnyway\` topology spread constraints on both ${ZONE} and ${HOST}, ${why}`;

@@ -9,7 +9,7 @@ import {
   type Design,
 } from '../../labs/designer/design.ts';
 import { failuresOf } from '../../labs/designer/failures.ts';
-import { describeChange, suggestDesign } from '../../labs/designer/suggestions.ts';
+import { describeChange, reasonFor, suggestDesign } from '../../labs/designer/suggestions.ts';
 import { judge } from '../../labs/host/drill/api-impact.ts';
 import { designOf } from '../../labs/host/drill/design-of.ts';
 import type { Sample } from '../../labs/host/probe/probe.ts';
@@ -73,6 +73,15 @@ describe('a suggestion', () => {
     expect(describeChange(design, suggestDesign(design, failure)!)).toBe(expected);
   });
 });
+
+test.for([0, 2, 3])(
+  'with %i zones, new etcd members need another zone only if there are 2',
+  (zones) => {
+    const design = spread(DEFAULT_DESIGN, zones);
+    const failure = failuresOf(design).find(({ id }) => id === 'maintenance/control-plane')!;
+    expect(reasonFor(design, failure).includes('a third zone')).toBe(zones === 2);
+  },
+);
 
 describe('the verdict on a client’s requests', () => {
   const SECOND = 1_000_000;

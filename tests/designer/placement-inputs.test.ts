@@ -183,6 +183,14 @@ test('a StorageClass keeps its zones', () => {
   expect(read([stateful]).warnings).toEqual([expect.stringContaining('in every zone: ssd.')]);
 });
 
+test('an undefined class of a shared claim gets a warning', () => {
+  const spec = { storageClassName: 'gp3', accessModes: ['ReadWriteMany'] };
+  const { warnings } = read([
+    app({}, { volumeClaimTemplates: [{ metadata: { name: 'd' }, spec }] }),
+  ]);
+  expect(warnings).toEqual([expect.stringContaining('survive any failure: gp3.')]);
+});
+
 test('KEDA’s minimum is the number of replicas', () => {
   expect(objectsOf(app(), keda({ minReplicaCount: 1 }))).toMatchObject([{ spec: { replicas: 1 } }]);
 });

@@ -103,6 +103,23 @@ test.for([
   expect(find(after)).toEqual([]);
 });
 
+test('allowing a dump’s kinds hides neither an outage nor unknown zones', () => {
+  const run = (objects: object[], allowed = 'statefulset'): string | undefined =>
+    explainFailure(makeDrill(zoned, read(objects)), { allowed: [allowed], failOn: 'zone' });
+  expect(run([...nodes, ...pods('a1 b1', {}, statusOf('False'))])).toContain('has no ready pod');
+  expect(run(pods('a1 b1'))).toContain('doesn’t show the zones of StatefulSet default/web');
+  expect(run(pods('a1 b1'), 'statefulset/default/web')).toBeUndefined();
+  expect(run([...nodes, ...pods('a1 b1')])).toBeUndefined();
+});
+
+test('a dump’s autoscaler gets a warning, since its pods count instead of the minimum', () => {
+  const spec = { maxReplicas: 3, scaleTargetRef: { kind: 'StatefulSet', name: 'web' } };
+  const scaler = object('autoscaling/v2', 'HorizontalPodAutoscaler', 'web', { spec });
+  expect(read([app(), scaler, ...pods('a1 b1')]).warnings).toEqual([
+    expect.stringContaining('may remove pods'),
+  ]);
+});
+
 test('the summary says what the dump lacks', () => {
   expect(placementOf(...pods('a1 a2'))).toMatchObject({
     hasZones: false,

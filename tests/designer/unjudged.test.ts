@@ -37,6 +37,20 @@ const storageClass = (rest: object, metadata = {}): object =>
 const oneZone = { allowedTopologies: [{ matchLabelExpressions: [{ key: ZONE, values: ['a'] }] }] };
 const immediate = { volumeBindingMode: undefined };
 const shared = stateful({ ...disk, accessModes: ['ReadWriteMany'] });
+const share = (provisioner: string, parameters = {}): object[] => [
+  shared,
+  storageClass({ provisioner, parameters }),
+];
+const inShop = (apiVersion: string, kind: string, spec: object): object =>
+  object(apiVersion, kind, 'web', { spec }, { namespace: 'shop' });
+const strayBudget = inShop('policy/v1', 'PodDisruptionBudget', {
+  selector: labelSelector,
+  minAvailable: 2,
+});
+const strayAutoscaler = inShop('autoscaling/v2', 'HorizontalPodAutoscaler', {
+  maxReplicas: 3,
+  scaleTargetRef: { kind: 'StatefulSet', name: 'web' },
+});
 const rawFile = { provisioner: 'rawfile.csi.openebs.io' };
 const azureDisk = (skuName: string): object =>
   storageClass({ ...immediate, provisioner: 'disk.csi.azure.com', parameters: { skuName } });
@@ -134,6 +148,10 @@ test.for<[string, object[]]>([
   ],
   ['volumes from `a.io/b`', [stateful(disk), storageClass(immediate)]],
   ['Immediate', [stateful(disk), storageClass({ ...immediate, ...rawFile })]],
+  ['ends in `ZRS`', share('file.csi.azure.com')],
+  ['`tier: regional`', share('filestore.csi.storage.gke.io', { tier: 'zonal' })],
+  ['An autoscaler in namespace `shop`', [app(), strayAutoscaler]],
+  ['A PodDisruptionBudget in namespace `shop`', [app(), strayBudget]],
   ['in one zone', [stateful(disk), azureDisk('Premium_LRS')]],
   ['a shared volume', [shared, storageClass({})]],
   ['a shared volume', [shared, storageClass(rawFile)]],
@@ -205,7 +223,12 @@ test.for<[string, object[], Design?]>([
     [mounting({ persistentVolumeClaim: { claimName: 'a' } }), storageClass(immediate, asDefault)],
   ],
   ['zone-redundant disks', [stateful(disk), azureDisk('Premium_ZRS')]],
-  ['a file share', [shared, storageClass({ provisioner: 'file.csi.azure.com' })]],
+  ['a file share', share('file.csi.azure.com', { skuName: 'Standard_GZRS' })],
+  ['a regional file share', share('filestore.csi.storage.gke.io', { tier: 'regional' })],
+  [
+    'another namespace’s own budget',
+    [app(), strayBudget, { ...app(), metadata: { name: 'web', namespace: 'shop' } }],
+  ],
   ['an attach limit that it can’t exceed', [stateful(disk), attachLimit(2)]],
   ['another driver’s attach limit', [stateful(disk), storageClass({}), attachLimit(1, 'other')]],
   ['an ephemeral volume', [mounting({ ephemeral: { volumeClaimTemplate: { spec: disk } } })]],

@@ -10,6 +10,7 @@ import { HOST, object, required, spreading, statefulSet, workload, ZONE } from '
 /** The manifests of the workload `name`, before or after following the advice. */
 type Manifests = (name: string, isFixed: boolean) => object | object[];
 
+const perRevision = { matchLabelKeys: ['pod-template-hash'] };
 const both = (name: string): object => spreading(name, ZONE, HOST);
 const scaled: Manifests = (name, isFixed) =>
   isFixed ? deployment(name, 2, both(name)) : deployment(name, 1);
@@ -49,7 +50,7 @@ const dumps: [kind: string, replicas: number, advice: RegExp, fixed: object][] =
         'bunched',
         ...[HOST, ZONE].map((topologyKey) => ({
           topologyKey,
-          matchLabelKeys: ['pod-template-hash'],
+          ...perRevision,
         })),
       ),
     ),
@@ -90,13 +91,13 @@ const cases: [name: string, advice: RegExp, manifests: Manifests][] = [
   ],
   [
     'drawn',
-    /`DoNotSchedule` .*zone` with `nodeTaintsPolicy: Honor`, and a `ScheduleAnyway`/,
+    /`DoNotSchedule` .*zone` with `nodeTaintsPolicy: Honor`, and a `ScheduleAnyway`.*`matchLabelKeys/,
     (name, isFixed) => {
       const terms = [{ weight: 100, preference: workers(1) }];
       const affinity = { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: terms } };
       return deployment(name, 2, {
         affinity,
-        ...(isFixed && spreading(name, required(ZONE), HOST)),
+        ...(isFixed && spreading(name, required(ZONE, perRevision), HOST)),
       });
     },
   ],
@@ -148,7 +149,7 @@ const cases: [name: string, advice: RegExp, manifests: Manifests][] = [
   ],
   [
     'writer',
-    /or a `ReadWriteMany` volume/,
+    /or a `ReadWriteMany` volume .* Then run at least 2 replicas/,
     (name, isFixed) => [
       deployment(name, 2, { volumes: [{ name, persistentVolumeClaim: { claimName: name } }] }),
       object('v1', 'PersistentVolumeClaim', name, {
@@ -161,6 +162,16 @@ const cases: [name: string, advice: RegExp, manifests: Manifests][] = [
     'pair',
     /run at least 5 replicas\. That keeps a majority/,
     (name, isFixed) => statefulSet(name, isFixed ? 5 : 2, both(name)),
+  ],
+  [
+    'strict',
+    /5 replicas.* Keep its `DoNotSchedule` .* one on `kubernetes.io\/hostname`\./,
+    (name, isFixed) =>
+      statefulSet(
+        name,
+        isFixed ? 5 : 3,
+        spreading(name, required(ZONE), ...(isFixed ? [HOST] : [])),
+      ),
   ],
   [
     'zonal',
@@ -189,9 +200,13 @@ const cases: [name: string, advice: RegExp, manifests: Manifests][] = [
   ],
   [
     'apart',
-    /replace the rule with a `DoNotSchedule`/,
+    /replace the rule with a `DoNotSchedule`.*`matchLabelKeys/,
     (name, isFixed) =>
-      deployment(name, 3, isFixed ? spreading(name, required(ZONE)) : apart(name, ZONE)),
+      deployment(
+        name,
+        3,
+        isFixed ? spreading(name, required(ZONE, perRevision)) : apart(name, ZONE),
+      ),
   ],
   [
     'patient',

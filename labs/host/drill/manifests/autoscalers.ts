@@ -1,6 +1,6 @@
 /* Matches autoscalers with the workloads that they scale. */
 import type { HorizontalPodAutoscaler } from '../../../cluster/api/index.ts';
-import { formatWorkload } from '../../../designer/workloads.ts';
+import { formatWorkload, type WorkloadName } from '../../../designer/workloads.ts';
 import { targetOf, type Control } from './controls.ts';
 import { nameOf, type Inventory } from './inventory.ts';
 
@@ -15,15 +15,19 @@ export function listScalers(inventory: Inventory): Map<string, Control> {
 
 /** A mistake in a target's name or namespace would otherwise go unnoticed. */
 export function warnAboutTargets(inventory: Inventory): void {
-  for (const { target } of listControls(inventory)) {
-    if (!target || inventory.find(target.kind, target.namespace, target.name)) continue;
+  const message = 'These aren’t in the manifests, so the autoscalers that target them were ignored';
+  for (const target of listMissingTargets(inventory)) {
     // A custom resource isn't given the default namespace.
     const namespace = target.namespace === 'default' ? '' : target.namespace;
     if (inventory.isSkipped(target) || inventory.isSkipped({ ...target, namespace })) continue;
-    const message =
-      'These aren’t in the manifests, so the autoscalers that target them were ignored';
     inventory.warn(message, formatWorkload(target));
   }
+}
+
+export function listMissingTargets(inventory: Inventory): WorkloadName[] {
+  return listControls(inventory).flatMap(({ target }) =>
+    target && !inventory.find(target.kind, target.namespace, target.name) ? target : [],
+  );
 }
 
 /** KEDA comes last, so that it overrides the HorizontalPodAutoscaler that it creates. */

@@ -87,7 +87,7 @@ function readScaledObject({ metadata, spec }: JsonFields): Control {
   const problem = isPaused
     ? `KEDA has paused it at ${minReplicas === 0 ? 'zero' : 'an unknown number of'} replicas`
     : 'KEDA can scale it to zero';
-  return { doubt: `${problem}. Leave out the ScaledObject to test its \`replicas\`.` };
+  return { doubt: `${problem}. Drill without the ScaledObject to test its \`replicas\`.` };
 }
 
 function readSchedulerConfiguration({ extenders, profiles = [{}] }: JsonFields): Control {

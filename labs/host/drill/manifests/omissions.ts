@@ -6,6 +6,7 @@ import { sumRequests } from './admission.ts';
 import { printable } from './documents.ts';
 import { explainFields } from './fields.ts';
 import { nameOf, WORKLOAD_KINDS, type Entry, type Inventory } from './inventory.ts';
+import { explainMixedNamespaces } from './mixed-namespaces.ts';
 import { rulesOf } from './pod-rules.ts';
 import { explainStorage } from './storage-omissions.ts';
 
@@ -36,6 +37,7 @@ export function findOmission(
     explainPod(pod) ??
     explainNamespaces(name.namespace, pod, inventory) ??
     control?.doubt ??
+    explainMixedNamespaces(entry.object, inventory) ??
     explainStorage(entry.object, pod, replicas, inventory)
   );
 }

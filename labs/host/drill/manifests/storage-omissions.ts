@@ -12,7 +12,7 @@ import { classesOf, isShared, namedClassOf, reduceClass, type Claim } from './cl
 import { printable } from './documents.ts';
 import { explainFields } from './fields.ts';
 import { nameOf, type Inventory } from './inventory.ts';
-import { reachOf } from './provisioners.ts';
+import { findRedundantSetting, reachOf } from './provisioners.ts';
 
 interface Use {
   readonly claim: Claim;
@@ -108,8 +108,10 @@ function explainBinding(use: Use, isOnlyClaim: boolean, inventory: Inventory): s
   if (metadata.annotations?.[SELECTED_NODE] || (named === '' && candidates.length === 0)) {
     return `Its claim needs a volume or node that isn’t in the manifests. ${USE_DUMP}`;
   }
-  if (named && classes.length + candidates.length === 0 && !isShared(spec)) {
-    const assumption = 'so they were assumed to use `WaitForFirstConsumer` in every zone';
+  if (named && classes.length + candidates.length === 0) {
+    const assumption = isShared(spec)
+      ? 'so they were assumed to provide shared volumes that survive any failure'
+      : 'so they were assumed to use `WaitForFirstConsumer` in every zone';
     inventory.warn(`These StorageClasses aren’t defined, ${assumption}`, named);
   }
   return [
@@ -150,6 +152,13 @@ function explainClass(
     source && reduceClass(source, inventory) && classesOf(source, inventory)[0] === storageClass;
   if (allowedTopologies.length > 0 && !isKept) {
     return explain('sets `allowedTopologies`, which the drill can’t apply to this claim');
+  }
+  const redundant = findRedundantSetting(storageClass);
+  if (redundant) {
+    return explain(
+      'keeps each file share in one zone, and the drill can’t tell which',
+      `To survive that zone’s loss, move the data to a class with ${redundant}.`,
+    );
   }
   const reach = reachOf(storageClass);
   if (reach === 'cluster') return undefined;

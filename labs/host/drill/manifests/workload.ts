@@ -83,7 +83,9 @@ export function reduceWorkloads(inventory: Inventory, running: Running): Workloa
     }
     const workload = reduceWorkload(entry.object, template, replicas, namespaces, inventory);
     if (!inventory.accepts(entry, workload.object)) continue;
-    if (scaler) {
+    if (scaler && isPlaced) {
+      inventory.warn('These have an autoscaler, which may remove pods that the dump shows', what);
+    } else if (scaler) {
       const { setting = 'minReplicas' } = scaler;
       annotate(workload, AUTOSCALED, setting);
       inventory.warn(`These ran with their autoscaler’s \`${setting}\``, what);

@@ -5,6 +5,8 @@ import { LEVELS, type Level } from '../../../designer/failures.ts';
 import { findingsOf, idOf, isAccepted } from '../../../designer/findings.ts';
 import { unjudgedOf } from '../../../designer/report/text.ts';
 import type { Drill } from '../../../designer/results.ts';
+import { runningPlacementsOf } from '../../../designer/running-cluster.ts';
+import { formatWorkload } from '../../../designer/workloads.ts';
 
 export interface Options {
   /** Files, folders and `-`. */
@@ -102,9 +104,11 @@ export function explainFailure(
     const id = what.toLowerCase().replace(' ', '/');
     return !allowed.includes(id) && !allowed.includes(id.split('/')[0]!);
   });
+  const zoneless = failOn === 'host' ? [] : listZoneless(drill, allowed);
   const reasons = [
     ...findings.map(({ title }) => title),
     ...unjudged.map(({ what, why }) => `${what} wasn’t judged. ${why}`.trim()),
+    ...zoneless,
   ];
   if (reasons.length === 0) return undefined;
   return [
@@ -113,6 +117,20 @@ export function explainFailure(
     ...findings.map((finding) => `  --accept ${idOf(finding)}`),
     ...(unjudged.length > 0 ? ['To accept what wasn’t judged, use --allow-unjudged.'] : []),
   ].join('\n');
+}
+
+/** Every dump needs `--allow-unjudged` for its kinds, so only a workload's own name covers this. */
+function listZoneless({ design, workloads }: Drill, allowed: Options['allowed']): string[] {
+  if (zonesOf(design).length === 0) return [];
+  return runningPlacementsOf(workloads).flatMap(({ hasZones, losses, nodes, workload }) => {
+    const id = formatWorkload(workload).replace(' ', '/');
+    const isKnown = hasZones || losses.length > 0 || nodes.length === 0;
+    if (isKnown || allowed.includes(id.toLowerCase())) return [];
+    return (
+      `The dump doesn’t show the zones of ${formatWorkload(workload)}. Add its Nodes with their ` +
+      `zone labels, or use --allow-unjudged ${id}`
+    );
+  });
 }
 
 /** An id that outlives its finding would hide the finding's return. */
