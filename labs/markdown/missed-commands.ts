@@ -28,7 +28,8 @@ const SHELL_SYNTAX = new RegExp(
 /** Whole commands whose first word or spacing could also be a table's. */
 const OTHER_COMMAND = new RegExp(
   String.raw`^(?:hostname|uptime|date|whoami|free|service \S+ (?:(?:re)?start|stop|status)|` +
-    String.raw`(?:kubectl|kubeadm|etcdctl|crictl|systemctl)\s{2,}[a-z-]+(?: \S+)+)$`,
+    String.raw`(?:kubectl|kubeadm|etcdctl|crictl|systemctl)\s{2,}[a-z-]+(?: \S+)+|` +
+    String.raw`[\w/.-]+\.sh\s+(?!is )[a-z-]+(?: \S+)*)$`,
 );
 /** After a program's name, these mark a table, a setting or a sentence. */
 const NOT_ARGUMENTS =
@@ -45,6 +46,7 @@ const INLINE_LEAD =
   /(?:[:：—→]\*{0,2}|\b(?:run|execute|with|using|via|then|and)|^(?:[-+*]|\d+[.)])(?: \[.\])?)$/i;
 const FRAGMENT =
   /…|\.{3}|^(?:kubectl|kubeadm|etcdctl|systemctl|helm) (?!version|cluster-|daemon-)\S+$/;
+const LEAD_LENGTH_MAX = 200;
 const LISTED_LINES_MAX = 10;
 
 export function mightBeCommand(line: string): boolean {
@@ -54,7 +56,8 @@ export function mightBeCommand(line: string): boolean {
   const command = text.replace(/^(?:\w+=\S* +)*(?:\/[\w/]*bin\/(?=\S+ ))?/, '');
   const [program = ''] = command.split(/\s/, 1);
   if (OTHER_COMMAND.test(command)) return true;
-  if (!PROGRAMS.has(program)) return SHELL_SYNTAX.test(text) || startsWithClusterTool(text);
+  if (!PROGRAMS.has(program))
+    return [text, command].some((one) => SHELL_SYNTAX.test(one)) || startsWithClusterTool(text);
   if (program === command) return /^(?:reboot|ls|df|su|dmesg|lsblk|iptables-save)$/.test(program);
   const rest = command.slice(program.length);
   return !NOT_ARGUMENTS.test(rest) && !(program.startsWith('kube') && PACKAGE_STATUS.test(rest));
@@ -142,7 +145,8 @@ export function findCommandsInProse(
     if (at !== -1) warnings.push({ line: codeLine + at, message });
   }
   const found = prose.map(
-    (text, at) => CODE_SHORTCODE.test(text) || isCommandInProse(text, prose[at - 1] ?? ''),
+    (text, at) =>
+      CODE_SHORTCODE.test(text) || isCommandInProse(text.replace(/^> ?/, ''), prose[at - 1] ?? ''),
   );
   for (const [at, text] of lines.entries()) {
     const message = 'This tab includes another file, whose commands aren’t run. Paste them here.';
@@ -164,18 +168,22 @@ function keepProse(lines: readonly string[], elements: readonly Element[]): stri
   return prose;
 }
 
-/** Finds the lines that end by giving a whole command as inline code, not just mentioning one. */
+/** Finds the whole commands that the text gives as inline code, rather than just mentions. */
 export function findInlineCommands(
   lines: readonly string[],
   elements: readonly Element[],
 ): Command[] {
-  return keepProse(lines, elements).flatMap((line, at) => {
-    const [, lead = '', text = ''] = /^(.*)`([^`]+)`[.;。]?$/.exec(line.trim()) ?? [];
-    const isStep =
-      INLINE_LEAD.test(lead.trimEnd()) && !/\b(?:never|do not|don.t|avoid)\b/i.test(lead);
-    const isWhole = text.includes(' ') && !FRAGMENT.test(text) && mightBeCommand(text);
-    return isStep && isWhole ? { line: at + 1, text } : [];
-  });
+  return keepProse(lines, elements).flatMap((line, at) =>
+    [...line.matchAll(/`([^`]+)`/g)].flatMap(({ 1: text = '', index }) => {
+      const lead = line.slice(Math.max(0, index - LEAD_LENGTH_MAX), index).trim();
+      const isLast =
+        line.trimEnd().length - index <= text.length + 3 && startsWithClusterTool(text);
+      const isStep =
+        (isLast || INLINE_LEAD.test(lead)) && !/\b(?:never|do not|don.t|avoid)\b/i.test(lead);
+      const isWhole = text.includes(' ') && !FRAGMENT.test(text) && mightBeCommand(text);
+      return isStep && isWhole ? { line: at + 1, text } : [];
+    }),
+  );
 }
 
 /** The adapter doesn't change a file that has settings. */

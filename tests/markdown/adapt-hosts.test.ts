@@ -46,9 +46,15 @@ describe('a command for every host', () => {
   });
 });
 
+test('the kubelet restarts where the static pod was edited', () => {
+  expect(hostsOf(runbook('Save `etcd.yaml`, and then:', RESTART))).toEqual(['cp-1']);
+});
+
 test.each([
   ['Edit it:', 'vi /etc/kubernetes/manifests/etcd.yaml', 'cp-1'],
   ['On worker-2:', 'journalctl -u kubelet -f', 'worker-2'],
+  ['On worker-2:', 'kubeadm join lb:6443 --token <token>', 'worker-2'],
+  ['On every worker:', 'journalctl -u kubelet -f', undefined],
   // The cluster gets only two workers.
   ['On worker-4:', 'journalctl -u kubelet -f', undefined],
   ['On worker-2:', 'terraform apply', undefined],

@@ -42,6 +42,27 @@ describe('a command', () => {
     expect(read(sh('$ date', '# systemctl restart kubelet')).warnings).toMatchObject([{ line: 3 }]);
   });
 
+  test.each([
+    fence('', '/usr/local/bin/kubelet --version'),
+    '>kubeadm certs check-expiration',
+    sh('members.sh  remove abc'),
+  ])('in %j runs or gets a note', (text) => {
+    const lab = adapt(text);
+    expect([...commandsOf(lab), ...lab.manualSteps, ...lab.warnings]).toHaveLength(1);
+  });
+
+  test.each([
+    ['kubectl get ns', '# kubectl delete node worker-2'],
+    ['date', '# repeat the health --cluster check'],
+  ])('that is a comment doesn’t run (%#)', (first, comment) => {
+    const lab = adapt(`${sh(first)}\n${sh(comment)}`);
+    expect([commandsOf(lab), lab.manualSteps]).toEqual([[first], []]);
+  });
+
+  test('loses a prompt that has a placeholder', () => {
+    expect(commandsOf(adapt(sh('root@<server> ~ # uptime')))).toEqual(['uptime']);
+  });
+
   test('after `cd -` finds the workstation’s files again', () => {
     const lab = adapt(sh('cd /etc/kubernetes/manifests', 'cd -', 'kubectl apply -f web.yaml'));
     expect(lab.closingBlocks.map(({ hosts }) => hosts)).toEqual([['cp-1'], ['workstation']]);

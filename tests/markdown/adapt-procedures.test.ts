@@ -38,6 +38,16 @@ describe('a replaced etcd member', () => {
   });
 });
 
+test.each([
+  [sh('etcdctl member remove 77aa'), 'cp-3'],
+  ['The control plane node `node1` has failed.\n', 'cp-1'],
+  ['On the control plane node:\n', 'worker-1'],
+])('the node that is deleted after %j is %s', (before, node) => {
+  expect(commandsOf(adapt(before, sh('kubectl delete node node1'))).at(-1)).toContain(
+    `delete node ${node}`,
+  );
+});
+
 describe('an upgrade', () => {
   test.each([
     ['1.27.4-00', 'v1.27.4'],
@@ -72,7 +82,10 @@ test.each([
   ['cd /var/lib\nmv etcd old\netcdctl snapshot restore a.db', /isn’t safe without .*restore/],
   [`service etcd stop\n${WIPE}\netcdutl snapshot restore a --data-dir /var/lib/etcd`, /depends on/],
   [`systemctl stop kubelet\n${WIPE}\netcdutl snapshot restore a.db`, /^$/],
-  ['etcdctl --key=… alarm list\netcdctl --cert ... defrag', /left out. This step is for cp-1.\n.*left out/],
+  [
+    'etcdctl --key=… alarm list\netcdctl --cert ... defrag',
+    /left out. This step is for cp-1.\n.*left out/,
+  ],
   ['oc debug node/a\nchroot /host', /belongs in the shell/],
   ['kubeadm join --token <token> --certificate-key <hash>', /`<token>` and `<hash>`/],
   ['chroot /host', /debug pod/],
@@ -120,6 +133,8 @@ test.each([
   ['Evict the pods with `kubectl drain`.', 0],
   ['Never run `kubectl delete ns shop`.', 0],
   ['Status: `Not ready`', 0],
+  ['Stop it with `systemctl stop etcd` (it’s safe), and `rm -f a`.', 2],
+  ['Compare `kubectl get crd -o name`.', 1],
   [sh('# Or: `free -m`'), 0],
 ])('%j has %i inline commands', (text, count) => {
   expect(read(text).inlineCommands).toHaveLength(count);

@@ -32,6 +32,7 @@ const HOST_TOOL =
   /^(?:df|free|ip|uptime|lsblk|mount|swapoff|sysctl|modprobe|systemctl|journalctl)$/;
 const NETWORK_TOOL = /^(?:curl|ping|nc)$/;
 const KUBECONFIG = /^(?:~|\/root)\/\.kube\/config$/;
+const STATIC_MANIFEST = /\b(?:etcd|kube-(?:apiserver|scheduler|controller-manager))\.yaml/;
 const MAINTENANCE = /^(?:drain|cordon|uncordon)$/;
 
 /** Sets `host` and `on`. A manual step gets only a `host`, and has no effect on the others. */
@@ -54,6 +55,8 @@ export function pickHosts(
       if (shell.on && !manual) command.on = shell.on;
     } else if (fixedHost !== undefined) command.host = fixedHost;
     else if (manual) {
+      // Naming one host would contradict the text.
+      if (guessHostGroup(command, [], picker.hosts, () => true)) continue;
       command.host = picker.pick(command, [...command.uses, command], block)?.host ?? WORKSTATION;
     } else decideHost(command, groups.get(command)!, block, picker, guesses);
     if (!manual) picker.notice(command);
@@ -132,14 +135,18 @@ function needOf(commands: readonly PlannedCommand[]): Need | undefined {
   return strictestOf(commands.flatMap((one) => knownNeeds.get(one)!));
 }
 
-function listNeeds({ calls, filled }: PlannedCommand): Need[] {
+function listNeeds({ calls, context, filled }: PlannedCommand): Need[] {
   // In `kubectl exec … $(pgrep …)`, the process is the container's and not a node's.
   const isExec = calls.some((call) => parseKubectl(call)?.verb === 'exec');
   const own = calls
     .filter(({ program, remote }) => !remote && !(isExec && /^(?:pgrep|pidof|ps)$/.test(program)))
     .flatMap((call) => findNeed(call) ?? []);
-  // As in `crictl ps | grep etcd`.
-  const isStricter = own[0]?.place === 'node' && namesControlPlane(filled);
+  // As in `crictl ps | grep etcd`. A join names the API server wherever it runs.
+  const isNamed = /\bkubeadm join\b/.test(filled)
+    ? filled.includes('--control-plane')
+    : namesControlPlane(filled);
+  const isStricter =
+    own[0]?.place === 'node' && (isNamed || STATIC_MANIFEST.test(context[0] ?? ''));
   const component: Need = { place: 'control-plane', what: 'a control plane component' };
   return isStricter || /^alias .*etcdctl/.test(filled) ? [...own, component] : own;
 }

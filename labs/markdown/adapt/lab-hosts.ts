@@ -22,6 +22,14 @@ export function guessPlace(name: string): Place | undefined {
   return /worker|node|minion|agent/.test(text) ? 'node' : undefined;
 }
 
+/** As in “the control plane node `db1`”. */
+export function isCalledControlPlane(name: string, prose: readonly string[]): boolean {
+  const found = prose
+    .join('\n')
+    .matchAll(/(?:control[ -]plane|master)(?: node)? [(`*]*([\w.-]*\w)/gi);
+  return [...found].some(([, one]) => one === name);
+}
+
 export class LabHosts {
   readonly machines: readonly MachineSpec[];
   readonly pinned = new Map<string, MachineSpec>();

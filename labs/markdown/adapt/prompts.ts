@@ -1,5 +1,5 @@
 /* Recognizes the prompts that the reader doesn't know without being told. */
-import { PROMPT } from '../commands.ts';
+import { isBlankOrComment, PROMPT, startsWithClusterTool } from '../commands.ts';
 import { mightBeCommand } from '../missed-commands.ts';
 import { withRootPrompts } from '../settings/rules.ts';
 import type { Block } from './blocks.ts';
@@ -7,8 +7,11 @@ import type { Guesses } from './guesses.ts';
 
 const OTHER_PROMPT = new RegExp(
   String.raw`^(?:\([\w./:|-]+\) ?)?(?:\[[^\]]{1,60}\] ?[$#%]|[\w.@:~/-]+(?: ~\S*)? ?[$%]|` +
-    String.raw`[\w.@:~/-]+[#>]|\S*[~/]\S* #|<[\w-]+> ?[$#]|PS [^>]*>|➜ +~\S*|\$>|[$%>❯➜λ])(?= )`,
+    String.raw`[\w.@:~/-]+[#>]|\S*[~/]\S* #|(?:\w+@)?<[\w-]+>(?:[: ][~/]\S*)? ?[$#]|` +
+    String.raw`PS [^>]*>|➜ +~\S*|\$>|[$%>❯➜λ])(?= )`,
 );
+/** A comment that happens to mention an option. */
+const ENGLISH = /^[^'"|]* (?:the|same|this|as|from) /;
 const PLAIN_LANGUAGE =
   /^(?:text|txt|none|plain(?:text)?|cli|cmd|command\w*|shell\S*|fish|kubectl)\b/i;
 
@@ -24,7 +27,7 @@ export function hasRootPrompts(block: Block): boolean {
   const isBare = (line: string, at: number): boolean =>
     !line.startsWith('$ ') && mightBeCommand(line) && !lines[at - 1]?.endsWith('\\');
   const isPrompted = (line: string): boolean =>
-    line.startsWith('# ') && mightBeCommand(line.slice(2));
+    line.startsWith('# ') && mightBeCommand(line.slice(2)) && !ENGLISH.test(line);
   return isPrompted(block.code.trimStart().split('\n')[0]!) && lines.some(isPrompted)
     ? !lines.some(isBare) && !/^\s*\$ /m.test(block.code)
     : false;
@@ -32,9 +35,15 @@ export function hasRootPrompts(block: Block): boolean {
 
 export function findPrompts(blocks: readonly Block[], guesses: Guesses): string[] {
   const firstLines = new Map<string, number>();
+  const hasBareCommands = blocks.some(
+    ({ code }) => /^[a-z]/.test(code) && startsWithClusterTool(code) && !PROMPT.test(code),
+  );
   for (const block of blocks.filter(mayHoldCommands)) {
     const lines = withRootPrompts(block).map((line) => line.trim());
-    if (hasRootPrompts(block) && !firstLines.has('#')) firstLines.set('#', block.codeLine);
+    // Where commands have no prompts, a block without output was commented out.
+    const isDisabled = hasBareCommands && lines.every(isBlankOrComment);
+    if (!isDisabled && hasRootPrompts(block) && !firstLines.has('#'))
+      firstLines.set('#', block.codeLine);
     for (const [at, line] of lines.entries()) {
       const prompt = PROMPT.test(line) ? undefined : OTHER_PROMPT.exec(line)?.[0];
       // Further down, `>` is bash's prompt for the rest of a command.

@@ -10,8 +10,8 @@ import {
 } from './etcd-member.ts';
 import { toOptions, type Guesses } from './guesses.ts';
 import { findKind, findPath, MEMBER_IDS, PORTS, type Place } from './inventory.ts';
-import { parseKubectl, withContainerCalls } from './kubectl.ts';
-import { guessPlace, IP_ADDRESS, type LabHosts } from './lab-hosts.ts';
+import { findNodes, parseKubectl, withContainerCalls } from './kubectl.ts';
+import { guessPlace, IP_ADDRESS, isCalledControlPlane, type LabHosts } from './lab-hosts.ts';
 import { findNeed } from './needs.ts';
 import { findMissingProgram, isAbbreviated } from './obstacles.ts';
 import { findLogins, findOutputs, isLoopback } from './operands.ts';
@@ -100,6 +100,12 @@ export class Values {
     if (id === undefined || use === undefined || use.entry.isMarked || id.includes('$(')) return;
     const wipe = this.#uses.find((one) => one.calls.some(removesEtcdData))?.entry;
     const aliases = listMemberAliases(calls).concat(wipe?.fixedHost ?? wipe?.promptHost ?? []);
+    // The node that is deleted along with a member is that member's.
+    aliases.push(
+      ...findNodes(calls, /^delete$/)
+        .filter((node) => !/worker|\$\(/i.test(node))
+        .slice(0, 1),
+    );
     const named = MEMBER_IDS.find((one) =>
       aliases.some((alias) => this.#hosts.find(alias)?.name === hostOfMember(one)),
     );
@@ -272,7 +278,8 @@ export class Values {
       }),
     ];
     const needed = needs.find((need) => need && need !== 'any' && need !== 'node');
-    const named = guessPlace(text);
+    const isIntroduced = this.#uses.some(({ entry }) => isCalledControlPlane(text, entry.context));
+    const named = isIntroduced ? 'control-plane' : guessPlace(text);
     const place = (named === 'node' ? undefined : named) ?? needed ?? 'node';
     const name = describeName(text);
     const all = this.#hosts.at(place);
