@@ -16,7 +16,7 @@ export interface RunningPlacement {
   readonly losses: Loss[];
   /** False if the zone of a ready pod is unknown, so that `losses` may be incomplete. */
   readonly hasZones: boolean;
-  /** True if the dump has some of its pods, and none is ready. */
+  /** True if the dump shows that it has no ready pod. */
   readonly isDown: boolean;
   readonly summary: string;
 }
@@ -111,7 +111,8 @@ function summarize(running: RunningWorkload, losses: readonly Loss[], hasZones: 
     (hasZones ? ` in ${list(distinct(pods.map(({ zone }) => zone)), 'zone', 'and')}.` : '.');
   const effects = losses.map(
     ({ domains, effect, level }) =>
-      `${effect === 'down' ? 'goes down' : 'has no majority'} if ${list(domains, level, 'or')} fails`,
+      `${effect === 'down' ? 'goes down' : 'has no majority'} ` +
+      `if ${list(domains, level, 'or')} fails`,
   );
   const kept = countNeeded(running) > 1 ? 'a majority' : 'a ready pod';
   const result =

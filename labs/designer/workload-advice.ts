@@ -118,7 +118,8 @@ function adviseConstraints(
   const constraints = manifest.pod.topologySpreadConstraints ?? [];
   const keys = constraints.map((one) => one.topologyKey);
   const hasAll = (isZoned ? [ZONE, HOST] : [HOST]).every((key) => keys.includes(key.slice(1, -1)));
-  const details = 'Set `maxSkew: 1`, and a `labelSelector` that matches only its own pods.';
+  const details =
+    'Give each constraint `maxSkew: 1` and a `labelSelector` that matches only its own pods.';
   if (hasAttraction(manifest) || (hasAll && !hasOtherFix)) {
     const [required, preferred] = isZoned && zones.size >= places ? [ZONE, HOST] : [HOST, ZONE];
     return (

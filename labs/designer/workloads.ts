@@ -19,7 +19,7 @@ export interface RunningWorkload {
   /** For an operator's pods, this is their owner, which isn't in `Workloads.names`. */
   readonly workload: WorkloadName;
   readonly desired: number;
-  /** Its ready pods. Absent if the dump has none of its pods, ready or not. */
+  /** Its ready pods. Absent if the dump leaves its pods out. */
   readonly pods?: readonly { readonly node: string; readonly zone?: string }[];
   /** True if the dump has the Node of each ready pod. */
   readonly hasNodes: boolean;

@@ -168,7 +168,7 @@ function keepProse(lines: readonly string[], elements: readonly Element[]): stri
   return prose;
 }
 
-/** Finds the whole commands that the text gives as inline code, rather than just mentions. */
+/** Finds the whole commands in inline code, unless the text warns against them. */
 export function findInlineCommands(
   lines: readonly string[],
   elements: readonly Element[],
@@ -176,10 +176,9 @@ export function findInlineCommands(
   return keepProse(lines, elements).flatMap((line, at) =>
     [...line.matchAll(/`([^`]+)`/g)].flatMap(({ 1: text = '', index }) => {
       const lead = line.slice(Math.max(0, index - LEAD_LENGTH_MAX), index).trim();
-      const isLast =
-        line.trimEnd().length - index <= text.length + 3 && startsWithClusterTool(text);
       const isStep =
-        (isLast || INLINE_LEAD.test(lead)) && !/\b(?:never|do not|don.t|avoid)\b/i.test(lead);
+        (startsWithClusterTool(text) || INLINE_LEAD.test(lead)) &&
+        !/\b(?:never|do not|don.t|avoid)\b/i.test(lead);
       const isWhole = text.includes(' ') && !FRAGMENT.test(text) && mightBeCommand(text);
       return isStep && isWhole ? { line: at + 1, text } : [];
     }),

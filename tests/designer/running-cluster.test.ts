@@ -120,6 +120,11 @@ test('a dump’s autoscaler gets a warning, since its pods count instead of the 
   ]);
 });
 
+test('a live workload without pods is down, but a generated manifest isn’t', () => {
+  expect(placementOf({ ...deployment, status: { observedGeneration: 1 } }).isDown).toBe(true);
+  expect(read([{ ...app(), status: { replicas: 0 } }]).running).toBeUndefined();
+});
+
 test('the summary says what the dump lacks', () => {
   expect(placementOf(...pods('a1 a2'))).toMatchObject({
     hasZones: false,

@@ -148,6 +148,8 @@ test.for<[string, object[]]>([
   ],
   ['volumes from `a.io/b`', [stateful(disk), storageClass(immediate)]],
   ['Immediate', [stateful(disk), storageClass({ ...immediate, ...rawFile })]],
+  ['get storageclass azurefile-csi', [stateful({ storageClassName: 'azurefile-csi' })]],
+  ['get storageclass standard-rwx', [stateful({ storageClassName: 'standard-rwx' })]],
   ['ends in `ZRS`', share('file.csi.azure.com')],
   ['`tier: regional`', share('filestore.csi.storage.gke.io', { tier: 'zonal' })],
   ['An autoscaler in namespace `shop`', [app(), strayAutoscaler]],

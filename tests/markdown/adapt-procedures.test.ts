@@ -48,6 +48,24 @@ test.each([
   );
 });
 
+test('a worker’s join isn’t for the removed member, and lists all its placeholders', () => {
+  const join = sh('kubeadm join lb:6443 --node-name <node> --token <token>');
+  const lab = adapt(sh('etcdctl member remove 77aa'), 'On worker-2:\n', join);
+  expect(reasonsOf(lab)).toMatch(/`<node>` and `<token>`. This step is for worker-2/);
+});
+
+test('the deleted node follows the member that is chosen, and its guess says so', () => {
+  const text = sh('etcdctl member remove <id>', 'kubectl delete node <node>');
+  const second = adaptRunbook(text).guesses[0]!.options.find(({ label }) =>
+    label.endsWith('(cp-2)'),
+  );
+  const { guesses } = adaptRunbook(text, { 'value:<id>': second!.value });
+  expect(guesses.find(({ subject }) => subject === '<node>')).toMatchObject({
+    chosen: 'cp-2',
+    reason: expect.stringContaining('choose another member ID'),
+  });
+});
+
 describe('an upgrade', () => {
   test.each([
     ['1.27.4-00', 'v1.27.4'],
@@ -135,6 +153,7 @@ test.each([
   ['Status: `Not ready`', 0],
   ['Stop it with `systemctl stop etcd` (it’s safe), and `rm -f a`.', 2],
   ['Compare `kubectl get crd -o name`.', 1],
+  ['| Logs | Check `kubectl logs <pod> -n shop` for errors |', 1],
   [sh('# Or: `free -m`'), 0],
 ])('%j has %i inline commands', (text, count) => {
   expect(read(text).inlineCommands).toHaveLength(count);

@@ -33,6 +33,7 @@ const HOST_TOOL =
 const NETWORK_TOOL = /^(?:curl|ping|nc)$/;
 const KUBECONFIG = /^(?:~|\/root)\/\.kube\/config$/;
 const STATIC_MANIFEST = /\b(?:etcd|kube-(?:apiserver|scheduler|controller-manager))\.yaml/;
+const WORKER_JOIN = /\bkubeadm join\b(?![^]*--(?:control-plane|config))/;
 const MAINTENANCE = /^(?:drain|cordon|uncordon)$/;
 
 /** Sets `host` and `on`. A manual step gets only a `host`, and has no effect on the others. */
@@ -267,8 +268,11 @@ export class HostPicker {
     return /\bmember (?:add|remove|list)\b/.test(filled) ? [...targets, this.#removed] : targets;
   }
 
-  #fromRemoval({ context }: PlannedCommand, group: readonly PlannedCommand[]): Pick | undefined {
-    if (this.#removed === undefined) return undefined;
+  #fromRemoval(
+    { context, filled }: PlannedCommand,
+    group: readonly PlannedCommand[],
+  ): Pick | undefined {
+    if (this.#removed === undefined || WORKER_JOIN.test(filled)) return undefined;
     const isThere =
       BROKEN.test(context[0] ?? '') ||
       group.some(({ calls }) => calls.some((call) => !call.remote && changesLocalMember(call)));

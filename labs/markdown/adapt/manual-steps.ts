@@ -13,6 +13,7 @@ import { parseKubectl, type Kubectl } from './kubectl.ts';
 import { IP_ADDRESS, type LabHosts } from './lab-hosts.ts';
 import { findMissingProgram, findObstacle, isAbbreviated, isInstalled } from './obstacles.ts';
 import { findAddresses, findInputs, findUnits, isLoopback, type Address } from './operands.ts';
+import { findPlaceholders } from './placeholders.ts';
 import { entersContainer } from './shells.ts';
 import { findUpgradeStep, type Upgrade } from './upgrade.ts';
 import { findVariables } from './variables.ts';
@@ -69,14 +70,16 @@ export class ManualSteps {
     const missing = calls.filter((one) => !this.#setters.has(one.program)).map(findMissingProgram);
     const reasons = calls.map((call) => this.#checkCall(call, command));
     const script = withoutComments(filled).replaceAll(/\$\{(\w+)\}/g, '$$$1');
-    const unbound = this.#unbound.filter((text) => script.includes(text)).join('` and `');
+    const unbound = this.#unbound.filter((text) => script.includes(text));
+    // A manual step is shown as written, so the reader also fills in those that have a value.
+    const blanks = new Set([...findPlaceholders(withoutComments(command.text)), ...unbound]);
     const isEndless = /^while (?:true|:)/.test(filled) && !/\bbreak\b|&$/.test(filled);
     return [
       isPromQl(script) ? 'It’s a PromQL query, and the lab doesn’t have Prometheus.' : undefined,
       ...missing,
       calls.some(isAbbreviated) ? 'Part of the command is left out.' : undefined,
       calls.some(findUpgradeStep) ? this.#upgrade?.obstacle : undefined,
-      unbound && `You have to fill in \`${unbound}\`.`,
+      unbound[0] && `You have to fill in \`${[...blanks].join('` and `')}\`.`,
       dependsOn(uses),
       ...reasons,
       isEndless ? 'It loops until you press Ctrl-C.' : undefined,

@@ -35,6 +35,8 @@ const STATIC_POD = /^(etcd|kube-(?:apiserver|scheduler|controller-manager))-(.+)
 /** The suffixes that controllers generate have no vowels. Runbooks also make some up. */
 const GENERATED =
   /(?:-[\da-fx]{8,10}-\w{5}|(?:-(?:(?!http)[^\Waeiou]{5,10}|xx+|yy+|abc\w*|xyz\w*)){1,2})$/;
+const REMOVED_HOST =
+  'the host whose etcd member is removed. To change both, choose another member ID';
 const CAPITALS = /^[A-Z][A-Z\d_-]*$/;
 
 export class Values {
@@ -87,7 +89,11 @@ export class Values {
           ? 'Enter a value, or leave it for the reader to fill in.'
           : `${what.replace(/^(?!etcd)./, (first) => first.toUpperCase())}.`,
       chosen: value,
-      options: toOptions(value === '' ? [] : [value, ...others]),
+      options: toOptions(value === '' ? [] : [value, ...others]).map((one) =>
+        others === MEMBER_IDS
+          ? { ...one, label: `${one.value} (${hostOfMember(one.value)})` }
+          : one,
+      ),
       isFreeText: true,
     });
     this.bound.set(text, chosen.trim());
@@ -293,11 +299,12 @@ export class Values {
       (isExample
         ? this.#hosts.pair(text, place)
         : (numbered ?? all.at(isOther.test(name) ? -1 : usual)!));
+    const what = this.#hosts.pinned.has(text) ? REMOVED_HOST : undefined;
     const isNodeName = slots.some(({ role }) => role === 'node' || role === 'pod');
     const isAddress = IP_ADDRESS.test(text) || (!isExample && /\b(?:v?ip|addr)/.test(name));
     return isAddress && !isNodeName
-      ? [host.address, 'a host’s IP address']
-      : [host.name, 'a node or host name'];
+      ? [host.address, what ?? 'a host’s IP address']
+      : [host.name, what ?? 'a node or host name'];
   }
 
   /** What follows each `ssh HOST` in its own block. */

@@ -120,9 +120,7 @@ function Part({ host, part }: { host: string; part: CommandPart }) {
     );
   return (
     <>
-      {isWait && (
-        <div class="q-md-remark">The lab adds this one wait, for changes to take effect:</div>
-      )}
+      {isWait && <div class="q-md-remark">The lab waits here so that changes can take effect:</div>}
       <RunCommand part={part} host={host} />
     </>
   );

@@ -37,7 +37,7 @@ const withKeda = (name: string, minReplicaCount: number, annotations: object): o
   }),
 ];
 
-/** A workload in a dump, with all its pods on one node, and the manifest that its advice asks for. */
+/** A dump's workload with its pods on one node, and the manifest that its advice asks for. */
 const dumps: [kind: string, replicas: number, advice: RegExp, fixed: object][] = [
   [
     'Deployment',
@@ -91,7 +91,7 @@ const cases: [name: string, advice: RegExp, manifests: Manifests][] = [
   ],
   [
     'drawn',
-    /`DoNotSchedule` .*zone` with `nodeTaintsPolicy: Honor`, and a `ScheduleAnyway`.*`matchLabelKeys/,
+    /`DoNotSchedule` .*zone` with `nodeTaintsPolicy: Honor`, and a `ScheduleAnyway`.*LabelKeys/,
     (name, isFixed) => {
       const terms = [{ weight: 100, preference: workers(1) }];
       const affinity = { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: terms } };

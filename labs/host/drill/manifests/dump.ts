@@ -37,10 +37,14 @@ export function readDump(inventory: Inventory): Map<string, RunningWorkload> {
   const running = new Map([...groups].map(([what, pods]) => [what, describe(pods, inventory)]));
   for (const { object, status } of inventory.list('Deployment', 'StatefulSet')) {
     const name = nameOf(object);
-    if (!status?.['replicas'] || running.has(formatWorkload(name))) continue;
+    // A live workload has no pods if a quota refuses them, but generators also print a zero.
+    const isLive =
+      status?.['observedGeneration'] ?? (groups.size > 0 && status?.['replicas'] === 0);
+    const isEmpty = Boolean(isLive) && !status?.['replicas'];
+    if (!(status?.['replicas'] || isEmpty) || running.has(formatWorkload(name))) continue;
     const { replicas: desired = 1 } = specOf(name, inventory);
     const unknown = { workload: clean(name), desired, hasNodes: false, hasVolumes: false };
-    running.set(formatWorkload(name), unknown);
+    running.set(formatWorkload(name), isEmpty ? { ...unknown, pods: [] } : unknown);
   }
   return new Map([...running].filter(([, { desired }]) => desired > 0));
 }

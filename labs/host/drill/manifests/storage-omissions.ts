@@ -28,6 +28,8 @@ interface Volume {
 
 /** The scheduler treats these labels on a volume like node affinity. */
 const TOPOLOGY_LABEL = /^(?:topology|failure-domain\.beta)\.kubernetes\.io\/(?:zone|region)$/;
+/** These come with AKS and GKE, so manifests rarely define them. */
+const BUILT_IN_SHARE = /^(?:azurefile(?:-csi)?(?:-premium)?|(?:standard|premium|zonal)-rwx)$/;
 const USE_DUMP =
   'To check where it runs now, add the output of `kubectl get nodes,pods -A -o yaml`.';
 
@@ -109,6 +111,12 @@ function explainBinding(use: Use, isOnlyClaim: boolean, inventory: Inventory): s
     return `Its claim needs a volume or node that isn’t in the manifests. ${USE_DUMP}`;
   }
   if (named && classes.length + candidates.length === 0) {
+    if (BUILT_IN_SHARE.test(named)) {
+      return (
+        `Its StorageClass \`${named}\` may keep each file share in one zone. Add the output of ` +
+        `\`kubectl get storageclass ${named} -o yaml\`.`
+      );
+    }
     const assumption = isShared(spec)
       ? 'so they were assumed to provide shared volumes that survive any failure'
       : 'so they were assumed to use `WaitForFirstConsumer` in every zone';
