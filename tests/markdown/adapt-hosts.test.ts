@@ -39,6 +39,12 @@ describe('a command for every host', () => {
     expect(hostsOf(text, { 'host:4': 'worker' })).toEqual(Array(2).fill('worker-1 worker-2'));
   });
 
+  test('can write a file that ssh reads later', () => {
+    const write = runbook('On every worker:', 'touch /srv/a');
+    const check = runbook('Check it:', 'ssh worker-2 ls /srv/a');
+    expect(hostsOf(`${write}\n${check}`)).toEqual(['worker-1 worker-2', 'workstation']);
+  });
+
   test('isn’t offered a role that the cluster lacks', () => {
     const text = `${frontmatter('cluster: { workers: 0 }')}\n${runbook('On all nodes:', RESTART)}`;
     const { options } = adaptRunbook(text).guesses[0]!;

@@ -51,7 +51,7 @@ export class Files {
     for (const name of findOutputs(call)) {
       const path = this.#resolve(name, command);
       const folder = name.endsWith('/') ? path : parentOf(path);
-      if (call.program !== 'mkdir' && !this.#exists(folder, command)) {
+      if (call.program !== 'mkdir' && !this.#exists(folder, call, command)) {
         this.#supply(command, call, folder, 'The runbook writes to this folder.', 'mkdir -p');
       }
       // Copying into /tmp doesn't create all that the runbook may look for there.
@@ -87,7 +87,7 @@ export class Files {
   #read(name: string, call: Call, command: PlannedCommand): boolean {
     const path = this.#resolve(name, command);
     const makeFolder = findPath(parentOf(path)) ? '' : `mkdir -p ${parentOf(path)} && `;
-    if (this.#exists(path, command)) {
+    if (this.#exists(path, call, command)) {
       const text = this.#contents.get(path);
       if (text !== undefined) this.applied.set(command, text);
       return true;
@@ -128,7 +128,7 @@ export class Files {
     return true;
   }
 
-  #exists(path: string, command: PlannedCommand): boolean {
+  #exists(path: string, { remote }: Call, command: PlannedCommand): boolean {
     // Only the start of a glob or a generated name is known.
     const known = path.replace(/[*?{$].*/, '');
     const start = known === path ? `${path}/` : known;
@@ -138,7 +138,9 @@ export class Files {
       return isInside || `${written}/`.startsWith(start) ? writer : [];
     });
     const writer = writers.findLast(({ manual }) => !manual) ?? writers.at(-1);
-    if (writer && findPath(path) === undefined) command.uses.push(writer);
+    // ssh reads the file on its own target, so it needn't run where the file was written.
+    if (writer && (!remote || writer.manual) && findPath(path) === undefined)
+      command.uses.push(writer);
     const isGiven = [...this.#contents.keys()].some((one) => `${one}/`.startsWith(start));
     return isStandard || isGiven || writer !== undefined;
   }

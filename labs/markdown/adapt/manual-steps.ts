@@ -79,7 +79,7 @@ export class ManualSteps {
       ...missing,
       calls.some(isAbbreviated) ? 'Part of the command is left out.' : undefined,
       calls.some(findUpgradeStep) ? this.#upgrade?.obstacle : undefined,
-      unbound[0] && `You have to fill in \`${[...blanks].join('` and `')}\`.`,
+      unbound[0] && `You have to fill in ${listInCode([...blanks])}.`,
       dependsOn(uses),
       ...reasons,
       isEndless ? 'It loops until you press Ctrl-C.' : undefined,
@@ -154,6 +154,11 @@ export class ManualSteps {
     const lacking = absent?.program ?? file;
     return lacking && `The pod that stands in for yours doesn’t have \`${lacking}\`.`;
   }
+}
+
+function listInCode(texts: readonly string[]): string {
+  const all = texts.map((one) => `\`${one}\``);
+  return [all.slice(0, -1).join(', '), all.at(-1)].filter(Boolean).join(' and ');
 }
 
 /** Returns false if there is no reason, or if the author wants it to run anyway. */
