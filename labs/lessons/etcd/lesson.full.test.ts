@@ -32,6 +32,11 @@ testSolveAfter(lesson, [
     ),
   },
   {
+    what: 'breaking etcd’s manifest while adding the quota',
+    step: 'delete-object',
+    runs: type(FILL_ETCD[0]!.replace('--quota', '---quota'), 'sleep 30'),
+  },
+  {
     what: 'creating the step’s ConfigMap in advance',
     step: 'make-room',
     runs: type('kubectl create configmap after'),

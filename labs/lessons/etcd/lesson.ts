@@ -26,14 +26,22 @@ import { leaked, noCopies, yourTurn } from './your-turn.ts';
 const solutionOf = (step: string): readonly string[] =>
   words.steps.find(({ id }) => id === step)!.solution as string[];
 const [limit = '', restart = '', ...changes] = solutionOf('fill');
-const smallQuota = fileContains('cp-1', manifestPath('etcd'), QUOTA_FLAG, `${limit}; ${restart}`);
+
+/** The edited manifest is kept only if etcd runs with it, since it may have other mistakes. */
+const smallQuota: readonly Start[] = [
+  ensure(
+    ({ scene }) => scene.machines.some(({ pods }) => pods.some(({ etcd }) => etcd)),
+    'sleep 10',
+  ),
+  fileContains('cp-1', manifestPath('etcd'), QUOTA_FLAG, `${limit}; ${restart}`),
+];
 
 /**
  * The starting state in which a large object has filled etcd to its quota. If the reader has
  * already deleted that object, the repair frees some space and then creates it again.
  */
 const full: readonly Start[] = [
-  smallQuota,
+  ...smallQuota,
   ensure(
     (view) => !isFull(view.scene) || findObject(view, DIARY) !== undefined,
     [...solutionOf('make-room').slice(0, 2), 'ssh cp-1 etcdctl alarm disarm'].join('; '),
@@ -77,8 +85,8 @@ export const lesson: Lesson = {
     'delete-key': [keyExists(SHOP, solutionOf('find')[0]!)],
     'delete-object': full,
     'make-room': [...full, withoutConfigMap('after')],
-    'encryption-key': [smallQuota],
-    encrypt: [smallQuota, safeExists, keyInstalled],
-    'your-turn': [smallQuota, safeExists, ...encrypted, noCopies, leaked],
+    'encryption-key': smallQuota,
+    encrypt: [...smallQuota, safeExists, keyInstalled],
+    'your-turn': [...smallQuota, safeExists, ...encrypted, noCopies, leaked],
   },
 };

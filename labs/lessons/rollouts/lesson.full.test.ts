@@ -16,6 +16,13 @@ test('two successful updates don’t count as a rollback', async () => {
   expect(run('undo', DEPLOY_SHOP, update('1.27'), update('1.28'))).toContain('nothing to undo');
 });
 
+test('Solve creates the budget once for a drain in a new cluster', async () => {
+  const session = await openSession({ lesson, passed: ['update', 'stuck', 'undo', 'budget'] });
+  playStep(session, 'drain');
+  expect(explainUnpassedStep(session, 'drain')).toBe('');
+  expect(session.commands.filter(({ line }) => line.includes('create pdb'))).toHaveLength(1);
+});
+
 const DRAIN = 'kubectl drain worker-1 --ignore-daemonsets --force';
 
 test('the rollouts lab explains each mistake, and Solve recovers from it', async () => {

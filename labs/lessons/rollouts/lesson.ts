@@ -54,9 +54,11 @@ const onBothWorkers = ensure(
     ),
   `kubectl uncordon worker-1; ${RECREATE_SHOP}`,
 );
-const strictBudget = keyExists(
-  BUDGET,
-  'kubectl create pdb shop --selector=app=shop --min-available=4',
+const strictBudget = ensure(
+  (view) =>
+    findBudgets(view).length === 1 &&
+    findObject(view, BUDGET)?.spec?.['minAvailable'] !== undefined,
+  'kubectl delete pdb --all; kubectl create pdb shop --selector=app=shop --min-available=4',
 );
 const orphaned = ensure(
   (view) => findShop(view) === undefined && livePods(view, 'shop-').length > 0,
@@ -78,7 +80,7 @@ export const lesson: Lesson = {
     stuck: [schedulable, healthy],
     undo: [schedulable, badRelease],
     budget: [schedulable, healthy, onBothWorkers, noBudget],
-    drain: [schedulable, healthy, noBudget, strictBudget],
+    drain: [schedulable, healthy, strictBudget],
     orphan: [schedulable, healthy],
     adopt: [schedulable, orphaned],
     held: [released],
