@@ -10,6 +10,10 @@ import { resultOf } from './essentials-tasks.ts';
 /** How long a task may take to be ticked off after its last action, in virtual seconds. */
 const SETTLE_S = 240;
 
+function onlyWaits(task?: { waitSeconds?: number; command?: string }): boolean {
+  return task?.waitSeconds !== undefined && task.command === undefined;
+}
+
 /**
  * Expects each task to stay open for `pauseS` seconds without its action, and to be ticked off by
  * it. Only a task that offers to skip ahead may pass by waiting.
@@ -25,7 +29,7 @@ export async function expectTasksInTurn(lesson: Lesson, pauseS: number): Promise
     for (const [at, task] of tasks.entries()) {
       const place = `${id}, task ${at + 1}`;
       const actions = actionsOfTask(task);
-      const isOnlyWait = task.waitSeconds !== undefined && task.command === undefined;
+      const isOnlyWait = onlyWaits(task);
       if (!isOnlyWait) session.runTo(session.nowUs + pauseS * SECOND);
       // A slow reader may already have waited long enough, during earlier tasks.
       if (!isOnlyWait || pauseS < 60) expect(countDone(), `${place} is done too soon`).toBe(at);
@@ -37,7 +41,9 @@ export async function expectTasksInTurn(lesson: Lesson, pauseS: number): Promise
       ) {
         session.runTo(session.nowUs + 5 * SECOND);
       }
-      expect(countDone(), `${place}: ${resultOf(session, id).why}`).toBe(at + 1);
+      // Likewise, the wait that follows this task may already be over.
+      const allowed = pauseS >= 60 && onlyWaits(tasks[at + 1]) ? [at + 1, at + 2] : [at + 1];
+      expect(countDone(), `${place}: ${resultOf(session, id).why}`).toBeOneOf(allowed);
     }
     const passed = session.checkSteps().filter(({ state }) => state === 'passed');
     expect(passed.map((step) => step.id)).toEqual(ids.slice(0, index + 1));

@@ -13,6 +13,17 @@ testKeyMoment(lesson, {
   effect: /DNS lookup failed/,
 });
 
+test('a reader who checks the node first, and whose pods are evicted, can finish', async () => {
+  const { run } = await openLab(lesson);
+  const { steps } = lesson.words;
+  const { tasks = [] } = steps.find(({ id }) => id === 'plugin')!;
+  const [rename = '', request = '', inspect = '', restore = ''] = tasks.map((one) => one.command);
+  const slowly = [rename, 'sleep 180', inspect, 'sleep 180', request];
+  expect(run('plugin', ...steps[0]!.solution, ...slowly)).toContain('`tools` is gone');
+  const create = 'sleep 60; kubectl run tools --image=busybox -- sleep infinity; sleep 10';
+  expect(run('plugin', restore, create, request.replace('worker-1', 'Running'))).toBe('passed');
+});
+
 test('only the kube-proxy on the client’s node counts, and only its latest freeze', async () => {
   const { run } = await openLab(lesson);
 

@@ -1,13 +1,14 @@
 /* The steps that partition the workers, and take away one node's CNI configuration. */
 import type { Scene } from '../../observers/scene-shape.ts';
-import type { Checklist } from '../checklists/index.ts';
+import { ranOnce, type Checklist } from '../checklists/index.ts';
 import { added, holds, see, stateTask, when } from '../checklists/tasks.ts';
 import type { LabView, ProgramRun } from '../lesson.ts';
-import { GET_NODES, ran } from '../programs.ts';
+import { GET_NODES, matches, ran } from '../programs.ts';
 import { isSentFromPod, needsTools } from './dns.ts';
 
 /** How long a node can miss heartbeats before it's marked `NotReady`. */
 const GRACE_US = 50_000_000;
+const READ_NODE = /kubectl (describe|get) no/;
 
 const isCut = ({ links }: Scene): boolean =>
   links.some(
@@ -48,22 +49,27 @@ function checkNodesListed(view: LabView): string | undefined {
   return lists.length > 0 ? 'That was too soon to tell. Look again after a minute.' : '';
 }
 
+function adviseOnRequest({ programs }: LabView): string {
+  return /container not found|"tools" not found/.test(programs.findLast(isSentFromPod)!.output)
+    ? '`tools` is gone: pods are evicted after five minutes on a `NotReady` node. Give the file ' +
+        'its name back, create `tools` again, and send the request to any `shop` pod.'
+    : 'Use the pod’s own IP, which starts with `10.244`.';
+}
+
 export const plugin: Checklist = {
   requires: needsTools,
   tasks: [
     stateTask(when(isUnplugged)),
+    // This comes first because the node's pods are evicted after five minutes.
+    added(see(isSentFromPod, (one) => isToPod(one) && one.code === 0, adviseOnRequest)),
+    // In any order, since a saved lab may have done it before the request.
     added(
-      see(
-        /kubectl (describe|get) no/,
-        /cni plugin not initialized/,
-        'Describe the node. The kubelet takes up to 15 seconds to report it.',
-      ),
-    ),
-    added(
-      see(
-        isSentFromPod,
-        (one) => isToPod(one) && one.code === 0,
-        'Use the pod’s own IP, which starts with `10.244`.',
+      ranOnce(
+        (one) => matches(one, READ_NODE) && one.output.includes('cni plugin not initialized'),
+        ({ programs }) =>
+          programs.some((one) => matches(one, READ_NODE) && isUnplugged(one.scene))
+            ? 'Describe the node. The kubelet takes up to 15 seconds to report it.'
+            : undefined,
       ),
     ),
     stateTask(when((scene) => !isUnplugged(scene))),

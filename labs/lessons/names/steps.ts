@@ -216,18 +216,18 @@ export const words: LessonText = {
           hint: 'The runtime ignores a file without the right extension.',
         },
         {
-          text: 'Find out from the node’s conditions what its kubelet reports.',
-          hint: 'Describe the node, and read the message of `Ready`. It takes up to 15 seconds.',
-          command: "kubectl describe node worker-1 | grep -o 'Network plugin.*'",
-          prints: 'cni plugin not initialized',
-        },
-        {
-          text: 'From `tools`, send the `shop` pod on that node a request, by its IP.',
+          text: 'From `tools`, send the `shop` pod on `worker-1` a request, by its IP.',
           hint: '`kubectl get pods -o wide` shows it.',
           command:
             'kubectl exec tools -- wget -qO- $(kubectl get pods -o wide | awk ' +
             "'/shop.*worker-1/ {print $6; exit}')",
           prints: 'Welcome to nginx!',
+        },
+        {
+          text: 'Find out from the node’s conditions what its kubelet reports.',
+          hint: 'Describe the node, and read the message of `Ready`. It takes up to 15 seconds.',
+          command: "kubectl describe node worker-1 | grep -o 'Network plugin.*'",
+          prints: 'cni plugin not initialized',
         },
         {
           text: 'Give the file its name back.',
