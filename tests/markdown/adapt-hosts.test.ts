@@ -15,6 +15,7 @@ const RESTART = 'systemctl restart kubelet';
 describe('a command for every host', () => {
   test.each([
     ['On **each** master node:', 'cp-1 cp-2 cp-3'],
+    ['On every EtcD member:', 'cp-1 cp-2 cp-3'],
     ['Run this on all the workers.', 'worker-1 worker-2'],
     ['# Restart (all nodes)', 'cp-1 cp-2 cp-3 worker-1 worker-2'],
     ['The kubelet runs on every node. Restart the one that failed:', 'worker-1'],

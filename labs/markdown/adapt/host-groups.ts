@@ -12,7 +12,6 @@ const GROUPS = [
 const EVERY = new RegExp(
   String.raw`(?:\bon |\()((?:each|every|all) (?:of )?(?:the |your )?(?:three |\d )?` +
     String.raw`(control[ -]?plane|master|worker|etcd|node)s?\b(?: (?:node|member|host)s?)?)`,
-  'i',
 );
 const EXCEPTION = /\b(?:not|never|except|only|don[’']t|one (?:\w+ )?at a time|one by one)\b/i;
 /** Repeating these without the steps around them would take every host down at once. */
@@ -56,9 +55,9 @@ export function guessHostGroup(
   const sentence = context[0]?.split(/\n\n|(?<=\.)\s+(?=[A-Z])/).at(-1);
   const heading = /\bon\b/i.test(sentence ?? '') ? '' : context.find((one) => one.startsWith('#'));
   const text = [sentence, heading].join(' ').replaceAll(/[`*]/g, '').replaceAll(/\s+/g, ' ');
-  const [, phrase, role = ''] = EVERY.exec(text) ?? [];
+  const [, phrase, role = ''] = EVERY.exec(text.toLowerCase()) ?? [];
   if (phrase === undefined || promptHost !== undefined || shell) return undefined;
-  const place = /worker/i.test(role) ? 'worker' : guessPlace(role);
+  const place = role === 'worker' ? 'worker' : guessPlace(role);
   const { value } = GROUPS.find((one) => one.place === place)!;
   const namesHost = ({ filled }: PlannedCommand): boolean =>
     filled.split(/[^\w.-]+/).some((word) => hosts.find(word));
