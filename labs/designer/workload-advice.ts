@@ -117,7 +117,9 @@ function adviseConstraints(
   const isZoned = !zones.has(undefined);
   const constraints = manifest.pod.topologySpreadConstraints ?? [];
   const keys = constraints.map((one) => one.topologyKey);
-  const hasAll = (isZoned ? [ZONE, HOST] : [HOST]).every((key) => keys.includes(key.slice(1, -1)));
+  const needed = isZoned ? [HOST, ZONE] : [HOST];
+  const missing = needed.filter((key) => !keys.includes(key.slice(1, -1)));
+  const hasAll = missing.length === 0;
   const details =
     'Give each constraint `maxSkew: 1` and a `labelSelector` that matches only its own pods.';
   if (hasAttraction(manifest) || (hasAll && !hasOtherFix)) {
@@ -130,11 +132,10 @@ function adviseConstraints(
     );
   }
   if (hasAll) return '';
-  const missing = [HOST, ZONE].filter((key) => !keys.includes(key.slice(1, -1)));
   if (constraints.some(({ whenUnsatisfiable }) => whenUnsatisfiable === 'DoNotSchedule')) {
     return (
       'Keep its `DoNotSchedule` topology spread constraint, and add a `ScheduleAnyway` one on ' +
-      `${isZoned ? missing.join(' and on ') : HOST}. ${details}`
+      `${missing.join(' and on ')}. ${details}`
     );
   }
   const why = `because any constraint replaces the scheduler’s default spreading. ${details}`;
