@@ -27,7 +27,7 @@ import { teamAlias, teamPages } from './scripts/team/team.mjs';
 import { teamPagesForTests } from './scripts/testing/team-pages.ts';
 import { textLinks } from './scripts/site/text-links.mjs';
 import { webServerFiles } from './scripts/site/web-server-files.mjs';
-import { sidebarOf } from './src/chapters.ts';
+import { sidebarOf } from './src/curriculum/sidebar.ts';
 
 // The origin for canonical links and the sitemap, if whoever hosts the site has set one.
 const site = readSite();
@@ -64,7 +64,7 @@ function engineChunk(id, graph) {
   const isImported = graph
     .getModuleInfo(id)
     ?.importers.some((by) => /(?:host\/worker\/[\w-]+|\/etcd)-worker\.ts$/.test(by));
-  return isImported || /lessons\/(?:checks|file-reader|specs|starts)\.ts$/.test(id)
+  return isImported || /lessons\/kit\/\w+\/(?:checks|file-reader|specs|starts)\.ts$/.test(id)
     ? 'engine'
     : null;
 }
@@ -81,7 +81,7 @@ export default defineConfig({
       title: own.name,
       description: 'Kubernetes architecture beside a control plane that runs, and breaks.',
       markdown: { processedDirs: ['./content/', `./${teamPages}/`] },
-      routeMiddleware: './src/route-data.ts',
+      routeMiddleware: './src/site/route-data.ts',
       customCss: [
         'tokens',
         'fonts',
@@ -120,20 +120,19 @@ export default defineConfig({
         },
       },
       components: {
-        Footer: './src/components/Footer.astro',
-        Head: './src/components/Head.astro',
-        Header: './src/components/navigation/Header.astro',
-        Hero: './src/components/landing/Hero.astro',
-        PageFrame: './src/components/navigation/PageFrame.astro',
-        PageTitle: './src/components/PageTitle.astro',
+        Footer: './src/site/Footer.astro',
+        Head: './src/site/Head.astro',
+        Header: './src/site/navigation/Header.astro',
+        Hero: './src/landing/Hero.astro',
+        PageFrame: './src/site/navigation/PageFrame.astro',
+        PageTitle: './src/site/PageTitle.astro',
         Search: './src/search/Search.astro',
-        Sidebar: './src/components/navigation/Sidebar.astro',
-        SiteTitle: './src/components/navigation/SiteTitle.astro',
-        SkipLink: './src/components/navigation/SkipLink.astro',
-        TwoColumnContent: './src/components/TwoColumnContent.astro',
+        Sidebar: './src/site/navigation/Sidebar.astro',
+        SiteTitle: './src/site/navigation/SiteTitle.astro',
+        SkipLink: './src/site/navigation/SkipLink.astro',
+        TwoColumnContent: './src/site/TwoColumnContent.astro',
       },
       sidebar: sidebarOf(
-        (slug) => existsSync(`content/${slug}.mdx`) || existsSync(`content/${slug}/index.mdx`),
         existsSync(teamPages) ? { label: own.chapters, directory: teamPages } : undefined,
       ),
     }),

@@ -1,7 +1,7 @@
 // @ts-check
 // Adds a team's Markdown labs to the packed site without a build, by editing its HTML. Each lab
 // gets a copy of /lab/, a link in Learn's sidebar, a row on /progress/ and a sitemap entry.
-// The markup follows Starlight's sidebar, src/route-data.ts and ChapterRow.astro.
+// The markup follows Starlight's sidebar, src/site/route-data.ts and ChapterRow.astro.
 import { resolveUrls } from './lab-urls.mjs';
 import { escape, openPart, packedChapters } from './own-parts.mjs';
 
@@ -11,12 +11,12 @@ import { escape, openPart, packedChapters } from './own-parts.mjs';
  * @property {string} description
  * @property {string} href  includes the base path
  * @property {string[]} steps  their ids
- * @property {import('../src/lab/markdown/published-lab.ts').PublishedLab} published
+ * @property {import('../src/document/markdown/published-lab.ts').PublishedLab} published
  */
 
 /** @typedef {{pages: LabPage[], images: Map<string, Buffer>}} TeamLabs */
 
-/** The section that follows the team's: see `withTeamSection` in src/chapters.ts. */
+/** The section that follows the team's: see `withTeamSection` in src/curriculum/chapters.ts. */
 const NEXT_SECTION = 'Paths';
 const GROUP_END = '</ul></details></li>';
 

@@ -1,4 +1,4 @@
-import type { ViewName } from '../../../labs/lessons/steps.ts';
+import type { ViewName } from '../labs/lessons/kit/definition/steps.ts';
 
 /** A lesson's cluster after one of its steps. The build has these scenes already. */
 export interface QuestionFigure {
@@ -10,7 +10,7 @@ export interface QuestionFigure {
   readonly shows: readonly string[];
 }
 
-/** A question as it's written in questions/. In text, `code` goes in backticks. */
+/** A question as it's written beside its chapter, in `N-NAME.questions.ts`. In text, `code` goes in backticks. */
 export interface CheckpointQuestion {
   /** Permanent, and unique in the course. Answers are stored under it. */
   readonly id: string;

@@ -21,7 +21,7 @@ async function freeze(commit: string, source: string): Promise<void> {
   execFileSync('tar', ['-xf', archive], { cwd: source });
   execFileSync('git', ['apply', join(folder, `${commit}.patch`)], { cwd: source });
   // A team's labs are passed in when a record is opened.
-  writeFileSync(join(source, 'labs/lessons/team.ts'), 'export const teamLessons = [];');
+  writeFileSync(join(source, 'labs/lessons/kit/teams/team.ts'), 'export const teamLessons = [];');
   await build({
     absWorkingDir: source,
     entryPoints: ['frozen.ts'],

@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { chromium, type Browser } from 'playwright-core';
-import { answerPreviews, PREVIEW_SIZE, previewImages } from '../src/preview-images.ts';
+import { answerPreviews, PREVIEW_SIZE, previewImages } from '../src/site/preview-images.ts';
 import { chromiumArgs, findChromium, howToInstall } from './chromium.mjs';
 
 const [site = 'dist'] = process.argv.slice(2);

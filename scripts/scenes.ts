@@ -8,7 +8,7 @@ import {
   formatCommitted,
   labHashOf,
   readCommitted,
-} from '../src/figures/scene-cache.ts';
+} from '../src/figures/scenes/scene-cache.ts';
 import { labOfKey, listCommittedKeys } from './scenes/committed-keys.ts';
 import { findDifference } from './scenes/find-difference.ts';
 import { simulateInWorkers } from './scenes/simulate-in-workers.ts';

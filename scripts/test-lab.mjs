@@ -4,9 +4,9 @@ import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { isMarkdownPath } from '../labs/host/node/read-markdown.ts';
 import { allIncidents } from '../labs/incidents/index.ts';
-import { findFault } from '../labs/lessons/faults.ts';
+import { findFault } from '../labs/lessons/kit/definition/check-lesson.ts';
 import { findLesson, labs } from '../labs/lessons/index.ts';
-import { skippedFiles } from '../labs/lessons/node-files.ts';
+import { skippedFiles } from '../labs/lessons/kit/loading/node-files.ts';
 import { listNodeTests } from './testing/test-sets.mjs';
 
 const report = fileURLToPath(new URL('team/lab-report.mjs', import.meta.url));

@@ -5,8 +5,8 @@ import { z } from 'astro/zod';
 import { docsSchema, i18nSchema } from '@astrojs/starlight/schema';
 import { imports } from '../package.json';
 import { teamFolder, teamPages } from '../scripts/team/team.mjs';
-import { findPageError } from './check-team-page.ts';
-import { slugOf } from './page-slug.ts';
+import { findPageError } from './site/check-team-page.ts';
+import { PRACTICE_DATA, slugOf } from './curriculum/page-slug.ts';
 
 /** The frontmatter fields that the course adds to Starlight's. */
 const chapter = z.object({
@@ -54,7 +54,7 @@ export const collections = {
   docs: defineCollection({
     loader: glob({
       base: '.',
-      pattern: [`content/${PAGE}`, `${teamPages}/${PAGE}`],
+      pattern: [`content/${PAGE}`, `!${PRACTICE_DATA}`, `${teamPages}/${PAGE}`],
       generateId: ({ entry, data }) => {
         if (entry.startsWith(teamPages)) checkTeamPage(entry, data['lab']);
         return slugOf(entry);

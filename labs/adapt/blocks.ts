@@ -1,12 +1,12 @@
 /* Lists a runbook's code blocks as the reader will see them, each with the text above it. */
-import { readBody } from '../body.ts';
-import { readCodeBlock } from '../code-blocks.ts';
-import { listCode } from '../containers.ts';
-import type { CodeElement } from '../elements.ts';
-import type { Frontmatter } from '../frontmatter.ts';
-import { collectMistakes } from '../mistakes.ts';
-import { AppliedSettings, type BlockContents, type Fence } from '../settings/apply.ts';
-import type { RunbookSettings } from '../settings/index.ts';
+import { readBody } from '../markdown/body.ts';
+import { readCodeBlock } from '../markdown/code-blocks.ts';
+import { listCode } from '../markdown/containers.ts';
+import type { CodeElement } from '../markdown/elements.ts';
+import type { Frontmatter } from '../markdown/frontmatter.ts';
+import { collectMistakes } from '../markdown/mistakes.ts';
+import { AppliedSettings, type BlockContents, type Fence } from '../markdown/settings/apply.ts';
+import type { RunbookSettings } from '../markdown/settings/index.ts';
 import type { Manifest } from './files.ts';
 import { findPlaceholders } from './placeholders.ts';
 

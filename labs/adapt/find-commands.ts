@@ -1,7 +1,12 @@
 /* Tells a block's commands from its output by their content, whatever its fence says. */
-import { isBlankOrComment, readCommand, startsWithClusterTool, withoutPs2 } from '../commands.ts';
-import { mightBeCommand } from '../missed-commands.ts';
-import { readPrompt, withRootPrompts } from '../settings/rules.ts';
+import {
+  isBlankOrComment,
+  readCommand,
+  startsWithClusterTool,
+  withoutPs2,
+} from '../markdown/commands.ts';
+import { mightBeCommand } from '../markdown/missed-commands.ts';
+import { readPrompt, withRootPrompts } from '../markdown/settings/rules.ts';
 import type { Block } from './blocks.ts';
 import { shorten, type Entry } from './entry.ts';
 import type { Guesses } from './guesses.ts';

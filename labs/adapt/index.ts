@@ -8,9 +8,9 @@
  * upgrade.ts). Nothing is executed: inventory.ts says what the lab has.
  * Each decision goes through guesses.ts, where the author's choice can replace it.
  */
-import { readFrontmatter } from '../frontmatter.ts';
-import { LabFileError, LINES_MAX, readLabFile } from '../index.ts';
-import { decodeLabFile, normalizeText } from '../text.ts';
+import { readFrontmatter } from '../markdown/frontmatter.ts';
+import { LabFileError, LINES_MAX, readLabFile } from '../markdown/index.ts';
+import { decodeLabFile, normalizeText } from '../markdown/text.ts';
 import { addSettings, copyStraySettings } from './edit-frontmatter.ts';
 import { Guesses, type Guess } from './guesses.ts';
 import { planSettings } from './plan.ts';

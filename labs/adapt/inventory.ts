@@ -1,8 +1,8 @@
 /*
  * What a new cluster has. The adapter doesn't boot one, so that it stays fast and small.
- * tests/markdown/adapt-cluster.full.test.ts compares these tables with a running cluster.
+ * tests/adapt/cluster.full.test.ts compares these tables with a running cluster.
  */
-import { linuxToolPaths } from '../../shell/linux-tool-paths.ts';
+import { linuxToolPaths } from '../shell/linux-tool-paths.ts';
 
 export function words(text: string): string[] {
   return text.trim().split(/\s+/);

@@ -1,5 +1,5 @@
 /* Pairs the team's hosts with the lab's. */
-import type { MachineSpec, TopologySpec } from '../../topology/spec.ts';
+import type { MachineSpec, TopologySpec } from '../topology/spec.ts';
 import type { Place } from './inventory.ts';
 import { describeName } from './placeholders.ts';
 

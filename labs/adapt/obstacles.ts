@@ -9,7 +9,7 @@ import {
 } from './inventory.ts';
 import { parseKubectl, type Kubectl } from './kubectl.ts';
 import { crictlOperands, etcdOperands } from './operands.ts';
-import { findNearMiss } from '../near-miss.ts';
+import { findNearMiss } from '../markdown/near-miss.ts';
 
 const ENDLESS = 'It runs until you press Ctrl-C.';
 const EDITOR = 'It opens an editor, so you have to make the change yourself.';

@@ -1,8 +1,8 @@
 /* Takes a runbook through each stage of the adapter. */
-import type { TopologySpec } from '../../topology/spec.ts';
-import { readFrontmatter, type Frontmatter } from '../frontmatter.ts';
-import type { FilledValue } from '../markdown-lab.ts';
-import { fillCommand, refuseSecondShell } from '../settings/values.ts';
+import type { TopologySpec } from '../topology/spec.ts';
+import { readFrontmatter, type Frontmatter } from '../markdown/frontmatter.ts';
+import type { FilledValue } from '../markdown/markdown-lab.ts';
+import { fillCommand, refuseSecondShell } from '../markdown/settings/values.ts';
 import { listBlocks, listChecks, listManifests } from './blocks.ts';
 import type { Additions } from './edit-frontmatter.ts';
 import type { Entry, PlannedCommand } from './entry.ts';

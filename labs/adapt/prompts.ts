@@ -1,7 +1,7 @@
 /* Recognizes the prompts that the reader doesn't know without being told. */
-import { isBlankOrComment, PROMPT, startsWithClusterTool } from '../commands.ts';
-import { mightBeCommand } from '../missed-commands.ts';
-import { withRootPrompts } from '../settings/rules.ts';
+import { isBlankOrComment, PROMPT, startsWithClusterTool } from '../markdown/commands.ts';
+import { mightBeCommand } from '../markdown/missed-commands.ts';
+import { withRootPrompts } from '../markdown/settings/rules.ts';
 import type { Block } from './blocks.ts';
 import type { Guesses } from './guesses.ts';
 

@@ -1,6 +1,6 @@
 /* Turns the decisions about each line into the `commands` rules that make the reader agree. */
-import { isBlankOrComment } from '../commands.ts';
-import { readPrompt, withRootPrompts } from '../settings/rules.ts';
+import { isBlankOrComment } from '../markdown/commands.ts';
+import { readPrompt, withRootPrompts } from '../markdown/settings/rules.ts';
 import type { Block } from './blocks.ts';
 import type { PlannedCommand } from './entry.ts';
 

@@ -1,5 +1,5 @@
 /* Gives a runbook that upgrades Kubernetes an older cluster, and the newer packages. */
-import { defaultSettings } from '../../cluster/kernel/index.ts';
+import { defaultSettings } from '../cluster/kernel/index.ts';
 import { findCalls, type Call } from './calls.ts';
 import type { Entry, PlannedCommand, Preparation } from './entry.ts';
 import type { Guesses } from './guesses.ts';

@@ -1,4 +1,4 @@
-/* What the scheduler's other possible placements would lose. See labs/host/drill/placement/. */
+/* What the scheduler's other possible placements would lose. See labs/drill/placement/. */
 import type { Design } from './design.ts';
 import type { Level } from './failures.ts';
 import type { WorkloadName } from './workloads.ts';

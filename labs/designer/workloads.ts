@@ -1,4 +1,4 @@
-/* A team's manifests, reduced to what decides where pods run. See labs/host/drill/manifests/. */
+/* A team's manifests, reduced to what decides where pods run. See labs/drill/manifests/. */
 
 export interface WorkloadName {
   readonly kind: string;

@@ -1,7 +1,7 @@
-import { SECOND, type HostTask } from '../../cluster/kernel/index.ts';
-import type { ApiImpact } from '../../designer/results.ts';
-import type { ApiClient } from '../probe/api-client.ts';
-import type { Sample } from '../probe/probe.ts';
+import { SECOND, type HostTask } from '../cluster/kernel/index.ts';
+import type { ApiImpact } from '../designer/results.ts';
+import type { ApiClient } from '../host/probe/api-client.ts';
+import type { Sample } from '../host/probe/probe.ts';
 import type { DrillCluster } from './drill-cluster.ts';
 
 /** A slower answer counts as an interruption. Kubernetes sets the same objective for its API. */

@@ -1,10 +1,10 @@
-import type { Baseline, HealthyWorkload } from '../../designer/results.ts';
+import type { Baseline, HealthyWorkload } from '../designer/results.ts';
 import {
   formatWorkload,
   type Unjudged,
   type WorkloadName,
   type Workloads,
-} from '../../designer/workloads.ts';
+} from '../designer/workloads.ts';
 import type { DrillCluster } from './drill-cluster.ts';
 import { findDoubts } from './placement-doubts.ts';
 

@@ -1,8 +1,8 @@
 /* Finds the PodDisruptionBudgets that keep pods on a node, and says what would unblock each. */
-import { isBudgetOf, type Pod, type PodDisruptionBudget } from '../../cluster/api/index.ts';
-import { count, formatList } from '../../designer/phrases.ts';
-import type { BlockedDrain } from '../../designer/results.ts';
-import { objectsAt } from '../../observers/objects.ts';
+import { isBudgetOf, type Pod, type PodDisruptionBudget } from '../cluster/api/index.ts';
+import { count, formatList } from '../designer/phrases.ts';
+import type { BlockedDrain } from '../designer/results.ts';
+import { objectsAt } from '../observers/objects.ts';
 import type { DrillCluster } from './drill-cluster.ts';
 
 export function findBlocks(lab: DrillCluster, node: string): BlockedDrain[] {

@@ -1,9 +1,9 @@
-import type { HostTask } from '../../cluster/kernel/index.ts';
-import { hostsOf, type HostRole } from '../../designer/design.ts';
-import type { Failure } from '../../designer/failures.ts';
-import type { BlockedDrain } from '../../designer/results.ts';
-import type { ClusterState } from '../../observers/state/state-shape.ts';
-import type { ApiClient } from '../probe/api-client.ts';
+import type { HostTask } from '../cluster/kernel/index.ts';
+import { hostsOf, type HostRole } from '../designer/design.ts';
+import type { Failure } from '../designer/failures.ts';
+import type { BlockedDrain } from '../designer/results.ts';
+import type { ClusterState } from '../observers/state/state-shape.ts';
+import type { ApiClient } from '../host/probe/api-client.ts';
 import { drain, drainEach } from './drain.ts';
 import type { DrillCluster } from './drill-cluster.ts';
 import type { WorkloadWatch } from './workload-watch.ts';

@@ -1,5 +1,5 @@
-import { DEFAULT_DESIGN, type Design } from '../../designer/design.ts';
-import { isStacked, type MachineRole, type TopologySpec } from '../../topology/spec.ts';
+import { DEFAULT_DESIGN, type Design } from '../designer/design.ts';
+import { isStacked, type MachineRole, type TopologySpec } from '../topology/spec.ts';
 
 /** The design of a cluster that `readCluster` returned. Spare hosts are left out. */
 export function designOf(topology: TopologySpec): Design {

@@ -1,6 +1,6 @@
-import type { HostTask } from '../../cluster/kernel/index.ts';
-import { hostsOf } from '../../designer/design.ts';
-import type { BlockedDrain } from '../../designer/results.ts';
+import type { HostTask } from '../cluster/kernel/index.ts';
+import { hostsOf } from '../designer/design.ts';
+import type { BlockedDrain } from '../designer/results.ts';
 import { findBlocks } from './blocked-drains.ts';
 import type { DrillCluster } from './drill-cluster.ts';
 import type { WorkloadWatch } from './workload-watch.ts';

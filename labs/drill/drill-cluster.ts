@@ -1,16 +1,16 @@
-import { SECOND, type HostTask } from '../../cluster/kernel/index.ts';
-import type { Design } from '../../designer/design.ts';
-import { clusterFor, formatObjects, setupFor, WORKLOADS_FILE } from '../../designer/lab-file.ts';
-import type { Workloads } from '../../designer/workloads.ts';
-import { readCluster } from '../../markdown/cluster.ts';
-import { Field } from '../../markdown/yaml-fields.ts';
-import { observeCluster, type StateReader } from '../../observers/state/index.ts';
-import { toolbox } from '../../shell/kubernetes-programs.ts';
-import { Cluster } from '../../topology/cluster.ts';
-import type { Profile } from '../../topology/profiles/profiles.ts';
-import { withFiles } from '../../topology/spec.ts';
-import { waitForBoot } from '../boot.ts';
-import { labCommand } from '../markdown/lab-command.ts';
+import { SECOND, type HostTask } from '../cluster/kernel/index.ts';
+import type { Design } from '../designer/design.ts';
+import { clusterFor, formatObjects, setupFor, WORKLOADS_FILE } from '../designer/lab-file.ts';
+import type { Workloads } from '../designer/workloads.ts';
+import { readCluster } from '../markdown/cluster.ts';
+import { Field } from '../markdown/yaml-fields.ts';
+import { observeCluster, type StateReader } from '../observers/state/index.ts';
+import { toolbox } from '../shell/kubernetes-programs.ts';
+import { Cluster } from '../topology/cluster.ts';
+import type { Profile } from '../topology/profiles/profiles.ts';
+import { withFiles } from '../topology/spec.ts';
+import { waitForBoot } from '../host/boot.ts';
+import { labCommand } from '../host/markdown/lab-command.ts';
 
 const SETUP_TIMEOUT_US = 600 * SECOND;
 /** A drain that evicts slow starters one at a time can take this long without being stuck. */

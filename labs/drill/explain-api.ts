@@ -1,10 +1,10 @@
 /* Says in a sentence why the API survived a failure or didn't, from the state after it. */
-import { hostsOf, membersOf, type Design, type Host } from '../../designer/design.ts';
-import type { Failure } from '../../designer/failures.ts';
-import { count, formatList } from '../../designer/phrases.ts';
-import type { ApiImpact } from '../../designer/results.ts';
-import { quorumOf } from '../../designer/suggestions.ts';
-import type { ClusterState } from '../../observers/state/state-shape.ts';
+import { hostsOf, membersOf, type Design, type Host } from '../designer/design.ts';
+import type { Failure } from '../designer/failures.ts';
+import { count, formatList } from '../designer/phrases.ts';
+import type { ApiImpact } from '../designer/results.ts';
+import { quorumOf } from '../designer/suggestions.ts';
+import type { ClusterState } from '../observers/state/state-shape.ts';
 
 interface Outcome {
   readonly design: Design;

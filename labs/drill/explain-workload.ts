@@ -1,6 +1,6 @@
-import type { BlockedDrain, WorkloadImpact } from '../../designer/results.ts';
-import { formatWorkload, type WorkloadName } from '../../designer/workloads.ts';
-import type { ClusterState, NodeState, PodState } from '../../observers/state/state-shape.ts';
+import type { BlockedDrain, WorkloadImpact } from '../designer/results.ts';
+import { formatWorkload, type WorkloadName } from '../designer/workloads.ts';
+import type { ClusterState, NodeState, PodState } from '../observers/state/state-shape.ts';
 
 export interface Cause {
   readonly text: string;

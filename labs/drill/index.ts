@@ -8,12 +8,12 @@
  *
  * Left out: repairs, failures of one process or disk, and more than two failures at once.
  */
-import type { HostTask } from '../../cluster/kernel/index.ts';
-import { failuresOf } from '../../designer/failures.ts';
-import type { FailureResult } from '../../designer/results.ts';
-import type { Profile } from '../../topology/profiles/profiles.ts';
-import { ApiClient } from '../probe/api-client.ts';
-import type { FailureRequest } from '../protocol/drill.ts';
+import type { HostTask } from '../cluster/kernel/index.ts';
+import { failuresOf } from '../designer/failures.ts';
+import type { FailureResult } from '../designer/results.ts';
+import type { Profile } from '../topology/profiles/profiles.ts';
+import { ApiClient } from '../host/probe/api-client.ts';
+import type { FailureRequest } from '../host/protocol/drill.ts';
 import { watchApi } from './api-impact.ts';
 import { causeFailure } from './cause-failure.ts';
 import { DrillCluster } from './drill-cluster.ts';

@@ -7,16 +7,16 @@ import {
   type PodSpec,
   type StatefulSet,
   type StorageClass,
-} from '../../cluster/api/index.ts';
-import { valueOf } from '../../cluster/api/quota/index.ts';
-import { hostsOf, type Design, type Host } from '../../designer/design.ts';
+} from '../cluster/api/index.ts';
+import { valueOf } from '../cluster/api/quota/index.ts';
+import { hostsOf, type Design, type Host } from '../designer/design.ts';
 import {
   formatWorkload,
   UNDEFINED_PRIORITY,
   type Demand,
   type Unjudged,
   type Workloads,
-} from '../../designer/workloads.ts';
+} from '../designer/workloads.ts';
 import { sumRequests } from './manifests/admission.ts';
 import { printable } from './manifests/documents.ts';
 import { NOT_RUN } from './manifests/other-pods.ts';

@@ -1,18 +1,13 @@
 /* Follows the reader's workloads through a failure, once per simulated second. */
-import {
-  claimNamesOf,
-  type KubeObject,
-  type Pod,
-  type StatefulSet,
-} from '../../cluster/api/index.ts';
-import { SELECTED_NODE } from '../../cluster/api/volume-binding.ts';
-import { SECOND, type HostTask } from '../../cluster/kernel/index.ts';
-import { hostsOf } from '../../designer/design.ts';
-import type { Baseline, WorkloadImpact } from '../../designer/results.ts';
-import { mayBePinned } from '../../designer/workload-rules.ts';
-import { formatWorkload, type WorkloadName, type Workloads } from '../../designer/workloads.ts';
-import { objectAt } from '../../observers/objects.ts';
-import type { PodState } from '../../observers/state/state-shape.ts';
+import { claimNamesOf, type KubeObject, type Pod, type StatefulSet } from '../cluster/api/index.ts';
+import { SELECTED_NODE } from '../cluster/api/volume-binding.ts';
+import { SECOND, type HostTask } from '../cluster/kernel/index.ts';
+import { hostsOf } from '../designer/design.ts';
+import type { Baseline, WorkloadImpact } from '../designer/results.ts';
+import { mayBePinned } from '../designer/workload-rules.ts';
+import { formatWorkload, type WorkloadName, type Workloads } from '../designer/workloads.ts';
+import { objectAt } from '../observers/objects.ts';
+import type { PodState } from '../observers/state/state-shape.ts';
 import { findBaseline } from './baseline.ts';
 import type { DrillCluster } from './drill-cluster.ts';
 import { explainLoss, type Cause } from './explain-workload.ts';

@@ -1,6 +1,6 @@
-import type { Lesson } from '../lessons/lesson.ts';
+import type { Lesson } from '../lessons/kit/definition/lesson.ts';
 import { findPlayground, playgrounds } from '../lessons/playground/lesson.ts';
-import { teamLessons } from '../lessons/team.ts';
+import { teamLessons } from '../lessons/kit/teams/team.ts';
 import { toolbox } from '../shell/kubernetes-programs.ts';
 import type { Profile } from '../topology/profiles/profiles.ts';
 import { followCluster } from '../observers/state/index.ts';

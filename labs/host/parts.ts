@@ -1,5 +1,5 @@
 import { labs } from '../lessons/index.ts';
-import type { Lesson } from '../lessons/lesson.ts';
+import type { Lesson } from '../lessons/kit/definition/lesson.ts';
 import { findPlayground } from '../lessons/playground/lesson.ts';
 import type { Toolbox } from '../shell/programs.ts';
 import type { Profile } from '../topology/profiles/profiles.ts';

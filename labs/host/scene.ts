@@ -1,6 +1,6 @@
 import { SECOND } from '../cluster/kernel/index.ts';
 import { findLesson } from '../lessons/index.ts';
-import type { Lesson } from '../lessons/lesson.ts';
+import type { Lesson } from '../lessons/kit/definition/lesson.ts';
 import type { Story } from '../observers/inside/inside-shape.ts';
 import type { Scene } from '../observers/scene-shape.ts';
 import type { StateReader } from '../observers/state/index.ts';

@@ -17,7 +17,7 @@ import {
 } from '../cluster/kernel/index.ts';
 import { placeholdersOf } from '../cluster/machine/index.ts';
 import type { NamedIncident } from '../incidents/incident.ts';
-import type { CommandRecord, LabView, Lesson } from '../lessons/lesson.ts';
+import type { CommandRecord, LabView, Lesson } from '../lessons/kit/definition/lesson.ts';
 import type { Toolbox } from '../shell/programs.ts';
 import { Cluster } from '../topology/cluster.ts';
 import { runsRealInstalls } from '../topology/generations.ts';

@@ -1,5 +1,5 @@
 /* Finds every incident. A bundle has them built in; Node reads the folders when first asked. */
-import { importEach, listFolder, teamPath } from '../lessons/node-files.ts';
+import { importEach, listFolder, teamPath } from '../lessons/kit/loading/node-files.ts';
 import type { Incident, NamedIncident } from './incident.ts';
 import { findNameProblem, findProblem } from './validate.ts';
 

@@ -1,11 +1,22 @@
-/* Finds every lesson by its folder. A bundle has them built in; Node reads the folders. */
-import { compareLabs } from '../../src/chapters.ts';
+/*
+ * Finds every lesson by its folder. A bundle has them built in, and Node reads the folders.
+ * Each folder is one lab, apart from kit/, which holds what they share. To see how one is written,
+ * start with kit/definition/lesson.ts.
+ */
+import { courseOrder } from './course-order.ts';
 import { designLabs } from './essentials-five-nodes/designs.ts';
 import { lesson as landing } from './landing/lesson.ts';
-import type { Lesson } from './lesson.ts';
-import { importFromFolders } from './node-files.ts';
+import type { Lesson } from './kit/definition/lesson.ts';
+import { importFromFolders } from './kit/loading/node-files.ts';
 import { findPlayground, playgrounds } from './playground/lesson.ts';
-import { teamLessons } from './team.ts';
+import { teamLessons } from './kit/teams/team.ts';
+
+/** Sorts labs by their chapters. A lab that has no chapter yet goes last. */
+export function compareLabs(a: string, b: string): number {
+  const placeOf = (lab: string): number =>
+    courseOrder.includes(lab) ? courseOrder.indexOf(lab) : courseOrder.length;
+  return placeOf(a) - placeOf(b);
+}
 
 const found: readonly Lesson[] = Object.values(
   import.meta.env

@@ -17,7 +17,7 @@ interface Use {
 }
 
 /** The simulator has no access to the browser's own APIs. */
-const SIMULATOR = /^labs\/(?!host\/)/;
+const SIMULATOR = /^labs\/(?!host\/|drill\/)/;
 /** A function's name, and the start of its return type. */
 const SIGNATURE = /(\w+)(?:<[^<>()]*>)?\([^()]*\): (\w+)/g;
 

@@ -1,6 +1,7 @@
 // `npm run new -- --course lab NAME`: creates a chapter of the course itself, with a working lab.
 import { existsSync, readFileSync } from 'node:fs';
 import { root, writeText } from '../released/files.ts';
+import { pageFiles } from '../../src/curriculum/page-files.ts';
 
 const LAB_FILES = [
   'steps.ts',
@@ -9,6 +10,15 @@ const LAB_FILES = [
   'lesson.full.test.ts',
   'files/hello.yaml',
 ];
+
+/** A new chapter starts at the end of the course's last part. */
+export function pagePathOf(name: string): string {
+  const chapters = [...pageFiles.values()].map((path) =>
+    /^(content\/course\/.+)\/(\d+)-/.exec(path),
+  );
+  const [, part, number] = chapters.findLast((match) => match !== null)!;
+  return `${part}/${Number(number) + 1}-${name}.mdx`;
+}
 
 /** The files of a new chapter, by their path from the project root. */
 export function courseFilesOf(name: string): Map<string, string> {
@@ -21,7 +31,7 @@ export function courseFilesOf(name: string): Map<string, string> {
       .replaceAll('../../../labs/lessons/', '../')
       .replaceAll('../../../labs/', '../../');
   return new Map([
-    [`content/${name}.mdx`, fill('chapter.mdx')],
+    [pagePathOf(name), fill('chapter.mdx')],
     ...LAB_FILES.map((file) => [`labs/lessons/${name}/${file}`, fill(file)] as const),
   ]);
 }
@@ -29,8 +39,8 @@ export function courseFilesOf(name: string): Map<string, string> {
 /** @returns why the name can't be used, if it can't */
 export function checkCourseName(name: string): string | undefined {
   if (['team', 'incident'].includes(name)) return `'${name}' is reserved. Choose another name.`;
-  const pages = ['.mdx', '.md', ''].map((suffix) => `content/${name}${suffix}`);
-  const taken = [...pages, `labs/lessons/${name}`].find((path) => existsSync(root + path));
+  const [, page] = [...pageFiles].find(([slug]) => slug.split('/')[0] === name) ?? [];
+  const taken = page ?? [`labs/lessons/${name}`].find((path) => existsSync(root + path));
   return taken && `${taken} already exists. Choose another name.`;
 }
 
@@ -40,7 +50,7 @@ export function createCourseLab(name: string): void {
     console.log(`Created ${path}`);
   }
   console.log(`
-Add '${name}' to a section of \`parts\` in src/chapters.ts.
+Move the page to its part of content/course/, number it, and run \`npm run curriculum\`.
 To preview the chapter, run \`npm run dev\` and open /${name}/.
 To test its lab and its text, run \`npm run test:lab -- ${name}\`.
 When it's finished, run \`npm run scenes -- ${name}\` and \`npm run record\`.`);

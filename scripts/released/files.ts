@@ -3,13 +3,13 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { labsOf } from '../../src/chapters.ts';
+import { labsOf } from '../../src/curriculum/chapters.ts';
 
 export const root = fileURLToPath(new URL('../../', import.meta.url));
 
 const SHARED: Readonly<Record<string, string>> = {
   'addresses.txt': 'tests/tidy/addresses.txt',
-  'questions.json': 'src/components/quiz/released-questions.json',
+  'questions.json': 'content/released-questions.json',
 };
 
 /** A lab's file, from the project root. The playground's clusters share one folder. */

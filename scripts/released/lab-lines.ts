@@ -1,6 +1,6 @@
 // The lines of released/steps.txt and released/revisions.txt. Each starts with a lab and a number.
 import { createHash } from 'node:crypto';
-import type { Lesson } from '../../labs/lessons/lesson.ts';
+import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
 
 /** One line for each edition, with the steps that it added. */
 export function formatEditions({ words: { id, steps } }: Lesson): string[] {

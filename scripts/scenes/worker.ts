@@ -1,6 +1,6 @@
 // Takes labs from the plan until none is left, and posts the scenes of each.
 import { parentPort, workerData } from 'node:worker_threads';
-import { simulate } from '../../src/figures/scenes.ts';
+import { simulate } from '../../src/figures/scenes/scenes.ts';
 import type { Result, Work } from './simulate-in-workers.ts';
 
 const { plan, taken } = workerData as Work;

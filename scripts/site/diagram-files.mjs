@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { listFiles } from '../../command/site.mjs';
-import { currentSlugOf, mergedPages } from '../../src/merged-pages.ts';
+import { currentSlugOf, mergedPages } from '../../src/curriculum/merged-pages.ts';
 
 const LINK = /href="data:image\/svg\+xml;base64,([^"]+)" download="([\w-]+)\.svg"/g;
 

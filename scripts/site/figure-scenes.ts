@@ -7,9 +7,10 @@ import type { AstroIntegration, AstroIntegrationLogger } from 'astro';
 import type { Plugin } from 'vite';
 import { listFiles } from '../../command/site.mjs';
 import { topologyNames } from '../../labs/host/protocol/comparison.ts';
-import { labsOf, parts } from '../../src/chapters.ts';
-import { cacheHashOf, cacheScenes, readScenes } from '../../src/figures/scene-cache.ts';
-import { INSIDE_EXAMPLES_KEY } from '../../src/figures/scenes.ts';
+import { labsOf } from '../../src/curriculum/chapters.ts';
+import { parts } from '../../src/curriculum/parts.ts';
+import { cacheHashOf, cacheScenes, readScenes } from '../../src/figures/scenes/scene-cache.ts';
+import { INSIDE_EXAMPLES_KEY } from '../../src/figures/scenes/scenes.ts';
 import { simulateInWorkers, type FigurePlan } from '../scenes/simulate-in-workers.ts';
 import { teamPages } from '../team/team.mjs';
 

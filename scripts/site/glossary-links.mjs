@@ -1,9 +1,8 @@
-// Gives each `/glossary/#term` link a tooltip with the term's definition from content/glossary.mdx.
+// Gives each `/glossary/#term` link a tooltip with the term's definition from the glossary's page.
 // src/styles/glossary.css shows it, so pages need no script for this.
-import { readFileSync } from 'node:fs';
 import { markdownToHast } from 'satteri';
+import { readPageSource } from '../../src/curriculum/page-files.ts';
 
-const GLOSSARY = new URL('../../content/glossary.mdx', import.meta.url);
 const LINK = /^\/glossary\/?#(.+)$/;
 const HEADING = /^h[1-6]$/;
 
@@ -14,7 +13,7 @@ const HEADING = /^h[1-6]$/;
  * @returns {import('astro').AstroIntegration}
  */
 export function glossaryLinks() {
-  const step = () => addDefinitions(() => parseGlossary(readFileSync(GLOSSARY, 'utf8')));
+  const step = () => addDefinitions(() => parseGlossary(readPageSource('glossary')));
   const add = ({ config }) => void config.markdown.processor.options.hastPlugins.push(step);
   return { name: 'quorate:glossary-links', hooks: { 'astro:config:setup': add } };
 }

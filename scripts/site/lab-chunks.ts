@@ -4,9 +4,10 @@
 import type { Plugin, Rolldown } from 'vite';
 
 /** The sidebar loads this on every page. */
-const PROGRESS = /\/src\/lab\/browser-storage\/progress\.ts$/;
+const PROGRESS = /\/src\/progress\/passed-steps\.ts$/;
 /** What every page with a lab loads up front. */
-const LOADER = /\/src\/(?:lab\/loader|components\/frame\/(?:start-)?frame)\.ts$/;
+const LOADER =
+  /\/src\/(?:lab\/loader|chapter\/frame\/(?:start-)?frame|.*\/mark-saved-commands)\.ts$/;
 /** The lab's UI, and small modules that a stepper shares with the panes that load later. */
 const MOUNT_LAB = /\/src\/lab\/(?:\w+\/)?(?:mount-lab|Workspace|ApiStagesDock|views)\.tsx?$/;
 /** Modules that run or draw a cluster without the rest of the lab's UI. */
@@ -16,7 +17,7 @@ const WITH_LAB =
   /\/(?:mount-\w+|connect-lab|document-workspace|IncidentView|DiagnosisTerminal)\.tsx?$/;
 
 /** The diagram's views. Labs, demos and figures each use a different part of them. */
-const DIAGRAM = /\/src\/(?:components\/)?diagram\//;
+const DIAGRAM = /\/src\/diagram\//;
 
 /** Nearly every page that renders with Preact needs all of these. */
 const PREACT = /\/(?:(?:preact|hooks|jsxRuntime|signals|signals-core)\.module\.js|CodeText\.tsx)$/;

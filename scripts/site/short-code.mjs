@@ -1,6 +1,6 @@
 // Marks code in a sentence that fits into any line, so that src/styles/site.css can keep it in one
 // piece with the full stop or the bracket beside it.
-import { isShortCode } from '../../src/lab/widgets/code-span.ts';
+import { isShortCode } from '../../src/ui/code-span.ts';
 
 const step = {
   name: 'quorate:short-code',

@@ -10,11 +10,11 @@ export function teamLabs() {
 async function checkLabs() {
   // Loading the simulator takes seconds.
   if (!['labs', 'incidents'].some((part) => existsSync(`${teamFolder}/${part}`))) return;
-  const { teamLessons } = await import('../../labs/lessons/team.ts');
-  const { skippedFiles } = await import('../../labs/lessons/node-files.ts');
+  const { teamLessons } = await import('../../labs/lessons/kit/teams/team.ts');
+  const { skippedFiles } = await import('../../labs/lessons/kit/loading/node-files.ts');
   const { allIncidents } = await import('../../labs/incidents/index.ts');
   allIncidents();
-  const { findFault } = await import('../../labs/lessons/faults.ts');
+  const { findFault } = await import('../../labs/lessons/kit/definition/check-lesson.ts');
   const faults = teamLessons.flatMap((lesson) => {
     const fault = findFault(lesson);
     const folder = lesson.words.id.replace('team/', `${teamFolder}/labs/`);

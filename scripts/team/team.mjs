@@ -11,5 +11,5 @@ export const teamFolder = process.env.QUORATE_TEAM || 'team';
 /** The folder of its pages, each called after its place there: `/team/NAME/`. */
 export const teamPages = `${teamFolder}/pages`;
 
-/** For whatever bundles the labs: see labs/lessons/team.ts. */
+/** For whatever bundles the labs: see labs/lessons/kit/teams/team.ts. */
 export const teamAlias = { '#team': resolve(root, teamFolder) };

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import LabText from '../markdown/LabText.tsx';
+import LabText from '../document/markdown/LabText.tsx';
 import Adapt from './Adapt.tsx';
 import FileBar from './FileBar.tsx';
 import Results from './Results.tsx';

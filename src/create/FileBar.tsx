@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
-import { download } from '../../components/storage/download.ts';
+import { download } from '../ui/download.ts';
 import { createDraft, listDrafts, removeDraft, titleOf, toFile, type Draft } from './drafts.ts';
 import Modal from './Modal.tsx';
 import { templates } from './templates.ts';

@@ -1,5 +1,5 @@
 import { useId, useState } from 'preact/hooks';
-import type { Guess } from '../../../labs/host/protocol/adapt.ts';
+import type { Guess } from '../../labs/host/protocol/adapt.ts';
 import type { Adaptation } from './adaptation.ts';
 import Message from './Message.tsx';
 

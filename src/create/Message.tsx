@@ -1,5 +1,5 @@
-import { codeSpan } from '../widgets/code-span.ts';
-import CodeText from '../widgets/CodeText.tsx';
+import { codeSpan } from '../ui/code-span.ts';
+import CodeText from '../ui/CodeText.tsx';
 
 const FENCE = /```\w+(?: (?:check|fails|skip|solution|on=\w+))*/g;
 

@@ -1,4 +1,4 @@
-import CodeText from '../widgets/CodeText.tsx';
+import CodeText from '../ui/CodeText.tsx';
 import type { LabTest } from './lab-test.ts';
 import Message from './Message.tsx';
 import type { Workbench } from './workbench.ts';

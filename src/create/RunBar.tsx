@@ -1,5 +1,5 @@
 import { useSignal } from '@preact/signals';
-import type { LabDocument } from '../../../labs/host/protocol/lab-file.ts';
+import type { LabDocument } from '../../labs/host/protocol/lab-file.ts';
 import { fileNameOf } from './drafts.ts';
 import Modal from './Modal.tsx';
 import Share from './Share.tsx';

@@ -1,11 +1,11 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { URL_LENGTH_MAX } from '../../../labs/host/protocol/compressed-text.ts';
-import type { LabDocument } from '../../../labs/host/protocol/lab-file.ts';
-import { download } from '../../components/storage/download.ts';
-import { formatIframe } from '../embed/iframe-code.ts';
-import { linkToLab } from '../markdown/lab-urls.ts';
+import { URL_LENGTH_MAX } from '../../labs/host/protocol/compressed-text.ts';
+import type { LabDocument } from '../../labs/host/protocol/lab-file.ts';
+import { download } from '../ui/download.ts';
+import { formatIframe } from '../ui/iframe-code.ts';
+import { linkToLab } from '../document/markdown/lab-urls.ts';
 import { formatImageLink, formatTextLink, isLocalLink, toEmbedUrl } from './snippets.ts';
 
 interface Props {

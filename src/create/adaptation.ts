@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
-import type { AdaptReply, AdaptRequest, Guess } from '../../../labs/host/protocol/adapt.ts';
-import address from '../../../labs/host/worker/adapt-worker.ts?worker&url';
+import type { AdaptReply, AdaptRequest, Guess } from '../../labs/host/protocol/adapt.ts';
+import address from '../../labs/host/worker/adapt-worker.ts?worker&url';
 
 /** One use of Adapt: the adapter's guesses about a text, and the author's choices so far. */
 export class Adaptation {

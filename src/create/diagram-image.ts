@@ -4,12 +4,12 @@
  */
 import { effect } from '@preact/signals';
 import { h, render } from 'preact';
-import type { LabDocument } from '../../../labs/host/protocol/lab-file.ts';
-import { standaloneSvg } from '../../diagram/export/standalone.ts';
-import LazyDiagram from '../diagram/LazyDiagram.tsx';
-import { LabSession } from '../session/lab-session.ts';
-import { Relay } from '../session/relay.ts';
-import { workerHost } from '../session/worker-host.ts';
+import type { LabDocument } from '../../labs/host/protocol/lab-file.ts';
+import { standaloneSvg } from '../diagram/export/standalone.ts';
+import LazyDiagram from '../lab/diagram/LazyDiagram.tsx';
+import { LabSession } from '../lab/session/lab-session.ts';
+import { Relay } from '../lab/session/relay.ts';
+import { workerHost } from '../lab/session/worker-host.ts';
 
 const FRAME_STYLE = 'position:fixed;top:0;left:-200vw;display:grid;width:900px;height:520px';
 const DRAW_LIMIT_MS = 20_000;

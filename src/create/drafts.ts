@@ -1,14 +1,15 @@
 /* The drafts of /create/. Each has its own key, so that two tabs never rewrite each other's. */
-import { isLabSource } from '../../../labs/host/protocol/lab-file-link.ts';
+import { isLabSource } from '../../labs/host/protocol/lab-file-link.ts';
 import {
   readStoredJson,
   reportUnsaved,
+  listKeys,
   unsavedValues,
   writeText,
-} from '../browser-storage/stored.ts';
+} from '../storage/stored.ts';
+import { DRAFTS_PREFIX } from '../document/markdown/trials.ts';
 
 /** The number is the format's version. */
-export const DRAFTS_PREFIX = 'quorate:lab-drafts:1:';
 const DRAFT_PREFIX = `${DRAFTS_PREFIX}draft:`;
 
 export interface Draft {
@@ -77,14 +78,6 @@ export function fileNameOf(draft: Pick<Draft, 'name' | 'text'>): string {
 
 export function toFile(draft: Draft): File {
   return new File([draft.text], `${fileNameOf(draft)}.md`, { type: 'text/markdown' });
-}
-
-export function listKeys(): string[] {
-  try {
-    return [...new Set([...Object.keys(localStorage), ...unsavedValues.keys()])];
-  } catch {
-    return [...unsavedValues.keys()];
-  }
 }
 
 function readDraft(id: string): Draft | undefined {

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import type { MarkdownLab, TestReply, TestSummary } from '../../../labs/host/protocol/lab-file.ts';
+import type { MarkdownLab, TestReply, TestSummary } from '../../labs/host/protocol/lab-file.ts';
 import { runTest } from './run-test.ts';
 import type { Problem } from './workbench.ts';
 

@@ -20,7 +20,7 @@ import {
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import type { MarkdownParser } from '@lezer/markdown';
-import { highlightStyle, theme } from '../files/code-editor.ts';
+import { highlightStyle, theme } from '../lab/files/code-editor.ts';
 import type { Problem } from './workbench.ts';
 
 /** The text, cursor and undo history as JSON, and the scroll position. */

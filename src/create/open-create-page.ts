@@ -1,10 +1,10 @@
 /* Starts /create/ on the draft in its link, the one this tab had, the latest one or a template. */
 import { effect } from '@preact/signals';
 import { h, render } from 'preact';
-import { decodeLabFileLink } from '../../../labs/host/protocol/lab-file-link.ts';
-import { acceptFileDrops } from '../files/file-drop.ts';
-import { fileFromUrl } from '../markdown/lab-urls.ts';
-import { onResize } from '../widgets/on-resize.ts';
+import { decodeLabFileLink } from '../../labs/host/protocol/lab-file-link.ts';
+import { acceptFileDrops } from '../ui/file-drop.ts';
+import { fileFromUrl } from '../document/markdown/lab-urls.ts';
+import { onResize } from '../ui/on-resize.ts';
 import Creator from './Creator.tsx';
 import { createDraft, listDrafts, storeDraft } from './drafts.ts';
 import { readTabState, type TabState } from './tab-state.ts';

@@ -1,6 +1,6 @@
-import type { LabSource } from '../../../labs/host/protocol/lab-file.ts';
-import { readLabFile } from '../markdown/read-lab-file.ts';
-import { FILE_BYTES_MAX } from './file-size.ts';
+import type { LabSource } from '../../labs/host/protocol/lab-file.ts';
+import { readLabFile } from '../document/markdown/read-lab-file.ts';
+import { FILE_BYTES_MAX } from '../lab/sharing/make-lab/file-size.ts';
 
 /** Returns a message if the file can't be edited. One that merely has a mistake can. */
 export async function openFile(file: File): Promise<LabSource | string> {

@@ -1,5 +1,5 @@
-import type { MarkdownLab, TestReply, TestRequest } from '../../../labs/host/protocol/lab-file.ts';
-import { addresses } from '../session/worker-host.ts';
+import type { MarkdownLab, TestReply, TestRequest } from '../../labs/host/protocol/lab-file.ts';
+import { addresses } from '../lab/session/worker-host.ts';
 
 /** Tests a file in a worker of its own, and returns a function that cancels the test. */
 export function runTest(file: MarkdownLab, receive: (reply: TestReply) => void): () => void {

@@ -1,9 +1,10 @@
 /* What this tab needs to carry on after a reload, which is how an edited text is run. */
-import type { AdaptRequest } from '../../../labs/host/protocol/adapt.ts';
-import { isLabSource } from '../../../labs/host/protocol/lab-file-link.ts';
-import type { LabSource } from '../../../labs/host/protocol/lab-file.ts';
-import { DRAFTS_PREFIX, isDraft, type Draft } from './drafts.ts';
+import type { AdaptRequest } from '../../labs/host/protocol/adapt.ts';
+import { isLabSource } from '../../labs/host/protocol/lab-file-link.ts';
+import type { LabSource } from '../../labs/host/protocol/lab-file.ts';
+import { isDraft, type Draft } from './drafts.ts';
 import type { EditorSnapshot } from './markdown-editor.ts';
+import { DRAFTS_PREFIX } from '../document/markdown/trials.ts';
 
 const KEY = `${DRAFTS_PREFIX}tab`;
 

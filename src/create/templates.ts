@@ -1,5 +1,5 @@
-import incident from '../../../command/templates/incident.md?raw';
-import lab from '../../../command/templates/lab.md?raw';
+import incident from '../../command/templates/incident.md?raw';
+import lab from '../../command/templates/lab.md?raw';
 import runbook from './runbook.md?raw';
 
 export const templates = [

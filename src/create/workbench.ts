@@ -5,12 +5,12 @@
  * the editor across the reload.
  */
 import { computed, signal } from '@preact/signals';
-import { encodeLabFile } from '../../../labs/host/protocol/lab-file-link.ts';
-import type { LabDocument, LabSource, ReadReply } from '../../../labs/host/protocol/lab-file.ts';
-import { readLabFile } from '../markdown/read-lab-file.ts';
-import { showLab } from '../markdown/show-lab.ts';
-import type { LabSession } from '../session/lab-session.ts';
-import { openSheet } from '../sheet/sheet.ts';
+import { encodeLabFile } from '../../labs/host/protocol/lab-file-link.ts';
+import type { LabDocument, LabSource, ReadReply } from '../../labs/host/protocol/lab-file.ts';
+import { readLabFile } from '../document/markdown/read-lab-file.ts';
+import { showLab } from '../document/markdown/show-lab.ts';
+import type { LabSession } from '../lab/session/lab-session.ts';
+import { openSheet } from '../ui/sheet.ts';
 import { Adaptation } from './adaptation.ts';
 import {
   createDraft,
@@ -24,7 +24,7 @@ import { LabTest } from './lab-test.ts';
 import type { MarkdownEditor } from './markdown-editor.ts';
 import { openFile } from './open-file.ts';
 import { saveTabState, type LastAdapt, type Tab } from './tab-state.ts';
-import { startTrial } from './trials.ts';
+import { startTrial } from '../document/markdown/trials.ts';
 
 /** In the order in which they're listed. */
 const SEVERITIES = ['error', 'warning', 'info'] as const;

@@ -19,6 +19,7 @@
  * the build.
  */
 import { readdirSync, readFileSync } from 'node:fs';
+import { readPageSource } from './page-files.ts';
 
 export interface Rehearsal {
   readonly name: string;
@@ -29,7 +30,7 @@ export interface Rehearsal {
   readonly isStatusHidden: boolean;
 }
 
-const FOLDER = 'src/rehearsals';
+const FOLDER = 'content/practice/rehearsals';
 /** The rehearsals in which the reader has to find the fault, so the diagram mustn't name it. */
 const DIAGNOSES = ['check-etcd-health', 'init-timeout'];
 const FRONTMATTER = /^title: '?(.*?)'?\ndescription: (.*)/m;
@@ -81,7 +82,7 @@ function readFolder(folder: string): Rehearsal[] {
 }
 
 export function readReferencePage(page: string): string {
-  return readFileSync(`content/reference/${page}.mdx`, 'utf8');
+  return readPageSource(`reference/${page}`);
 }
 
 export function composeLab(outline: string, readPage: (page: string) => string): string {

@@ -1,5 +1,9 @@
-import type { findChoice } from '../../../labs/lessons/playground/steps.ts';
-import { withProfile, type LessonText, type TeamLessonText } from '../../../labs/lessons/steps.ts';
+import type { findChoice } from '../../labs/lessons/playground/steps.ts';
+import {
+  withProfile,
+  type LessonText,
+  type TeamLessonText,
+} from '../../labs/lessons/kit/definition/steps.ts';
 
 interface StepsFile {
   readonly words: LessonText;
@@ -9,7 +13,7 @@ interface StepsFile {
   readonly designs?: readonly LessonText[];
 }
 
-const files = import.meta.glob<StepsFile>('../../../labs/lessons/*/steps.ts');
+const files = import.meta.glob<StepsFile>('../../labs/lessons/*/steps.ts');
 // Older team labs have words.ts instead of steps.ts.
 const teamFiles = import.meta.glob<TeamLessonText>('#team/labs/*/{steps,words}.ts', {
   import: 'words',
@@ -19,7 +23,7 @@ const teamFiles = import.meta.glob<TeamLessonText>('#team/labs/*/{steps,words}.t
 export async function loadLessonText(lab: string): Promise<LessonText> {
   const [lesson = '', chosen] = lab.split('/');
   if (lesson === 'team') return withProfile<LessonText>({ ...(await loadTeam(chosen)), id: lab });
-  const load = files[`../../../labs/lessons/${lesson}/steps.ts`];
+  const load = files[`../../labs/lessons/${lesson}/steps.ts`];
   if (load === undefined) throw new Error(`There is no lesson “${lesson}” in labs/lessons`);
   const { designs, words, findChoice: find } = await load();
   const choice = find?.(chosen ?? '');

@@ -2,7 +2,9 @@
 import { getCollection } from 'astro:content';
 import type { CollectionEntry } from 'astro:content';
 import { chapters as teamLabel } from 'virtual:own-settings';
-import { sortPages, isFromTeam, parts, withTeamSection } from './chapters.ts';
+import { isFromTeam } from './chapters.ts';
+import { parts } from './parts.ts';
+import { sortPages, withTeamSection } from './sidebar.ts';
 
 type Page = CollectionEntry<'docs'>;
 

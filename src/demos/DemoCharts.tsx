@@ -1,6 +1,6 @@
 import type { DemoFrame, MonitorName } from '../../labs/host/protocol/demo.ts';
-import RequestStrip from '../components/requests/RequestStrip.tsx';
-import { formatSeconds } from '../lab/time/clock.ts';
+import RequestStrip from '../diagram/request-strip/RequestStrip.tsx';
+import { formatSeconds } from '../ui/format-clock.ts';
 
 const NAMES: Readonly<Record<MonitorName, string>> = { api: 'kubectl', app: 'Your app' };
 

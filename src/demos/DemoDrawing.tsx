@@ -1,8 +1,8 @@
 import type { DemoFrame, DemoView } from '../../labs/host/protocol/demo.ts';
-import Shapes from '../components/diagram/Shapes.tsx';
-import TraceShapes from '../components/diagram/TraceShapes.tsx';
+import Shapes from '../diagram/render/Shapes.tsx';
+import TraceShapes from '../diagram/render/TraceShapes.tsx';
 import { summarize } from '../diagram/summary.ts';
-import InsideDiagram from '../lab/inside/diagrams/InsideDiagram.tsx';
+import InsideDiagram from '../diagram/inside/InsideDiagram.tsx';
 import { drawDemo, lastStep, LAYOUTS } from './draw-demo.ts';
 
 interface Props {

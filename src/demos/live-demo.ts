@@ -2,8 +2,8 @@
 import { h, render, type ComponentChild } from 'preact';
 import type { DemoFrame, DemoRecord, DemoReply } from '../../labs/host/protocol/demo.ts';
 import type { DemoRequest, DemoView } from '../../labs/host/protocol/demo.ts';
-import { formatSeconds } from '../lab/time/clock.ts';
-import CodeText from '../lab/widgets/CodeText.tsx';
+import { formatSeconds } from '../ui/format-clock.ts';
+import CodeText from '../ui/CodeText.tsx';
 import DemoCharts from './DemoCharts.tsx';
 import DemoDrawing from './DemoDrawing.tsx';
 import { describeStep, lastStep } from './draw-demo.ts';

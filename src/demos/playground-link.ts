@@ -1,6 +1,6 @@
 import { DEMO_BUILD, type DemoRecord } from '../../labs/host/protocol/demo.ts';
-import { writeLink } from '../lab/records/lab-link.ts';
-import { RECORD_FORMAT } from '../lab/records/record-format.ts';
+import { writeLink } from '../lab/session/records/lab-link.ts';
+import { RECORD_FORMAT } from '../lab/session/records/record-format.ts';
 
 /** An ordinary link to a shared lab, in which the playground at `page` replays a demo's run. */
 export function linkToRun(page: string, cluster: string, run: DemoRecord): Promise<string> {

@@ -1,5 +1,5 @@
 /* A demo's link and embed code, and the embedded page's side of public/embed.js. */
-import { formatIframe } from '../lab/embed/iframe-code.ts';
+import { formatIframe } from '../ui/iframe-code.ts';
 
 /** For a page that strips the script: room for a longer sentence, or a narrower column. */
 const SPARE_HEIGHT_PX = 80;

@@ -1,4 +1,4 @@
-import CodeText from '../lab/widgets/CodeText.tsx';
+import CodeText from '../ui/CodeText.tsx';
 import DesignPanel from './design/DesignPanel.tsx';
 import type { DesignerState } from './designer-state.ts';
 import Exports from './export/Exports.tsx';

@@ -2,7 +2,7 @@ import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { URL_LENGTH_MAX } from '../../labs/host/protocol/compressed-text.ts';
 import type { LabSource } from '../../labs/host/protocol/lab-file.ts';
-import { linkToLab } from '../lab/markdown/lab-urls.ts';
+import { linkToLab } from '../document/markdown/lab-urls.ts';
 
 /** Opens in a new tab, because leaving the page would lose the results. */
 export default function LabLink({ file, label }: { file: LabSource; label: string }) {

@@ -1,4 +1,4 @@
-import CodeText from '../lab/widgets/CodeText.tsx';
+import CodeText from '../ui/CodeText.tsx';
 
 /** @param items have `code` in backticks */
 export default function TextList({ items }: { items: readonly string[] }) {

@@ -1,5 +1,5 @@
 import { h, render } from 'preact';
-import { acceptFileDrops } from '../lab/files/file-drop.ts';
+import { acceptFileDrops } from '../ui/file-drop.ts';
 import { fromDrop } from '../lab/manifests/dropped-files.ts';
 import App from './App.tsx';
 import { DesignerState } from './designer-state.ts';

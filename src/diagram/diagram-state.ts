@@ -1,8 +1,8 @@
 import { signal } from '@preact/signals';
-import type { LogReply } from '../../../labs/host/protocol/logs.ts';
-import type { InsideName, ViewName } from '../../../labs/lessons/steps.ts';
-import type { Target } from '../../diagram/target.ts';
-import type { DiagramTrace } from '../../diagram/trace.ts';
+import type { LogReply } from '../../labs/host/protocol/logs.ts';
+import type { InsideName, ViewName } from '../../labs/lessons/kit/definition/steps.ts';
+import type { Target } from './target.ts';
+import type { DiagramTrace } from './trace.ts';
 
 /** Whether a tab shows the diagram. The others cover it. */
 export function isDiagramView(tab: string): tab is ViewName {

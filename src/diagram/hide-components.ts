@@ -4,7 +4,7 @@
  * server's lines to the kubelets, and `coredns` for the cluster's DNS Service.
  */
 import type { ClusterState } from '../../labs/host/protocol/protocol.ts';
-import type { StepText } from '../../labs/lessons/steps.ts';
+import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
 import { isClusterDns } from './network/services.ts';
 import type { Box, Drawing, Line } from './shapes/shapes.ts';
 

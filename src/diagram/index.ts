@@ -3,7 +3,7 @@
  * diagram, the figures and the tests share them. README.md has the notation.
  */
 import type { Scene } from '../../labs/host/protocol/protocol.ts';
-import type { ViewName } from '../../labs/lessons/steps.ts';
+import type { ViewName } from '../../labs/lessons/kit/definition/steps.ts';
 import { drawArchitecture } from './architecture/index.ts';
 import { drawNetwork } from './network/index.ts';
 import type { Size } from './shapes/geometry.ts';

@@ -1,4 +1,4 @@
-import type { ViewName } from '../../labs/lessons/steps.ts';
+import type { ViewName } from '../../labs/lessons/kit/definition/steps.ts';
 import { isProblem } from './shapes/boxes.ts';
 import type { Drawing } from './shapes/shapes.ts';
 

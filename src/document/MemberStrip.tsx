@@ -1,8 +1,8 @@
 import { useRef } from 'preact/hooks';
-import type { LabSession } from '../session/lab-session.ts';
-import { componentsOf, findHost } from '../scene/scene-queries.ts';
-import { useSceneUpdates } from '../diagram/use-scene-updates.ts';
-import { viewHost } from '../ring/ring-state.ts';
+import type { LabSession } from '../lab/session/lab-session.ts';
+import { componentsOf, findHost } from '../diagram/scene/scene-queries.ts';
+import { useSceneUpdates } from '../lab/session/use-scene-updates.ts';
+import { viewHost } from '../diagram/ring/ring-state.ts';
 
 /** The etcd members in one line, for a phone's terminal, which has no diagram beside it. */
 export default function MemberStrip({ session }: { session: LabSession }) {

@@ -3,13 +3,13 @@
  * stepper has neither, so it doesn't load this.
  */
 import { h, type ComponentChild, type ComponentType } from 'preact';
-import MemberStrip from '../sheet/MemberStrip.tsx';
-import Steps from '../steps/Steps.tsx';
-import Workspace, { type WorkspaceProps } from '../workspace/Workspace.tsx';
-import { connectFrame } from './connect-frame.ts';
+import MemberStrip from './MemberStrip.tsx';
+import Steps from './step-card/Steps.tsx';
+import Workspace, { type WorkspaceProps } from '../lab/workspace/Workspace.tsx';
+import { connectFrame } from './step-card/connect-frame.ts';
 import { reportSessionActivity } from './report-activity.ts';
-import { markRunBlocks } from './run-marks.ts';
-import { findChapterCommands, followTypedCommands } from './typed-commands.ts';
+import { markRunBlocks } from './run/run-marks.ts';
+import { findChapterCommands, followTypedCommands } from './run/typed-commands.ts';
 
 export function createDocumentWorkspace(
   props: WorkspaceProps,

@@ -1,5 +1,5 @@
-import { formatFault } from '../../components/format-fault.ts';
-import type { LabSession } from '../session/lab-session.ts';
+import { formatFault } from '../ui/format-fault.ts';
+import type { LabSession } from '../lab/session/lab-session.ts';
 import { reportActivity } from './activity.ts';
 
 /** How many characters of output to keep. The end is kept, since that's where errors appear. */

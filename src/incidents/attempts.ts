@@ -4,8 +4,8 @@
  */
 import { isAttemptCode, makeAttemptCode } from '../../labs/host/protocol/attempt.ts';
 import { HINT_COUNT } from '../../labs/host/protocol/incident-result.ts';
-import { readStoredJson, writeStoredJson } from '../lab/browser-storage/stored.ts';
-import { readResults } from './results.ts';
+import { readStoredJson, writeStoredJson } from '../storage/stored.ts';
+import { readResults } from '../progress/incident-results.ts';
 
 const PREFIX = 'quorate:incident-attempts:1:';
 

@@ -1,6 +1,6 @@
 /* The incident list page: its filters, the reader's results, and the "Page me" button. */
-import { readResults } from '../../incidents/results.ts';
-import { onProgress } from '../../lab/browser-storage/progress.ts';
+import { readResults } from '../progress/incident-results.ts';
+import { onProgress } from '../progress/passed-steps.ts';
 
 const list = document.querySelector<HTMLElement>('[data-incident-list]')!;
 const filters = list.querySelector('form')!;

@@ -11,9 +11,9 @@ import type {
 } from '../../labs/host/protocol/incident.ts';
 import { formatResult } from '../../labs/host/protocol/incident-result.ts';
 import type { Scene } from '../../labs/host/protocol/protocol.ts';
-import { requestPersistence } from '../lab/browser-storage/persistence.ts';
+import { requestPersistence } from '../storage/persistence.ts';
 import { addHelp, countHints, mergeHelp, readHelp, type HelpUsed } from './attempts.ts';
-import { addResults, readResults, type IncidentResult } from './results.ts';
+import { addResults, readResults, type IncidentResult } from '../progress/incident-results.ts';
 
 const SECOND_US = 1_000_000;
 

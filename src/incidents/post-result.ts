@@ -1,6 +1,6 @@
 import { effect, untracked } from '@preact/signals';
 import type { Verdict } from '../../labs/host/protocol/incident.ts';
-import { embedderOrigin } from '../lab/embed/embedding.ts';
+import { embedderOrigin } from '../ui/embedding.ts';
 import type { LabSession } from '../lab/session/lab-session.ts';
 import { countHints } from './attempts.ts';
 import type { IncidentPlay } from './incident-play.ts';

@@ -4,21 +4,21 @@
  */
 import type { LabHost, ProfileName } from '../../labs/host/protocol/protocol.ts';
 import type { LabSession } from './session/lab-session.ts';
-import { readProgress } from './browser-storage/progress.ts';
-import { withMarkedSteps } from './chapter/team-page.ts';
-import { closeSheet, isNarrow, isSheetOpen, openSheet, whenBesideText } from './sheet/sheet.ts';
-import { embedding } from './embed/embedding.ts';
-import { loadFileTexts } from './records/file-texts.ts';
-import { sharedLabFromUrl } from './records/lab-link.ts';
-import { stepFromUrl } from './steps/step-url.ts';
-import { readStoredText } from './browser-storage/stored.ts';
+import { readProgress } from '../progress/passed-steps.ts';
+import { withMarkedSteps } from './session/page/team-page.ts';
+import { closeSheet, isSheetOpen, openSheet, whenBesideText } from '../ui/sheet.ts';
+import { embedding } from '../ui/embedding.ts';
+import { loadFileTexts } from './session/records/file-texts.ts';
+import { sharedLabFromUrl } from './session/records/lab-link.ts';
+import { stepFromUrl } from './session/page/step-url.ts';
+import { readStoredText } from '../storage/stored.ts';
 import { prefetchWorker, openEarly, workerHost } from './session/worker-host.ts';
 
 /** Loads the lab's UI and renders it in `root`. */
 export type LabOpener = (root: HTMLElement, host: LabHost) => Promise<LabSession>;
 
-/** The page's lab. `open` is set once it has been prepared. */
-export const pageLab: { open?: () => Promise<LabSession> } = {};
+/** The page's lab. `open` is set once it has been prepared, and `showTerminal` once it's open. */
+export const pageLab: { open?: () => Promise<LabSession>; showTerminal?: () => void } = {};
 
 /**
  * Opens the lab in `root` on demand. On a wide screen it also opens automatically, which would be
@@ -60,7 +60,6 @@ export function prepareLab(root: HTMLElement, opener: LabOpener): void {
         .catch(() => undefined);
     });
   }
-  if (isNarrow() && !isAddressed(root)) markSavedCommands(root);
   whenBesideText(() => {
     // Booting is the slowest part, so start it before the first paint. In an iframe or a background
     // tab, wait until the chapter is visible. Its closing pages hide the lab, which still has to
@@ -98,17 +97,8 @@ export async function openLabNow(root: HTMLElement, opener: LabOpener): Promise<
   }
 }
 
-/** Marks the chapter's commands that a saved lab has run, without opening the lab. */
-function markSavedCommands({ dataset }: HTMLElement): void {
-  const { lesson = '' } = dataset;
-  if (readStoredText(`quorate:record:${lesson}`) === undefined) return;
-  import('./chapter/run-marks.ts')
-    .then(({ markSavedRunBlocks }) => dataset['lab'] === 'open' || markSavedRunBlocks(lesson))
-    .catch(() => undefined);
-}
-
 /** Whether the URL names a step, a shared lab or a problem to reproduce. */
-function isAddressed(root: HTMLElement): boolean {
+export function isAddressed(root: HTMLElement): boolean {
   return (root.dataset['problem'] ?? stepFromUrl() ?? sharedLabFromUrl()) !== undefined;
 }
 

@@ -2,18 +2,18 @@
 import { render, type ComponentChild } from 'preact';
 import type { MarkdownLab } from '../../labs/host/protocol/lab-file.ts';
 import type { LabHost } from '../../labs/host/protocol/protocol.ts';
-import type { LessonText } from '../../labs/lessons/steps.ts';
-import { frame } from '../components/frame/frame.ts';
-import { embedding } from './embed/embedding.ts';
+import type { LessonText } from '../../labs/lessons/kit/definition/steps.ts';
+import { pageLab } from './loader.ts';
+import { embedding } from '../ui/embedding.ts';
 import { followVisibility } from './session/follow-visibility.ts';
 import { LabSession } from './session/lab-session.ts';
 import { Relay } from './session/relay.ts';
-import { sharedLabFromUrl } from './records/lab-link.ts';
-import { confirmOwnLab } from './records/own-lab-offer.ts';
-import { problemFromUrl } from './steps/problem-url.ts';
-import { reportUnsavedLab } from './records/report-unsaved-lab.ts';
-import { stepFromUrl, reloadOnHashChange } from './steps/step-url.ts';
-import { trackVisualViewport } from './sheet/visual-viewport.ts';
+import { sharedLabFromUrl } from './session/records/lab-link.ts';
+import { confirmOwnLab } from './sharing/own-lab-offer.ts';
+import { problemFromUrl } from './session/page/problem-url.ts';
+import { reportUnsavedLab } from './sharing/report-unsaved-lab.ts';
+import { stepFromUrl, reloadOnHashChange } from './session/page/step-url.ts';
+import { trackVisualViewport } from './workspace/visual-viewport.ts';
 import { redirectTyping } from './terminal/redirect-typing.ts';
 import { rewinderOf } from './timeline/rewinder.ts';
 import type { WorkspaceProps } from './workspace/Workspace.tsx';
@@ -46,7 +46,7 @@ export function mountLab(
   else void session.invite(link);
   confirmOwnLab(session);
   if (embedding() !== undefined) {
-    void import('./embed/post-progress.ts').then(({ postProgress }) => postProgress(session));
+    void import('./sharing/post-progress.ts').then(({ postProgress }) => postProgress(session));
   }
   addEventListener('pagehide', ({ persisted }) => {
     // A page in the back/forward cache finishes its rewind when it's shown again.
@@ -58,7 +58,7 @@ export function mountLab(
       ? undefined
       : { href: nextHref, label: nextLabel };
   const stage = root.querySelector<HTMLElement>('.q-stage')!;
-  frame.showTerminal = () => {
+  pageLab.showTerminal = () => {
     session.shownPart.value = 'terminal';
     session.isFilesShown.value = false;
   };

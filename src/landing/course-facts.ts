@@ -1,8 +1,8 @@
 /* The size of each part of the course, added up from its chapters and incidents. */
-import { isEssential, isFromTeam } from '../../chapters.ts';
-import { listIncidents } from '../../incidents/catalogue.ts';
-import { readChangeRehearsals, readRehearsals } from '../../rehearsals/compose.ts';
-import { readSections } from '../../sections.ts';
+import { isEssential, isFromTeam } from '../curriculum/chapters.ts';
+import { listIncidents } from '../curriculum/incidents/catalogue.ts';
+import { readChangeRehearsals, readRehearsals } from '../curriculum/compose-rehearsal.ts';
+import { readSections } from '../curriculum/sections.ts';
 import { formatLength } from './course-length.ts';
 
 type Fact = 'essentials' | 'inDepth' | 'incidents' | 'rehearsals';

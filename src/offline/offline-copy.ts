@@ -1,4 +1,4 @@
-import { readStoredJson, writeStoredJson } from '../lab/browser-storage/stored.ts';
+import { readStoredJson, writeStoredJson } from '../storage/stored.ts';
 
 /** Stored beside the cache, so that every page can check for an offline copy cheaply. */
 const MARK = 'quorate:kept-site:1';

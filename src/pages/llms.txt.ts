@@ -6,7 +6,7 @@ import { getEntry } from 'astro:content';
 import { name } from 'virtual:own-settings';
 import type { APIRoute } from 'astro';
 import { linkTo } from '../link-to.ts';
-import { readSections } from '../sections.ts';
+import { readSections } from '../curriculum/sections.ts';
 
 export const GET: APIRoute = async ({ site }) => {
   const addressOf = (slug: string): string => `${site?.origin ?? ''}${linkTo(`/${slug}/`)}`;

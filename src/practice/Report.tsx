@@ -1,8 +1,8 @@
 /* Practice on the progress page: what's due, what was missed, and the checks' results. */
 import { linkTo } from '../link-to.ts';
-import { isFinished, readAttempts, scoreOf } from './checkpoints/attempts.ts';
-import type { Course } from './course.ts';
-import { useLoaded, useProgress } from './hooks.ts';
+import { isFinished, readAttempts, scoreOf } from '../progress/practice/checkpoint-attempts.ts';
+import type { Course } from '../progress/course.ts';
+import { useLoaded, useProgress } from '../progress/hooks.ts';
 import PastChecks from './on-call/PastChecks.tsx';
 import { loadQuestions } from './review/load-questions.ts';
 import { describeNextDue, readQueue, type Queue } from './review/queue.ts';

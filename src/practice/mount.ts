@@ -1,5 +1,5 @@
 import { h, render, type FunctionComponent } from 'preact';
-import { loadCourse, type Course } from './course.ts';
+import { loadCourse, type Course } from '../progress/course.ts';
 
 type Screen = FunctionComponent<{ course: Course; name: string }>;
 

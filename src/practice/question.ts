@@ -1,4 +1,4 @@
-import type { QuestionFigure } from './checkpoints/checkpoint-question.ts';
+import type { QuestionFigure } from '../../content/checkpoint-question.ts';
 
 /** A question as review and checkpoints show it. In text, `code` goes in backticks. */
 export interface Question {

@@ -1,5 +1,5 @@
 import type { CollectionEntry } from 'astro:content';
-import { loadLessonText } from '../lab/steps/load-steps.ts';
+import { loadLessonText } from '../curriculum/load-steps.ts';
 import { outlineLab, withOnlyMarked } from './lab-outline.ts';
 import type { LabOutline } from './outline.ts';
 

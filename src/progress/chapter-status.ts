@@ -1,4 +1,4 @@
-import { readStoredJson } from '../lab/browser-storage/stored.ts';
+import { readStoredJson } from '../storage/stored.ts';
 import type { ChapterOutline } from './outline.ts';
 import { scoreQuiz, type QuizScore } from './quiz-score.ts';
 import { countSteps, groupLabs, isComplete, type ProgressCount } from './status.ts';

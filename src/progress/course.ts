@@ -1,7 +1,7 @@
 /* The outline of the course that outline-course.ts builds, including a team's additions. */
 import type { IncidentSummary } from '../../labs/host/protocol/incident.ts';
 import { linkTo } from '../link-to.ts';
-import type { LabOutline } from '../progress/outline.ts';
+import type { LabOutline } from './outline.ts';
 
 export interface Chapter {
   readonly slug: string;

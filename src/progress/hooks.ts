@@ -1,6 +1,6 @@
 import type { RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { onProgress } from '../lab/browser-storage/progress.ts';
+import { onProgress } from './passed-steps.ts';
 import { loadCourse, type Course } from './course.ts';
 
 const listeners = new Set<() => void>();

@@ -1,6 +1,6 @@
 /* The incidents that this reader has resolved. Stored format: incidents 1. */
-import { announceProgress } from '../lab/browser-storage/progress.ts';
-import { readStoredJson, writeStoredJson } from '../lab/browser-storage/stored.ts';
+import { announceProgress } from './passed-steps.ts';
+import { readStoredJson, writeStoredJson } from '../storage/stored.ts';
 
 export const RESULTS_PREFIX = 'quorate:incidents:1:';
 

@@ -1,4 +1,4 @@
-import type { LessonText } from '../../labs/lessons/steps.ts';
+import type { LessonText } from '../../labs/lessons/kit/definition/steps.ts';
 import type { LabOutline } from './outline.ts';
 
 export function outlineLab({ id, steps }: LessonText): LabOutline {

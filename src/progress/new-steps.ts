@@ -1,4 +1,4 @@
-import { readEdition, readProgress } from '../lab/browser-storage/progress.ts';
+import { readEdition, readProgress } from './passed-steps.ts';
 import type { LabOutline } from './outline.ts';
 
 /** The steps that were added after the reader finished a lab, and that they haven't passed. */

@@ -1,11 +1,11 @@
 /* Builds the outline in course.ts from the pages and incidents. */
 import { render, type CollectionEntry } from 'astro:content';
-import { isCheckpoint, isFromTeam } from '../chapters.ts';
-import { listIncidents } from '../incidents/catalogue.ts';
+import { isCheckpoint, isFromTeam } from '../curriculum/chapters.ts';
+import { listIncidents } from '../curriculum/incidents/catalogue.ts';
 import type { Chapter, Course } from './course.ts';
-import { outlineLabs } from '../progress/chapter-labs.ts';
-import { groupLabs } from '../progress/status.ts';
-import { readSections } from '../sections.ts';
+import { outlineLabs } from './chapter-labs.ts';
+import { groupLabs } from './status.ts';
+import { readSections } from '../curriculum/sections.ts';
 
 type Page = CollectionEntry<'docs'>;
 

@@ -1,4 +1,4 @@
-import { readStoredJson } from './stored.ts';
+import { readStoredJson } from '../storage/stored.ts';
 
 /** The number in each key is a format version. Increment it when the value's shape changes. */
 export const STEPS_PREFIX = 'quorate:progress:1:';

@@ -1,13 +1,13 @@
-import type { LessonText } from '../../labs/lessons/steps.ts';
-import { requestPersistence } from '../lab/browser-storage/persistence.ts';
+import type { LessonText } from '../../labs/lessons/kit/definition/steps.ts';
+import { requestPersistence } from '../storage/persistence.ts';
 import {
   announceProgress,
   EDITION_PREFIX,
   readEdition,
   readProgress,
   STEPS_PREFIX,
-} from '../lab/browser-storage/progress.ts';
-import { writeStoredJson } from '../lab/browser-storage/stored.ts';
+} from './passed-steps.ts';
+import { writeStoredJson } from '../storage/stored.ts';
 import { outlineLab } from './lab-outline.ts';
 import { findNewSteps } from './new-steps.ts';
 

@@ -1,6 +1,6 @@
 /* How far the reader is with a lab or an incident, for learning paths and the progress page. */
-import type { IncidentResult } from '../incidents/results.ts';
-import { readProgress } from '../lab/browser-storage/progress.ts';
+import type { IncidentResult } from './incident-results.ts';
+import { readProgress } from './passed-steps.ts';
 import { findNewSteps } from './new-steps.ts';
 import type { LabOutline } from './outline.ts';
 

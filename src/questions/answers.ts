@@ -1,5 +1,5 @@
 /* Stores the reader's first and latest answer to each question on this page. */
-import { readStoredJson, writeStoredJson } from '../../lab/browser-storage/stored.ts';
+import { readStoredJson, writeStoredJson } from '../storage/stored.ts';
 
 /** Keyed by question name. */
 type Answers = Readonly<Record<string, readonly string[]>>;

@@ -1,5 +1,5 @@
 /* The order in which a reader sees a question's options. Stored format: option-seed 1. */
-import { readStoredText, writeText } from '../../lab/browser-storage/stored.ts';
+import { readStoredText, writeText } from '../storage/stored.ts';
 
 const KEY = 'quorate:option-seed:1';
 

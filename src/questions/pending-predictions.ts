@@ -1,4 +1,4 @@
-import { readStoredJson, writeStoredJson } from '../../lab/browser-storage/stored.ts';
+import { readStoredJson, writeStoredJson } from '../storage/stored.ts';
 import { pageKey } from './answers.ts';
 
 /** Whether a prediction's guess is stored but its answer hasn't been shown yet. */

@@ -1,6 +1,6 @@
-import { embedderOrigin } from '../../lab/embed/embedding.ts';
-import type { QuizQuestion } from '../../progress/outline.ts';
-import { scoreQuiz, type QuizScore } from '../../progress/quiz-score.ts';
+import { embedderOrigin } from '../ui/embedding.ts';
+import type { QuizQuestion } from '../progress/outline.ts';
+import { scoreQuiz, type QuizScore } from '../progress/quiz-score.ts';
 import { readAnswers } from './answers.ts';
 import { optionsOf, optionText } from './options.ts';
 

@@ -3,8 +3,8 @@
  * first. The options are links on the page: see Topologies.astro for the playground, and
  * ChangeCluster.astro for a chapter with a second cluster.
  */
-import { parseClusterName, profileOf } from '../../../labs/lessons/playground/cluster-name.ts';
-import { setSteps } from '../../components/frame/frame.ts';
+import { parseClusterName, profileOf } from '../../labs/lessons/playground/cluster-name.ts';
+import { setSteps } from '../chapter/frame/frame.ts';
 
 /** Sets the playground's topology on the lab's element, and marks its link, if it has one. */
 export function chooseTopology(root: HTMLElement): void {

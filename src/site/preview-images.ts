@@ -3,7 +3,8 @@
  * public/previews/, because drawing text at build time would need a browser or system fonts.
  * scripts/preview-images.ts redraws them.
  */
-import { answers, isFromTeam, parts } from './chapters.ts';
+import { answers, isFromTeam } from '../curriculum/chapters.ts';
+import { parts } from '../curriculum/parts.ts';
 
 export const PREVIEW_SIZE = { width: 1200, height: 630 };
 

@@ -1,11 +1,11 @@
 import { defineRouteMiddleware } from '@astrojs/starlight/route-data';
 import type { StarlightRouteData } from '@astrojs/starlight/route-data';
 import { getCollection } from 'astro:content';
-import { areaOf, isAnswer, isCheckpoint, isFromTeam } from './chapters.ts';
-import { incidentOfLab } from './incidents/lab-name.ts';
-import { linkTo } from './link-to.ts';
-import { outlineLabs } from './progress/chapter-labs.ts';
-import { groupLabs } from './progress/status.ts';
+import { areaOf, isAnswer, isCheckpoint, isFromTeam } from '../curriculum/chapters.ts';
+import { incidentOfLab } from '../curriculum/incidents/lab-name.ts';
+import { linkTo } from '../link-to.ts';
+import { outlineLabs } from '../progress/chapter-labs.ts';
+import { groupLabs } from '../progress/status.ts';
 
 type SidebarEntry = StarlightRouteData['sidebar'][number];
 type SidebarLink = Extract<SidebarEntry, { type: 'link' }>;

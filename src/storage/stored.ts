@@ -19,6 +19,14 @@ export function readStoredText(key: string): string | undefined {
   }
 }
 
+export function listKeys(): string[] {
+  try {
+    return [...new Set([...Object.keys(localStorage), ...unsavedValues.keys()])];
+  } catch {
+    return [...unsavedValues.keys()];
+  }
+}
+
 /** Removes the key if `text` is undefined. The caller must tell the reader if it returns false. */
 export function writeText(key: string, text: string | undefined): boolean {
   try {
@@ -63,17 +71,13 @@ export interface UnsavedWork {
   readonly getRevision?: () => unknown;
 }
 
-let hasAlerted = false;
+let warn: ((work?: UnsavedWork) => void) | undefined;
 
-/** Shows the storage notice. It loads on demand, because few readers ever need it. */
+/** Sets what tells the reader. site/Head.astro does, before any other script of a page runs. */
+export function onUnsaved(listener: typeof warn): void {
+  warn = listener;
+}
+
 export function reportUnsaved(work?: UnsavedWork): void {
-  // Node tests have no document.
-  if (!globalThis.document) return;
-  import('../../components/storage/storage-notice.ts').then(
-    ({ showStorageNotice }) => showStorageNotice(work),
-    () => {
-      if (!hasAlerted) alert('Browser storage is full or blocked, so your work isn’t being saved.');
-      hasAlerted = true;
-    },
-  );
+  warn?.(work);
 }

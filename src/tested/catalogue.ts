@@ -6,10 +6,10 @@ import {
   readChangeRehearsals,
   readReferencePage,
   readRehearsals,
-} from '../rehearsals/compose.ts';
+} from '../curriculum/compose-rehearsal.ts';
 import { designProcedure, testedDesigns } from './exported-designs.ts';
 import { procedureOf, type Procedure } from './procedure.ts';
-import { applyState, startingStates } from './starting-states.ts';
+import { applyState, startingStates } from '../../content/practice/real-cluster/starting-states.ts';
 
 export interface Listed {
   /** The argument of `npm run test:real`. */
@@ -22,7 +22,7 @@ export interface Listed {
 }
 
 /** Markdown labs named `REHEARSAL.NAME.md`, whose `description` is their label. */
-const SCENARIOS = 'src/tested/scenarios';
+const SCENARIOS = 'content/practice/real-cluster/scenarios';
 
 export function listProcedures(): Listed[] {
   const rehearsals = [...readRehearsals(), ...readChangeRehearsals()].flatMap(({ name, text }) => [

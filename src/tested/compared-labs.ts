@@ -1,8 +1,8 @@
 /* The chapters whose labs are compared with a real cluster, by `test:real -- compare:LAB`. */
-import { readFileSync } from 'node:fs';
 import { findLesson } from '../../labs/lessons/index.ts';
 import { hash } from './procedure.ts';
 import { readRun, type RecordedRun } from './recorded-runs.ts';
+import { readPageSource } from '../curriculum/page-files.ts';
 
 /** The labs of each page. */
 export const comparedLabs: Readonly<Record<string, readonly string[]>> = {
@@ -19,10 +19,8 @@ export const comparedLabs: Readonly<Record<string, readonly string[]>> = {
   backup: ['backup'],
 };
 
-const readPage = (page: string): string => readFileSync(`content/${page}.mdx`, 'utf8');
-
 /** Changes with the lab's hosts and solutions, and with the page's commands and faults. */
-export function fingerprintOfLab(lab: string, read = readPage): string | undefined {
+export function fingerprintOfLab(lab: string, read = readPageSource): string | undefined {
   const page = Object.keys(comparedLabs).find((one) => comparedLabs[one]!.includes(lab));
   if (page === undefined) return undefined;
   const { topology, words } = findLesson(lab)!;
@@ -35,7 +33,11 @@ export function fingerprintOfLab(lab: string, read = readPage): string | undefin
 }
 
 /** The page's recorded comparisons, or none unless each had exactly today's commands. */
-export function findComparisons(page: string, read = readPage, runOf = readRun): RecordedRun[] {
+export function findComparisons(
+  page: string,
+  read = readPageSource,
+  runOf = readRun,
+): RecordedRun[] {
   const labs = comparedLabs[page] ?? [];
   const current = labs.flatMap((lab) => {
     const run = runOf(`compare:${lab}`);

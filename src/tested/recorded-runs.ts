@@ -14,7 +14,7 @@ export interface RecordedRun {
 }
 
 export function pathOfRun(name: string): string {
-  return `src/tested/runs/${name.replace(':', '.')}.json`;
+  return `content/practice/real-cluster/runs/${name.replace(':', '.')}.json`;
 }
 
 export function readRun(name: string): RecordedRun | undefined {

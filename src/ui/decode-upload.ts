@@ -1,4 +1,4 @@
-import { isBinary } from '../../../labs/host/protocol/files.ts';
+import { isBinary } from '../../labs/host/protocol/files.ts';
 
 export interface DecodedUpload {
   readonly text: string;

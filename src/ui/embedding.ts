@@ -3,7 +3,7 @@
  * text as well. `?embed=demo-ID` shows one demo of a quick answer. Head.astro sets `data-embed`
  * before the first paint, and styles/embed.css hides the rest of the site.
  */
-import { parseUrl } from '../../parse-url.ts';
+import { parseUrl } from './parse-url.ts';
 
 export type Embedding = 'lab' | 'chapter' | 'demo';
 

@@ -4,7 +4,7 @@
  * hide the page underneath, including from the keyboard and screen readers.
  */
 
-import { embedding } from '../embed/embedding.ts';
+import { embedding } from './embedding.ts';
 
 const narrow = matchMedia('(width < 64rem)');
 

@@ -1,7 +1,11 @@
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { Size } from '../../diagram/shapes/geometry.ts';
-import { onResize } from '../widgets/on-resize.ts';
+import { onResize } from './on-resize.ts';
+
+interface Size {
+  readonly width: number;
+  readonly height: number;
+}
 
 /** Room for the rings that reach past the outermost boxes of a drawing. */
 export const DRAWING_MARGIN = 2;

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { adaptRunbook } from '../../labs/markdown/adapt/index.ts';
+import { adaptRunbook } from '../../labs/adapt/index.ts';
 import type { MarkdownLab } from '../../labs/markdown/index.ts';
-import { examples, fence, frontmatter, read } from './lab-files.ts';
+import { examples, fence, frontmatter, read } from '../markdown/lab-files.ts';
 
 type Choices = Record<string, string>;
 

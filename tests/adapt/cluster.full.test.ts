@@ -4,9 +4,9 @@ import { listedKinds } from '../../labs/cluster/api/kinds/index.ts';
 import { testLab, type TestReporter } from '../../labs/host/markdown/test-lab.ts';
 import { openSession } from '../../labs/host/open-session.ts';
 import type { Session } from '../../labs/host/session.ts';
-import { adaptRunbook } from '../../labs/markdown/adapt/index.ts';
-import * as inventory from '../../labs/markdown/adapt/inventory.ts';
-import { describeError, fence, read } from './lab-files.ts';
+import { adaptRunbook } from '../../labs/adapt/index.ts';
+import * as inventory from '../../labs/adapt/inventory.ts';
+import { describeError, fence, read } from '../markdown/lab-files.ts';
 
 const HOSTS = {
   any: 'workstation',

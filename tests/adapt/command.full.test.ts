@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import { afterAll, beforeEach, expect, test } from 'vitest';
-import { fence } from './lab-files.ts';
+import { fence } from '../markdown/lab-files.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'adapt-'));
 const path = join(folder, 'drain.md');

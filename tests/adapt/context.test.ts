@@ -1,9 +1,9 @@
 // A command's host, setup and diagnosis depend on the commands around it.
 import { expect, test } from 'vitest';
 import { diagnose } from '../../labs/host/markdown/diagnose.ts';
-import { adaptRunbook } from '../../labs/markdown/adapt/index.ts';
+import { adaptRunbook } from '../../labs/adapt/index.ts';
 import type { MarkdownLab } from '../../labs/markdown/index.ts';
-import { fence, read } from './lab-files.ts';
+import { fence, read } from '../markdown/lab-files.ts';
 
 /** Puts each command in a block of its own. A part that ends with a colon is prose. */
 function adapt(...parts: string[]): MarkdownLab {

@@ -1,7 +1,7 @@
 // Commands for several hosts, and the hosts of manual steps.
 import { describe, expect, test } from 'vitest';
-import { adaptRunbook } from '../../labs/markdown/adapt/index.ts';
-import { fence, frontmatter, read } from './lab-files.ts';
+import { adaptRunbook } from '../../labs/adapt/index.ts';
+import { fence, frontmatter, read } from '../markdown/lab-files.ts';
 
 const runbook = (prose: string, ...lines: string[]): string =>
   `${prose}\n\n${fence('sh', ...lines)}`;

@@ -1,8 +1,8 @@
 // Adapting must not lose a command, or change what one does.
 import { describe, expect, test } from 'vitest';
-import { adaptRunbook } from '../../labs/markdown/adapt/index.ts';
+import { adaptRunbook } from '../../labs/adapt/index.ts';
 import type { MarkdownLab } from '../../labs/markdown/index.ts';
-import { fence, frontmatter, read } from './lab-files.ts';
+import { fence, frontmatter, read } from '../markdown/lab-files.ts';
 
 const sh = (...lines: string[]): string => fence('sh', ...lines);
 const adapt = (text: string, choices = {}): MarkdownLab => read(adaptRunbook(text, choices).text);

@@ -1,9 +1,9 @@
 // The steps of a procedure must agree with each other, or be manual.
 import { describe, expect, test } from 'vitest';
 import { EarlierFailures } from '../../labs/host/markdown/earlier-failures.ts';
-import { adaptRunbook } from '../../labs/markdown/adapt/index.ts';
+import { adaptRunbook } from '../../labs/adapt/index.ts';
 import type { MarkdownLab } from '../../labs/markdown/index.ts';
-import { fence, frontmatter, read } from './lab-files.ts';
+import { fence, frontmatter, read } from '../markdown/lab-files.ts';
 
 const sh = (...lines: string[]): string => fence('sh', ...lines);
 const adapt = (...parts: string[]): MarkdownLab => read(adaptRunbook(parts.join('\n')).text);

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { hostIndexOf } from '../../labs/host/protocol/attempt.ts';
-import type { Course } from '../../src/practice/course.ts';
+import type { Course } from '../../src/progress/course.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';

@@ -3,8 +3,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { findWarnings } from '../../../scripts/site/build-warnings.mjs';
-import { dist, listFiles } from '../../../scripts/site/built-site.mjs';
+import { findWarnings } from '../../scripts/site/build-warnings.mjs';
+import { dist, listFiles } from '../../scripts/site/built-site.mjs';
 
 test.each([
   [{ QUORATE_SITE: 'https://learn.example;x' }, '{}', 'Invalid QUORATE_SITE'],

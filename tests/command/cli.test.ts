@@ -5,9 +5,9 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { closePart, openPart, packedChapters, packedName } from '../../../command/own-parts.mjs';
-import schema from '../../../command/settings.schema.json' with { type: 'json' };
-import { openSite } from '../../../command/site.mjs';
+import { closePart, openPart, packedChapters, packedName } from '../../command/own-parts.mjs';
+import schema from '../../command/settings.schema.json' with { type: 'json' };
+import { openSite } from '../../command/site.mjs';
 
 const page = { title: 'Home', address: '/', file: 'content/index.mdx' };
 const parts = ['head', 'mark', 'footer', 'links'].map((part) => openPart(part, page) + closePart);

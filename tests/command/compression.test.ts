@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { brotliCompressSync, brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
-import { packedBase } from '../../../command/address.mjs';
-import { chooseEncoding } from '../../../command/compression.mjs';
-import { exportSite } from '../../../command/export.mjs';
-import { serveSite } from '../../../command/serve.mjs';
-import { openSite } from '../../../command/site.mjs';
+import { packedBase } from '../../command/address.mjs';
+import { chooseEncoding } from '../../command/compression.mjs';
+import { exportSite } from '../../command/export.mjs';
+import { serveSite } from '../../command/serve.mjs';
+import { openSite } from '../../command/site.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-compression-'));
 afterAll(() => rmSync(folder, { recursive: true }));

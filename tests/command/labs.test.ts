@@ -3,15 +3,15 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { readLabFolder } from '../../../command/lab-folder.mjs';
-import { addLabs, publishLabs } from '../../../command/lab-pages.mjs';
-import { makeLink, parseSiteUrl } from '../../../command/link.mjs';
-import { openSite } from '../../../command/site.mjs';
-import * as reader from '../../../labs/host/node/reader.ts';
-import { decodeLabFileLink } from '../../../labs/host/protocol/lab-file-link.ts';
-import { dist } from '../../../scripts/site/built-site.mjs';
-import type { PublishedLab } from '../../../src/lab/markdown/published-lab.ts';
-import { fence, frontmatter } from '../../markdown/lab-files.ts';
+import { readLabFolder } from '../../command/lab-folder.mjs';
+import { addLabs, publishLabs } from '../../command/lab-pages.mjs';
+import { makeLink, parseSiteUrl } from '../../command/link.mjs';
+import { openSite } from '../../command/site.mjs';
+import * as reader from '../../labs/host/node/reader.ts';
+import { decodeLabFileLink } from '../../labs/host/protocol/lab-file-link.ts';
+import { dist } from '../../scripts/site/built-site.mjs';
+import type { PublishedLab } from '../../src/document/markdown/published-lab.ts';
+import { fence, frontmatter } from '../markdown/lab-files.ts';
 
 const step = `## Fix it\n\n${fence('sh check', 'test -e done')}`;
 

@@ -2,9 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { formatUsage } from '../../../labs/host/node/drill/options.ts';
-import { describeToNginx } from '../../../command/nginx.mjs';
-import manifest from '../../../package.json' with { type: 'json' };
+import { formatUsage } from '../../labs/drill/command/options.ts';
+import { describeToNginx } from '../../command/nginx.mjs';
+import manifest from '../../package.json' with { type: 'json' };
 
 const read = (path: string): string => readFileSync(path, 'utf8');
 const findAll = (text: string, pattern: RegExp): string[] =>
@@ -36,7 +36,7 @@ test('the Dockerfile matches the generated nginx.conf', () => {
   expect(findAll(config, /alias (\S+);/g)).toEqual(findAll(dockerfile, /dist\/ (\S+)/g));
 });
 
-test.each(['docs/hosting.md', 'content/hosting.mdx'])('%s names each recipe', (path) => {
+test.each(['docs/hosting.md', 'content/about/2-hosting.mdx'])('%s names each recipe', (path) => {
   const recipes = findAll(read(path), /deploy\/[\w.-]*\w/g);
   expect(recipes.filter((recipe) => existsSync(recipe))).toHaveLength(3);
   expect(recipes).toHaveLength(3);

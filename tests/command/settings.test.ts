@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { checkSettings, readSettings } from '../../../command/settings.mjs';
+import { checkSettings, readSettings } from '../../command/settings.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-settings-'));
 afterAll(() => {

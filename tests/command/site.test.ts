@@ -3,11 +3,11 @@ import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { packedBase, packedSite, parseBase, parseOrigin } from '../../../command/address.mjs';
-import { exportSite } from '../../../command/export.mjs';
-import { closePart, openPart, packedName } from '../../../command/own-parts.mjs';
-import { formatUrl, serveSite } from '../../../command/serve.mjs';
-import { openSite } from '../../../command/site.mjs';
+import { packedBase, packedSite, parseBase, parseOrigin } from '../../command/address.mjs';
+import { exportSite } from '../../command/export.mjs';
+import { closePart, openPart, packedName } from '../../command/own-parts.mjs';
+import { formatUrl, serveSite } from '../../command/serve.mjs';
+import { openSite } from '../../command/site.mjs';
 
 const folder = `${mkdtempSync(join(tmpdir(), 'quorate-command-'))}/`;
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -87,7 +87,7 @@ test('a logo that uses currentColor gets the text colour in both themes', () => 
     ['light', '/k8s/mark-light.svg'],
     ['dark', '/k8s/mark-dark.svg'],
   ]);
-  const tokens = readFileSync(new URL('../../../src/styles/tokens.css', import.meta.url), 'utf8');
+  const tokens = readFileSync(new URL('../../src/styles/tokens.css', import.meta.url), 'utf8');
   const [dark = '', light = ''] = [...tokens.matchAll(/--q-ink: (\S+);/g)].map(([, ink]) => ink);
   for (const [theme, ink] of Object.entries({ light, dark })) {
     expect(read(`mark-${theme}.svg`)).toContain(
@@ -131,7 +131,7 @@ test('an export to an unwritable path fails immediately, with advice', () => {
   // A child process, so that it can drop root privileges and be killed if it hangs.
   const script = `
     import { rmdirSync } from 'node:fs';
-    import { exportSite } from '${new URL('../../../command/export.mjs', import.meta.url).href}';
+    import { exportSite } from '${new URL('../../command/export.mjs', import.meta.url).href}';
     process.chdir('deleted');
     if (${isPosix}) rmdirSync('../deleted');
     if (process.getuid?.() === 0) process.seteuid(65534);

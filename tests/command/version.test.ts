@@ -2,8 +2,8 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import manifest from '../../../package.json' with { type: 'json' };
-import { readPages } from '../../../scripts/site/built-site.mjs';
+import manifest from '../../package.json' with { type: 'json' };
+import { readPages } from '../../scripts/site/built-site.mjs';
 
 const { version } = manifest;
 const read = (path: string): string => readFileSync(path, 'utf8');

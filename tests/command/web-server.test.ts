@@ -1,7 +1,7 @@
 // The generated nginx configuration, and the list of files to save for offline use.
 import { expect, test } from 'vitest';
-import { describeToNginx } from '../../../command/nginx.mjs';
-import { listForOffline } from '../../../command/offline.mjs';
+import { describeToNginx } from '../../command/nginx.mjs';
+import { listForOffline } from '../../command/offline.mjs';
 
 const site = (extra: Record<string, string> = {}): Map<string, () => Buffer> => {
   const files = {

@@ -6,8 +6,8 @@ import type { FailureResult } from '../../labs/designer/results.ts';
 import { adviseWorkload } from '../../labs/designer/workload-advice.ts';
 import { mayBePinned } from '../../labs/designer/workload-rules.ts';
 import type { Workloads } from '../../labs/designer/workloads.ts';
-import { explainBlock } from '../../labs/host/drill/blocked-drains.ts';
-import { readManifests } from '../../labs/host/drill/manifests/index.ts';
+import { explainBlock } from '../../labs/drill/blocked-drains.ts';
+import { readManifests } from '../../labs/drill/manifests/index.ts';
 
 const object = (apiVersion: string, kind: string, rest: object): object => ({
   apiVersion,

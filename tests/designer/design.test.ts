@@ -10,11 +10,11 @@ import {
 } from '../../labs/designer/design.ts';
 import { failuresOf } from '../../labs/designer/failures.ts';
 import { describeChange, reasonFor, suggestDesign } from '../../labs/designer/suggestions.ts';
-import { judge } from '../../labs/host/drill/api-impact.ts';
-import { designOf } from '../../labs/host/drill/design-of.ts';
+import { judge } from '../../labs/drill/api-impact.ts';
+import { designOf } from '../../labs/drill/design-of.ts';
 import type { Sample } from '../../labs/host/probe/probe.ts';
 import { readFrontmatter } from '../../labs/markdown/frontmatter.ts';
-import { layouts, sizesUpTo, survives } from './oracle.ts';
+import { layouts, sizesUpTo, survives } from '../drill/oracle.ts';
 
 const placement = (design: Design): string =>
   hostsOf(design)

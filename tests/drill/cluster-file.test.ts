@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { Design } from '../../labs/designer/design.ts';
-import { readDesign } from '../../labs/host/node/drill/cluster-option.ts';
+import { readDesign } from '../../labs/drill/command/cluster-option.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-cluster-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -7,14 +7,14 @@ import { DEFAULT_DESIGN, moveHost, spread, type Design } from '../../labs/design
 import { formatReport } from '../../labs/designer/report/index.ts';
 import type { Drill } from '../../labs/designer/results.ts';
 import type { Workloads } from '../../labs/designer/workloads.ts';
-import { readDesign } from '../../labs/host/node/drill/cluster-option.ts';
-import { readWorkloads } from '../../labs/host/node/drill/manifest-files.ts';
+import { readDesign } from '../../labs/drill/command/cluster-option.ts';
+import { readWorkloads } from '../../labs/drill/command/manifest-files.ts';
 import {
   checkZones,
   explainFailure,
   readOptions,
   type Options,
-} from '../../labs/host/node/drill/options.ts';
+} from '../../labs/drill/command/options.ts';
 
 const folder = fs.mkdtempSync(join(tmpdir(), 'quorate-drill-'));
 afterAll(() => fs.rmSync(folder, { recursive: true }));

@@ -2,9 +2,9 @@
 import { expect } from 'vitest';
 import { DEFAULT_DESIGN, spread, type Design } from '../../labs/designer/design.ts';
 import type { Unjudged, Workloads } from '../../labs/designer/workloads.ts';
-import { readManifests } from '../../labs/host/drill/manifests/index.ts';
-import { findDoubts } from '../../labs/host/drill/placement-doubts.ts';
-import { isAllowed } from '../../labs/host/node/drill/options.ts';
+import { readManifests } from '../../labs/drill/manifests/index.ts';
+import { findDoubts } from '../../labs/drill/placement-doubts.ts';
+import { isAllowed } from '../../labs/drill/command/options.ts';
 
 export const HOST = 'kubernetes.io/hostname';
 export const ZONE = 'topology.kubernetes.io/zone';

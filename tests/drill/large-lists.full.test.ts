@@ -1,7 +1,7 @@
 // A List can have more values than the YAML parser allows in one document.
 import { expect, test } from 'vitest';
 import { VALUES_MAX } from '../../labs/cluster/encoding/yaml/value.ts';
-import { readDocuments, type Contents } from '../../labs/host/drill/manifests/documents.ts';
+import { readDocuments, type Contents } from '../../labs/drill/manifests/documents.ts';
 
 const read = (text: string): Contents =>
   readDocuments([{ name: 'a.yaml', bytes: new TextEncoder().encode(text) }]);

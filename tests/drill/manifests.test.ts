@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { formatWorkload, type Workloads } from '../../labs/designer/workloads.ts';
-import { MANIFEST_BYTES_MAX, readManifests } from '../../labs/host/drill/manifests/index.ts';
+import { MANIFEST_BYTES_MAX, readManifests } from '../../labs/drill/manifests/index.ts';
 import type { ManifestsReply } from '../../labs/host/protocol/drill.ts';
 
 const WEB = `apiVersion: apps/v1

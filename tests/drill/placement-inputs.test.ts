@@ -1,7 +1,7 @@
 // Each input that decides placement is simulated, or leaves its workload unjudged.
 import { expect, test } from 'vitest';
 import { requestsOf, shapeOf, type Pod } from '../../labs/cluster/api/index.ts';
-import { fieldTable } from '../../labs/host/drill/manifests/field-table.ts';
+import { fieldTable } from '../../labs/drill/manifests/field-table.ts';
 import { app, containers, gapsOf, HOST, labelSelector, object, read, ZONE } from './inputs.ts';
 
 const objectsOf = (...all: object[]): unknown[] => read(all).objects.map((one) => JSON.parse(one));

@@ -5,8 +5,8 @@ import { formatReport } from '../../labs/designer/report/index.ts';
 import { formatJsonReport } from '../../labs/designer/report/json.ts';
 import type { Drill } from '../../labs/designer/results.ts';
 import { runningPlacementsOf, type RunningPlacement } from '../../labs/designer/running-cluster.ts';
-import { explainFailure } from '../../labs/host/node/drill/options.ts';
-import { hit, makeDrill, zoned } from './fake-drill.ts';
+import { explainFailure } from '../../labs/drill/command/options.ts';
+import { hit, makeDrill, zoned } from '../designer/fake-drill.ts';
 import { app, containers, object, read, ZONE } from './inputs.ts';
 
 const statusOf = (ready: string, phase = 'Running'): object => ({

@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { DEFAULT_DESIGN, type Design } from '../../labs/designer/design.ts';
 import { formatReport } from '../../labs/designer/report/index.ts';
 import { formatJsonReport } from '../../labs/designer/report/json.ts';
-import { explainFailure } from '../../labs/host/node/drill/options.ts';
+import { explainFailure } from '../../labs/drill/command/options.ts';
 import { columnsOf } from '../../src/designer/results/verdicts.ts';
-import { makeDrill, manifests, zoned } from './fake-drill.ts';
+import { makeDrill, manifests, zoned } from '../designer/fake-drill.ts';
 import { app, containers, gapsOf, HOST, labelSelector, object, ZONE } from './inputs.ts';
 
 const running = (label: string): object =>

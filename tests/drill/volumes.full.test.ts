@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_DESIGN, resize } from '../../labs/designer/design.ts';
 import { failuresOf } from '../../labs/designer/failures.ts';
-import { runFailureInNode } from '../../labs/host/drill/run-in-node.ts';
+import { runFailureInNode } from '../../labs/drill/run-in-node.ts';
 import { app, HOST, object, read } from './inputs.ts';
 
 function onWorker(name: string, node: string, memory: string, claim?: object): object[] {

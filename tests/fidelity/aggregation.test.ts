@@ -4,7 +4,7 @@
  * figures stood in for metrics-server. The `top` cases therefore compare kubectl, not the figures.
  */
 import { beforeAll, expect, it } from 'vitest';
-import { metricsServerManifest } from '../../labs/lessons/metrics-server.ts';
+import { metricsServerManifest } from '../../labs/lessons/kit/manifests/metrics-server.ts';
 import { LabDriver } from '../transcripts/lab-driver.ts';
 import recorded from './apiserver/aggregation.json' with { type: 'json' };
 

@@ -4,7 +4,7 @@
  */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { editManifest } from '../../labs/incidents/lines/static-pods.ts';
-import { openObservedCluster, type ObservedLab } from '../topology/observed-lab.ts';
+import { openObservedCluster, type ObservedLab } from '../observers/observed-lab.ts';
 import recorded from './apiserver/flow-control.json' with { type: 'json' };
 
 /** For each case that differs, the part of the output that is left out of the comparison. */

@@ -7,13 +7,13 @@ import { applySceneReply } from '../../labs/host/protocol/scene.ts';
 import { playRecord } from '../../labs/host/replay.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import type { Lesson } from '../../labs/lessons/lesson.ts';
-import { jumped } from '../../labs/lessons/starts.ts';
+import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
+import { jumped } from '../../labs/lessons/kit/starts/starts.ts';
 import { CrashLoops } from '../../src/lab/narration/crash-loops.ts';
 import { narrate } from '../../src/lab/narration/narrate.ts';
-import { formatLabDate } from '../../src/lab/time/lab-date.ts';
-import { actionsOf } from '../../src/lab/timeline/actions.ts';
-import { isFault } from '../../src/lab/records/record-input.ts';
+import { formatLabDate } from '../../src/lab/session/lab-date.ts';
+import { actionsOf } from '../../src/lab/session/records/actions.ts';
+import { isFault } from '../../src/lab/session/records/record-input.ts';
 import { run, wait } from './records/terminal.ts';
 
 const lesson = findLesson('quorum')!;

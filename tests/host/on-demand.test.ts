@@ -5,7 +5,7 @@ import type * as awk from '../../labs/shell/awk/index.ts';
 import { parts } from '../../labs/host/parts.ts';
 import type { OpenRequest, Recording } from '../../labs/host/protocol/protocol.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import type { Lesson } from '../../labs/lessons/lesson.ts';
+import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
 import { makeHosts, spawn } from '../cluster/kernel/bare-lab.ts';
 import { LabHarness } from './lab-harness.ts';
 

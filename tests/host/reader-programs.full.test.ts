@@ -11,7 +11,7 @@ import { drawView } from '../../src/diagram/index.ts';
 import { targetId } from '../../src/diagram/target.ts';
 import { geometryFlaws } from '../site/diagram/geometry-flaws.ts';
 import { SIZES } from '../site/diagram/sizes.ts';
-import { TracedLab } from './traced-lab.ts';
+import { TracedLab } from './reporter/traced-lab.ts';
 
 const lab = new TracedLab();
 const PODS = '/api/v1/namespaces/default/pods';

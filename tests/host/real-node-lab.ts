@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { text as readAll } from 'node:stream/consumers';
 import { vi, type onTestFinished } from 'vitest';
 import { freePort } from '../../scripts/testing/free-port.mjs';
-import { ContainerProgram } from './container-program.ts';
+import { ContainerProgram } from './webcontainer/container-program.ts';
 import { makeTestFolder } from './test-folder.ts';
 
 type OnFinished = typeof onTestFinished;

@@ -9,7 +9,7 @@ import { playRecord } from '../../labs/host/replay.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { findLesson, lessons } from '../../labs/lessons/index.ts';
-import type { Lesson } from '../../labs/lessons/lesson.ts';
+import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
 import { askedFor, sample } from '../depth.ts';
 import { isSelected } from '../lessons/selected-lessons.ts';
 

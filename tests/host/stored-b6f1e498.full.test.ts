@@ -4,18 +4,18 @@
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { readAnswers } from '../../src/components/quiz/answers.ts';
-import { isPending } from '../../src/components/quiz/pending-predictions.ts';
-import { wasRevealed } from '../../src/components/quiz/revealed-predictions.ts';
+import { readAnswers } from '../../src/questions/answers.ts';
+import { isPending } from '../../src/questions/pending-predictions.ts';
+import { wasRevealed } from '../../src/questions/revealed-predictions.ts';
 import { readHelp } from '../../src/incidents/attempts.ts';
-import { readResults } from '../../src/incidents/results.ts';
-import { Branches } from '../../src/lab/timeline/branches.ts';
+import { readResults } from '../../src/progress/incident-results.ts';
+import { Branches } from '../../src/lab/session/records/branches.ts';
 import { Drafts } from '../../src/lab/files/drafts.ts';
-import { readProgress } from '../../src/lab/browser-storage/progress.ts';
-import { RecordStore } from '../../src/lab/records/record-store.ts';
-import { readProgressFile } from '../../src/progress/progress-file.ts';
-import { exportProgress, importProgress } from '../../src/progress/progress-store.ts';
-import { Storage } from '../site/timeline/storage.ts';
+import { readProgress } from '../../src/progress/passed-steps.ts';
+import { RecordStore } from '../../src/lab/session/records/record-store.ts';
+import { readProgressFile } from '../../src/progress/file/progress-file.ts';
+import { exportProgress, importProgress } from '../../src/progress/file/progress-store.ts';
+import { Storage } from '../site/lab/timeline/storage.ts';
 import { LabHarness } from './lab-harness.ts';
 
 const FOLDER = 'tests/host/stored/b6f1e498';

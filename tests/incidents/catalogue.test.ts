@@ -6,7 +6,7 @@ import type { Shortcut } from '../../labs/incidents/incident.ts';
 import { allIncidents, findIncident } from '../../labs/incidents/index.ts';
 import { standardShortcuts, standardShortcutsFor } from '../../labs/incidents/standard-checks.ts';
 import { readReleased } from '../../scripts/released/files.ts';
-import { parts } from '../../src/chapters.ts';
+import { parts } from '../../src/curriculum/parts.ts';
 import { beginnerCommands, chooseCommands } from '../../src/incidents/useful-commands.ts';
 import { codeFor } from './attempt.ts';
 import { allCauses, THOROUGH_IN_CI } from './causes.ts';
@@ -35,7 +35,7 @@ test('at least five incidents use HA clusters, covering stacked and external etc
 test('every incident assumes up to four in-depth chapters with labs, in course order', () => {
   const chapters = parts
     .flatMap(({ area, pages }) => (area === 'learn' ? pages : []))
-    .filter((slug) => existsSync(`content/${slug}.mdx`) && existsSync(`labs/lessons/${slug}`));
+    .filter((slug) => existsSync(`labs/lessons/${slug}`));
   for (const { assumes, causeCount, id } of listIncidents()) {
     if (id.startsWith('team/')) continue;
     expect(assumes, id).toEqual(chapters.filter((slug) => assumes.includes(slug)));

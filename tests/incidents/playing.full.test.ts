@@ -6,7 +6,7 @@ import { LabServer } from '../../labs/host/server/lab-server.ts';
 import { findIncident } from '../../labs/incidents/index.ts';
 import { standardShortcuts } from '../../labs/incidents/standard-checks.ts';
 import { TTY_COLUMNS } from '../../src/lab/terminal/line-wrapper.ts';
-import { fetchPage, ServedLab } from '../host/served-lab.ts';
+import { fetchPage, ServedLab } from '../host/serve/served-lab.ts';
 import { Attempt } from './attempt.ts';
 
 const incident = findIncident('node-not-ready')!;

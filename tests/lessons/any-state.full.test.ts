@@ -6,7 +6,7 @@ import type { Session } from '../../labs/host/session.ts';
 import { usesKubeadm } from '../../labs/host/repair/baseline.ts';
 import { viewMember } from '../../labs/host/repair/members.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import type { Lesson } from '../../labs/lessons/lesson.ts';
+import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
 import { objectAt } from '../../labs/observers/objects.ts';
 import { askedFor, isDeep, isExhaustive, sample, seededNumber } from '../depth.ts';
 import { inShard } from '../shard.ts';

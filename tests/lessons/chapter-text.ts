@@ -2,13 +2,14 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import type { Fault } from '../../labs/host/protocol/protocol.ts';
-import { solutionOf } from '../../labs/lessons/checklists/steps.ts';
-import { solvingLineOf } from '../../labs/lessons/checklists/task-text.ts';
+import { solutionOf } from '../../labs/lessons/kit/checklists/steps.ts';
+import { solvingLineOf } from '../../labs/lessons/kit/checklists/task-text.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import type { ChecklistTask } from '../../labs/lessons/steps.ts';
+import type { ChecklistTask } from '../../labs/lessons/kit/definition/steps.ts';
 import { teamPages } from '../../scripts/team/team.mjs';
+import { pageFiles, readPageSource } from '../../src/curriculum/page-files.ts';
 
-/** The props of a `<Run>` tag. See src/components/Run.astro. */
+/** The props of a `<Run>` tag. See src/document/run/Run.astro. */
 export interface RunTag {
   readonly command: string;
   readonly machine?: string;
@@ -33,7 +34,6 @@ export interface Chapter {
   readonly hasChecklists?: true;
 }
 
-const FOLDERS = ['content', teamPages];
 const VALUE = String.raw`"[^"]*"|'[^']*'|\{[^{}]*\}`;
 const TAG = new RegExp(String.raw`<(Run|Fault)((?:\s+\w+(?:=(?:${VALUE}))?)*)\s*/>`, 'g');
 const PROP = new RegExp(String.raw`(\w+)(?:=(${VALUE}))?`, 'g');
@@ -41,21 +41,23 @@ const entities = { '&quot;': '"', '&apos;': "'", '&lt;': '<', '&gt;': '>', '&amp
 
 /** Every chapter that has at least one command or fault. */
 export function readChapters(): Chapter[] {
-  return FOLDERS.filter((folder) => existsSync(folder))
-    .flatMap((folder) =>
-      readdirSync(folder, { recursive: true, encoding: 'utf8' })
-        .filter((file) => file.endsWith('.mdx'))
-        .flatMap((file) => readParts(file, readFileSync(`${folder}/${file}`, 'utf8')))
-        .map((part) => ({ ...part, file: relative('.', `${folder}/${part.file}`) })),
+  const teamFiles = existsSync(teamPages)
+    ? readdirSync(teamPages, { recursive: true, encoding: 'utf8' })
+    : [];
+  return [
+    ...[...pageFiles].map(([slug, path]) => ({ name: `${slug}.mdx`, path })),
+    ...teamFiles.map((name) => ({ name, path: relative('.', `${teamPages}/${name}`) })),
+  ]
+    .filter(({ path }) => path.endsWith('.mdx'))
+    .flatMap(({ name, path }) =>
+      readParts(name, readFileSync(path, 'utf8')).map((part) => ({ ...part, file: path })),
     )
     .filter(({ actions }) => actions.length > 0);
 }
 
 /** The command in a chapter's *Your turn* for readers who skipped the earlier steps. */
 export function readCatchUp(name: string): string {
-  return /<summary>Catch up.*?```sh\n(.*?)\n```/s.exec(
-    readFileSync(`content/${name}.mdx`, 'utf8'),
-  )![1]!;
+  return /<summary>Catch up.*?```sh\n(.*?)\n```/s.exec(readPageSource(name))![1]!;
 }
 
 export function hasChecklists(text: string): boolean {

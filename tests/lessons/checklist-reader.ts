@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import { SECOND } from '../../labs/cluster/kernel/index.ts';
 import { openSession } from '../../labs/host/open-session.ts';
-import type { Lesson } from '../../labs/lessons/lesson.ts';
+import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
 import { followText } from './chapter-reader.ts';
 import { actionsOfTask } from './chapter-text.ts';
 import { resultOf } from './essentials-tasks.ts';

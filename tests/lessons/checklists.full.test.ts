@@ -1,13 +1,13 @@
 // The in-depth chapters whose steps are checklists. docs/chapters.md has the rules tested here.
-import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { findLesson } from '../../labs/lessons/index.ts';
-import { labsOf } from '../../src/chapters.ts';
+import { labsOf } from '../../src/curriculum/chapters.ts';
 import { isThorough, sample } from '../depth.ts';
 import { inShard } from '../shard.ts';
 import { readChapters } from './chapter-text.ts';
 import { expectTasksInTurn } from './checklist-reader.ts';
 import { isSelected } from './selected-lessons.ts';
+import { pageFiles, readPageSource } from '../../src/curriculum/page-files.ts';
 
 const chapters = readChapters().filter(({ hasChecklists }) => hasChecklists);
 
@@ -28,39 +28,36 @@ describe.each(inShard(selected))('$name', ({ lab }) => {
   );
 });
 
-describe.each(inShard(selected).filter(({ name }) => existsSync(`content/${name}.mdx`)))(
-  '$name',
-  ({ name }) => {
-    const labs = labsOf(name).map((lab) => findLesson(lab)!.words);
-    const minutes = labs.reduce((sum, lab) => sum + lab.minutes, 0);
-    const steps = labs.flatMap((lab) => lab.steps);
-    const text = readFileSync(`content/${name}.mdx`, 'utf8');
-    const tasks = steps.flatMap((step) => step.tasks!);
+describe.each(inShard(selected).filter(({ name }) => pageFiles.has(name)))('$name', ({ name }) => {
+  const labs = labsOf(name).map((lab) => findLesson(lab)!.words);
+  const minutes = labs.reduce((sum, lab) => sum + lab.minutes, 0);
+  const steps = labs.flatMap((lab) => lab.steps);
+  const text = readPageSource(name);
+  const tasks = steps.flatMap((step) => step.tasks!);
 
-    test('has a page for each step, in order, and then the closing pages', () => {
-      const pages = text.split('<StepperPage').slice(1);
-      const headings = pages.map((page) => page.match(/^## .*/gm)?.join());
-      const ids = pages.map((page) => /^ lab=\S+ step="(.+?)"/.exec(page)?.[1]);
-      expect(ids.filter((id) => id !== undefined)).toEqual(steps.map(({ id }) => id));
-      expect(steps.filter(({ isUnguided }) => isUnguided)).toEqual([steps.at(-1)]);
-      expect(headings.slice(ids.indexOf(steps.at(-1)!.id))).toEqual(
-        ['Your turn', 'In production', 'Quiz', 'Summary'].map((heading) => `## ${heading}`),
-      );
-      expect(headings.filter((heading) => !heading || heading.includes(',## '))).toEqual([]);
-      expect(text).toContain(`\nminutes: ${minutes}\n`);
-    });
+  test('has a page for each step, in order, and then the closing pages', () => {
+    const pages = text.split('<StepperPage').slice(1);
+    const headings = pages.map((page) => page.match(/^## .*/gm)?.join());
+    const ids = pages.map((page) => /^ lab=\S+ step="(.+?)"/.exec(page)?.[1]);
+    expect(ids.filter((id) => id !== undefined)).toEqual(steps.map(({ id }) => id));
+    expect(steps.filter(({ isUnguided }) => isUnguided)).toEqual([steps.at(-1)]);
+    expect(headings.slice(ids.indexOf(steps.at(-1)!.id))).toEqual(
+      ['Your turn', 'In production', 'Quiz', 'Summary'].map((heading) => `## ${heading}`),
+    );
+    expect(headings.filter((heading) => !heading || heading.includes(',## '))).toEqual([]);
+    expect(text).toContain(`\nminutes: ${minutes}\n`);
+  });
 
-    test('leaves the command to the reader in at least half of its tasks', () => {
-      const shown = tasks.filter(({ command, text: goal }) => command && goal.includes(command));
-      expect(shown.length).toBeLessThanOrEqual(tasks.length / 2);
-    });
+  test('leaves the command to the reader in at least half of its tasks', () => {
+    const shown = tasks.filter(({ command, text: goal }) => command && goal.includes(command));
+    expect(shown.length).toBeLessThanOrEqual(tasks.length / 2);
+  });
 
-    test('has at most four tasks to a step, and no command that only waits', () => {
-      expect(steps.filter((step) => step.tasks!.length > 4)).toEqual([]);
-      const commands = tasks.flatMap(({ command }) => command ?? []);
-      expect(commands.filter((command) => /(?<!-- )\bsleep\b|kubectl wait/.test(command))).toEqual(
-        [],
-      );
-    });
-  },
-);
+  test('has at most four tasks to a step, and no command that only waits', () => {
+    expect(steps.filter((step) => step.tasks!.length > 4)).toEqual([]);
+    const commands = tasks.flatMap(({ command }) => command ?? []);
+    expect(commands.filter((command) => /(?<!-- )\bsleep\b|kubectl wait/.test(command))).toEqual(
+      [],
+    );
+  });
+});

@@ -1,5 +1,5 @@
-import { importFromFolders } from '../../labs/lessons/node-files.ts';
-import type { StepText } from '../../labs/lessons/steps.ts';
+import { importFromFolders } from '../../labs/lessons/kit/loading/node-files.ts';
+import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
 
 type Solution = StepText['solution'];
 

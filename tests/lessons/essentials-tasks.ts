@@ -2,7 +2,7 @@
 import { runPreloaded, SECOND } from '../../labs/cluster/kernel/index.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { scriptTask } from '../../labs/host/steps/play-script.ts';
-import type { StepText } from '../../labs/lessons/steps.ts';
+import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
 
 export function resultOf(session: Session, id: string) {
   return session.checkSteps().find((step) => step.id === id)!;

@@ -1,17 +1,17 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
 import type { Session } from '../../labs/host/session.ts';
-import { solutionOf } from '../../labs/lessons/checklists/steps.ts';
+import { solutionOf } from '../../labs/lessons/kit/checklists/steps.ts';
 import { findLesson, lessons } from '../../labs/lessons/index.ts';
-import { describeQuorum } from '../../src/components/stepper/quorum.ts';
+import { describeQuorum } from '../../src/chapter/stepper/quorum.ts';
 import { perform, resultOf } from './essentials-tasks.ts';
 import { isSelected } from './selected-lessons.ts';
+import { readPageSource } from '../../src/curriculum/page-files.ts';
 
 const labs = lessons.filter(({ words }) => words.id.startsWith('essentials-'));
 const chapters = ['control-plane', 'worker-nodes', 'high-availability'].map((name) => ({
   name,
-  text: readFileSync(`content/essentials/${name}.mdx`, 'utf8'),
+  text: readPageSource(`essentials/${name}`),
 }));
 
 /** Output that a task's explanation refers to, keyed by `LAB/STEP/TASK`. */

@@ -3,7 +3,7 @@ import { openSession } from '../../labs/host/open-session.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { onTeamPage } from '../../labs/host/steps/team-page.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import type { StepText } from '../../labs/lessons/steps.ts';
+import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
 import { followText } from './chapter-reader.ts';
 import type { Chapter } from './chapter-text.ts';
 import { attempt } from './your-turn.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { kubernetesLessons } from '../../labs/lessons/index.ts';
-import type { Lesson } from '../../labs/lessons/lesson.ts';
+import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
 import { componentsOf } from '../../labs/observers/state/hosts.ts';
 import { words as template } from '../../scripts/new/steps.ts';
 

@@ -4,9 +4,9 @@ import {
   replicasOf,
   type ExperimentId,
   type History,
-} from '../../src/lab/live/experiments.ts';
-import { explain, type Explanation } from '../../src/lab/live/explanation.ts';
-import { openObservedLab } from '../site/inspector/observed-lab.ts';
+} from '../../src/landing/live/experiments.ts';
+import { explain, type Explanation } from '../../src/landing/live/explanation.ts';
+import { openObservedLab } from '../site/lab/inspector/observed-lab.ts';
 
 export async function openLanding() {
   const { session, scene } = await openObservedLab('landing');

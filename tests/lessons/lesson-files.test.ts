@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { fileReader } from '../../labs/lessons/file-reader.ts';
+import { fileReader } from '../../labs/lessons/kit/loading/file-reader.ts';
 import { labs } from '../../labs/lessons/index.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate files-'));

@@ -3,14 +3,14 @@
 import { existsSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
-import { checkCourseName, courseFilesOf } from '../../scripts/new/course.ts';
+import { checkCourseName, courseFilesOf, pagePathOf } from '../../scripts/new/course.ts';
 import { lesson } from '../../scripts/new/course/lesson.ts';
 // Runs the tests that a new chapter starts with.
 import '../../scripts/new/course/lesson.full.test.ts';
 import { fileOfAddress } from '../../scripts/released/files.ts';
 import { compareLines } from '../../scripts/released/lab-lines.ts';
 import { findNewQuestions } from '../../scripts/released/questions.ts';
-import { compareLabs } from '../../src/chapters.ts';
+import { compareLabs } from '../../labs/lessons/index.ts';
 import { expectTasksInTurn } from './checklist-reader.ts';
 
 const files = courseFilesOf('node-health');
@@ -19,14 +19,18 @@ test('a new chapter has no placeholder left, and its imports resolve', () => {
   for (const [path, text] of files) {
     expect(text, path).not.toMatch(/%[A-Z]+%/);
     const missing = [...text.matchAll(/ from '(.*)';/g)]
-      .map(([, specifier]) => posix.join(posix.dirname(path), specifier!))
+      .map(([, specifier = '']) =>
+        specifier.startsWith('#src/')
+          ? specifier.slice(1)
+          : posix.join(posix.dirname(path), specifier),
+      )
       .filter((target) => !files.has(target) && !existsSync(target));
     expect(missing, path).toEqual([]);
   }
 });
 
 test('a new chapter has a page for each step, whose tasks are ticked off in turn', async () => {
-  const text = files.get('content/node-health.mdx')!;
+  const text = files.get(pagePathOf('node-health'))!;
   const pages = [...text.matchAll(/<StepperPage lab={lab} step="(.+?)"/g)].map(([, id]) => id);
   expect(pages).toEqual(lesson.words.steps.map(({ id }) => id));
   await expectTasksInTurn(lesson, 20);

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { labOfKey, listCommittedKeys } from '../../scripts/scenes/committed-keys.ts';
 import { findDifference } from '../../scripts/scenes/find-difference.ts';
-import { committedFileOf, formatCommitted } from '../../src/figures/scene-cache.ts';
-import { simulate } from '../../src/figures/scenes.ts';
+import { committedFileOf, formatCommitted } from '../../src/figures/scenes/scene-cache.ts';
+import { simulate } from '../../src/figures/scenes/scenes.ts';
 import { inShard } from '../shard.ts';
 import { isSelected } from './selected-lessons.ts';
 

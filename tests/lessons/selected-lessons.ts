@@ -1,7 +1,7 @@
 import { findLesson, lessons } from '../../labs/lessons/index.ts';
 import type { Session } from '../../labs/host/session.ts';
-import type { Lesson } from '../../labs/lessons/lesson.ts';
-import { teamLessons } from '../../labs/lessons/team.ts';
+import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
+import { teamLessons } from '../../labs/lessons/kit/teams/team.ts';
 
 /** `test:lab` and `test:changed` name the labs to test, with commas between them. */
 const names = process.env['QUORATE_LAB']?.split(',');

@@ -4,8 +4,8 @@ import { SECOND } from '../../labs/cluster/kernel/index.ts';
 import { openSession } from '../../labs/host/open-session.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
-import type { Lesson } from '../../labs/lessons/lesson.ts';
-import type { StepText } from '../../labs/lessons/steps.ts';
+import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
+import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
 import { followText } from './chapter-reader.ts';
 
 /** How long the cluster gets to settle after an attempt, in virtual seconds. */

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { testLab } from '../../labs/host/markdown/test-lab.ts';
 import { openSession } from '../../labs/host/open-session.ts';
-import { adaptRunbook } from '../../labs/markdown/adapt/index.ts';
+import { adaptRunbook } from '../../labs/adapt/index.ts';
 import { fence, frontmatter, read } from './lab-files.ts';
 
 const cluster = frontmatter('cluster: etcd-1');

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { readDocument } from '../../labs/host/markdown/read-document.ts';
 import { decodeLabFileLink, encodeLabFile } from '../../labs/host/protocol/lab-file-link.ts';
 import type { LabDocument, TextNode } from '../../labs/host/protocol/lab-file.ts';
-import { findPublishedUrl, isExternalLink } from '../../src/lab/markdown/lab-urls.ts';
+import { findPublishedUrl, isExternalLink } from '../../src/document/markdown/lab-urls.ts';
 import { sampleSize } from '../depth.ts';
 import { examples, fence, frontmatter } from './lab-files.ts';
 

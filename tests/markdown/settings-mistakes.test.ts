@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readDocument } from '../../labs/host/markdown/read-document.ts';
-import { readChangeRehearsals, readRehearsals } from '../../src/rehearsals/compose.ts';
+import { readChangeRehearsals, readRehearsals } from '../../src/curriculum/compose-rehearsal.ts';
 import { examples, fence, frontmatter, read, readPath } from './lab-files.ts';
 
 function mistakesOf(...lines: string[]): string[] {
@@ -89,7 +89,7 @@ test.each([
 
 test('the site’s own runbooks and templates get no warning', () => {
   const rehearsals = [...readRehearsals(), ...readChangeRehearsals()].map(({ text }) => read(text));
-  const templates = [...examples, 'src/lab/create/runbook.md'].map(readPath);
+  const templates = [...examples, 'src/create/runbook.md'].map(readPath);
   expect([...rehearsals, ...templates].flatMap(({ warnings }) => warnings)).toEqual([]);
 });
 

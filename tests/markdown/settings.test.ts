@@ -5,7 +5,7 @@ import { listCode } from '../../labs/markdown/containers.ts';
 import type { MarkdownLab } from '../../labs/markdown/index.ts';
 import { readPageText } from '../../labs/markdown/page-text.ts';
 import type { CommandsNode } from '../../labs/markdown/text-node.ts';
-import { runPlan } from '../../src/lab/markdown/run-plan.ts';
+import { runPlan } from '../../src/document/markdown/run-plan.ts';
 import { fence, frontmatter, read, readPath } from './lab-files.ts';
 
 const sample = readPath('tests/markdown/settings-sample.md');

@@ -1,7 +1,7 @@
 // Which of the commands that don't run leave the procedure untested.
 import { expect, test } from 'vitest';
 import { findUntestedLines } from '../../labs/host/markdown/untested.ts';
-import { adaptRunbook } from '../../labs/markdown/adapt/index.ts';
+import { adaptRunbook } from '../../labs/adapt/index.ts';
 import { fence, frontmatter, read } from './lab-files.ts';
 
 test.each([

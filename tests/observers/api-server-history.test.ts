@@ -5,7 +5,7 @@ import { containerOf } from '../../labs/cluster/machine/index.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { observeCluster, type StateReader } from '../../labs/observers/state/index.ts';
 import { apiServers, openFloodLab } from '../cluster/apiserver/cost/flood-lab.ts';
-import { run } from './playground-lab.ts';
+import { run } from '../topology/playground-lab.ts';
 
 let session: Session;
 let read: StateReader;

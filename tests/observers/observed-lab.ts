@@ -1,7 +1,7 @@
 import type { Session } from '../../labs/host/session.ts';
 import { observeCluster, type StateReader } from '../../labs/observers/state/index.ts';
 import type { ComponentState } from '../../labs/observers/state/state-shape.ts';
-import { open, run } from './playground-lab.ts';
+import { open, run } from '../topology/playground-lab.ts';
 
 const COMMAND_SECONDS_MAX = 120;
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Session } from '../../labs/host/session.ts';
 import { applyFault } from '../../labs/topology/apply-fault.ts';
 import { openObservedCluster, shell } from './observed-lab.ts';
-import { open, run } from './playground-lab.ts';
+import { open, run } from '../topology/playground-lab.ts';
 
 const PKI = '/etc/kubernetes/pki/etcd';
 const TLS = `--cacert=${PKI}/ca.crt --cert=${PKI}/server.crt --key=${PKI}/server.key`;

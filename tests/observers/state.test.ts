@@ -7,7 +7,7 @@ import {
 } from '../../labs/host/protocol/scene.ts';
 import { StateFeed } from '../../labs/host/reporter/state-feed.ts';
 import { openObservedCluster } from './observed-lab.ts';
-import { run } from './playground-lab.ts';
+import { run } from '../topology/playground-lab.ts';
 
 const { component, connections, read, session, sh } = await openObservedCluster('stacked-1-2');
 const pod = (name: string) => read().pods.find((one) => one.name === name)!;

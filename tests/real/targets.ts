@@ -1,14 +1,15 @@
 /* Turns the command's arguments into procedures, and a procedure's line back into a file's. */
-import { existsSync, globSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { findLesson } from '../../labs/lessons/index.ts';
-import type { StepText } from '../../labs/lessons/steps.ts';
+import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
 import { readLabFile } from '../../labs/markdown/index.ts';
 import { decodeLabFile, normalizeText } from '../../labs/markdown/text.ts';
-import { composeLab, readReferencePage } from '../../src/rehearsals/compose.ts';
+import { composeLab, readReferencePage } from '../../src/curriculum/compose-rehearsal.ts';
 import { listProcedures } from '../../src/tested/catalogue.ts';
 import { procedureOf, type Procedure, type Stage } from '../../src/tested/procedure.ts';
 import { readChapters, type Chapter } from '../lessons/chapter-text.ts';
 import { comparisons } from './comparisons.ts';
+import { pageFiles } from '../../src/curriculum/page-files.ts';
 
 /** How many lines on either side tell apart two places that have the same command. */
 const CONTEXT_LINES = 12;
@@ -23,12 +24,12 @@ export interface Target {
 }
 
 const shared = (): string[] =>
-  globSync(['content/reference/*runbooks.mdx', 'src/rehearsals/partials/*.md']);
+  globSync(['content/reference/*/*runbooks.mdx', 'content/practice/rehearsals/partials/*.md']);
 
 export function listTargets(): Target[] {
   const cited = listProcedures().map(({ name, page, read }) => {
-    const scenario = `src/tested/scenarios/${name.replace(':', '.')}.md`;
-    const own = globSync([scenario, `src/rehearsals/**/${page}.md`]);
+    const scenario = `content/practice/real-cluster/scenarios/${name.replace(':', '.')}.md`;
+    const own = globSync([scenario, `content/practice/rehearsals/**/${page}.md`]);
     return {
       name,
       read,
@@ -37,10 +38,11 @@ export function listTargets(): Target[] {
     };
   });
   const chapters = readChapters().flatMap((chapter) => {
-    const path = `content/${chapter.name}.mdx`;
+    const path = pageFiles.get(chapter.name);
+    if (path === undefined) return [];
     const source = chapter.hasChecklists ? `labs/lessons/${chapter.lab}/steps.ts` : path;
     const read = (): Procedure => chapterProcedure(chapter, readFileSync(source, 'utf8'));
-    return existsSync(path) ? [{ name: chapter.name, read, sources: [source] }] : [];
+    return [{ name: chapter.name, read, sources: [source] }];
   });
   const compared = [...comparisons].map(([name, read]): Target => ({
     name: `compare:${name}`,

@@ -41,9 +41,24 @@ test('only the course’s Kubernetes versions are replaced, and each replacement
 const targets = listTargets();
 
 test.each([
-  ['restore-etcd:rebooted', 'stop_pods etcd', 'content/reference/runbooks.mdx', '5. Stop etcd.'],
-  ['recover-from-one-member', 'stop_pods etcd', 'content/reference/runbooks.mdx', 'survivors last'],
-  ['shut-down', 'retry is_off cp-2', 'src/rehearsals/changes/shut-down.md', 'ssh cp-2 systemctl'],
+  [
+    'restore-etcd:rebooted',
+    'stop_pods etcd',
+    'content/reference/2-runbooks/1-runbooks.mdx',
+    '5. Stop etcd.',
+  ],
+  [
+    'recover-from-one-member',
+    'stop_pods etcd',
+    'content/reference/2-runbooks/1-runbooks.mdx',
+    'survivors last',
+  ],
+  [
+    'shut-down',
+    'retry is_off cp-2',
+    'content/practice/rehearsals/changes/shut-down.md',
+    'ssh cp-2 systemctl',
+  ],
   ['stacked', 'kubectl delete node cp-3', 'labs/lessons/stacked/steps.ts', 'Power off `cp-3`'],
   ['external', 'etcdctl member list', 'labs/lessons/external/steps.ts', 'Ask etcd'],
 ])('a failure of %s at `%s` is traced to its source', (name, command, path, above) => {

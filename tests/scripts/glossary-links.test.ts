@@ -1,9 +1,9 @@
-import { readFileSync } from 'node:fs';
 import { markdownToHtml, mdxToJs } from 'satteri';
 import { expect, test } from 'vitest';
 import { readPages } from '../../scripts/site/built-site.mjs';
 import { addDefinitions, parseGlossary } from '../../scripts/site/glossary-links.mjs';
 import { belowPath } from '../../scripts/site/text-links.mjs';
+import { readPageSource } from '../../src/curriculum/page-files.ts';
 
 const glossary = parseGlossary(`## Basics
 
@@ -41,13 +41,13 @@ test.each(['[x](/glossary/#wroker)', 'An <a href="/glossary/#wroker">x</a>'])(
 );
 
 test('every heading of the built glossary is a known anchor', () => {
-  const terms = parseGlossary(readFileSync('content/glossary.mdx', 'utf8'));
+  const terms = parseGlossary(readPageSource('glossary'));
   const { headings } = readPages().find(({ address }) => address === '/glossary/')!;
   expect(headings.filter((id) => !terms.has(id))).toEqual([]);
 });
 
 test('every link to a term in the built site has a definition that search ignores', () => {
-  const terms = parseGlossary(readFileSync('content/glossary.mdx', 'utf8'));
+  const terms = parseGlossary(readPageSource('glossary'));
   const links = readPages().flatMap(({ html }) => [
     ...html.matchAll(/<a href="\/glossary\/#([^"]+)".*?<\/a>(<span[^>]*>)?/gs),
   ]);

@@ -16,18 +16,18 @@ import { hashProjectFiles } from '../../scripts/testing/project-files.ts';
 
 /** A small project with the real one's shape: each file's text, then what it imports. */
 const sources: Record<string, [text: string, ...imports: string[]]> = {
-  'content/leases.mdx': [''],
-  'content/glossary.mdx': [''],
+  'content/course/3-high-availability/2-leases.mdx': [''],
+  'content/reference/6-glossary.mdx': [''],
   'docs/cli.md': [''],
   'labs/cluster/raft.ts': [''],
   'labs/designer/findings.ts': [''],
   'labs/host/node/node.ts': ['', 'labs/designer/findings.ts'],
   'labs/incidents/catalogue/no-room.ts': [''],
   'labs/incidents/index.ts': ['import.meta.glob', 'labs/incidents/catalogue/no-room.ts'],
-  'labs/lessons/checks.ts': [''],
+  'labs/lessons/kit/checks/checks.ts': [''],
   'labs/lessons/index.ts': [
     'import.meta.glob',
-    'labs/lessons/checks.ts',
+    'labs/lessons/kit/checks/checks.ts',
     'labs/lessons/leases/lesson.ts',
     'labs/lessons/wish/lesson.ts',
   ],
@@ -37,10 +37,10 @@ const sources: Record<string, [text: string, ...imports: string[]]> = {
   'labs/lessons/wish/lesson.test.ts': ['', 'labs/lessons/wish/lesson.ts', 'tests/chapter-text.ts'],
   'playwright.config.ts': ['', 'scripts/chromium.mjs'],
   'scripts/chromium.mjs': [''],
-  'src/rehearsals/compose.ts': ["from 'node:fs'; read('src/rehearsals')"],
+  'src/curriculum/compose-rehearsal.ts': ["from 'node:fs'; read('content/practice/rehearsals')"],
   'src/lab/sheet/Sheet.tsx': ['', 'src/lab/timeline/rewind.ts'],
   'src/lab/timeline/rewind.ts': [''],
-  'src/lab/widgets/Menu.tsx': [''],
+  'src/ui/Menu.tsx': [''],
   'tests/browser/designer.full.spec.ts': [''],
   'tests/browser/pages.full.spec.ts': ['', 'tests/depth.ts'],
   'tests/browser/reload.full.spec.ts': ["goto('/glossary/#pod')"],
@@ -61,7 +61,7 @@ const sources: Record<string, [text: string, ...imports: string[]]> = {
   ],
   'tests/opens-leases.test.ts': ["findLesson('leases')", 'labs/lessons/index.ts'],
   'tests/raft.test.ts': ["from 'fast-check'; new URL('fixtures/'); 'leases'"],
-  'tests/rewind.test.ts': ['', 'src/lab/timeline/rewind.ts', 'src/rehearsals/compose.ts'],
+  'tests/rewind.test.ts': ['', 'src/lab/timeline/rewind.ts', 'src/curriculum/compose-rehearsal.ts'],
   'tests/setup.ts': ["process.env['DEEP']", 'labs/cluster/raft.ts'],
   'tests/unknown/data.json': [''],
 };
@@ -106,15 +106,18 @@ describe('a change to', () => {
   });
 
   test('a page runs its lab and the specs that visit it, but no other lesson’s tests', () => {
-    expect(select('content/leases.mdx')).toMatchObject({
+    expect(select('content/course/3-high-availability/2-leases.mdx')).toMatchObject({
       node: ['built', 'cli', 'lessons'],
       labs: ['leases'],
     });
-    expect(select('content/glossary.mdx')).toMatchObject({ labs: [], specs: ['pages', 'reload'] });
+    expect(select('content/reference/6-glossary.mdx')).toMatchObject({
+      labs: [],
+      specs: ['pages', 'reload'],
+    });
   });
 
   test('a lesson and the code that all lessons share runs every lab', () => {
-    for (const shared of ['labs/lessons/checks.ts', 'tests/chapter-text.ts']) {
+    for (const shared of ['labs/lessons/kit/checks/checks.ts', 'tests/chapter-text.ts']) {
       expect(select('labs/lessons/leases/lesson.ts', shared).labs, shared).toBeUndefined();
     }
   });
@@ -125,7 +128,10 @@ describe('a change to', () => {
   });
 
   test('a lab and the simulator still tests that lab thoroughly', () => {
-    const labs = ['content/leases.mdx', 'labs/incidents/catalogue/no-room.ts'];
+    const labs = [
+      'content/course/3-high-availability/2-leases.mdx',
+      'labs/incidents/catalogue/no-room.ts',
+    ];
     expect(select(...labs, 'labs/cluster/raft.ts')).toMatchObject({
       labs: undefined,
       thorough: ['leases', 'incident/no-room', '/leases/'],
@@ -133,7 +139,7 @@ describe('a change to', () => {
   });
 
   test('a file that code in src/ reads runs the tests of that code', () => {
-    expect(select('src/rehearsals/new.md').node).toEqual(['built', 'rewind']);
+    expect(select('content/practice/rehearsals/new.md').node).toEqual(['built', 'rewind']);
   });
 
   test('a file that a spec or Playwright’s configuration imports runs those specs', () => {
@@ -173,7 +179,7 @@ describe('a change to', () => {
   });
 
   test('UI code that isn’t in the table runs every spec and page', () => {
-    expect(select('src/lab/widgets/Menu.tsx')).toMatchObject({
+    expect(select('src/ui/Menu.tsx')).toMatchObject({
       specs: everySpec,
       pages: undefined,
     });
@@ -213,7 +219,11 @@ test.each([
   ['docs/cli.md', false, ['format']],
   ['labs/cluster/raft.ts', false, ['format', 'lint', 'types']],
   ['src/lab/deleted.ts', false, ['lint', 'types', 'Astro types']],
-  ['content/leases.mdx', true, ['format', 'links', 'browser support', 'sizes']],
+  [
+    'content/course/3-high-availability/2-leases.mdx',
+    true,
+    ['format', 'links', 'browser support', 'sizes'],
+  ],
   ['command/quorate.mjs', true, ['check']],
 ])('a change to %s selects its checks', (file, hasSite, names) => {
   const { onSite, onSource } = selectChecks([file], project, hasSite);
@@ -244,7 +254,7 @@ test('the feature table names every spec, and only folders and specs that exist'
 
 test('the graph has the imports of pages, components and globs, but not of types', async () => {
   const expected = {
-    'content/external.mdx': 'src/components/stepper/Stepper.astro',
+    'content/course/3-high-availability/5-external.mdx': 'src/chapter/stepper/Stepper.astro',
     'src/lab/Lab.astro': 'src/lab/loader.ts',
     'labs/lessons/overload/lesson.ts': 'labs/lessons/overload/files/audit.sh',
     'labs/lessons/index.ts': 'labs/lessons/quorum/lesson.ts',
@@ -257,5 +267,5 @@ test('the graph has the imports of pages, components and globs, but not of types
   for (const [file, imported] of Object.entries(expected)) {
     expect(graph.get(file), file).toContain(imported);
   }
-  expect(graph.get('labs/lessons/index.ts')).not.toContain('labs/lessons/lesson.ts');
+  expect(graph.get('labs/lessons/index.ts')).not.toContain('labs/lessons/kit/definition/lesson.ts');
 });

@@ -4,7 +4,7 @@ import { compareFiles } from '../sequencer.ts';
 import { inShard as casesOf } from '../shard.ts';
 
 const SHARDED = 'tests/lessons/lessons.test.ts';
-const WHOLE = 'tests/tooling/closing-line.test.ts';
+const WHOLE = 'tests/scripts/closing-line.test.ts';
 
 test('only a file that calls inShard is split, by its recorded time', () => {
   const count = (file: string, seconds: number): number => splitFiles([file], () => seconds).length;

@@ -1,5 +1,4 @@
 import { PROMPT_MAX } from '../../labs/shell/bash/prompt.ts';
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { COPY_BYTES_MAX } from '../../labs/cluster/api/json-patch.ts';
 import { DEPTH_MAX as YAML_DEPTH_MAX } from '../../labs/cluster/encoding/yaml/scanner.ts';
@@ -18,10 +17,11 @@ import { LAB_MEMORY_MAX, VARIABLES_MAX } from '../../labs/shell/memory.ts';
 import { PRECISION_MAX } from '../../labs/shell/number-format.ts';
 import { OPEN_FILES_MAX } from '../../labs/shell/open.ts';
 import { INPUTS_KEPT } from '../../labs/host/protocol/protocol.ts';
-import { BRANCHES_KEPT } from '../../src/lab/timeline/branches.ts';
-import { URL_LENGTH_MAX } from '../../src/lab/records/lab-link.ts';
+import { BRANCHES_KEPT } from '../../src/lab/session/records/branches.ts';
+import { URL_LENGTH_MAX } from '../../src/lab/session/records/lab-link.ts';
+import { readPageSource } from '../../src/curriculum/page-files.ts';
 
-const page = readFileSync(new URL('../../content/limits.mdx', import.meta.url), 'utf8');
+const page = readPageSource('limits');
 
 /** Each limit in the code, keyed by the start of its table row on the limits page. */
 const limits = {

@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, expectTypeOf, it } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
 import * as incident from '../../labs/incidents/for-teams.ts';
-import { findFault } from '../../labs/lessons/faults.ts';
-import * as lab from '../../labs/lessons/for-teams.ts';
-import { toLesson } from '../../labs/lessons/team.ts';
+import { findFault } from '../../labs/lessons/kit/definition/check-lesson.ts';
+import * as lab from '../../labs/lessons/kit/teams/for-teams.ts';
+import { toLesson } from '../../labs/lessons/kit/teams/team.ts';
 import { run } from '../host/records/terminal.ts';
 import { lesson as released } from './kept/labs/silent-worker/lesson.ts';
 

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
-import type { LabView, Lesson } from '../../labs/lessons/lesson.ts';
-import { findFault } from '../../labs/lessons/faults.ts';
+import type { LabView, Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
+import { findFault } from '../../labs/lessons/kit/definition/check-lesson.ts';
 import {
   etcdTopology,
   findObject,
   stackedTopology,
   withFiles,
   withSetup,
-} from '../../labs/lessons/for-teams.ts';
+} from '../../labs/lessons/kit/teams/for-teams.ts';
 
 const shop = `apiVersion: v1
 kind: Service

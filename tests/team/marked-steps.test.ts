@@ -3,11 +3,11 @@ import { signal } from '@preact/signals';
 import { afterEach, expect, test, vi } from 'vitest';
 import { StepList } from '../../labs/host/steps/step-list.ts';
 import { onTeamPage } from '../../labs/host/steps/team-page.ts';
-import type { LabView, Lesson } from '../../labs/lessons/lesson.ts';
+import type { LabView, Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
 import { lesson as quorum } from '../../labs/lessons/quorum/lesson.ts';
-import { postProgress } from '../../src/lab/embed/post-progress.ts';
+import { postProgress } from '../../src/lab/sharing/post-progress.ts';
 import type { LabSession } from '../../src/lab/session/lab-session.ts';
-import { nextOpenStep } from '../../src/lab/steps/step-navigator.ts';
+import { nextOpenStep } from '../../src/lab/session/step-navigator.ts';
 import { outlineLab, withOnlyMarked } from '../../src/progress/lab-outline.ts';
 import { useStorage } from '../site/progress/samples.ts';
 

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
-import * as api from '../../labs/lessons/for-teams.ts';
+import * as api from '../../labs/lessons/kit/teams/for-teams.ts';
 import { filesOf } from '../../scripts/new.mjs';
 import { courseFilesOf } from '../../scripts/new/course.ts';
 

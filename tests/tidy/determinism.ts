@@ -1,7 +1,8 @@
 /*
  * The same seed and inputs must produce the same trace, byte for byte, in Node and in every
  * browser. So lab code takes time and randomness from the kernel, and uses nothing that depends on
- * the host, the locale or the JavaScript engine. Only labs/host may use real time. Each finding
+ * the host, the locale or the JavaScript engine. Only labs/host and labs/drill may use real time.
+ * Each finding
  * names the replacement.
  */
 import ts from 'typescript';
@@ -41,7 +42,7 @@ const byUnits = 'compare by code units with < and >';
 /** Reports anything that could make two runs with the same seed differ. */
 export const checkDeterminism: Rule = (source) => {
   const { path } = source;
-  if (!/^labs\/.*\.tsx?$/.test(path) || path.startsWith('labs/host/')) return [];
+  if (!/^labs\/.*\.tsx?$/.test(path) || /^labs\/(?:host|drill)\//.test(path)) return [];
   if (isTest(path) || isLessonFile(path)) return [];
   const findings: string[] = [];
   visit(source, (node) => {

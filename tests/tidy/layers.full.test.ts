@@ -1,9 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { checkLayers } from './layers.ts';
 import { isCode, readSources } from './source.ts';
+import { checkFolderCycles, checkSiteLayers } from './site-layers.ts';
+
+const sources = readSources().filter(isCode);
 
 test('every import in labs, src and content respects the layers', () => {
-  expect(readSources().filter(isCode).flatMap(checkLayers)).toEqual([]);
+  expect([...sources.flatMap(checkLayers), ...sources.flatMap(checkSiteLayers)]).toEqual([]);
+});
+
+test('no folders of src import each other in a circle', () => {
+  expect(checkFolderCycles(sources)).toEqual([]);
 });
 
 function check(path: string, text: string): string[] {
@@ -30,7 +37,7 @@ const allowed: [path: string, text: string][] = [
   ['src/lab.ts', "import.meta.glob('../labs/lessons/*/steps.ts');"],
   ['src/lab.ts', "import address from '../labs/host/worker/etcd-worker.ts?worker&url';"],
   ['src/figures/quorum.astro', "---\nimport { run } from '../../labs/host/scene.ts';\n---\n"],
-  ['content/quorum.mdx', "import Quiz from '../src/components/Quiz.astro';\n\nWords.\n"],
+  ['content/quorum.mdx', "import Quiz from '#src/questions/Quiz.astro';\n\nWords.\n"],
 ];
 
 const refused: [path: string, text: string, why: RegExp][] = [
@@ -90,7 +97,8 @@ const refused: [path: string, text: string, why: RegExp][] = [
     "---\n---\n<script>import '../labs/host/worker/worker.ts';</script>",
     /page may import only/,
   ],
-  ['src/a.ts', "import words from '../content/quorum.mdx';", /lower layers/],
+  ['labs/lessons/index.ts', "import '#src/curriculum/parts.ts';", /lower layers/],
+  ['labs/host/session.ts', "import '../drill/index.ts';", /lower layers/],
   ['content/a.mdx', "import { run } from '../labs/host/scene.ts';\n", /page may import only/],
 ];
 

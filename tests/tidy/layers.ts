@@ -2,8 +2,8 @@
  * The layers of the code, lowest first:
  *
  *   kernel, api → encoding, logging → machine, flags → net → client → components → shell
- *     → topology → observers → lessons → incidents → markdown → demos → designer → host
- *     → src → content
+ *     → topology → observers → lessons → incidents → markdown → adapt → demos → designer
+ *     → host → drill → the site (src and content, whose own layers are in site-layers.ts)
  *
  * A file may import only from lower layers. Components never import each other, and only the wiring
  * in labs/topology imports a component's code. Everything else reaches it over the simulated
@@ -12,23 +12,14 @@
  * the simulator never ends up in a text page's bundle. Tests, including those in a lesson's folder,
  * may import anything, and no layer may import them.
  */
-import { posix } from 'node:path';
-import ts from 'typescript';
-import { at, isTest, visit } from './source.ts';
-import type { Rule, Source } from './source.ts';
+import { findImports, resolveImport, type Import } from './imports.ts';
+import { at, isTest } from './source.ts';
+import type { Rule } from './source.ts';
 
 interface Location {
   layer: number;
   /** The unit whose files may import each other: `kernel`, `controllers/deployment`, `shell`… */
   unit: string;
-}
-
-interface Import {
-  node: ts.Node;
-  specifier: string;
-  typeOnly: boolean;
-  /** A `?worker&url` import, which yields only a URL and loads no code into the importer. */
-  worker: boolean;
 }
 
 /** The folders of labs/cluster/ below the components, lowest layer first. */
@@ -43,7 +34,7 @@ const components = libraries.length;
 const layerNames = [
   ...libraries.map(([first]) => first),
   ...['components', 'shell', 'topology', 'observers', 'lessons', 'incidents', 'markdown'],
-  ...['demos', 'designer', 'host', 'src', 'content'],
+  ...['adapt', 'demos', 'designer', 'host', 'drill', 'src'],
 ];
 const componentNames = [
   ...['etcd', 'apiserver', 'scheduler', 'kubelet', 'proxy', 'network', 'balancer'],
@@ -54,7 +45,7 @@ const componentNames = [
 const protocol = /^labs\/host\/protocol\//;
 /** A lesson's text, and the playgrounds' names. Like the protocol, they import only types. */
 const lessonSteps =
-  /^labs\/lessons\/(?:(?:[\w*-]+\/)?steps|checklists\/task-text|playground\/cluster-name)\.ts$/;
+  /^labs\/lessons\/(?:[\w*-]+\/steps|kit\/\w+\/(?:steps|task-text)|playground\/cluster-name)\.ts$/;
 /** Designs and their reports, which the designer's page and `quorate drill` share. */
 const designer = /^labs\/designer\//;
 /** src/figures/ may import this module, since the build draws figures by running a lab. */
@@ -63,11 +54,11 @@ const figureHost = /^labs\/host\/scene\.ts$/;
  * An allowed import, as [importer, target]: incident pages are built from summaries that leave out
  * the causes.
  */
-const incidentList = ['src/incidents/catalogue.ts', 'labs/host/incident/summaries.ts'];
-/** An allowed import: lessons are sorted by the table of chapters, which is only data. */
-const lessonOrder = ['labs/lessons/index.ts', 'src/chapters.ts'];
+const incidentList = ['src/curriculum/incidents/catalogue.ts', 'labs/host/incident/summaries.ts'];
+/** The programs that start a drill: the `quorate` command, and the designer's workers. */
+const drillEntry = /^labs\/host\/(?:node\/node|worker\/(?:drill|manifests)-worker)\.ts$/;
 /** An allowed import: quizzes are checked against the released questions at build time. */
-const questions = ['src/components/quiz/storage-keys.ts', 'labs/lessons/*/released/questions.json'];
+const questions = ['src/questions/storage-keys.ts', 'labs/lessons/*/released/questions.json'];
 const interpreter = /^labs\/shell\/(?:bash|editor)\//;
 const wiring = /^labs\/topology\/(?:cluster|profiles\/[\w-]+|kubernetes\/[\w-]+)\.ts$/;
 /**
@@ -76,7 +67,7 @@ const wiring = /^labs\/topology\/(?:cluster|profiles\/[\w-]+|kubernetes\/[\w-]+)
  */
 const observer = /^labs\/observers\/state\/(?:scheduling|services)\.ts$/;
 /** A drill runs the scheduler's plugins outside any cluster, to try many placements cheaply. */
-const explorer = 'labs/host/drill/placement/placement.ts';
+const explorer = 'labs/drill/placement/placement.ts';
 const worker = /^labs\/host\/worker\/[\w-]+-worker\.ts$/;
 /** etcdutl works on a stopped member's files, not over the network, so it needs etcd's code. */
 const offline: [folder: RegExp, file: string] = [
@@ -89,12 +80,15 @@ const packages: [folder: RegExp, name: RegExp][] = [
   [/^labs\/shell\//, /^unbash$/],
   [/^labs\/shell\/regex\//, /^re2js$/],
   [/^labs\/cluster\/apiserver\/custom-resources\/pattern\.ts$/, /^re2js$/],
-  [/^labs\/(?:lessons\/team|incidents\/index|host\/incident\/download-lab)\.ts$/, /^#team\//],
+  [
+    /^labs\/(?:lessons\/kit\/teams\/team|incidents\/index|host\/incident\/download-lab)\.ts$/,
+    /^#team\//,
+  ],
   [/^labs\/shell\/node\//, /^sucrase$/],
   [/^labs\/host\/records\/releases\//, /^(?:unbash|re2js|sucrase|@jitl\/quickjs-.*)$/],
-  [/^labs\/markdown\//, /^(?:mdast(?:-util-[\w-]+)?|micromark-extension-gfm|yaml)$/],
+  [/^labs\/(?:markdown|adapt)\//, /^(?:mdast(?:-util-[\w-]+)?|micromark-extension-gfm|yaml)$/],
   [/^labs\/host\/quickjs\//, /^@jitl\/quickjs-/],
-  [/^labs\/host\/(?:node|webcontainer)\//, /^node:/],
+  [/^labs\/(?:host\/node|host\/webcontainer|drill\/command)\//, /^node:/],
   [/^labs\/host\/runner\//, /^(?:node:.*|sucrase)$/],
   [/^labs\/host\/serve\//, /^(?:node:.*|node-forge|ws)$/],
 ];
@@ -114,12 +108,12 @@ export const checkLayers: Rule = (source) => {
 };
 
 function checkImport(path: string, from: Location, found: Import): string | undefined {
-  const target = resolve(path, found.specifier);
+  const target = resolveImport(path, found.specifier);
   if (target === undefined) return checkPackage(path, found.specifier);
   if (isTest(target)) return 'only a test may import a test or its helpers';
   const to = locate(target);
   if (to === undefined) return undefined;
-  if (from.layer >= layerNames.indexOf('src')) return checkPage(path, from, target, to, found);
+  if (from.layer >= layerNames.indexOf('src')) return checkPage(path, target, to, found);
 
   if (!found.typeOnly && protocol.test(path) && !protocol.test(target)) {
     return 'pages load the protocol, so it may import only types from other modules';
@@ -135,7 +129,7 @@ function checkImport(path: string, from: Location, found: Import): string | unde
     return 'the interpreter must find programs on the PATH, not import them';
   }
   if (isWithin(from, to)) return undefined;
-  if (path === lessonOrder[0] && target === lessonOrder[1]) return undefined;
+  if (drillEntry.test(path) && to.unit === 'drill') return undefined;
   if (from.layer === components && to.layer === components) {
     return `components communicate only over the network: ${from.unit} may not import ${to.unit}`;
   }
@@ -152,12 +146,8 @@ function checkImport(path: string, from: Location, found: Import): string | unde
   return undefined;
 }
 
-function checkPage(path: string, from: Location, target: string, to: Location, found: Import) {
-  if (to.layer >= layerNames.indexOf('src')) {
-    return to.layer > from.layer
-      ? `only lower layers may be imported: src may not import content`
-      : undefined;
-  }
+function checkPage(path: string, target: string, to: Location, found: Import) {
+  if (to.layer === layerNames.indexOf('src')) return undefined;
   if (found.worker) {
     return worker.test(target)
       ? undefined
@@ -194,7 +184,7 @@ function isProgram(target: string): boolean {
 
 function locate(path: string): Location | undefined {
   const [top = '', second = '', third = '', fourth = '', fifth] = path.split('/');
-  if (top === 'src' || top === 'content') return { layer: layerNames.indexOf(top), unit: top };
+  if (top === 'src' || top === 'content') return { layer: layerNames.indexOf('src'), unit: top };
   if (top !== 'labs') return undefined;
   if (second !== 'cluster') {
     const layer = layerNames.indexOf(second);
@@ -208,57 +198,4 @@ function locate(path: string): Location | undefined {
   if (third !== 'controllers') return undefined;
   const unit = fifth === undefined ? third : `${third}/${fourth}`;
   return { layer: components, unit };
-}
-
-/** Returns the project-relative path, or undefined for a package. */
-function resolve(path: string, specifier: string): string | undefined {
-  // A glob may exclude a path with a leading '!'.
-  const plain = specifier.replace(/^!|\?.*$/g, '');
-  if (plain.startsWith('/')) return plain.slice(1);
-  if (!plain.startsWith('.')) return undefined;
-  return posix.join(posix.dirname(path), plain);
-}
-
-/** Finds import and export statements, `import()`, globs and `new URL(…, import.meta.url)`. */
-function findImports(source: Source): Import[] {
-  const found: Import[] = [];
-  visit(source, (node) => {
-    const typeOnly = isTypeOnly(node);
-    for (const specifier of specifiersOf(node)) {
-      found.push({ node, specifier, typeOnly, worker: specifier.endsWith('?worker&url') });
-    }
-  });
-  return found;
-}
-
-function specifiersOf(node: ts.Node): string[] {
-  const text = (one: ts.Node | undefined): string[] =>
-    one !== undefined && ts.isStringLiteralLike(one) ? [one.text] : [];
-
-  if (ts.isImportDeclaration(node) || ts.isExportDeclaration(node)) {
-    return text(node.moduleSpecifier);
-  }
-  if (ts.isImportTypeNode(node) && ts.isLiteralTypeNode(node.argument)) {
-    return text(node.argument.literal);
-  }
-  if (ts.isCallExpression(node)) {
-    const callee = node.expression.getText();
-    if (callee !== 'import' && callee !== 'import.meta.glob') return [];
-    const [first] = node.arguments;
-    const many = first !== undefined && ts.isArrayLiteralExpression(first);
-    return many ? first.elements.flatMap(text) : text(first);
-  }
-  if (ts.isNewExpression(node) && node.expression.getText() === 'URL') {
-    const [first, base] = node.arguments ?? [];
-    return base?.getText() === 'import.meta.url' ? text(first) : [];
-  }
-  return [];
-}
-
-function isTypeOnly(node: ts.Node): boolean {
-  if (ts.isImportTypeNode(node)) return true;
-  if (ts.isImportDeclaration(node)) {
-    return node.importClause?.phaseModifier === ts.SyntaxKind.TypeKeyword;
-  }
-  return ts.isExportDeclaration(node) && node.isTypeOnly;
 }

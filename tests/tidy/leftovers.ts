@@ -8,8 +8,8 @@ import type { Rule } from './source.ts';
 const own = /^tests\/tidy\//;
 /** These files describe the lab's hosts, which have their own /tmp and /root. */
 const aboutLabHosts = new RegExp(
-  '^(labs|content|src/(rehearsals|tested)|' +
-    'tests/(transcripts|fidelity|lessons|host/records|browser|simulation|real))/',
+  '^(labs|content|src/(curriculum|tested)|' +
+    'tests/(transcripts|fidelity|lessons|content|host/records|browser|simulation|real))/',
 );
 
 export const checkUnfinished: Rule = (source) =>

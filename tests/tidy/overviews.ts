@@ -22,7 +22,13 @@ export function checkOverviews(sources: Source[]): string[] {
   const folders = new Set(code.map(({ path }) => posix.dirname(path)));
   const readmes = sources.filter(({ path }) => posix.basename(path) === 'README.md');
   const withOverview = readmes.filter(({ text }) => countLines(text) > minOverviewLines);
-  for (const { path } of withOverview) folders.delete(posix.dirname(path));
+  for (const { path, text } of withOverview) {
+    const parent = posix.dirname(path);
+    folders.delete(parent);
+    // A table in the README may describe a subfolder that only groups files.
+    for (const [, name] of text.matchAll(/^\| `([\w-]+)\/` +\|/gm))
+      folders.delete(`${parent}/${name}`);
+  }
   return [...folders].flatMap((folder) => {
     const candidates = mainFilesOf(folder);
     const mains = candidates.filter((path) => texts.has(path));

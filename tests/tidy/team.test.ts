@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { dist, listFiles, readPages } from '../../scripts/site/built-site.mjs';
 import { teamFolder } from '../../scripts/team/team.mjs';
-import { slugOf } from '../../src/page-slug.ts';
+import { slugOf } from '../../src/curriculum/page-slug.ts';
 import { parseChoices } from '../../src/progress/parse-quiz.ts';
 
 /*

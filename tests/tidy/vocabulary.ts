@@ -27,7 +27,7 @@ export const checkVocabulary: Rule = (source) => {
       .split('\n')
       .flatMap((line, index) => check(line).map((why) => `${source.path}:${index + 1}: ${why}`));
   }
-  if (!/^(labs\/lessons|labs\/incidents|src)\/.*\.tsx?$/.test(source.path)) return [];
+  if (!/^(labs\/lessons|labs\/incidents|src|content)\/.*\.tsx?$/.test(source.path)) return [];
   const findings: string[] = [];
   visit(source, (node) => {
     const isText = ts.isStringLiteral(node) || ts.isTemplateLiteralToken(node);

@@ -18,7 +18,7 @@
  *     ! cluster                   prints one line for each control-plane host
  */
 import { findLesson } from '../../labs/lessons/index.ts';
-import type { Lesson } from '../../labs/lessons/lesson.ts';
+import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
 import '../../labs/host/modules/preload.ts';
 import { runPreloaded } from '../../labs/cluster/kernel/index.ts';
 import { findIncidentLab } from '../../labs/host/incident/find-lab.ts';

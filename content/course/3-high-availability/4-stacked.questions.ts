@@ -1,4 +1,4 @@
-import type { CheckpointQuestion } from '../checkpoint-question.ts';
+import type { CheckpointQuestion } from '../../checkpoint-question.ts';
 
 export const questions: readonly CheckpointQuestion[] = [
   {

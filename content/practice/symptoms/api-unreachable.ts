@@ -1,4 +1,4 @@
-import type { Symptom } from '../symptom.ts';
+import type { Symptom } from './symptom.ts';
 
 const NODES = 'kubectl get nodes';
 const DIRECT = 'kubectl get nodes --server=https://cp-1:6443 --request-timeout=3s';

@@ -1,4 +1,4 @@
-import type { Symptom } from '../symptom.ts';
+import type { Symptom } from './symptom.ts';
 
 const NODES = 'kubectl get nodes';
 const CONTAINERS = 'ssh cp-2 crictl ps';

@@ -1,4 +1,4 @@
-import type { Symptom } from '../symptom.ts';
+import type { Symptom } from './symptom.ts';
 
 const POD = 'kubectl get pod report -o wide';
 const NAME = 'kubectl get pod report -o yaml | grep schedulerName';

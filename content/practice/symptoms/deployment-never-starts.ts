@@ -1,4 +1,4 @@
-import type { Symptom } from '../symptom.ts';
+import type { Symptom } from './symptom.ts';
 
 const WORKLOAD = 'kubectl get replicasets,pods';
 const NODES = 'kubectl get nodes';

@@ -1,4 +1,4 @@
-import type { Symptom } from '../symptom.ts';
+import type { Symptom } from './symptom.ts';
 import { symptom as apiUnreachable } from './api-unreachable.ts';
 import { symptom as controlPlaneNotReady } from './control-plane-not-ready.ts';
 import { symptom as customSchedulerPending } from './custom-scheduler-pending.ts';

@@ -1,4 +1,4 @@
-import type { Symptom } from '../symptom.ts';
+import type { Symptom } from './symptom.ts';
 
 const LOG = 'ssh spare-1 tail join.log';
 const CONFIG = 'ssh spare-1 cat join.yaml';

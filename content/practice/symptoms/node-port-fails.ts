@@ -1,4 +1,4 @@
-import type { Symptom } from '../symptom.ts';
+import type { Symptom } from './symptom.ts';
 
 const NODES = 'kubectl get nodes';
 const PODS = 'kubectl get pods --show-labels';

@@ -1,4 +1,4 @@
-import type { Symptom } from '../symptom.ts';
+import type { Symptom } from './symptom.ts';
 
 const PODS = 'kubectl get pods';
 const REPLICA_SETS = 'kubectl get replicasets';

@@ -1,4 +1,4 @@
-import type { Symptom } from '../symptom.ts';
+import type { Symptom } from './symptom.ts';
 
 const DEPLOYMENT = 'kubectl get deployment shop';
 const PODS = 'kubectl get pods';

@@ -1,4 +1,4 @@
-import type { Symptom } from '../symptom.ts';
+import type { Symptom } from './symptom.ts';
 
 const FETCH = 'kubectl exec client -- wget -qO- -T 3 http://shop';
 const PODS = 'kubectl get pods --show-labels';

@@ -1,4 +1,4 @@
-import type { ViewName } from '../../../labs/lessons/steps.ts';
+import type { ViewName } from '../../../labs/lessons/kit/definition/steps.ts';
 
 /** One command that tells a cause from the others with the same symptom. */
 export interface Clue {

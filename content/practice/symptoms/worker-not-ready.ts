@@ -1,4 +1,4 @@
-import type { Symptom } from '../symptom.ts';
+import type { Symptom } from './symptom.ts';
 
 const NODES = 'kubectl get nodes';
 const CONDITIONS = 'kubectl describe node worker-1 | grep -w Ready';

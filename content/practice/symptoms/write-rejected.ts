@@ -1,4 +1,4 @@
-import type { Symptom } from '../symptom.ts';
+import type { Symptom } from './symptom.ts';
 
 const CREATE = 'kubectl --kubeconfig=ci.conf create configmap release';
 const CAN_CREATE = 'kubectl --kubeconfig=ci.conf auth can-i create configmaps';

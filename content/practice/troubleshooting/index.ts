@@ -7,7 +7,7 @@ import { schedulingProblems } from './scheduling.ts';
 import { serviceProblems } from './services.ts';
 import { webhookProblems } from './webhooks.ts';
 
-/** Every entry of content/reference/troubleshooting.mdx, in page order. */
+/** Every entry of /reference/troubleshooting/, in page order. */
 export const problems: readonly Problem[] = [
   ...podProblems,
   ...schedulingProblems,

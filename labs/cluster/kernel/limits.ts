@@ -1,4 +1,4 @@
-/** Size limits for programs that run a reader's input. content/limits.mdx documents them. */
+/** Size limits for programs that run a reader's input. /limits/ documents them. */
 
 export const MIB = 1_048_576;
 

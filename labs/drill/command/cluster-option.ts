@@ -1,13 +1,13 @@
 /* Reads `--cluster`: a playground's name, a file with a `cluster:` block, or a designer URL. */
-import { DEFAULT_DESIGN, spread, type Design } from '../../../designer/design.ts';
-import { parseDesignQuery } from '../../../designer/url.ts';
-import { readCluster } from '../../../markdown/cluster.ts';
-import { LabFileError } from '../../../markdown/index.ts';
-import { decodeLabFile, dedent, normalizeText } from '../../../markdown/text.ts';
-import { Field } from '../../../markdown/yaml-fields.ts';
-import { designOf } from '../../drill/design-of.ts';
-import { fromCaller } from '../caller-path.ts';
-import { formatError, readLabBytes } from '../read-markdown.ts';
+import { DEFAULT_DESIGN, spread, type Design } from '../../designer/design.ts';
+import { parseDesignQuery } from '../../designer/url.ts';
+import { readCluster } from '../../markdown/cluster.ts';
+import { LabFileError } from '../../markdown/index.ts';
+import { decodeLabFile, dedent, normalizeText } from '../../markdown/text.ts';
+import { Field } from '../../markdown/yaml-fields.ts';
+import { designOf } from '../design-of.ts';
+import { fromCaller } from '../../host/node/caller-path.ts';
+import { formatError, readLabBytes } from '../../host/node/read-markdown.ts';
 import { InputError } from './options.ts';
 
 const DEFAULT_CLUSTER = spread({ ...DEFAULT_DESIGN, workers: 6, loadBalancers: 2 }, 3);

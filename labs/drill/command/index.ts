@@ -6,11 +6,11 @@
  */
 import process from 'node:process';
 import { isMainThread } from 'node:worker_threads';
-import { count } from '../../../designer/phrases.ts';
-import { formatReport } from '../../../designer/report/index.ts';
-import { formatJsonReport } from '../../../designer/report/json.ts';
-import type { Drill } from '../../../designer/results.ts';
-import { normalizeText } from '../../../markdown/text.ts';
+import { count } from '../../designer/phrases.ts';
+import { formatReport } from '../../designer/report/index.ts';
+import { formatJsonReport } from '../../designer/report/json.ts';
+import type { Drill } from '../../designer/results.ts';
+import { normalizeText } from '../../markdown/text.ts';
 import { readDesign } from './cluster-option.ts';
 import { readWorkloads } from './manifest-files.ts';
 import {

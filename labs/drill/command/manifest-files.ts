@@ -3,11 +3,11 @@ import { createReadStream, fstatSync, readdirSync, realpathSync, statSync } from
 import { join } from 'node:path';
 import process from 'node:process';
 import type { Readable } from 'node:stream';
-import type { Workloads } from '../../../designer/workloads.ts';
-import { MANIFEST_BYTES_MAX, readManifests, TOO_LARGE } from '../../drill/manifests/index.ts';
-import type { ManifestsRequest } from '../../protocol/drill.ts';
-import { fromCaller } from '../caller-path.ts';
-import { formatError } from '../read-markdown.ts';
+import type { Workloads } from '../../designer/workloads.ts';
+import { MANIFEST_BYTES_MAX, readManifests, TOO_LARGE } from '../manifests/index.ts';
+import type { ManifestsRequest } from '../../host/protocol/drill.ts';
+import { fromCaller } from '../../host/node/caller-path.ts';
+import { formatError } from '../../host/node/read-markdown.ts';
 import { InputError, isAllowed, type Options } from './options.ts';
 
 type File = ManifestsRequest['files'][number];

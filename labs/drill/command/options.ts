@@ -1,12 +1,12 @@
 /* The options of `quorate drill`, and what `--fail-on` decides. */
 import { parseArgs } from 'node:util';
-import { hostsOf, zonesOf, type Design } from '../../../designer/design.ts';
-import { LEVELS, type Level } from '../../../designer/failures.ts';
-import { findingsOf, idOf, isAccepted } from '../../../designer/findings.ts';
-import { unjudgedOf } from '../../../designer/report/text.ts';
-import type { Drill } from '../../../designer/results.ts';
-import { runningPlacementsOf } from '../../../designer/running-cluster.ts';
-import { formatWorkload } from '../../../designer/workloads.ts';
+import { hostsOf, zonesOf, type Design } from '../../designer/design.ts';
+import { LEVELS, type Level } from '../../designer/failures.ts';
+import { findingsOf, idOf, isAccepted } from '../../designer/findings.ts';
+import { unjudgedOf } from '../../designer/report/text.ts';
+import type { Drill } from '../../designer/results.ts';
+import { runningPlacementsOf } from '../../designer/running-cluster.ts';
+import { formatWorkload } from '../../designer/workloads.ts';
 
 export interface Options {
   /** Files, folders and `-`. */

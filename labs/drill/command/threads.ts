@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import process from 'node:process';
 import { parentPort, Worker } from 'node:worker_threads';
-import { failuresOf } from '../../../designer/failures.ts';
-import type { Drill, FailureResult } from '../../../designer/results.ts';
-import type { FailureReply, FailureRequest } from '../../protocol/drill.ts';
+import { failuresOf } from '../../designer/failures.ts';
+import type { Drill, FailureResult } from '../../designer/results.ts';
+import type { FailureReply, FailureRequest } from '../../host/protocol/drill.ts';
 
 /** Each thread holds a whole cluster, and CI runners are often short of memory. */
 const THREADS_MAX = 2;
@@ -46,7 +46,7 @@ export async function runFailures(
 }
 
 export async function serveFailures(): Promise<void> {
-  const { runFailureInNode } = await import('../../drill/run-in-node.ts');
+  const { runFailureInNode } = await import('../run-in-node.ts');
   const reply = (message: FailureReply): void => parentPort!.postMessage(message);
   parentPort!.on('message', (request: FailureRequest) => {
     runFailureInNode(request).then(

@@ -1,5 +1,5 @@
 /* Rewrites a RuntimeClass and pod-level resources as fields that the lab's scheduler reads. */
-import type { Container, PodSpec } from '../../../cluster/api/index.ts';
+import type { Container, PodSpec } from '../../cluster/api/index.ts';
 import {
   addAmounts,
   pickAmounts,
@@ -7,7 +7,7 @@ import {
   totalOf,
   valueOf,
   type Amounts,
-} from '../../../cluster/api/quota/index.ts';
+} from '../../cluster/api/quota/index.ts';
 import { printable } from './documents.ts';
 import type { Inventory } from './inventory.ts';
 import { IMAGE } from './pod.ts';

@@ -1,6 +1,6 @@
 /* Finds the CSINode whose limit on attached volumes could keep a pod off a node. */
-import type { KubeObject, PodSpec, StatefulSet } from '../../../cluster/api/index.ts';
-import { formatWorkload } from '../../../designer/workloads.ts';
+import type { KubeObject, PodSpec, StatefulSet } from '../../cluster/api/index.ts';
+import { formatWorkload } from '../../designer/workloads.ts';
 import { listScalers } from './autoscalers.ts';
 import { classesOf, type Claim } from './claims.ts';
 import { nameOf, WORKLOAD_KINDS, type Inventory } from './inventory.ts';

@@ -1,6 +1,6 @@
 /* Matches autoscalers with the workloads that they scale. */
-import type { HorizontalPodAutoscaler } from '../../../cluster/api/index.ts';
-import { formatWorkload, type WorkloadName } from '../../../designer/workloads.ts';
+import type { HorizontalPodAutoscaler } from '../../cluster/api/index.ts';
+import { formatWorkload, type WorkloadName } from '../../designer/workloads.ts';
 import { targetOf, type Control } from './controls.ts';
 import { nameOf, type Inventory } from './inventory.ts';
 

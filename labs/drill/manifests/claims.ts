@@ -4,7 +4,7 @@ import type {
   KubeObject,
   PersistentVolume,
   StorageClass,
-} from '../../../cluster/api/index.ts';
+} from '../../cluster/api/index.ts';
 import type { Inventory } from './inventory.ts';
 import { backendOf, isFileShare, type Backend, type VolumeSource } from './provisioners.ts';
 

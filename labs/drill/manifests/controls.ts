@@ -1,6 +1,6 @@
 /* Reads the objects that change other workloads: autoscalers, mutating policies and the like. */
-import { isFields, type Json, type JsonFields } from '../../../cluster/api/index.ts';
-import type { WorkloadName } from '../../../designer/workloads.ts';
+import { isFields, type Json, type JsonFields } from '../../cluster/api/index.ts';
+import type { WorkloadName } from '../../designer/workloads.ts';
 import { printable } from './documents.ts';
 
 export interface Control {

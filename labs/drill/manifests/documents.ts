@@ -1,8 +1,8 @@
 /* Finds the Kubernetes objects in files, with the line on which each one's document starts. */
-import { isFields, type Json, type JsonFields } from '../../../cluster/api/index.ts';
-import { parseDocuments, type Documents } from '../../../cluster/encoding/yaml/yaml.ts';
-import { normalizeText, straightenYaml } from '../../../markdown/text.ts';
-import type { ManifestsRequest } from '../../protocol/drill.ts';
+import { isFields, type Json, type JsonFields } from '../../cluster/api/index.ts';
+import { parseDocuments, type Documents } from '../../cluster/encoding/yaml/yaml.ts';
+import { normalizeText, straightenYaml } from '../../markdown/text.ts';
+import type { ManifestsRequest } from '../../host/protocol/drill.ts';
 
 export interface Place {
   readonly file: string;

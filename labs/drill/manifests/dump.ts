@@ -5,13 +5,13 @@ import {
   type KubeObject,
   type Pod,
   type StatefulSet,
-} from '../../../cluster/api/index.ts';
-import { controllerOf } from '../../../cluster/client/controller/ownership.ts';
+} from '../../cluster/api/index.ts';
+import { controllerOf } from '../../cluster/client/controller/ownership.ts';
 import {
   formatWorkload,
   type RunningWorkload,
   type WorkloadName,
-} from '../../../designer/workloads.ts';
+} from '../../designer/workloads.ts';
 import { isShared } from './claims.ts';
 import { printable } from './documents.ts';
 import { nameOf, type Entry, type Inventory } from './inventory.ts';

@@ -1,5 +1,5 @@
 /* Checks an object against the allow list in field-table.ts. */
-import { isFields, shapeOf } from '../../../cluster/api/index.ts';
+import { isFields, shapeOf } from '../../cluster/api/index.ts';
 import { printable } from './documents.ts';
 import { fieldTable } from './field-table.ts';
 import type { Entry } from './inventory.ts';

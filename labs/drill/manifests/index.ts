@@ -17,9 +17,9 @@ import {
   type KubeObject,
   type PodDisruptionBudget,
   type PriorityClass,
-} from '../../../cluster/api/index.ts';
-import { formatWorkload, type Workloads } from '../../../designer/workloads.ts';
-import type { ManifestsReply, ManifestsRequest } from '../../protocol/drill.ts';
+} from '../../cluster/api/index.ts';
+import { formatWorkload, type Workloads } from '../../designer/workloads.ts';
+import type { ManifestsReply, ManifestsRequest } from '../../host/protocol/drill.ts';
 import { sumRequests } from './admission.ts';
 import { ManifestError, readDocuments } from './documents.ts';
 import { readDump } from './dump.ts';

@@ -11,14 +11,14 @@ import {
   type KindRules,
   type KubeObject,
   type PodTemplate,
-} from '../../../cluster/api/index.ts';
-import { checkMeta } from '../../../cluster/api/meta-rule.ts';
-import { moreTypeTable } from '../../../cluster/api/more-type-table.ts';
-import { withPodDetailErrors } from '../../../cluster/api/pod-details/index.ts';
-import { limitRangeRules } from '../../../cluster/api/rules/limit-range.ts';
-import { resourceQuotaRules } from '../../../cluster/api/rules/resource-quota.ts';
-import { kindRules as statefulSetRules } from '../../../cluster/api/rules/stateful-set.ts';
-import { formatWorkload, type WorkloadName, type Workloads } from '../../../designer/workloads.ts';
+} from '../../cluster/api/index.ts';
+import { checkMeta } from '../../cluster/api/meta-rule.ts';
+import { moreTypeTable } from '../../cluster/api/more-type-table.ts';
+import { withPodDetailErrors } from '../../cluster/api/pod-details/index.ts';
+import { limitRangeRules } from '../../cluster/api/rules/limit-range.ts';
+import { resourceQuotaRules } from '../../cluster/api/rules/resource-quota.ts';
+import { kindRules as statefulSetRules } from '../../cluster/api/rules/stateful-set.ts';
+import { formatWorkload, type WorkloadName, type Workloads } from '../../designer/workloads.ts';
 import { readControl, type Control } from './controls.ts';
 import {
   formatPlace,

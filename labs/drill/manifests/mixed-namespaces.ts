@@ -2,7 +2,7 @@
  * A chart may name its namespace on some objects only. `helm install -n` puts them all together,
  * but a drill puts the rest in `default`, where an autoscaler or a budget would have no effect.
  */
-import type { Deployment, KubeObject, PodDisruptionBudget } from '../../../cluster/api/index.ts';
+import type { Deployment, KubeObject, PodDisruptionBudget } from '../../cluster/api/index.ts';
 import { listMissingTargets } from './autoscalers.ts';
 import { printable } from './documents.ts';
 import { nameOf, WORKLOAD_KINDS, type Inventory } from './inventory.ts';

@@ -1,7 +1,7 @@
 /* Finds what decides a workload's placement in the manifests, but is lost when they're reduced. */
-import type { PodSpec } from '../../../cluster/api/index.ts';
-import { valueOf } from '../../../cluster/api/quota/index.ts';
-import { formatWorkload, type WorkloadName } from '../../../designer/workloads.ts';
+import type { PodSpec } from '../../cluster/api/index.ts';
+import { valueOf } from '../../cluster/api/quota/index.ts';
+import { formatWorkload, type WorkloadName } from '../../designer/workloads.ts';
 import { sumRequests } from './admission.ts';
 import { printable } from './documents.ts';
 import { explainFields } from './fields.ts';

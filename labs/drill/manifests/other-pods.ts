@@ -1,5 +1,5 @@
 /* Finds the workloads whose results depend on pods that the drill doesn't run. */
-import type { PodDisruptionBudget, StatefulSet } from '../../../cluster/api/index.ts';
+import type { PodDisruptionBudget, StatefulSet } from '../../cluster/api/index.ts';
 import type { Entry, Inventory } from './inventory.ts';
 import {
   appliesTo,

@@ -5,7 +5,7 @@ import {
   type MetaSelector,
   type PodAffinityTerm,
   type PodSpec,
-} from '../../../cluster/api/index.ts';
+} from '../../cluster/api/index.ts';
 
 /** The pods of one workload. */
 export interface Pods {

@@ -6,7 +6,7 @@ import {
   type Container,
   type PodSpec,
   type Probe,
-} from '../../../cluster/api/index.ts';
+} from '../../cluster/api/index.ts';
 import { rulesOf } from './pod-rules.ts';
 
 /** The lab doesn't have this image, so it runs as a placeholder. */

@@ -1,5 +1,5 @@
 /* Tells from a StorageClass's provisioner which nodes can mount its volumes. */
-import type { Container, StorageClass } from '../../../cluster/api/index.ts';
+import type { Container, StorageClass } from '../../cluster/api/index.ts';
 
 /** An allow list. It matches whole words, since operators and charts add their own prefixes. */
 const NETWORKED = new RegExp(

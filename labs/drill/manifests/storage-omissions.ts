@@ -6,8 +6,8 @@ import type {
   PodSpec,
   StatefulSet,
   StorageClass,
-} from '../../../cluster/api/index.ts';
-import { SELECTED_NODE } from '../../../cluster/api/volume-binding.ts';
+} from '../../cluster/api/index.ts';
+import { SELECTED_NODE } from '../../cluster/api/volume-binding.ts';
 import { findAttachLimit } from './attach-limits.ts';
 import {
   backendsOf,

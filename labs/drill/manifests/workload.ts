@@ -7,14 +7,14 @@ import {
   type PodSpec,
   type PodTemplate,
   type StatefulSet,
-} from '../../../cluster/api/index.ts';
-import { controllerOf } from '../../../cluster/client/controller/ownership.ts';
+} from '../../cluster/api/index.ts';
+import { controllerOf } from '../../cluster/client/controller/ownership.ts';
 import {
   AUTOSCALED,
   formatWorkload,
   UNDEFINED_PRIORITY,
   type RunningWorkload,
-} from '../../../designer/workloads.ts';
+} from '../../designer/workloads.ts';
 import { admit } from './admission.ts';
 import { listScalers, warnAboutTargets } from './autoscalers.ts';
 import { findClaim, reduceClaim, reduceClass } from './claims.ts';

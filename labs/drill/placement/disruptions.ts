@@ -1,6 +1,6 @@
 /* What the controllers and `kubectl drain` do to a placement, without their timing. */
-import { tolerates, type PodDisruptionBudget, type Taint } from '../../../cluster/api/index.ts';
-import type { Obstacle } from '../../../designer/exploration.ts';
+import { tolerates, type PodDisruptionBudget, type Taint } from '../../cluster/api/index.ts';
+import type { Obstacle } from '../../designer/exploration.ts';
 import { shuffle, type Install } from './installs.ts';
 import type { Group, Replica } from './model.ts';
 import { isReplaced, type Placement } from './placement.ts';

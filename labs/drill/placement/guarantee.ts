@@ -1,5 +1,5 @@
 /* Decides whether a workload's required rules alone keep enough of its replicas off some nodes. */
-import { asSelector, matchesLabels, type SpreadConstraint } from '../../../cluster/api/index.ts';
+import { asSelector, matchesLabels, type SpreadConstraint } from '../../cluster/api/index.ts';
 import type { Group, Model, Replica } from './model.ts';
 import { Placement } from './placement.ts';
 

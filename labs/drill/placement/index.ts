@@ -15,9 +15,9 @@
  *
  * It's a search, so only a guarantee is a proof. Left out: rollouts, scaling and timing.
  */
-import type { Exploration, Risk, Survival } from '../../../designer/exploration.ts';
-import { failuresOf, levelOf, LEVELS, type Level } from '../../../designer/failures.ts';
-import { formatWorkload, type Workloads } from '../../../designer/workloads.ts';
+import type { Exploration, Risk, Survival } from '../../designer/exploration.ts';
+import { failuresOf, levelOf, LEVELS, type Level } from '../../designer/failures.ts';
+import { formatWorkload, type Workloads } from '../../designer/workloads.ts';
 import { isGuaranteed } from './guarantee.ts';
 import { generateInstalls, simulatedInstall, type Install } from './installs.ts';
 import { generateLargerModels } from './larger-designs.ts';

@@ -1,6 +1,6 @@
 /* Installs the workloads many times, varying what a real install leaves to chance. */
-import { Random } from '../../../cluster/kernel/index.ts';
-import { hostsOf } from '../../../designer/design.ts';
+import { Random } from '../../cluster/kernel/index.ts';
+import { hostsOf } from '../../designer/design.ts';
 import type { Model, Replica } from './model.ts';
 import { Placement, type TieBreaker } from './placement.ts';
 

@@ -1,8 +1,8 @@
 /* The designs to try when room runs out, so that the advice names one that has been tested. */
-import { milliValueOf, type Node } from '../../../cluster/api/index.ts';
-import { hostsOf, resize, type Design, type Host } from '../../../designer/design.ts';
-import { withWorkers } from '../../../designer/suggestions.ts';
-import { SIZE_LIMITS } from '../../../lessons/playground/cluster-name.ts';
+import { milliValueOf, type Node } from '../../cluster/api/index.ts';
+import { hostsOf, resize, type Design, type Host } from '../../designer/design.ts';
+import { withWorkers } from '../../designer/suggestions.ts';
+import { SIZE_LIMITS } from '../../lessons/playground/cluster-name.ts';
 import type { Group, Model } from './model.ts';
 
 const GIB = 1_073_741_824;

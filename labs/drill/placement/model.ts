@@ -9,12 +9,12 @@ import {
   type PodDisruptionBudget,
   type ResourceQuota,
   type StorageClass,
-} from '../../../cluster/api/index.ts';
-import type { Design } from '../../../designer/design.ts';
-import type { Baseline } from '../../../designer/results.ts';
-import { lookUp } from '../../../designer/workload-rules.ts';
-import { formatWorkload, type WorkloadName, type Workloads } from '../../../designer/workloads.ts';
-import { objectsAt } from '../../../observers/objects.ts';
+} from '../../cluster/api/index.ts';
+import type { Design } from '../../designer/design.ts';
+import type { Baseline } from '../../designer/results.ts';
+import { lookUp } from '../../designer/workload-rules.ts';
+import { formatWorkload, type WorkloadName, type Workloads } from '../../designer/workloads.ts';
+import { objectsAt } from '../../observers/objects.ts';
 import type { DrillCluster } from '../drill-cluster.ts';
 
 export interface Claim {

@@ -1,13 +1,13 @@
 /* One assignment of pods to nodes, made with the scheduler's own filters, scores and preemption. */
-import type { Pod, Taint } from '../../../cluster/api/index.ts';
-import { decide, type Decision } from '../../../cluster/scheduler/framework.ts';
-import { NodeInfo } from '../../../cluster/scheduler/node-info.ts';
+import type { Pod, Taint } from '../../cluster/api/index.ts';
+import { decide, type Decision } from '../../cluster/scheduler/framework.ts';
+import { NodeInfo } from '../../cluster/scheduler/node-info.ts';
 import {
   unschedulableAndUnresolvable,
   type Cycle,
   type Volumes,
-} from '../../../cluster/scheduler/plugin.ts';
-import { findVictims } from '../../../cluster/scheduler/preemption.ts';
+} from '../../cluster/scheduler/plugin.ts';
+import { findVictims } from '../../cluster/scheduler/preemption.ts';
 import type { Claim, Group, Model, Replica } from './model.ts';
 
 export interface TieBreaker {

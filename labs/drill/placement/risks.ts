@@ -1,8 +1,8 @@
 /* Tries a drill's failures on one placement. */
-import type { PodDisruptionBudget } from '../../../cluster/api/index.ts';
-import { hostsOf, type Design } from '../../../designer/design.ts';
-import type { Obstacle, Risk } from '../../../designer/exploration.ts';
-import type { Failure } from '../../../designer/failures.ts';
+import type { PodDisruptionBudget } from '../../cluster/api/index.ts';
+import { hostsOf, type Design } from '../../designer/design.ts';
+import type { Obstacle, Risk } from '../../designer/exploration.ts';
+import type { Failure } from '../../designer/failures.ts';
 import { countKept, drainNode, findObstacles, loseNodes } from './disruptions.ts';
 import { shuffle, type Install } from './installs.ts';
 import type { Group } from './model.ts';

@@ -8,7 +8,7 @@
  * Not modelled: repairs, and client retries (`kubectl` retries reads).
  */
 import { MILLISECOND, SECOND, type HostTask } from '../../cluster/kernel/index.ts';
-import type { Lesson } from '../../lessons/lesson.ts';
+import type { Lesson } from '../../lessons/kit/definition/lesson.ts';
 import { toolbox } from '../../shell/kubernetes-programs.ts';
 import { applyFault } from '../../topology/apply-fault.ts';
 import type { Fault } from '../../topology/fault.ts';

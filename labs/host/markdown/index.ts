@@ -5,7 +5,7 @@
  * setup, runs the checks in the background and types the solutions. `testLab` takes a lab from
  * start to finish for `quorate test`.
  */
-import type { Check } from '../../lessons/lesson.ts';
+import type { Check } from '../../lessons/kit/definition/lesson.ts';
 import type { MarkdownLab } from '../../markdown/markdown-lab.ts';
 import { withFiles } from '../../topology/spec.ts';
 import type { Lab } from '../session.ts';

@@ -1,4 +1,4 @@
-import type { LessonText } from '../../lessons/steps.ts';
+import type { LessonText } from '../../lessons/kit/definition/steps.ts';
 import type { MarkdownLab, MarkdownStep } from '../../markdown/markdown-lab.ts';
 
 /** A Markdown lab's title and steps, in the form that every lesson has them. */

@@ -1,5 +1,5 @@
 /* Reads a Markdown file into everything that a page needs to show and run it. */
-import type { LessonText } from '../../lessons/steps.ts';
+import type { LessonText } from '../../lessons/kit/definition/steps.ts';
 import { LabFileError, readLabFile, type MarkdownLab } from '../../markdown/index.ts';
 import { readPageText } from '../../markdown/page-text.ts';
 import { parseText, plainTextOf, summarize } from '../../markdown/plain-text.ts';

@@ -1,6 +1,6 @@
 /* Finds the commands that a test doesn't run, although the procedure depends on them. */
-import { findCalls, operandsOf, type Call } from '../../markdown/adapt/calls.ts';
-import { parseKubectl } from '../../markdown/adapt/kubectl.ts';
+import { findCalls, operandsOf, type Call } from '../../adapt/calls.ts';
+import { parseKubectl } from '../../adapt/kubectl.ts';
 import { PROMPT } from '../../markdown/commands.ts';
 import type { Command, MarkdownLab } from '../../markdown/markdown-lab.ts';
 import { isPromQl } from '../../markdown/promql.ts';

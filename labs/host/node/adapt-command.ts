@@ -1,7 +1,7 @@
 /* `quorate adapt FILE`: prints the adapted runbook, and lists the guesses on standard error. */
 import { fstatSync, statSync } from 'node:fs';
 import process from 'node:process';
-import { adaptRunbook, type Guess } from '../../markdown/adapt/index.ts';
+import { adaptRunbook, type Guess } from '../../adapt/index.ts';
 import { LabFileError, readLabFile } from '../../markdown/index.ts';
 import { decodeLabFile } from '../../markdown/text.ts';
 import { fromCaller } from './caller-path.ts';

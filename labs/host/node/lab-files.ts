@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Lesson } from '../../lessons/lesson.ts';
+import type { Lesson } from '../../lessons/kit/definition/lesson.ts';
 
 const HOME = '/root/';
 

@@ -1,5 +1,5 @@
 /* Formats a lesson's text for a terminal. Markdown is printed as it is, since it's readable. */
-import type { LessonText, StepText } from '../../lessons/steps.ts';
+import type { LessonText, StepText } from '../../lessons/kit/definition/steps.ts';
 
 export function formatOpening({ markdown, steps, summary, title }: LessonText): string {
   const help = steps.length > 0 ? 'get a hint, check or solve a step, ' : '';

@@ -15,7 +15,7 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { findLesson, labs } from '../../lessons/index.ts';
-import type { Lesson } from '../../lessons/lesson.ts';
+import type { Lesson } from '../../lessons/kit/definition/lesson.ts';
 import { NAME_RULE } from '../../lessons/playground/cluster-name.ts';
 import { apiEndpointsOf } from '../../observers/api-endpoints.ts';
 import { fromCaller } from './caller-path.ts';
@@ -177,7 +177,7 @@ const given = readArguments();
 if (process.argv[2] === '--test') {
   await test(process.argv.slice(3));
 } else if (process.argv[2] === '--drill') {
-  const { runDrillCommand } = await import('./drill/index.ts');
+  const { runDrillCommand } = await import('../../drill/command/index.ts');
   await runDrillCommand(process.argv.slice(3), drillCall);
 } else if (process.argv[2] === '--adapt') {
   const { runAdaptCommand } = await import('./adapt-command.ts');

@@ -1,5 +1,5 @@
 import process from 'node:process';
-import type { LessonText } from '../../lessons/steps.ts';
+import type { LessonText } from '../../lessons/kit/definition/steps.ts';
 import { LabServer } from '../server/lab-server.ts';
 import { parts } from '../parts.ts';
 import type { LabReply, LabRequest, StepResult } from '../protocol/protocol.ts';

@@ -1,5 +1,5 @@
 /* What /create/ exchanges with worker/adapt-worker.ts. */
-import type { Guess } from '../../markdown/adapt/index.ts';
+import type { Guess } from '../../adapt/index.ts';
 import type { LabFileMistake } from './lab-file.ts';
 
 export type { Guess };

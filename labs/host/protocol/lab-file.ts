@@ -1,5 +1,5 @@
 /* What a page knows about a Markdown lab. worker/lab-file-worker.ts reads the file for it. */
-import type { LessonText } from '../../lessons/steps.ts';
+import type { LessonText } from '../../lessons/kit/definition/steps.ts';
 import type { MarkdownLab, Warning } from '../../markdown/markdown-lab.ts';
 import type { PageText } from '../../markdown/text-node.ts';
 

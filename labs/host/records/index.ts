@@ -5,7 +5,7 @@
  * ../replay.ts repeats the inputs and reports the first difference. A record from before format 5
  * is migrated first (releases/).
  *
- * The page's side, which stores records, is src/lab/records/record-store.ts.
+ * The page's side, which stores records, is src/lab/session/records/record-store.ts.
  * See docs/compatibility.md.
  */
 export { findDivergence, findMissingTarget, resultsOf } from './divergence.ts';

@@ -1,4 +1,4 @@
-import type { Lesson, Revision } from '../../lessons/lesson.ts';
+import type { Lesson, Revision } from '../../lessons/kit/definition/lesson.ts';
 import { LATEST_GENERATION } from '../../topology/generations.ts';
 import type { TopologySpec } from '../../topology/spec.ts';
 import { parseSeed, type Seed } from '../protocol/seed.ts';

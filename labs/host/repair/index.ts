@@ -15,7 +15,7 @@
  *
  * Not repaired: deleted control plane objects, and data loss on a majority of etcd members.
  */
-import type { LabView } from '../../lessons/lesson.ts';
+import type { LabView } from '../../lessons/kit/definition/lesson.ts';
 import type { Fault } from '../../topology/fault.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
 import { findEncryptionActions } from './encryption.ts';

@@ -1,7 +1,7 @@
 import { baseName, type Machine } from '../../cluster/machine/index.ts';
 import type { Process } from '../../cluster/kernel/index.ts';
-import type { LabView } from '../../lessons/lesson.ts';
-import type { Start } from '../../lessons/starts.ts';
+import type { LabView } from '../../lessons/kit/definition/lesson.ts';
+import type { Start } from '../../lessons/kit/starts/starts.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import type { Baseline } from './baseline.ts';
 import type { RepairAction } from './index.ts';

@@ -1,7 +1,7 @@
 import type { ControllerManagerView } from '../../cluster/controllers/kube-controller-manager.ts';
 import { DAY } from '../../cluster/kernel/index.ts';
 import type { Machine } from '../../cluster/machine/index.ts';
-import type { Start } from '../../lessons/starts.ts';
+import type { Start } from '../../lessons/kit/starts/starts.ts';
 import type { Fault } from '../../topology/fault.ts';
 import { manifestPath, disabledManifestPath } from '../../topology/static-pods.ts';
 import { viewMember } from './members.ts';

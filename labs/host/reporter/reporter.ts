@@ -1,4 +1,4 @@
-import type { CommandRecord } from '../../lessons/lesson.ts';
+import type { CommandRecord } from '../../lessons/kit/definition/lesson.ts';
 import type { Pacer } from '../server/pacer.ts';
 import { hostsKey } from '../protocol/scene.ts';
 import type { LabReply } from '../protocol/protocol.ts';

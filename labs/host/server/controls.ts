@@ -1,5 +1,5 @@
 import { findLoadedModule } from '../../cluster/kernel/index.ts';
-import { findFault } from '../../lessons/faults.ts';
+import { findFault } from '../../lessons/kit/definition/check-lesson.ts';
 import { observeApiEndpoints } from '../../observers/api-endpoints.ts';
 import type { Fault } from '../../topology/fault.ts';
 import { Gateway } from '../../topology/gateway.ts';

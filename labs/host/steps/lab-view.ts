@@ -1,5 +1,5 @@
 import { EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
-import type { LabView } from '../../lessons/lesson.ts';
+import type { LabView } from '../../lessons/kit/definition/lesson.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import { newestMember, objectAt, objectsAt } from '../../observers/objects.ts';
 import { takeScene } from '../../observers/scene.ts';

@@ -1,4 +1,4 @@
-import type { Lesson } from '../../lessons/lesson.ts';
+import type { Lesson } from '../../lessons/kit/definition/lesson.ts';
 import { shiftVersions } from '../../topology/shift-versions.ts';
 import type { TopologySpec } from '../../topology/spec.ts';
 

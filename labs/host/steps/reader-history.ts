@@ -1,4 +1,8 @@
-import { COMMANDS_KEPT, type CommandRecord, type LabView } from '../../lessons/lesson.ts';
+import {
+  COMMANDS_KEPT,
+  type CommandRecord,
+  type LabView,
+} from '../../lessons/kit/definition/lesson.ts';
 import type { ProgramLog } from '../../observers/program-log.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
 import type { Fault } from '../../topology/fault.ts';

@@ -1,4 +1,4 @@
-import type { LabView, Lesson } from '../../lessons/lesson.ts';
+import type { LabView, Lesson } from '../../lessons/kit/definition/lesson.ts';
 import type { StepResult } from '../protocol/protocol.ts';
 
 const UNSOLVED = 'The solution didn’t work on this cluster, so you may need to start over.';

@@ -1,4 +1,4 @@
-import type { Lesson } from '../../lessons/lesson.ts';
+import type { Lesson } from '../../lessons/kit/definition/lesson.ts';
 
 /**
  * Adapts one of the course's labs to a team's page, which marks steps with `<Step>` and has its own

@@ -1,5 +1,5 @@
 /** Adapts runbooks for /create/. It's a worker of its own, so that readers don't download it. */
-import { adaptRunbook } from '../../markdown/adapt/index.ts';
+import { adaptRunbook } from '../../adapt/index.ts';
 import { LabFileError } from '../../markdown/markdown-lab.ts';
 import type { AdaptReply, AdaptRequest } from '../protocol/adapt.ts';
 

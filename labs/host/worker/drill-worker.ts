@@ -1,7 +1,7 @@
 /** The designer's worker, which simulates one failure for each message. */
 import { profile as single } from '../../topology/profiles/kubernetes-profile.ts';
 import { profile as paired } from '../../topology/profiles/kubernetes-vip-profile.ts';
-import { runFailure } from '../drill/index.ts';
+import { runFailure } from '../../drill/index.ts';
 import { runWithImports } from '../modules/index.ts';
 import { kubernetesModules } from '../modules/kubernetes.ts';
 import type { FailureReply, FailureRequest } from '../protocol/drill.ts';

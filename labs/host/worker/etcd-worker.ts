@@ -1,7 +1,7 @@
 /** The worker for etcd-only labs. */
-import type { Lesson } from '../../lessons/lesson.ts';
+import type { Lesson } from '../../lessons/kit/definition/lesson.ts';
 import { playgrounds } from '../../lessons/playground/lesson.ts';
-import { teamLessons } from '../../lessons/team.ts';
+import { teamLessons } from '../../lessons/kit/teams/team.ts';
 import * as etcdctl from '../../shell/etcdctl/index.ts';
 import { toolbox } from '../../shell/programs.ts';
 import { profile } from '../../topology/profiles/etcd-profile.ts';

@@ -1,5 +1,5 @@
 /** Reads manifests for the designer, so that megabytes of YAML can't freeze the page. */
-import { readManifests } from '../drill/manifests/index.ts';
+import { readManifests } from '../../drill/manifests/index.ts';
 import type { ManifestsReply, ManifestsRequest } from '../protocol/drill.ts';
 
 /** The project compiles with DOM types, not worker types. */

@@ -4,7 +4,7 @@ import {
   FLOOD_ARGS,
   nodeAgentManifest,
   OWN_NODE_ARG,
-} from '../../lessons/api-clients.ts';
+} from '../../lessons/kit/manifests/api-clients.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import { AUDIT_LOG, withAuditLog } from '../../topology/with-audit-log.ts';
 import { SCALE_NOTE, withListCost } from '../../topology/with-list-cost.ts';

@@ -1,4 +1,4 @@
-import { metricsServerManifest } from '../../lessons/metrics-server.ts';
+import { metricsServerManifest } from '../../lessons/kit/manifests/metrics-server.ts';
 import { stackedTopology, withFiles } from '../../topology/spec.ts';
 import type { Cause, Change, Incident } from '../incident.ts';
 import { holds } from '../lines/objects.ts';

@@ -1,4 +1,4 @@
-import { podReporterManifest } from '../../lessons/api-clients.ts';
+import { podReporterManifest } from '../../lessons/kit/manifests/api-clients.ts';
 import { stackedTopology } from '../../topology/spec.ts';
 import { AUDIT_LOG, withAuditLog } from '../../topology/with-audit-log.ts';
 import { SCALE_NOTE, withListCost } from '../../topology/with-list-cost.ts';

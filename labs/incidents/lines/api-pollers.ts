@@ -1,5 +1,5 @@
 /* Three clients that poll the API for pods. Each is harmless until a cause changes it. */
-import { OWN_NODE_ARG } from '../../lessons/api-clients.ts';
+import { OWN_NODE_ARG } from '../../lessons/kit/manifests/api-clients.ts';
 import type { Addition } from '../incident.ts';
 import { holds } from './objects.ts';
 

@@ -4,11 +4,11 @@
  * cluster as it was when each program exited.
  */
 import { stackedTopology } from '../../topology/spec.ts';
-import { withoutConfigMap } from '../api-objects.ts';
-import { checklists } from '../checklists/index.ts';
-import type { Lesson } from '../lesson.ts';
-import { asSpecified } from '../specs.ts';
-import { answering, keyExists, manifestMoved } from '../starts.ts';
+import { withoutConfigMap } from '../kit/checks/api-objects.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import { asSpecified } from '../kit/starts/specs.ts';
+import { answering, keyExists, manifestMoved } from '../kit/starts/starts.ts';
 import { open, shut } from './outage.ts';
 import { admission, checked, right, stranger, watch, wrongProof } from './requests.ts';
 import { words } from './steps.ts';

@@ -1,5 +1,5 @@
 /* The steps that stop the API server, crash a container without it, and start it again. */
-import type { Checklist } from '../checklists/index.ts';
+import type { Checklist } from '../kit/checklists/index.ts';
 import {
   afterFailure,
   isDown,
@@ -8,8 +8,8 @@ import {
   startApiServer,
   stop,
   whileDown,
-} from '../checklists/tasks.ts';
-import { kubectlOn, visitedWorkers } from '../programs.ts';
+} from '../kit/checklists/tasks.ts';
+import { kubectlOn, visitedWorkers } from '../kit/checks/programs.ts';
 
 const API_SERVER = 'kube-apiserver';
 

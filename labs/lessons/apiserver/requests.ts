@@ -1,11 +1,11 @@
 /* The steps that follow a request through the API server's stages, judged by its response. */
 import type { RoleBinding } from '../../cluster/api/index.ts';
-import { listObjects } from '../api-objects.ts';
-import { ranOnce, setUp, type Checklist, type Task } from '../checklists/index.ts';
-import { added, holds, optional } from '../checklists/tasks.ts';
-import { findObject } from '../checks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
-import { failed, findStarts, GET_NODES, matches, ran, requested } from '../programs.ts';
+import { listObjects } from '../kit/checks/api-objects.ts';
+import { ranOnce, setUp, type Checklist, type Task } from '../kit/checklists/index.ts';
+import { added, holds, optional } from '../kit/checklists/tasks.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { failed, findStarts, GET_NODES, matches, ran, requested } from '../kit/checks/programs.ts';
 
 /** curl's exit code when it can't verify the server's certificate. */
 const BAD_CERTIFICATE = 60;

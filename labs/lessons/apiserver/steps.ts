@@ -1,6 +1,6 @@
-import { checklistStep } from '../checklists/steps.ts';
-import { manifestTask, shown } from '../checklists/task-text.ts';
-import type { LessonText, StepText } from '../steps.ts';
+import { checklistStep } from '../kit/checklists/steps.ts';
+import { manifestTask, shown } from '../kit/checklists/task-text.ts';
+import type { LessonText, StepText } from '../kit/definition/steps.ts';
 
 const NODES = 'https://lb:6443/api/v1/nodes';
 const AS_ALICE = 'kubectl get nodes --as alice';

@@ -3,9 +3,9 @@
  * RBAC rules that apply to Bob, so any combination of roles and bindings counts.
  */
 import type { Role, RoleBinding } from '../../cluster/api/index.ts';
-import { listObjects, readObject } from '../api-objects.ts';
-import type { LabView } from '../lesson.ts';
-import { ensure, type Start } from '../starts.ts';
+import { listObjects, readObject } from '../kit/checks/api-objects.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { ensure, type Start } from '../kit/starts/starts.ts';
 
 const NAMESPACE = 'kube-system';
 const EVERYONE = 'system:authenticated';

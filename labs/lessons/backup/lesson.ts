@@ -4,12 +4,12 @@
  * look at the members' state and files, so any way of stopping and restoring them counts.
  */
 import { stackedTopology } from '../../topology/spec.ts';
-import { checklists } from '../checklists/index.ts';
-import { holds, optional } from '../checklists/tasks.ts';
-import { countPoweredOff, findLostSite } from '../checks.ts';
-import type { Lesson } from '../lesson.ts';
-import { anyOrder } from '../needs.ts';
-import { ensure, fileExists, keyExists, off, type Start } from '../starts.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import { holds, optional } from '../kit/checklists/tasks.ts';
+import { countPoweredOff, findLostSite } from '../kit/checks/checks.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import { anyOrder } from '../kit/definition/needs.ts';
+import { ensure, fileExists, keyExists, off, type Start } from '../kit/starts/starts.ts';
 import { all, forgotten, isRestored, noticed, oneAlone } from './restore.ts';
 import { accident, snapshot } from './snapshot.ts';
 import { words } from './steps.ts';

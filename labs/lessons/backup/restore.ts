@@ -1,7 +1,7 @@
 /* The steps that restore the snapshot. A restored member is recognized by its new ID. */
 import type { Scene, StaticPodSnapshot } from '../../observers/scene-shape.ts';
-import { ranOnce, setUp, type Checklist, type Task } from '../checklists/index.ts';
-import { added, holds, optional } from '../checklists/tasks.ts';
+import { ranOnce, setUp, type Checklist, type Task } from '../kit/checklists/index.ts';
+import { added, holds, optional } from '../kit/checklists/tasks.ts';
 import {
   controlPlane,
   countInRotation,
@@ -11,9 +11,9 @@ import {
   podsNamed,
   staticPods,
   viewAt,
-} from '../checks.ts';
-import type { Check, History, LabView, ProgramRun } from '../lesson.ts';
-import { GET, GET_PODS, matches, ran, wasRun } from '../programs.ts';
+} from '../kit/checks/checks.ts';
+import type { Check, History, LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { GET, GET_PODS, matches, ran, wasRun } from '../kit/checks/programs.ts';
 import { isVisit } from './snapshot.ts';
 import { RESTORE } from './your-turn.ts';
 

@@ -1,8 +1,8 @@
 /* The steps that take a snapshot, and then make the cluster differ from it. */
-import { ranOnce, type Checklist, type Task } from '../checklists/index.ts';
-import { added, holds } from '../checklists/tasks.ts';
-import type { Check, LabView, ProgramRun } from '../lesson.ts';
-import { matches, ran, requested, visitedWorkers, wasRun } from '../programs.ts';
+import { ranOnce, type Checklist, type Task } from '../kit/checklists/index.ts';
+import { added, holds } from '../kit/checklists/tasks.ts';
+import type { Check, LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { matches, ran, requested, visitedWorkers, wasRun } from '../kit/checks/programs.ts';
 
 const SAVE = /etcdctl snapshot save /;
 const DELETE_POD = /^DELETE .*\/pods(\/web-2\b|\?)/;

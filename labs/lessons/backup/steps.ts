@@ -1,6 +1,6 @@
-import { checklistStep, powerTask, typed } from '../checklists/steps.ts';
-import { shown } from '../checklists/task-text.ts';
-import type { ChecklistTask, LessonText } from '../steps.ts';
+import { checklistStep, powerTask, typed } from '../kit/checklists/steps.ts';
+import { shown } from '../kit/checklists/task-text.ts';
+import type { ChecklistTask, LessonText } from '../kit/definition/steps.ts';
 
 const PEERS = 'cp-1=https://10.0.0.21:2380,cp-2=https://10.0.0.22:2380,cp-3=https://10.0.0.23:2380';
 const STOP = "'mkdir -p off; mv /etc/kubernetes/manifests/*.yaml off/'";

@@ -1,10 +1,16 @@
 /** The disaster recovery task: one surviving node has to serve the API by itself. */
 import { parseTimestamp } from '../../cluster/api/index.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
-import { wallSecondsOf } from '../api-objects.ts';
-import { controlPlane, countInRotation, countServing, findObject, podsNamed } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { matches } from '../programs.ts';
+import { wallSecondsOf } from '../kit/checks/api-objects.ts';
+import {
+  controlPlane,
+  countInRotation,
+  countServing,
+  findObject,
+  podsNamed,
+} from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { matches } from '../kit/checks/programs.ts';
 
 /** Captures the name of the snapshot file. */
 export const RESTORE = /etcd[cu]tl .*\bsnapshot restore\b(?:.*?([\w.-]*db)(?![\w/.-]))?/;

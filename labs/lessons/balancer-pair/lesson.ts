@@ -5,10 +5,10 @@
  */
 import type { Scene } from '../../observers/scene-shape.ts';
 import { virtualTopology } from '../../topology/spec.ts';
-import { checklists, ranOnce, setUp } from '../checklists/index.ts';
-import { holds } from '../checklists/tasks.ts';
-import type { LabView, Lesson } from '../lesson.ts';
-import { GET_NODES, ran, wasRun } from '../programs.ts';
+import { checklists, ranOnce, setUp } from '../kit/checklists/index.ts';
+import { holds } from '../kit/checklists/tasks.ts';
+import type { LabView, Lesson } from '../kit/definition/lesson.ts';
+import { GET_NODES, ran, wasRun } from '../kit/checks/programs.ts';
 import { words } from './steps.ts';
 import { checkOutOfRotation } from './your-turn.ts';
 

@@ -1,7 +1,7 @@
 /** Checks the maintenance task, using each HAProxy's live state rather than its config file. */
 import type { MachineSnapshot } from '../../observers/scene-shape.ts';
-import { countServing } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
+import { countServing } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 
 export function checkOutOfRotation({ scene }: LabView): string | undefined {
   const balancers = scene.machines.filter(({ role }) => role === 'balancer');

@@ -1,9 +1,9 @@
 /* The steps that stop and freeze API servers behind a working load balancer. */
 import type { Scene } from '../../observers/scene-shape.ts';
-import { hasFrozenServer, resumeServer } from '../checklists/frozen-server.ts';
-import { ranOnce, setUp, type Checklist } from '../checklists/index.ts';
-import { holds } from '../checklists/tasks.ts';
-import { writeWhile } from '../checklists/writes.ts';
+import { hasFrozenServer, resumeServer } from '../kit/checklists/frozen-server.ts';
+import { ranOnce, setUp, type Checklist } from '../kit/checklists/index.ts';
+import { holds } from '../kit/checklists/tasks.ts';
+import { writeWhile } from '../kit/checklists/writes.ts';
 import {
   controlPlane,
   countInRotation,
@@ -12,9 +12,9 @@ import {
   inspectedThenReached,
   listScenes,
   staticPods,
-} from '../checks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
-import { GET_NODES, ran } from '../programs.ts';
+} from '../kit/checks/checks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { GET_NODES, ran } from '../kit/checks/programs.ts';
 
 const breaks = /^cp-\d/;
 const STATS = /(curl|wget) .*:8404/;

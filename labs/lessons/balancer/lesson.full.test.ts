@@ -8,7 +8,7 @@ import {
 } from '../../../tests/lessons/step-cases.ts';
 import { SECOND } from '../../cluster/kernel/index.ts';
 import { openSession } from '../../host/open-session.ts';
-import type { ProgramRun } from '../lesson.ts';
+import type { ProgramRun } from '../kit/definition/lesson.ts';
 import { lesson } from './lesson.ts';
 
 testValidSolutions(lesson, [

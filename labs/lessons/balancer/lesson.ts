@@ -4,10 +4,10 @@
  * a second load balancer needs a different cluster.
  */
 import { stackedTopology } from '../../topology/spec.ts';
-import { withoutConfigMap } from '../api-objects.ts';
-import { checklists } from '../checklists/index.ts';
-import type { Lesson } from '../lesson.ts';
-import { answering, ensure, manifestMoved, off } from '../starts.ts';
+import { withoutConfigMap } from '../kit/checks/api-objects.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import { answering, ensure, manifestMoved, off } from '../kit/starts/starts.ts';
 import { frozenServer, list, oneLeft } from './backends.ts';
 import { dark, EVICTION_US, givenUp, offForUs, returned } from './outage.ts';
 import { words } from './steps.ts';

@@ -3,11 +3,16 @@
  * the API says.
  */
 import type { Scene } from '../../observers/scene-shape.ts';
-import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { holds, KUBECTL_READ, optional } from '../checklists/tasks.ts';
-import { EARLIEST_EVICTION_US, findLostSite, isLostSite, listScenes } from '../checks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
-import { GET_NODES, GET_PODS, matches, ran, visitedWorkers } from '../programs.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import { holds, KUBECTL_READ, optional } from '../kit/checklists/tasks.ts';
+import {
+  EARLIEST_EVICTION_US,
+  findLostSite,
+  isLostSite,
+  listScenes,
+} from '../kit/checks/checks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { GET_NODES, GET_PODS, matches, ran, visitedWorkers } from '../kit/checks/programs.ts';
 
 /** The node-monitor-grace-period of 50 s, plus tolerationSeconds of 300 s. */
 export const EVICTION_US = 350_000_000;

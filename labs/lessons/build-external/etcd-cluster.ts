@@ -2,12 +2,12 @@
 import { decodeCertificates, isValidFor } from '../../cluster/api/index.ts';
 import type { EtcdSnapshot, MachineSnapshot, Scene } from '../../observers/scene-shape.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
-import { ranOnce, type Checklist, type Task } from '../checklists/index.ts';
-import { holds, optional } from '../checklists/tasks.ts';
-import { countServing } from '../checks.ts';
-import type { Check, LabView } from '../lesson.ts';
-import { matches, ran } from '../programs.ts';
-import { findJoinObstacle } from '../rejoin.ts';
+import { ranOnce, type Checklist, type Task } from '../kit/checklists/index.ts';
+import { holds, optional } from '../kit/checklists/tasks.ts';
+import { countServing } from '../kit/checks/checks.ts';
+import type { Check, LabView } from '../kit/definition/lesson.ts';
+import { matches, ran } from '../kit/checks/programs.ts';
+import { findJoinObstacle } from '../kit/checks/rejoin.ts';
 import { addressOf, MEMBERS } from './files.ts';
 
 const PKI = '/etc/kubernetes/pki/etcd';

@@ -1,5 +1,5 @@
 /** The files that the reader starts with. They follow kubeadm's guides to external etcd. */
-import { fileReader } from '../file-reader.ts';
+import { fileReader } from '../kit/loading/file-reader.ts';
 
 const readFiles = fileReader(import.meta.url, () =>
   import.meta.glob('./files/**', { query: '?raw', eager: true }),

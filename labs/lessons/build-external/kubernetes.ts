@@ -1,10 +1,10 @@
 /* The steps that build Kubernetes on top of the etcd cluster. */
 import { manifestPath } from '../../topology/static-pods.ts';
-import { ranOnce, setUp, type Checklist } from '../checklists/index.ts';
-import { optional } from '../checklists/tasks.ts';
-import { countInRotation, countServing, findObject } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { failed, matches, ran } from '../programs.ts';
+import { ranOnce, setUp, type Checklist } from '../kit/checklists/index.ts';
+import { optional } from '../kit/checklists/tasks.ts';
+import { countInRotation, countServing, findObject } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { failed, matches, ran } from '../kit/checks/programs.ts';
 import { breaks } from './etcd-cluster.ts';
 import { addressOf, MEMBERS } from './files.ts';
 

@@ -5,10 +5,10 @@
  */
 import { externalTopology, withEmptyHosts, withFiles, withSetup } from '../../topology/spec.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
-import { checklists } from '../checklists/index.ts';
-import type { LabView, Lesson } from '../lesson.ts';
-import { anyOrder } from '../needs.ts';
-import { doneBy, leftAlone, type Start } from '../starts.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import type { LabView, Lesson } from '../kit/definition/lesson.ts';
+import { anyOrder } from '../kit/definition/needs.ts';
+import { doneBy, leftAlone, type Start } from '../kit/starts/starts.ts';
 import {
   certificates,
   checkCertificates,

@@ -1,9 +1,9 @@
 /* The steps from empty hosts to a cluster of one node. */
-import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { added, holds, optional } from '../checklists/tasks.ts';
-import { countServing } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { matches, ran, wasRun } from '../programs.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import { added, holds, optional } from '../kit/checklists/tasks.ts';
+import { countServing } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { matches, ran, wasRun } from '../kit/checks/programs.ts';
 import { breaks, KUBECTL } from './joins.ts';
 import {
   countBackends,

@@ -1,9 +1,9 @@
 /* The steps that add, lose and replace nodes. */
 import type { Pod } from '../../cluster/api/index.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
-import { isReady, listObjects } from '../api-objects.ts';
-import { ranOnce, setUp, type Checklist, type Task } from '../checklists/index.ts';
-import { added, holds, optional } from '../checklists/tasks.ts';
+import { isReady, listObjects } from '../kit/checks/api-objects.ts';
+import { ranOnce, setUp, type Checklist, type Task } from '../kit/checklists/index.ts';
+import { added, holds, optional } from '../kit/checklists/tasks.ts';
 import {
   controlPlane,
   countInRotation,
@@ -11,9 +11,17 @@ import {
   findLoss,
   listScenes,
   podsNamed,
-} from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { failed, findRuns, kubectlOn, matches, ran, requested, wasRun } from '../programs.ts';
+} from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import {
+  failed,
+  findRuns,
+  kubectlOn,
+  matches,
+  ran,
+  requested,
+  wasRun,
+} from '../kit/checks/programs.ts';
 import {
   canJoin,
   findNode,

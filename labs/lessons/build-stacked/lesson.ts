@@ -4,9 +4,9 @@
  * so it doesn't matter which terminal a command was typed in, or how the token got there.
  */
 import { stackedTopology, withEmptyHosts } from '../../topology/spec.ts';
-import { checklists } from '../checklists/index.ts';
-import type { Lesson } from '../lesson.ts';
-import { anyOrder } from '../needs.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import { anyOrder } from '../kit/definition/needs.ts';
 import { balancer, init, network, packages } from './first-node.ts';
 import { replace, second, third, twoMembers, worker, yourTurn } from './joins.ts';
 import { starts } from './starts.ts';

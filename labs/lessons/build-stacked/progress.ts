@@ -2,8 +2,8 @@
 import type { Node } from '../../cluster/api/index.ts';
 import type { Scene, EtcdSnapshot } from '../../observers/scene-shape.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
-import { readObject } from '../api-objects.ts';
-import type { LabView } from '../lesson.ts';
+import { readObject } from '../kit/checks/api-objects.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 
 const PACKAGES = ['kubelet', 'kubeadm', 'kubectl'];
 

@@ -1,6 +1,6 @@
 /* Each step builds on the earlier ones, so solving a step first runs any that are still undone. */
-import type { LabView } from '../lesson.ts';
-import { doneBy, type Start } from '../starts.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { doneBy, type Start } from '../kit/starts/starts.ts';
 import {
   countBackends,
   findMissingFlag,

@@ -1,6 +1,6 @@
-import { checklistStep, powerTask } from '../checklists/steps.ts';
-import { shown } from '../checklists/task-text.ts';
-import type { ChecklistTask, LessonText } from '../steps.ts';
+import { checklistStep, powerTask } from '../kit/checklists/steps.ts';
+import { shown } from '../kit/checklists/task-text.ts';
+import type { ChecklistTask, LessonText } from '../kit/definition/steps.ts';
 
 const PACKAGES = 'kubelet kubeadm kubectl';
 const NEW_KEY = 'key=$(ssh cp-1 kubeadm init phase upload-certs --upload-certs | tail -1)';

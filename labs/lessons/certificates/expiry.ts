@@ -2,11 +2,19 @@
 import { DAY } from '../../cluster/kernel/index.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
-import { ranOnce, type Checklist, type Task } from '../checklists/index.ts';
-import { holds, optional } from '../checklists/tasks.ts';
-import { controlPlane, findLoss, withManifestHint } from '../checks.ts';
-import type { Check, LabView, ProgramRun } from '../lesson.ts';
-import { GET, kubectlOn, matches, ran, requested, visitedWorkers, wasRun } from '../programs.ts';
+import { ranOnce, type Checklist, type Task } from '../kit/checklists/index.ts';
+import { holds, optional } from '../kit/checklists/tasks.ts';
+import { controlPlane, findLoss, withManifestHint } from '../kit/checks/checks.ts';
+import type { Check, LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import {
+  GET,
+  kubectlOn,
+  matches,
+  ran,
+  requested,
+  visitedWorkers,
+  wasRun,
+} from '../kit/checks/programs.ts';
 import { findExpired, PKI, readCertificates } from './pki.ts';
 
 export const YEAR_DAYS = 366;

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { run } from '../../../tests/host/records/terminal.ts';
 import { MANIFESTS } from '../../../tests/lessons/commands.ts';
@@ -9,6 +8,7 @@ import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
+import { readPageSource } from '../../../src/curriculum/page-files.ts';
 
 const solutionOf = (...ids: string[]): string[] =>
   lesson.words.steps.flatMap(({ id, solution }) => (ids.includes(id) ? solution.map(String) : []));
@@ -78,9 +78,7 @@ test('the expiry step doesn’t pass if the certificates were renewed in time', 
 test('the restart commands wait for each node to recover, and pass the step', async () => {
   const session = await openSession({ lesson });
   playStep(session, 'renew');
-  const [, block = ''] = /```sh\n(.*?)\n```/s.exec(
-    readFileSync('content/certificates.mdx', 'utf8'),
-  )!;
+  const [, block = ''] = /```sh\n(.*?)\n```/s.exec(readPageSource('certificates'))!;
   const lines = [1, 2, 3].map((n) => `ssh cp-${n} '${block.replaceAll('\n', '; ')}'`);
   const expectRecovery = (line: string): void => {
     run(session, line);

@@ -6,12 +6,12 @@
  * them.
  */
 import { stackedTopology, withFiles, withKubeadm } from '../../topology/spec.ts';
-import { checklists, ranOnce } from '../checklists/index.ts';
-import { added } from '../checklists/tasks.ts';
-import { fileReader } from '../file-reader.ts';
-import type { Lesson } from '../lesson.ts';
-import { ran, wasRun } from '../programs.ts';
-import { answering, doneBy, jumped, outage, type Start } from '../starts.ts';
+import { checklists, ranOnce } from '../kit/checklists/index.ts';
+import { added } from '../kit/checklists/tasks.ts';
+import { fileReader } from '../kit/loading/file-reader.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import { ran, wasRun } from '../kit/checks/programs.ts';
+import { answering, doneBy, jumped, outage, type Start } from '../kit/starts/starts.ts';
 import { expire, isRenewed, renew, restart, YEAR_DAYS, yourTurn } from './expiry.ts';
 import { PKI } from './pki.ts';
 import { isPrepared, san, sanConfig } from './san.ts';

@@ -1,8 +1,8 @@
 /* Reads the certificates on the control-plane nodes, for this lesson's checks. */
 import { decodeBase64, decodeCertificates, type Certificate } from '../../cluster/api/index.ts';
 import { EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
-import { controlPlane } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
+import { controlPlane } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 
 export const PKI = '/etc/kubernetes/pki';
 

@@ -1,11 +1,11 @@
 /* The steps that add the load balancer's IP address to the API servers' certificates. */
 import { isValidFor, type ConfigMap } from '../../cluster/api/index.ts';
-import { readObject } from '../api-objects.ts';
-import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { holds, optional } from '../checklists/tasks.ts';
-import { controlPlane } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { matches, ran } from '../programs.ts';
+import { readObject } from '../kit/checks/api-objects.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import { holds, optional } from '../kit/checklists/tasks.ts';
+import { controlPlane } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { matches, ran } from '../kit/checks/programs.ts';
 import { PKI, readCertificates } from './pki.ts';
 
 const BALANCER_IP = '10.0.0.10';

@@ -1,9 +1,9 @@
 /* The steps that give a new user a certificate, and try to take it away again. */
-import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { holds, optional } from '../checklists/tasks.ts';
-import { findObject } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { matches, ran, requested, wasRun } from '../programs.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import { holds, optional } from '../kit/checklists/tasks.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { matches, ran, requested, wasRun } from '../kit/checks/programs.ts';
 
 const WRITING_ROLES = ['edit', 'admin', 'cluster-admin'];
 const GET_AS_KIM = /kubectl get .*--(context|user)=kim\b/;

@@ -4,12 +4,12 @@
  * and how long the worker had been off.
  */
 import { stackedTopology } from '../../topology/spec.ts';
-import { isReady, livePods } from '../api-objects.ts';
-import { checklists } from '../checklists/index.ts';
-import { desiredReplicas } from '../checks.ts';
-import type { Lesson } from '../lesson.ts';
-import { asSpecified, deploymentSpec, keptIfWorking } from '../specs.ts';
-import { keyExists, off, ensure, manifestMoved } from '../starts.ts';
+import { isReady, livePods } from '../kit/checks/api-objects.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import { desiredReplicas } from '../kit/checks/checks.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import { asSpecified, deploymentSpec, keptIfWorking } from '../kit/starts/specs.ts';
+import { keyExists, off, ensure, manifestMoved } from '../kit/starts/starts.ts';
 import { isNotReady, LONG_US, noticed, notReady, offForUs, unnoticed } from './node-failure.ts';
 import { contradict, missed, replaced } from './replicas.ts';
 import { words } from './steps.ts';

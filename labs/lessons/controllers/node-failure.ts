@@ -1,11 +1,18 @@
 /* The steps in which a worker fails, first without the controller manager and then with it. */
 import type { Node, Pod } from '../../cluster/api/index.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
-import { listObjects } from '../api-objects.ts';
-import { ranOnce, setUp, type Checklist } from '../checklists/index.ts';
-import { added, afterFailure, isDown, see, startLeader, waitUntil } from '../checklists/tasks.ts';
-import type { LabView } from '../lesson.ts';
-import { GET_NODES, GET_PODS, ran } from '../programs.ts';
+import { listObjects } from '../kit/checks/api-objects.ts';
+import { ranOnce, setUp, type Checklist } from '../kit/checklists/index.ts';
+import {
+  added,
+  afterFailure,
+  isDown,
+  see,
+  startLeader,
+  waitUntil,
+} from '../kit/checklists/tasks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { GET_NODES, GET_PODS, ran } from '../kit/checks/programs.ts';
 
 const MANAGER = 'kube-controller-manager';
 const INSPECT = /kubectl (describe|get) /;

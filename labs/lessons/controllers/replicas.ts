@@ -1,5 +1,5 @@
 /* The steps in which the ReplicaSet and Deployment controllers correct the reader's changes. */
-import { ranOnce, type Checklist } from '../checklists/index.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
 import {
   added,
   deployed,
@@ -8,9 +8,9 @@ import {
   startLeader,
   stop,
   whileDown,
-} from '../checklists/tasks.ts';
-import { desiredReplicas } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
+} from '../kit/checklists/tasks.ts';
+import { desiredReplicas } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 import {
   DELETE_DEPLOYMENT,
   DELETE_PODS,
@@ -18,7 +18,7 @@ import {
   kubectlOn,
   requested,
   wasRun,
-} from '../programs.ts';
+} from '../kit/checks/programs.ts';
 
 const MANAGER = 'kube-controller-manager';
 const REPLICA_SETS = 'rs|replicasets?';

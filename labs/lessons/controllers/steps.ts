@@ -1,6 +1,6 @@
-import { checklistStep, powerTask } from '../checklists/steps.ts';
-import { deploymentTask, manifestTask, shown, waitTask } from '../checklists/task-text.ts';
-import type { LessonText } from '../steps.ts';
+import { checklistStep, powerTask } from '../kit/checklists/steps.ts';
+import { deploymentTask, manifestTask, shown, waitTask } from '../kit/checklists/task-text.ts';
+import type { LessonText } from '../kit/definition/steps.ts';
 
 const MANAGER = 'kube-controller-manager';
 const scale = (replicas: number): string => `kubectl scale deployment shop --replicas=${replicas}`;

@@ -1,8 +1,8 @@
 /* The task: take a running pod away from its ReplicaSet, which then replaces it. */
 import type { Pod, ReplicaSet } from '../../cluster/api/index.ts';
-import { isOwned, isReady, listObjects, livePods } from '../api-objects.ts';
-import { desiredReplicas } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
+import { isOwned, isReady, listObjects, livePods } from '../kit/checks/api-objects.ts';
+import { desiredReplicas } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 
 export function checkYourTurn(view: LabView): string | undefined {
   const wanted = desiredReplicas(view, 'shop');

@@ -3,8 +3,8 @@ import { perform, resultOf } from '../../../tests/lessons/essentials-tasks.ts';
 import { SECOND } from '../../cluster/kernel/index.ts';
 import { openSession } from '../../host/open-session.ts';
 import { PROGRAMS_KEPT } from '../../observers/program-log.ts';
-import { CURL_SHOP } from '../essentials/steps.ts';
-import type { StepText } from '../steps.ts';
+import { CURL_SHOP } from '../kit/essentials/steps.ts';
+import type { StepText } from '../kit/definition/steps.ts';
 import { lesson } from './lesson.ts';
 
 test('a reader who skips ahead is told what blocks the step, and can still pass it', async () => {

@@ -5,7 +5,7 @@
  */
 import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
-import { findObject } from '../checks.ts';
+import { findObject } from '../kit/checks/checks.ts';
 import {
   adviseWide,
   shopChecklists,
@@ -24,11 +24,11 @@ import {
   whileDown,
   withShop,
   type Task,
-} from '../essentials/index.ts';
-import type { LabView, Lesson, ProgramRun } from '../lesson.ts';
-import { showedPodNodes } from '../pod-nodes.ts';
-import { DELETE_PODS, failed, GET_NODES, matches, ran, requested } from '../programs.ts';
-import { keyExists, ensure, type Start } from '../starts.ts';
+} from '../kit/essentials/index.ts';
+import type { LabView, Lesson, ProgramRun } from '../kit/definition/lesson.ts';
+import { showedPodNodes } from '../kit/checks/pod-nodes.ts';
+import { DELETE_PODS, failed, GET_NODES, matches, ran, requested } from '../kit/checks/programs.ts';
+import { keyExists, ensure, type Start } from '../kit/starts/starts.ts';
 import { words } from './steps.ts';
 
 const SCHEDULER = 'kube-scheduler';

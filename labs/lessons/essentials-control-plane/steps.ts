@@ -1,7 +1,7 @@
-import { checklistStep } from '../checklists/steps.ts';
-import { serviceTask } from '../checklists/task-text.ts';
-import { CURL_SHOP } from '../essentials/steps.ts';
-import type { LessonText } from '../steps.ts';
+import { checklistStep } from '../kit/checklists/steps.ts';
+import { serviceTask } from '../kit/checklists/task-text.ts';
+import { CURL_SHOP } from '../kit/essentials/steps.ts';
+import type { LessonText } from '../kit/definition/steps.ts';
 
 const LIST_KEYS = 'ssh cp-1 etcdctl get /registry/pods/default --prefix --keys-only';
 /** The components, in the order in which the chapter introduces them. */

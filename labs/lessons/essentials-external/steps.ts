@@ -1,6 +1,6 @@
-import { checklistStep, powerTask } from '../checklists/steps.ts';
-import { scaleTask } from '../essentials/steps.ts';
-import type { LessonText } from '../steps.ts';
+import { checklistStep, powerTask } from '../kit/checklists/steps.ts';
+import { scaleTask } from '../kit/essentials/steps.ts';
+import type { LessonText } from '../kit/definition/steps.ts';
 
 export const words: LessonText = {
   id: 'essentials-external',

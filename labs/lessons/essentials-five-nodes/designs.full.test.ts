@@ -1,12 +1,12 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { perform, resultOf } from '../../../tests/lessons/essentials-tasks.ts';
 import { openSession } from '../../host/open-session.ts';
 import { designLabs } from './designs.ts';
 import { designs, words } from './steps.ts';
+import { readPageSource } from '../../../src/curriculum/page-files.ts';
 
 test('each of the quiz’s options has a lab, whose title is the option’s text', () => {
-  const page = readFileSync('content/essentials/high-availability.mdx', 'utf8');
+  const page = readPageSource('essentials/high-availability');
   const quiz = page.slice(page.indexOf('<Quiz'));
   const options = [...quiz.matchAll(/^ +text: '(.*)',$/gm)].map(([, text]) => text!);
   expect([words, ...designs].map(({ title }) => title).sort()).toEqual(options.sort());

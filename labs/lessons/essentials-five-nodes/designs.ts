@@ -15,9 +15,9 @@ import {
   withShop,
   type Condition,
   type Task,
-} from '../essentials/index.ts';
-import type { Lesson } from '../lesson.ts';
-import type { LessonText } from '../steps.ts';
+} from '../kit/essentials/index.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import type { LessonText } from '../kit/definition/steps.ts';
 import { designs } from './steps.ts';
 
 const twoNodesOff = whileOff(2, 'control-plane');

@@ -11,8 +11,8 @@ import {
   whileOff,
   withShop,
   writeWhileOff,
-} from '../essentials/index.ts';
-import type { Lesson } from '../lesson.ts';
+} from '../kit/essentials/index.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
 import { words } from './steps.ts';
 
 export const lesson: Lesson = {

@@ -4,7 +4,7 @@
  * page needs three nodes, and a lab can't change its topology.
  */
 import { stackedTopology } from '../../topology/spec.ts';
-import { countPoweredOff } from '../checks.ts';
+import { countPoweredOff } from '../kit/checks/checks.ts';
 import {
   shopChecklists,
   stateTask,
@@ -12,8 +12,8 @@ import {
   when,
   whileOff,
   withShop,
-} from '../essentials/index.ts';
-import type { Lesson } from '../lesson.ts';
+} from '../kit/essentials/index.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
 import { words } from './steps.ts';
 
 const nodeIsOff = whileOff(1, 'control-plane');

@@ -1,5 +1,5 @@
-import { checklistStep, powerTask } from '../checklists/steps.ts';
-import type { LessonText } from '../steps.ts';
+import { checklistStep, powerTask } from '../kit/checklists/steps.ts';
+import type { LessonText } from '../kit/definition/steps.ts';
 
 export const words: LessonText = {
   id: 'essentials-single-node',

@@ -6,7 +6,7 @@
  */
 import type { Scene } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
-import { controlPlane } from '../checks.ts';
+import { controlPlane } from '../kit/checks/checks.ts';
 import {
   shopChecklists,
   hasShop,
@@ -24,10 +24,10 @@ import {
   withShop,
   writeWhileOff,
   type Task,
-} from '../essentials/index.ts';
-import type { Lesson, ProgramRun } from '../lesson.ts';
-import { kubectlOn, ran, readKubeSystem } from '../programs.ts';
-import { leads } from '../starts.ts';
+} from '../kit/essentials/index.ts';
+import type { Lesson, ProgramRun } from '../kit/definition/lesson.ts';
+import { kubectlOn, ran, readKubeSystem } from '../kit/checks/programs.ts';
+import { leads } from '../kit/starts/starts.ts';
 import { words } from './steps.ts';
 
 const MANAGER = 'kube-controller-manager';

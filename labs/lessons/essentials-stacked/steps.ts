@@ -1,7 +1,7 @@
-import { checklistStep, powerTask } from '../checklists/steps.ts';
-import { serviceTask } from '../checklists/task-text.ts';
-import { scaleTask } from '../essentials/steps.ts';
-import type { LessonText } from '../steps.ts';
+import { checklistStep, powerTask } from '../kit/checklists/steps.ts';
+import { serviceTask } from '../kit/checklists/task-text.ts';
+import { scaleTask } from '../kit/essentials/steps.ts';
+import type { LessonText } from '../kit/definition/steps.ts';
 
 const MANAGER = 'kube-controller-manager';
 const GET_LEASE = `kubectl get lease ${MANAGER} -n kube-system`;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { perform, resultOf } from '../../../tests/lessons/essentials-tasks.ts';
 import { SECOND } from '../../cluster/kernel/index.ts';
 import { openSession } from '../../host/open-session.ts';
-import { CURL_SHOP } from '../essentials/steps.ts';
+import { CURL_SHOP } from '../kit/essentials/steps.ts';
 import { lesson } from './lesson.ts';
 
 test('a task stays done when the next one undoes it, with no command in between', async () => {

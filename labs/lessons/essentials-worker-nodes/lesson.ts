@@ -6,7 +6,7 @@
  */
 import type { Scene, MachineSnapshot } from '../../observers/scene-shape.ts';
 import { stackedTopology } from '../../topology/spec.ts';
-import { findObject } from '../checks.ts';
+import { findObject } from '../kit/checks/checks.ts';
 import {
   shopChecklists,
   countPoweredOff,
@@ -22,10 +22,17 @@ import {
   when,
   withShop,
   type Task,
-} from '../essentials/index.ts';
-import type { LabView, Lesson } from '../lesson.ts';
-import { failed, findRuns, GET_PODS, kubectlOn, ran, visitedWorkers } from '../programs.ts';
-import { off, ensure, stopped } from '../starts.ts';
+} from '../kit/essentials/index.ts';
+import type { LabView, Lesson } from '../kit/definition/lesson.ts';
+import {
+  failed,
+  findRuns,
+  GET_PODS,
+  kubectlOn,
+  ran,
+  visitedWorkers,
+} from '../kit/checks/programs.ts';
+import { off, ensure, stopped } from '../kit/starts/starts.ts';
 import { words } from './steps.ts';
 
 /** The node controller's grace period is 50 s, and it looks every 5 s. */

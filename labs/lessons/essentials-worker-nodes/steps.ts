@@ -1,7 +1,7 @@
-import { checklistStep, powerTask } from '../checklists/steps.ts';
-import { serviceTask } from '../checklists/task-text.ts';
-import { CURL_SHOP } from '../essentials/steps.ts';
-import type { LessonText, ChecklistTask } from '../steps.ts';
+import { checklistStep, powerTask } from '../kit/checklists/steps.ts';
+import { serviceTask } from '../kit/checklists/task-text.ts';
+import { CURL_SHOP } from '../kit/essentials/steps.ts';
+import type { LessonText, ChecklistTask } from '../kit/definition/steps.ts';
 
 const LOGS = 'kubectl logs -l app=shop';
 

@@ -1,13 +1,13 @@
 /* The steps that give the API server a key, and rewrite a Secret with it. */
 import type { ObjectSnapshot } from '../../observers/scene-shape.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
-import { wallSecondsOf } from '../api-objects.ts';
-import { setUp, type Checklist } from '../checklists/index.ts';
-import { holds, needsObject, see } from '../checklists/tasks.ts';
-import { countServing } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { ran, wasRun } from '../programs.ts';
-import { fieldOf } from '../specs.ts';
+import { wallSecondsOf } from '../kit/checks/api-objects.ts';
+import { setUp, type Checklist } from '../kit/checklists/index.ts';
+import { holds, needsObject, see } from '../kit/checklists/tasks.ts';
+import { countServing } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { ran, wasRun } from '../kit/checks/programs.ts';
+import { fieldOf } from '../kit/starts/specs.ts';
 import { addFlag, parseValue } from './flag.ts';
 import { GET_KEY, SAFE } from './keys.ts';
 

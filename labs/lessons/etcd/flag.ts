@@ -2,10 +2,10 @@
 import type { Pod } from '../../cluster/api/index.ts';
 import { parseOneYaml } from '../../cluster/encoding/yaml/yaml.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
-import { readObject } from '../api-objects.ts';
-import { setUp, type Task } from '../checklists/index.ts';
-import { countServing } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
+import { readObject } from '../kit/checks/api-objects.ts';
+import { setUp, type Task } from '../kit/checklists/index.ts';
+import { countServing } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 
 /** The value of a YAML document, or undefined if it's invalid. */
 export function parseValue(text: string): unknown {

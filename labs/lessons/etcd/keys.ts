@@ -1,8 +1,8 @@
 /* The steps that read and delete keys. They go by output: `etcdctl` succeeds for any key. */
-import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { added, exists, holds, needsObject, see } from '../checklists/tasks.ts';
-import type { LabView } from '../lesson.ts';
-import { kubectlOn, matches, ran, wasRun } from '../programs.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import { added, exists, holds, needsObject, see } from '../kit/checklists/tasks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { kubectlOn, matches, ran, wasRun } from '../kit/checks/programs.ts';
 
 export const SHOP = '/registry/configmaps/default/shop';
 export const SAFE = '/registry/secrets/default/safe';

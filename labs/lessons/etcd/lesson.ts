@@ -5,11 +5,11 @@
  */
 import { stackedTopology } from '../../topology/spec.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
-import { withoutConfigMap } from '../api-objects.ts';
-import { checklists } from '../checklists/index.ts';
-import { countServing, findObject } from '../checks.ts';
-import type { Lesson } from '../lesson.ts';
-import { fileContains, keyExists, ensure, type Start } from '../starts.ts';
+import { withoutConfigMap } from '../kit/checks/api-objects.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import { countServing, findObject } from '../kit/checks/checks.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import { fileContains, keyExists, ensure, type Start } from '../kit/starts/starts.ts';
 import {
   CONFIG,
   encrypt,

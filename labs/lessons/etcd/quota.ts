@@ -1,6 +1,6 @@
 /* The steps that fill etcd to its quota, and recover from the NOSPACE alarm. */
 import type { Scene } from '../../observers/scene-shape.ts';
-import { ranOnce, type Checklist } from '../checklists/index.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
 import {
   added,
   afterFailure,
@@ -9,9 +9,9 @@ import {
   KUBECTL_WRITE,
   run,
   when,
-} from '../checklists/tasks.ts';
-import { podsNamed } from '../checks.ts';
-import { matches, ran, requested } from '../programs.ts';
+} from '../kit/checklists/tasks.ts';
+import { podsNamed } from '../kit/checks/checks.ts';
+import { matches, ran, requested } from '../kit/checks/programs.ts';
 import { addFlag } from './flag.ts';
 
 export const DIARY = '/registry/configmaps/default/diary';

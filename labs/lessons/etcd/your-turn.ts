@@ -1,10 +1,10 @@
 /* The task: remove a leaked password from a ConfigMap, and from the versions that etcd keeps. */
 import type { ConfigMap } from '../../cluster/api/index.ts';
-import { listObjects, readObject } from '../api-objects.ts';
-import type { Checklist } from '../checklists/index.ts';
-import { holds } from '../checklists/tasks.ts';
-import type { LabView } from '../lesson.ts';
-import { ensure, type Start } from '../starts.ts';
+import { listObjects, readObject } from '../kit/checks/api-objects.ts';
+import type { Checklist } from '../kit/checklists/index.ts';
+import { holds } from '../kit/checklists/tasks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { ensure, type Start } from '../kit/starts/starts.ts';
 
 const KEY = '/registry/configmaps/default/mailer';
 const PASSWORD = 'tr0ub4dor';

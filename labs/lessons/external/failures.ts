@@ -3,18 +3,25 @@
  * which hosts to fail.
  */
 import type { Scene } from '../../observers/scene-shape.ts';
-import { ranOnce, setUp, type Checklist } from '../checklists/index.ts';
-import { added, afterFailure, KUBECTL_READ, run, stateTask, when } from '../checklists/tasks.ts';
-import { writeWhile } from '../checklists/writes.ts';
+import { ranOnce, setUp, type Checklist } from '../kit/checklists/index.ts';
+import {
+  added,
+  afterFailure,
+  KUBECTL_READ,
+  run,
+  stateTask,
+  when,
+} from '../kit/checklists/tasks.ts';
+import { writeWhile } from '../kit/checklists/writes.ts';
 import {
   countInRotation,
   countMembersDown,
   countPoweredOff,
   inspectedThenReached,
   membersDown,
-} from '../checks.ts';
-import type { ProgramRun } from '../lesson.ts';
-import { failed, GET_NODES, matches, ran } from '../programs.ts';
+} from '../kit/checks/checks.ts';
+import type { ProgramRun } from '../kit/definition/lesson.ts';
+import { failed, GET_NODES, matches, ran } from '../kit/checks/programs.ts';
 
 const breaks = /^(cp|etcd)-\d/;
 const MEMBERS = /etcdctl (endpoint (status|health)|member list)/;

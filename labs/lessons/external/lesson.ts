@@ -4,10 +4,10 @@
  * because the members run on hosts of their own.
  */
 import { externalTopology } from '../../topology/spec.ts';
-import { withoutConfigMap } from '../api-objects.ts';
-import { checklists } from '../checklists/index.ts';
-import type { Lesson } from '../lesson.ts';
-import { off } from '../starts.ts';
+import { withoutConfigMap } from '../kit/checks/api-objects.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import { off } from '../kit/starts/starts.ts';
 import { back, look, oneMember, twoMembers, twoPlanes } from './failures.ts';
 import { words } from './steps.ts';
 import { checkShrunk } from './your-turn.ts';

@@ -1,6 +1,6 @@
 /** Checks the rack maintenance task, in which the reader must shrink etcd to a single member. */
-import { countServing } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
+import { countServing } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 
 export function checkShrunk({ scene }: LabView): string | undefined {
   const on = scene.machines.filter(({ name, isOn }) => isOn && /^etcd-[23]$/.test(name));

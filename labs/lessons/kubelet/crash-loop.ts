@@ -1,8 +1,8 @@
 /* The step in which a container crashes at every start, and the kubelet backs off. */
-import { findPod } from '../api-objects.ts';
-import { ranOnce, type Checklist } from '../checklists/index.ts';
-import type { LabView } from '../lesson.ts';
-import { ran } from '../programs.ts';
+import { findPod } from '../kit/checks/api-objects.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { ran } from '../kit/checks/programs.ts';
 
 /** By the third restart, the timeline has two delays to compare. */
 const THIRD_RESTART = /"restartCount":([3-9]|\d\d)/;

@@ -20,7 +20,7 @@ import {
   type,
 } from '../../../tests/lessons/step-cases.ts';
 import { testAttempts } from '../../../tests/lessons/your-turn.ts';
-import { shell } from '../../../tests/topology/observed-lab.ts';
+import { shell } from '../../../tests/observers/observed-lab.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';

@@ -4,13 +4,13 @@
  * API reports.
  */
 import { stackedTopology } from '../../topology/spec.ts';
-import { findPod } from '../api-objects.ts';
-import { checklists, ranOnce, type Checklist } from '../checklists/index.ts';
-import { findObject } from '../checks.ts';
-import type { LabView, Lesson, ProgramRun } from '../lesson.ts';
-import { CREATE_DEPLOYMENT, GET_PODS, matches, ran, requested } from '../programs.ts';
-import { deploymentSpec, keptIfWorking } from '../specs.ts';
-import { answering, ensure, stopped } from '../starts.ts';
+import { findPod } from '../kit/checks/api-objects.ts';
+import { checklists, ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { LabView, Lesson, ProgramRun } from '../kit/definition/lesson.ts';
+import { CREATE_DEPLOYMENT, GET_PODS, matches, ran, requested } from '../kit/checks/programs.ts';
+import { deploymentSpec, keptIfWorking } from '../kit/starts/specs.ts';
+import { answering, ensure, stopped } from '../kit/starts/starts.ts';
 import { crash } from './crash-loop.ts';
 import { EVICTION_US, givenUp, returns, silent } from './node-failure.ts';
 import { words } from './steps.ts';

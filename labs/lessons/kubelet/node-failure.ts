@@ -1,9 +1,9 @@
 /* The three steps in which a worker's kubelet stops, its pods are evicted, and it comes back. */
 import type { Node } from '../../cluster/api/index.ts';
-import { readObject } from '../api-objects.ts';
-import { ranOnce, setUp, type Checklist } from '../checklists/index.ts';
-import { EARLIEST_EVICTION_US, inspectedThenReached, viewAt } from '../checks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
+import { readObject } from '../kit/checks/api-objects.ts';
+import { ranOnce, setUp, type Checklist } from '../kit/checklists/index.ts';
+import { EARLIEST_EVICTION_US, inspectedThenReached, viewAt } from '../kit/checks/checks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
 import {
   GET_NODES,
   GET_PODS,
@@ -13,7 +13,7 @@ import {
   ran,
   requested,
   visitedWorkers,
-} from '../programs.ts';
+} from '../kit/checks/programs.ts';
 import {
   adviseSpread,
   hasEnded,

@@ -1,5 +1,5 @@
-import { checklistStep, typed } from '../checklists/steps.ts';
-import type { LessonText } from '../steps.ts';
+import { checklistStep, typed } from '../kit/checklists/steps.ts';
+import type { LessonText } from '../kit/definition/steps.ts';
 
 const STATUS = 'ssh worker-1 systemctl status kubelet -n 0';
 const RUN_CRASH = "kubectl run crash --image=busybox -- sh -c 'echo no config found; exit 1'";

@@ -1,6 +1,6 @@
 /* What runs on the workers, and how long a worker's kubelet has been down. */
 import type { Scene, MachineSnapshot } from '../../observers/scene-shape.ts';
-import type { History, ProgramRun } from '../lesson.ts';
+import type { History, ProgramRun } from '../kit/definition/lesson.ts';
 
 /** Advice on how to get replicas running on both workers. */
 export function adviseSpread(scene: Scene): string {

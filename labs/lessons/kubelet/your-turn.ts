@@ -1,8 +1,8 @@
 /* The task: run a pod on a worker without relying on the control plane. */
 import type { Pod } from '../../cluster/api/index.ts';
-import { isReady, listObjects } from '../api-objects.ts';
-import { countServing } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
+import { isReady, listObjects } from '../kit/checks/api-objects.ts';
+import { countServing } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 
 export function checkYourTurn(view: LabView): string | undefined {
   const pods = listObjects<Pod>(view, '/registry/pods/default/status');

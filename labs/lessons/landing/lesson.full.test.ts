@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { planExperiment } from '../../../src/lab/live/experiments.ts';
+import { planExperiment } from '../../../src/landing/live/experiments.ts';
 import { openLanding } from '../../../tests/lessons/landing-lab.ts';
 
 test('the pods of a lost worker are replaced after two fast-forwarded waits', async () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SECOND } from '../../cluster/kernel/index.ts';
-import { replicasOf } from '../../../src/lab/live/experiments.ts';
+import { replicasOf } from '../../../src/landing/live/experiments.ts';
 import { openLanding } from '../../../tests/lessons/landing-lab.ts';
 
 test('a deleted pod is replaced', async () => {

@@ -6,7 +6,7 @@
  * so they wouldn't be replaced when their node is lost.
  */
 import { stackedTopology, withSetup } from '../../topology/spec.ts';
-import type { Lesson } from '../lesson.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
 import { words } from './steps.ts';
 
 export const lesson: Lesson = {

@@ -1,4 +1,4 @@
-import type { LessonText } from '../steps.ts';
+import type { LessonText } from '../kit/definition/steps.ts';
 
 export const words: LessonText = {
   id: 'landing',

@@ -5,12 +5,12 @@ import {
   hasFrozenServer,
   isServerFrozen,
   resumeServer,
-} from '../checklists/frozen-server.ts';
-import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { added, holds, optional } from '../checklists/tasks.ts';
-import { controlPlane, inspectedThenReached, listScenes } from '../checks.ts';
-import type { Check, LabView, ProgramRun } from '../lesson.ts';
-import { failed, kubectlOn, ran, readKubeSystem, wasRun } from '../programs.ts';
+} from '../kit/checklists/frozen-server.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import { added, holds, optional } from '../kit/checklists/tasks.ts';
+import { controlPlane, inspectedThenReached, listScenes } from '../kit/checks/checks.ts';
+import type { Check, LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { failed, kubectlOn, ran, readKubeSystem, wasRun } from '../kit/checks/programs.ts';
 
 type IsOut = (machine: MachineSnapshot) => boolean;
 

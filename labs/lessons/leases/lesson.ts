@@ -4,11 +4,11 @@
  * in failover.ts. The last step, in your-turn.ts, shortens the failover.
  */
 import { stackedTopology } from '../../topology/spec.ts';
-import { checklists } from '../checklists/index.ts';
-import { holds } from '../checklists/tasks.ts';
-import { countPoweredOff } from '../checks.ts';
-import type { Lesson } from '../lesson.ts';
-import { frozen, leads } from '../starts.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import { holds } from '../kit/checklists/tasks.ts';
+import { countPoweredOff } from '../kit/checks/checks.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import { frozen, leads } from '../kit/starts/starts.ts';
 import { cannotRenew, goOn, holder, holderOff, twoElections } from './failover.ts';
 import { words } from './steps.ts';
 import { checkFasterFailover } from './your-turn.ts';

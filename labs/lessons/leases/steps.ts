@@ -1,6 +1,6 @@
-import { checklistStep } from '../checklists/steps.ts';
-import { shown } from '../checklists/task-text.ts';
-import type { LessonText } from '../steps.ts';
+import { checklistStep } from '../kit/checklists/steps.ts';
+import { shown } from '../kit/checklists/task-text.ts';
+import type { LessonText } from '../kit/definition/steps.ts';
 
 const LEASE = 'kubectl get lease kube-controller-manager -n kube-system';
 const HOLDER = `${LEASE} -o jsonpath='{.spec.holderIdentity}' | cut -d_ -f1`;

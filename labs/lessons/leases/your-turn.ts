@@ -1,8 +1,8 @@
 /** The faster failover task. Each controller manager's flags are read from its mirror pod. */
 import type { MachineSnapshot } from '../../observers/scene-shape.ts';
-import { controlPlane, findObject } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { fieldOf } from '../specs.ts';
+import { controlPlane, findObject } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { fieldOf } from '../kit/starts/specs.ts';
 
 const TARGET_SECONDS = 8;
 const DEFAULT_SECONDS = { 'lease-duration': 15, 'renew-deadline': 10, 'retry-period': 2 };

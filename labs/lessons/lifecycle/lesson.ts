@@ -5,11 +5,11 @@
  */
 import type { Pod } from '../../cluster/api/index.ts';
 import { stackedTopology, withFiles, withCoreDns } from '../../topology/spec.ts';
-import { findPod, isReady, withoutDeployment } from '../api-objects.ts';
-import { checklists } from '../checklists/index.ts';
-import { fileReader } from '../file-reader.ts';
-import type { Lesson } from '../lesson.ts';
-import { keyExists, ensure, type Start } from '../starts.ts';
+import { findPod, isReady, withoutDeployment } from '../kit/checks/api-objects.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import { fileReader } from '../kit/loading/file-reader.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import { keyExists, ensure, type Start } from '../kit/starts/starts.ts';
 import { crashLoop, diagnose, liveness } from './restarts.ts';
 import { init, phases, readiness } from './startup.ts';
 import { words } from './steps.ts';

@@ -2,8 +2,8 @@
 import { parseTimestamp, type Pod } from '../../cluster/api/index.ts';
 import { EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
-import { listObjects } from '../api-objects.ts';
-import type { LabView } from '../lesson.ts';
+import { listObjects } from '../kit/checks/api-objects.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 
 interface PodEvent {
   readonly reason?: string;

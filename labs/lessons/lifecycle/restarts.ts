@@ -1,10 +1,10 @@
 /* The steps about three causes of restarts: a crash, a liveness probe and a memory limit. */
 import type { Pod } from '../../cluster/api/index.ts';
-import { findPod, isReady, listObjects } from '../api-objects.ts';
-import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { exists, optional, waitUntil } from '../checklists/tasks.ts';
-import type { LabView } from '../lesson.ts';
-import { ran } from '../programs.ts';
+import { findPod, isReady, listObjects } from '../kit/checks/api-objects.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import { exists, optional, waitUntil } from '../kit/checklists/tasks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { ran } from '../kit/checks/programs.ts';
 import { hasEvent, uptimeOf } from './pod-history.ts';
 
 const EVENTS = /kubectl (describe|(get )?events?)\b/;

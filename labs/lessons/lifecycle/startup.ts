@@ -1,9 +1,9 @@
 /* The steps in which the pod `shop` waits for its init container, and fails its readiness probe. */
-import { findPod, isReady } from '../api-objects.ts';
-import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { added, holds, needsObject, optional, see } from '../checklists/tasks.ts';
-import type { LabView } from '../lesson.ts';
-import { failed, GET_PODS, ran } from '../programs.ts';
+import { findPod, isReady } from '../kit/checks/api-objects.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import { added, holds, needsObject, optional, see } from '../kit/checklists/tasks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { failed, GET_PODS, ran } from '../kit/checks/programs.ts';
 import { eventsOf, hasEvent } from './pod-history.ts';
 
 const MOVE_PAGE = /kubectl exec \S*\bshop\b.*\b(mv|rm)\b|(mv|rm) .*index\.html/;

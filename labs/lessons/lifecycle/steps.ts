@@ -1,6 +1,6 @@
-import { checklistStep, typed } from '../checklists/steps.ts';
-import { shown, waitTask } from '../checklists/task-text.ts';
-import type { LessonText } from '../steps.ts';
+import { checklistStep, typed } from '../kit/checklists/steps.ts';
+import { shown, waitTask } from '../kit/checklists/task-text.ts';
+import type { LessonText } from '../kit/definition/steps.ts';
 
 const PAGES = '/usr/share/nginx/html';
 const CURL_SHOP = 'kubectl exec catalog -- curl -sSI http://shop';

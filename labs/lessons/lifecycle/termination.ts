@@ -1,9 +1,9 @@
 /* The steps that delete a pod with a `preStop` hook, and one that ignores SIGTERM. */
-import { findPod, isReady } from '../api-objects.ts';
-import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { added, holds, optional, waitUntil } from '../checklists/tasks.ts';
-import type { LabView } from '../lesson.ts';
-import { kubectlOn, ran, requested } from '../programs.ts';
+import { findPod, isReady } from '../kit/checks/api-objects.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import { added, holds, optional, waitUntil } from '../kit/checklists/tasks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { kubectlOn, ran, requested } from '../kit/checks/programs.ts';
 
 const READ_SLICES = kubectlOn('get|describe', 'endpointslices?');
 const DELETE_SLEEPER = /^DELETE .*\/pods\/sleeper\b/;

@@ -1,11 +1,11 @@
 /* The task: make nginx recover by itself when its home page is deleted, and show that it does. */
 import { parseTimestamp, type Pod } from '../../cluster/api/index.ts';
-import { isReady, livePods, wallSecondsOf } from '../api-objects.ts';
-import type { Checklist } from '../checklists/index.ts';
-import { holds } from '../checklists/tasks.ts';
-import { desiredReplicas } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { ran } from '../programs.ts';
+import { isReady, livePods, wallSecondsOf } from '../kit/checks/api-objects.ts';
+import type { Checklist } from '../kit/checklists/index.ts';
+import { holds } from '../kit/checklists/tasks.ts';
+import { desiredReplicas } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { ran } from '../kit/checks/programs.ts';
 import { hasEvent, uptimeOf } from './pod-history.ts';
 
 const DELETE_PAGE = /(kubectl exec .*\b)?(rm|mv) .*index\.html/;

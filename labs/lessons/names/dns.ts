@@ -1,8 +1,8 @@
 /* The steps about cluster DNS. They go by whether a lookup from a pod succeeded. */
 import type { ConfigMap } from '../../cluster/api/index.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
-import { findPod, readObject } from '../api-objects.ts';
-import { ranOnce, type Checklist } from '../checklists/index.ts';
+import { findPod, readObject } from '../kit/checks/api-objects.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
 import {
   afterFailure,
   deployed,
@@ -15,9 +15,9 @@ import {
   see,
   stateTask,
   when,
-} from '../checklists/tasks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
-import { CHANGE_REPLICAS, failed, matches, ran, requested } from '../programs.ts';
+} from '../kit/checklists/tasks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { CHANGE_REPLICAS, failed, matches, ran, requested } from '../kit/checks/programs.ts';
 
 const TOOLS = '/registry/pods/default/tools';
 const RESOLVE = /(wget|curl|nslookup|dig|ping) /;

@@ -4,12 +4,18 @@
  * succeeded, and at the programs before it.
  */
 import { stackedTopology, withCoreDns } from '../../topology/spec.ts';
-import { checklists } from '../checklists/index.ts';
-import { solutionOf } from '../checklists/steps.ts';
-import { findObject } from '../checks.ts';
-import type { Lesson } from '../lesson.ts';
-import { asSpecified, deploymentSpec, podSpec, serviceSpec, keptIfWorking } from '../specs.ts';
-import { keyExists, ensure } from '../starts.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import { solutionOf } from '../kit/checklists/steps.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import {
+  asSpecified,
+  deploymentSpec,
+  podSpec,
+  serviceSpec,
+  keptIfWorking,
+} from '../kit/starts/specs.ts';
+import { keyExists, ensure } from '../kit/starts/starts.ts';
 import {
   awake,
   isLogging,

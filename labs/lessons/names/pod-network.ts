@@ -1,9 +1,9 @@
 /* The steps that partition the workers, and take away one node's CNI configuration. */
 import type { Scene } from '../../observers/scene-shape.ts';
-import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { added, holds, see, stateTask, when } from '../checklists/tasks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
-import { GET_NODES, matches, ran } from '../programs.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import { added, holds, see, stateTask, when } from '../kit/checklists/tasks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { GET_NODES, matches, ran } from '../kit/checks/programs.ts';
 import { isSentFromPod, needsTools } from './dns.ts';
 
 /** How long a node can miss heartbeats before it's marked `NotReady`. */

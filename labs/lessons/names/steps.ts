@@ -1,6 +1,6 @@
-import { checklistStep, typed } from '../checklists/steps.ts';
-import { deploymentTask, shown } from '../checklists/task-text.ts';
-import type { LessonText } from '../steps.ts';
+import { checklistStep, typed } from '../kit/checklists/steps.ts';
+import { deploymentTask, shown } from '../kit/checklists/task-text.ts';
+import type { LessonText } from '../kit/definition/steps.ts';
 
 const FETCH_SHOP = 'kubectl exec tools -- wget -qO- http://shop/';
 const FETCH_FROM_BILLING = 'kubectl exec -n billing client -- wget -qO- http://shop/';

@@ -2,11 +2,11 @@
  * The cross-namespace task. A DNS alias, a search domain and a hosts entry all solve it, so the
  * evidence is a request from the client that succeeded after the reader's last change.
  */
-import type { Checklist } from '../checklists/index.ts';
-import { exists } from '../checklists/tasks.ts';
-import { findObject } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { matches, ran } from '../programs.ts';
+import type { Checklist } from '../kit/checklists/index.ts';
+import { exists } from '../kit/checklists/tasks.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { matches, ran } from '../kit/checks/programs.ts';
 
 export const CLIENT_KEY = '/registry/pods/billing/client';
 export const ALIAS_KEY = '/registry/services/specs/billing/shop';

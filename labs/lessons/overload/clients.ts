@@ -6,9 +6,9 @@ import {
   type Pod,
 } from '../../cluster/api/index.ts';
 import { SECOND } from '../../cluster/kernel/index.ts';
-import { isReady, listObjects, readObject, wallSecondsOf } from '../api-objects.ts';
-import { findObject } from '../checks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
+import { isReady, listObjects, readObject, wallSecondsOf } from '../kit/checks/api-objects.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
 import { serviceAccount } from './containment.ts';
 
 export const AGENT = serviceAccount('monitoring', 'node-agent');

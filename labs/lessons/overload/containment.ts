@@ -8,8 +8,8 @@ import type {
   ResourceRule,
   Subject,
 } from '../../cluster/apiserver/flow-control/types.ts';
-import { listObjects, readObject } from '../api-objects.ts';
-import type { LabView } from '../lesson.ts';
+import { listObjects, readObject } from '../kit/checks/api-objects.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 
 /** With this many shares, borrowed ones included, a server runs about six large lists at once. */
 const SHARES_MAX = 10;

@@ -1,10 +1,10 @@
 /* The steps that cause the overload, and trace it to its client. */
 import type { Pod } from '../../cluster/api/index.ts';
-import { listObjects } from '../api-objects.ts';
-import { ranOnce, type Checklist, type Task } from '../checklists/index.ts';
-import { holds, optional } from '../checklists/tasks.ts';
-import type { Check, LabView, ProgramRun } from '../lesson.ts';
-import { GET_NODES, kubectlOn, ran, requested, wasRun } from '../programs.ts';
+import { listObjects } from '../kit/checks/api-objects.ts';
+import { ranOnce, type Checklist, type Task } from '../kit/checklists/index.ts';
+import { holds, optional } from '../kit/checklists/tasks.ts';
+import type { Check, LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { GET_NODES, kubectlOn, ran, requested, wasRun } from '../kit/checks/programs.ts';
 import { AGENT, countAgents, findAgent, needAgent, programsSince } from './clients.ts';
 import { isUnrestricted } from './containment.ts';
 

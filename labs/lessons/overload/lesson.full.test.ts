@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { followText } from '../../../tests/lessons/chapter-reader.ts';
 import { attempt, startTask } from '../../../tests/lessons/your-turn.ts';
-import { shell } from '../../../tests/topology/observed-lab.ts';
+import { shell } from '../../../tests/observers/observed-lab.ts';
 import { SECOND } from '../../cluster/kernel/index.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';

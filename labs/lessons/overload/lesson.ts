@@ -6,10 +6,14 @@
 import { stackedTopology, withFiles } from '../../topology/spec.ts';
 import { withAuditLog } from '../../topology/with-audit-log.ts';
 import { withListCost } from '../../topology/with-list-cost.ts';
-import { nodeAgentManifest, OWN_NODE_ARG, podReporterManifest } from '../api-clients.ts';
-import { checklists } from '../checklists/index.ts';
-import { fileReader } from '../file-reader.ts';
-import type { Lesson } from '../lesson.ts';
+import {
+  nodeAgentManifest,
+  OWN_NODE_ARG,
+  podReporterManifest,
+} from '../kit/manifests/api-clients.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import { fileReader } from '../kit/loading/file-reader.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
 import { audit, crash, flood, levels, listCost } from './diagnosis.ts';
 import { contain, fix, yourTurn } from './remedies.ts';
 import { starts } from './starts.ts';

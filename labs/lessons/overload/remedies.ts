@@ -1,11 +1,11 @@
 /* The steps that limit a client with API Priority and Fairness, and then fix it. */
 import type { KubeObject } from '../../cluster/api/index.ts';
-import { readObject } from '../api-objects.ts';
-import { ranOnce, type Checklist, type Task } from '../checklists/index.ts';
-import { holds, optional } from '../checklists/tasks.ts';
-import { countServing } from '../checks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
-import { kubectlOn, ran, requested, wasRun } from '../programs.ts';
+import { readObject } from '../kit/checks/api-objects.ts';
+import { ranOnce, type Checklist, type Task } from '../kit/checklists/index.ts';
+import { holds, optional } from '../kit/checklists/tasks.ts';
+import { countServing } from '../kit/checks/checks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { kubectlOn, ran, requested, wasRun } from '../kit/checks/programs.ts';
 import {
   AGENT,
   ageSeconds,

@@ -1,5 +1,5 @@
-import type { LabView } from '../lesson.ts';
-import { ensure, outage, type Start } from '../starts.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { ensure, outage, type Start } from '../kit/starts/starts.ts';
 import {
   AGENT,
   countAgents,

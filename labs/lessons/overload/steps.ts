@@ -1,6 +1,6 @@
-import { checklistStep, typed } from '../checklists/steps.ts';
-import { shown } from '../checklists/task-text.ts';
-import type { ChecklistTask, LessonText } from '../steps.ts';
+import { checklistStep, typed } from '../kit/checklists/steps.ts';
+import { shown } from '../kit/checklists/task-text.ts';
+import type { ChecklistTask, LessonText } from '../kit/definition/steps.ts';
 
 const OWN_NODE = "kubectl get --raw '/api/v1/pods?fieldSelector=spec.nodeName=worker-1'";
 const SLOWEST =

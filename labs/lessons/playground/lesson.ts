@@ -20,7 +20,7 @@ import {
   zonedTopology,
   type TopologySpec,
 } from '../../topology/spec.ts';
-import type { Lesson } from '../lesson.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
 import { formatClusterName, parseClusterName, type ClusterSize } from './cluster-name.ts';
 import { choices, findChoice, words, type Choice } from './steps.ts';
 

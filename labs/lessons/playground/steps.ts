@@ -1,5 +1,5 @@
 import type { ProfileName } from '../../topology/spec.ts';
-import type { LessonText } from '../steps.ts';
+import type { LessonText } from '../kit/definition/steps.ts';
 import { parseClusterName, profileOf, type ClusterSize } from './cluster-name.ts';
 
 /** A topology offered in the playground. */

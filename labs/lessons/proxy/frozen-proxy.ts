@@ -1,5 +1,5 @@
 /* The steps that freeze one node's kube-proxy, replace the pods meanwhile, and resume it. */
-import type { Checklist, Task } from '../checklists/index.ts';
+import type { Checklist, Task } from '../kit/checklists/index.ts';
 import {
   afterFailure,
   freezeProxy,
@@ -9,9 +9,9 @@ import {
   run,
   see,
   when,
-} from '../checklists/tasks.ts';
-import type { Check, LabView, ProgramRun } from '../lesson.ts';
-import { CHANGE_REPLICAS, ran } from '../programs.ts';
+} from '../kit/checklists/tasks.ts';
+import type { Check, LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { CHANGE_REPLICAS, ran } from '../kit/checks/programs.ts';
 import { needsService } from './services.ts';
 import { visitOf, type Visit } from './visits.ts';
 

@@ -4,13 +4,19 @@
  * and at the programs before it.
  */
 import { stackedTopology } from '../../topology/spec.ts';
-import { withoutDeployment } from '../api-objects.ts';
-import { checklists } from '../checklists/index.ts';
-import { hasFrozenProxy } from '../checklists/tasks.ts';
-import { findObject } from '../checks.ts';
-import type { Lesson } from '../lesson.ts';
-import { asSpecified, deploymentSpec, podSpec, serviceSpec, keptIfWorking } from '../specs.ts';
-import { frozen, keyExists, ensure } from '../starts.ts';
+import { withoutDeployment } from '../kit/checks/api-objects.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import { hasFrozenProxy } from '../kit/checklists/tasks.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import {
+  asSpecified,
+  deploymentSpec,
+  podSpec,
+  serviceSpec,
+  keptIfWorking,
+} from '../kit/starts/specs.ts';
+import { frozen, keyExists, ensure } from '../kit/starts/starts.ts';
 import { awake, frozenProxy, stale } from './frozen-proxy.ts';
 import { createService, nodePort, PUBLIC, rules } from './services.ts';
 import { words } from './steps.ts';

@@ -1,8 +1,8 @@
 /* The steps that create Services, and look for their addresses on a node. */
-import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { added, deployed, exists, needsObject, optional } from '../checklists/tasks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
-import { HTTP_CLIENT, kubectlOn, matches, ran } from '../programs.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import { added, deployed, exists, needsObject, optional } from '../kit/checklists/tasks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { HTTP_CLIENT, kubectlOn, matches, ran } from '../kit/checks/programs.ts';
 import { visitOf } from './visits.ts';
 
 const SHOP = '/registry/services/specs/default/shop';

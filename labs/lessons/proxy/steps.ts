@@ -1,6 +1,6 @@
-import { checklistStep, typed } from '../checklists/steps.ts';
-import { deploymentTask, shown } from '../checklists/task-text.ts';
-import type { ChecklistTask, LessonText } from '../steps.ts';
+import { checklistStep, typed } from '../kit/checklists/steps.ts';
+import { deploymentTask, shown } from '../kit/checklists/task-text.ts';
+import type { ChecklistTask, LessonText } from '../kit/definition/steps.ts';
 
 const CLUSTER_IP = "$(kubectl get service shop -o jsonpath='{.spec.clusterIP}')";
 const NODE_PORT = "$(kubectl get service public -o jsonpath='{..nodePort}')";

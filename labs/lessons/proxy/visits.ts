@@ -1,6 +1,6 @@
 /** Finds the requests that the reader sent to the `shop` Service. */
-import type { ProgramRun } from '../lesson.ts';
-import { HTTP_CLIENT, matches, visitedWorkers } from '../programs.ts';
+import type { ProgramRun } from '../kit/definition/lesson.ts';
+import { HTTP_CLIENT, matches, visitedWorkers } from '../kit/checks/programs.ts';
 
 /** A request from a worker. Only nodes have the Service's iptables rules. */
 export interface Visit {

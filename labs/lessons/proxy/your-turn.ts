@@ -2,9 +2,9 @@
  * Checks the canary task by counting ready endpoints, since a Service spreads traffic over them.
  */
 import type { ObjectSnapshot } from '../../observers/scene-shape.ts';
-import { findObject } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { fieldOf } from '../specs.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { fieldOf } from '../kit/starts/specs.ts';
 
 export const CANARY_IMAGE = 'nginx:1.28';
 

@@ -3,11 +3,11 @@
  * `systemctl`, `kill` or the power button.
  */
 import type { Scene } from '../../observers/scene-shape.ts';
-import { ranOnce, setUp, type Checklist, type Task } from '../checklists/index.ts';
-import { added, holds, optional } from '../checklists/tasks.ts';
-import { countMembersDown } from '../checks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
-import { failed, matches, ran } from '../programs.ts';
+import { ranOnce, setUp, type Checklist, type Task } from '../kit/checklists/index.ts';
+import { added, holds, optional } from '../kit/checklists/tasks.ts';
+import { countMembersDown } from '../kit/checks/checks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { failed, matches, ran } from '../kit/checks/programs.ts';
 
 export const breaks = /^etcd-\d/;
 export const PUT = /etcdctl put /;

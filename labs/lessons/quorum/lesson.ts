@@ -4,9 +4,9 @@
  * failures.ts, and the last one's in your-turn.ts.
  */
 import { etcdTopology } from '../../topology/spec.ts';
-import { checklists } from '../checklists/index.ts';
-import type { Lesson } from '../lesson.ts';
-import { stopped } from '../starts.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import { stopped } from '../kit/starts/starts.ts';
 import { back, breaks, cut, leader, oneDown, staleRead, twoDown, write } from './failures.ts';
 import { words } from './steps.ts';
 import { checkRigged } from './your-turn.ts';

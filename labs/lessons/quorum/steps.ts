@@ -1,6 +1,6 @@
-import { checklistStep } from '../checklists/steps.ts';
-import { shown } from '../checklists/task-text.ts';
-import type { ChecklistTask, LessonText } from '../steps.ts';
+import { checklistStep } from '../kit/checklists/steps.ts';
+import { shown } from '../kit/checklists/task-text.ts';
+import type { ChecklistTask, LessonText } from '../kit/definition/steps.ts';
 
 const READ = 'etcdctl get course';
 const TIMEOUT = 'context deadline exceeded';

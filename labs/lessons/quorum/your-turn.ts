@@ -1,6 +1,6 @@
 import type { EtcdSnapshot, Scene } from '../../observers/scene-shape.ts';
-import type { LabView } from '../lesson.ts';
-import { ran } from '../programs.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { ran } from '../kit/checks/programs.ts';
 import { isWriteWithoutQuorum, PUT } from './failures.ts';
 
 /**

@@ -1,8 +1,8 @@
 /* The steps about what a deletion leaves behind: orphans, and objects with finalizers. */
-import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { holds, run } from '../checklists/tasks.ts';
-import { findObject } from '../checks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import { holds, run } from '../kit/checklists/tasks.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
 import {
   CREATE_DEPLOYMENT,
   DELETE_DEPLOYMENT,
@@ -12,7 +12,7 @@ import {
   ran,
   requested,
   wasRun,
-} from '../programs.ts';
+} from '../kit/checks/programs.ts';
 import { findShop } from './deployment.ts';
 
 export const STAGING = '/registry/namespaces/staging';

@@ -1,9 +1,9 @@
 /* Reads the progress of the `shop` Deployment's rollout from the API objects. */
 import type { Event } from '../../cluster/api/index.ts';
 import type { ObjectSnapshot } from '../../observers/scene-shape.ts';
-import { listObjects } from '../api-objects.ts';
-import { findObject } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
+import { listObjects } from '../kit/checks/api-objects.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 
 interface ContainerStatus {
   readonly state?: { readonly waiting?: { readonly reason?: string } };

@@ -1,10 +1,10 @@
 /* The steps in which a PodDisruptionBudget first blocks a drain, and then paces it. */
-import { ranOnce, setUp, type Checklist } from '../checklists/index.ts';
-import { added, adviseWide, holds, needsShop } from '../checklists/tasks.ts';
-import { desiredReplicas, findObject } from '../checks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
-import { showedPodNodes } from '../pod-nodes.ts';
-import { kubectlOn, matches, ran } from '../programs.ts';
+import { ranOnce, setUp, type Checklist } from '../kit/checklists/index.ts';
+import { added, adviseWide, holds, needsShop } from '../kit/checklists/tasks.ts';
+import { desiredReplicas, findObject } from '../kit/checks/checks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { showedPodNodes } from '../kit/checks/pod-nodes.ts';
+import { kubectlOn, matches, ran } from '../kit/checks/programs.ts';
 
 const BUDGETS = '/registry/poddisruptionbudgets/default/';
 export const BUDGET = `${BUDGETS}shop`;

@@ -4,12 +4,12 @@
  * checks also use events and what the reader's programs printed.
  */
 import { stackedTopology, withSetup } from '../../topology/spec.ts';
-import { livePods } from '../api-objects.ts';
-import { checklists } from '../checklists/index.ts';
-import { findObject } from '../checks.ts';
-import type { Lesson } from '../lesson.ts';
-import { asSpecified, deploymentSpec } from '../specs.ts';
-import { keyExists, ensure } from '../starts.ts';
+import { livePods } from '../kit/checks/api-objects.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import { asSpecified, deploymentSpec } from '../kit/starts/specs.ts';
+import { keyExists, ensure } from '../kit/starts/starts.ts';
 import { adopt, finalizer, held, HELD, orphan, STAGING } from './deletion.ts';
 import { findShop, hasWorkingPredecessor, isRolledOut, isStuck } from './deployment.ts';
 import { budget, BUDGET, drain, findBudgets } from './drain.ts';

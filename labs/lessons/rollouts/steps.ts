@@ -1,6 +1,6 @@
-import { checklistStep, typed } from '../checklists/steps.ts';
-import { deploymentTask, shown } from '../checklists/task-text.ts';
-import type { LessonText } from '../steps.ts';
+import { checklistStep, typed } from '../kit/checklists/steps.ts';
+import { deploymentTask, shown } from '../kit/checklists/task-text.ts';
+import type { LessonText } from '../kit/definition/steps.ts';
 
 const STATUS = 'kubectl rollout status deployment shop';
 const DRAIN = 'kubectl drain worker-1 --ignore-daemonsets --force';

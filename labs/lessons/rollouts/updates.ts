@@ -1,8 +1,8 @@
 /* The steps that update the Deployment, break it with a bad image and roll it back. */
-import { ranOnce, setUp, type Checklist } from '../checklists/index.ts';
-import { added, deployed, holds, needsShop } from '../checklists/tasks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
-import { failed, GET, GET_PODS, kubectlOn, ran } from '../programs.ts';
+import { ranOnce, setUp, type Checklist } from '../kit/checklists/index.ts';
+import { added, deployed, holds, needsShop } from '../kit/checklists/tasks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { failed, GET, GET_PODS, kubectlOn, ran } from '../kit/checks/programs.ts';
 import { findShop, hasFailedToPull, isRolledOut, isStuck, revisionOf } from './deployment.ts';
 
 const CHANGE = /kubectl (set image|edit|patch|apply|rollout undo) /;

@@ -1,12 +1,12 @@
 /* The steps that misspell a flag of the API server, find the error on its node, and fix it. */
 import type { Scene } from '../../observers/scene-shape.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
-import { wallSecondsOf } from '../api-objects.ts';
-import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { added, afterFailure, holds, optional, run, waitUntil } from '../checklists/tasks.ts';
-import { countServing } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { failed, matches, ran } from '../programs.ts';
+import { wallSecondsOf } from '../kit/checks/api-objects.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import { added, afterFailure, holds, optional, run, waitUntil } from '../kit/checklists/tasks.ts';
+import { countServing } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { failed, matches, ran } from '../kit/checks/programs.ts';
 
 export const MANIFEST = manifestPath('kube-apiserver');
 const KUBECTL = /kubectl /;

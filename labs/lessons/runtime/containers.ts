@@ -1,9 +1,9 @@
 /* The steps that list containers, and stop one and then the runtime itself. */
 import type { Scene } from '../../observers/scene-shape.ts';
-import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { added, optional, run, see, stateTask, when } from '../checklists/tasks.ts';
-import type { ProgramRun } from '../lesson.ts';
-import { GET_NODES, GET_PODS, matches, ran, visitedWorkers } from '../programs.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import { added, optional, run, see, stateTask, when } from '../kit/checklists/tasks.ts';
+import type { ProgramRun } from '../kit/definition/lesson.ts';
+import { GET_NODES, GET_PODS, matches, ran, visitedWorkers } from '../kit/checks/programs.ts';
 
 const listed =
   (container: string) =>

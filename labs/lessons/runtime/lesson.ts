@@ -4,9 +4,9 @@
  * it's down, since that's when the log shows the error.
  */
 import { stackedTopology } from '../../topology/spec.ts';
-import { checklists } from '../checklists/index.ts';
-import type { Lesson } from '../lesson.ts';
-import { answering, brokenManifest } from '../starts.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import { answering, brokenManifest } from '../kit/starts/starts.ts';
 import { broken, MANIFEST, mended, reason } from './bad-flag.ts';
 import { containers, noRuntime, restarted } from './containers.ts';
 import { words } from './steps.ts';

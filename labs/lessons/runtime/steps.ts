@@ -1,6 +1,6 @@
-import { checklistStep, typed } from '../checklists/steps.ts';
-import { shown, waitTask } from '../checklists/task-text.ts';
-import type { LessonText } from '../steps.ts';
+import { checklistStep, typed } from '../kit/checklists/steps.ts';
+import { shown, waitTask } from '../kit/checklists/task-text.ts';
+import type { LessonText } from '../kit/definition/steps.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests';
 const renameFlag = (from: string, to: string): string =>

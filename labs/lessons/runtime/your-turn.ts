@@ -5,13 +5,13 @@
 import type { Pod } from '../../cluster/api/index.ts';
 import { parseOneYaml } from '../../cluster/encoding/yaml/yaml.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
-import { readObject } from '../api-objects.ts';
-import type { Checklist } from '../checklists/index.ts';
-import { holds } from '../checklists/tasks.ts';
-import { countServing } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { ran } from '../programs.ts';
-import { brokenManifest, type Start } from '../starts.ts';
+import { readObject } from '../kit/checks/api-objects.ts';
+import type { Checklist } from '../kit/checklists/index.ts';
+import { holds } from '../kit/checklists/tasks.ts';
+import { countServing } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { ran } from '../kit/checks/programs.ts';
+import { brokenManifest, type Start } from '../kit/starts/starts.ts';
 
 const FLAG = '--quota-backend-bytes=';
 /** The accepted range for the quota, so that both 4 GB and 4 GiB pass. */

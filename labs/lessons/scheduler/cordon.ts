@@ -1,10 +1,10 @@
 /* The cordon step: create pods while `worker-1` is cordoned, see that none moves, rebalance. */
 import type { Scene } from '../../observers/scene-shape.ts';
-import { setUp, type Checklist } from '../checklists/index.ts';
-import { desiredReplicas, findObject } from '../checks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
-import { showedPodNodes } from '../pod-nodes.ts';
-import { GET_PODS, ran } from '../programs.ts';
+import { setUp, type Checklist } from '../kit/checklists/index.ts';
+import { desiredReplicas, findObject } from '../kit/checks/checks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { showedPodNodes } from '../kit/checks/pod-nodes.ts';
+import { GET_PODS, ran } from '../kit/checks/programs.ts';
 
 const WORKERS = ['worker-1', 'worker-2'];
 const REPLICAS = 4;

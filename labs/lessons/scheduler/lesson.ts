@@ -4,11 +4,11 @@
  * running when it ended.
  */
 import { stackedTopology } from '../../topology/spec.ts';
-import { findPod, withoutDeployment } from '../api-objects.ts';
-import { checklists } from '../checklists/index.ts';
-import type { Lesson } from '../lesson.ts';
-import { asSpecified, deploymentSpec, podSpec } from '../specs.ts';
-import { keyExists, ensure, manifestMoved } from '../starts.ts';
+import { findPod, withoutDeployment } from '../kit/checks/api-objects.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import { asSpecified, deploymentSpec, podSpec } from '../kit/starts/specs.ts';
+import { keyExists, ensure, manifestMoved } from '../kit/starts/starts.ts';
 import { isCordoned, stays } from './cordon.ts';
 import { byHand, cycle, hasNode, nobodyLooks } from './no-scheduler.ts';
 import { picky } from './node-selector.ts';

@@ -1,10 +1,10 @@
 /* The first three steps: a pod with a scheduler, a pod without one, and a pod that needs none. */
 import type { Scene } from '../../observers/scene-shape.ts';
-import { findPod } from '../api-objects.ts';
-import { ranOnce, setUp, type Checklist } from '../checklists/index.ts';
-import { podsNamed } from '../checks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
-import { GET_PODS, kubectlOn, ran } from '../programs.ts';
+import { findPod } from '../kit/checks/api-objects.ts';
+import { ranOnce, setUp, type Checklist } from '../kit/checklists/index.ts';
+import { podsNamed } from '../kit/checks/checks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { GET_PODS, kubectlOn, ran } from '../kit/checks/programs.ts';
 import { CREATE, DESCRIBE, findWritten } from './programs.ts';
 
 /** Captures the node name. */

@@ -1,10 +1,10 @@
 /* The step in which a pod's node selector matches no node, until the reader labels one. */
 import type { Node } from '../../cluster/api/index.ts';
-import { findPod, listObjects } from '../api-objects.ts';
-import { ranOnce, setUp, type Checklist } from '../checklists/index.ts';
-import { podsNamed, staticPods } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { GET_PODS, ran } from '../programs.ts';
+import { findPod, listObjects } from '../kit/checks/api-objects.ts';
+import { ranOnce, setUp, type Checklist } from '../kit/checklists/index.ts';
+import { podsNamed, staticPods } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { GET_PODS, ran } from '../kit/checks/programs.ts';
 import { isGone } from './no-scheduler.ts';
 import { CREATE, DESCRIBE, findWritten } from './programs.ts';
 

@@ -1,5 +1,5 @@
 /* What the reader's programs asked the scheduler for, and what they looked at. */
-import type { ProgramRun } from '../lesson.ts';
+import type { ProgramRun } from '../kit/definition/lesson.ts';
 
 export const CREATE = /kubectl (run|apply|create (deployment|--filename))\b/;
 export const DESCRIBE = /kubectl (describe|(get )?events?)\b/;

@@ -1,11 +1,11 @@
 /* The steps on resource requests: five replicas that don't fit, and the rollout that fixes it. */
 import type { Deployment } from '../../cluster/api/index.ts';
-import { livePods, readObject } from '../api-objects.ts';
-import { setUp, type Checklist } from '../checklists/index.ts';
-import { desiredReplicas } from '../checks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
-import { GET_PODS, ran } from '../programs.ts';
-import { ensure, type Start } from '../starts.ts';
+import { livePods, readObject } from '../kit/checks/api-objects.ts';
+import { setUp, type Checklist } from '../kit/checklists/index.ts';
+import { desiredReplicas } from '../kit/checks/checks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { GET_PODS, ran } from '../kit/checks/programs.ts';
+import { ensure, type Start } from '../kit/starts/starts.ts';
 import { findWritten } from './programs.ts';
 
 const BIG = '/registry/deployments/default/big';

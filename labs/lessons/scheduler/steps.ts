@@ -1,5 +1,5 @@
-import { checklistStep, typed } from '../checklists/steps.ts';
-import type { LessonText } from '../steps.ts';
+import { checklistStep, typed } from '../kit/checklists/steps.ts';
+import type { LessonText } from '../kit/definition/steps.ts';
 
 const STOP = 'ssh cp-1 mv /etc/kubernetes/manifests/kube-scheduler.yaml /root/';
 const START = 'ssh cp-1 mv /root/kube-scheduler.yaml /etc/kubernetes/manifests/';

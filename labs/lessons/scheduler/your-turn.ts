@@ -7,10 +7,16 @@ import {
   type Deployment,
   type Node,
 } from '../../cluster/api/index.ts';
-import { isReady, listObjects, livePods, readObject, withoutDeployment } from '../api-objects.ts';
-import { setUp, type Checklist } from '../checklists/index.ts';
-import type { LabView } from '../lesson.ts';
-import { ensure, type Start } from '../starts.ts';
+import {
+  isReady,
+  listObjects,
+  livePods,
+  readObject,
+  withoutDeployment,
+} from '../kit/checks/api-objects.ts';
+import { setUp, type Checklist } from '../kit/checklists/index.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { ensure, type Start } from '../kit/starts/starts.ts';
 
 const AUDIT = '/registry/deployments/default/audit';
 const NODES = '/registry/minions/';

@@ -1,6 +1,6 @@
 /* The steps that stop one component at a time: an etcd member, and then an API server. */
 import type { Scene } from '../../observers/scene-shape.ts';
-import { ranOnce, setUp, type Checklist } from '../checklists/index.ts';
+import { ranOnce, setUp, type Checklist } from '../kit/checklists/index.ts';
 import {
   countInRotation,
   countPoweredOff,
@@ -10,9 +10,9 @@ import {
   inspectedThenReached,
   staticPods,
   withManifestHint,
-} from '../checks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
-import { GET_NODES, GET_PODS, ran, readKubeSystem, wasRun } from '../programs.ts';
+} from '../kit/checks/checks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { GET_NODES, GET_PODS, ran, readKubeSystem, wasRun } from '../kit/checks/programs.ts';
 
 /** These steps give their own advice about the control plane. */
 export const breaks = /^cp-\d/;

@@ -4,10 +4,10 @@
  * which node failed or how.
  */
 import { stackedTopology } from '../../topology/spec.ts';
-import { checklists } from '../checklists/index.ts';
-import { findObject } from '../checks.ts';
-import type { Lesson } from '../lesson.ts';
-import { ensure, off, manifestMoved } from '../starts.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import { ensure, off, manifestMoved } from '../kit/starts/starts.ts';
 import { look, member, memberBack, server } from './components.ts';
 import { back, countVoters, machine, replace, twoMachines } from './nodes.ts';
 import { words } from './steps.ts';

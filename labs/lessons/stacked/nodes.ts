@@ -1,6 +1,6 @@
 /* The steps that power off whole control-plane nodes, bring them back and replace one. */
 import type { Scene, UnitSnapshot } from '../../observers/scene-shape.ts';
-import { ranOnce, setUp, type Checklist } from '../checklists/index.ts';
+import { ranOnce, setUp, type Checklist } from '../kit/checklists/index.ts';
 import {
   controlPlane,
   countInRotation,
@@ -9,9 +9,16 @@ import {
   findLoss,
   staticPods,
   withManifestHint,
-} from '../checks.ts';
-import type { Check, LabView, ProgramRun } from '../lesson.ts';
-import { failed, GET_NODES, matches, ran, requested, visitedWorkers } from '../programs.ts';
+} from '../kit/checks/checks.ts';
+import type { Check, LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import {
+  failed,
+  GET_NODES,
+  matches,
+  ran,
+  requested,
+  visitedWorkers,
+} from '../kit/checks/programs.ts';
 import {
   breaks,
   checkRecovered,

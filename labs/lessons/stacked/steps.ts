@@ -1,5 +1,5 @@
-import { checklistStep, powerTask, typed } from '../checklists/steps.ts';
-import type { LessonText } from '../steps.ts';
+import { checklistStep, powerTask, typed } from '../kit/checklists/steps.ts';
+import type { LessonText } from '../kit/definition/steps.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests/';
 const STOP_ETCD = `ssh cp-2 mv ${MANIFESTS}etcd.yaml /root/`;

@@ -1,7 +1,7 @@
 /** Checks the task of rejoining a removed etcd member, which is recognized by its new ID. */
-import { controlPlane, findLoss, findObject, podsNamed } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { findJoinObstacle } from '../rejoin.ts';
+import { controlPlane, findLoss, findObject, podsNamed } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { findJoinObstacle } from '../kit/checks/rejoin.ts';
 
 /** The original members' IDs. They are fixed, as etcd derives them from the peer URLs and token. */
 const FOUNDING_MEMBERS = ['6cbdd801d2c800d9', '74538ef5dc383e39', 'fba3f9d21c819624'];

@@ -1,11 +1,11 @@
 /* The steps that lose a container's data, and keep it in a claim and in a StatefulSet's claims. */
 import { parseTimestamp } from '../../cluster/api/index.ts';
-import { findPod, livePods, wallSecondsOf } from '../api-objects.ts';
-import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { added, exists, holds, needsObject, run, see } from '../checklists/tasks.ts';
-import { findObject } from '../checks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
-import { kubectlOn, matches, ran, requested } from '../programs.ts';
+import { findPod, livePods, wallSecondsOf } from '../kit/checks/api-objects.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import { added, exists, holds, needsObject, run, see } from '../kit/checklists/tasks.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { kubectlOn, matches, ran, requested } from '../kit/checks/programs.ts';
 import { countStarts } from './pod-events.ts';
 import { CACHE_CLAIM, DB, isProvisionerUp } from './starts.ts';
 import { findClaim, findVolumeOf } from './volumes.ts';

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { drawView } from '../../../src/diagram/index.ts';
-import { sceneAfter } from '../../../src/figures/scenes.ts';
+import { sceneAfter } from '../../../src/figures/scenes/scenes.ts';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
 import { openLab } from '../../../tests/lessons/step-cases.ts';
 import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
 import { SIZES } from '../../../tests/site/diagram/sizes.ts';
-import { shell } from '../../../tests/topology/observed-lab.ts';
+import { shell } from '../../../tests/observers/observed-lab.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playUpTo } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';

@@ -10,9 +10,9 @@ import {
   withSetup,
   withStorage,
 } from '../../topology/spec.ts';
-import { checklists } from '../checklists/index.ts';
-import { fileReader } from '../file-reader.ts';
-import type { Lesson } from '../lesson.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import { fileReader } from '../kit/loading/file-reader.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
 import { claim, noVolume, outlive, pendingClaim, statefulSet } from './claims.ts';
 import { forceDelete, outOfService, unreachable } from './node-failure.ts';
 import { reclaim, yourTurn } from './reclaim.ts';

@@ -1,10 +1,18 @@
 /* The steps in which the StatefulSet's node stops responding, and the reader recovers its pods. */
 import type { Scene } from '../../observers/scene-shape.ts';
-import { findPod } from '../api-objects.ts';
-import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { added, holds, needsObject, optional, run, stateTask, when } from '../checklists/tasks.ts';
-import type { LabView } from '../lesson.ts';
-import { GET_PODS, ran } from '../programs.ts';
+import { findPod } from '../kit/checks/api-objects.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import {
+  added,
+  holds,
+  needsObject,
+  optional,
+  run,
+  stateTask,
+  when,
+} from '../kit/checklists/tasks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { GET_PODS, ran } from '../kit/checks/programs.ts';
 import { redisIn } from './claims.ts';
 import { eventsOf, hasMoved } from './pod-events.ts';
 import { DB, findNode, isOutOfService } from './starts.ts';

@@ -1,7 +1,7 @@
 /* What has happened to the lab's pods, from their events, which outlive them. */
 import type { Event } from '../../cluster/api/index.ts';
-import { listObjects } from '../api-objects.ts';
-import type { LabView } from '../lesson.ts';
+import { listObjects } from '../kit/checks/api-objects.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 
 /**
  * Finds events by the start of their object's name. End `prefix` with a dot to match a whole name.

@@ -1,11 +1,11 @@
 /* The steps that delete the claims with one volume retained, and restore the database from it. */
 import { claimNamesOf, type PersistentVolume } from '../../cluster/api/index.ts';
-import { findPod, isReady } from '../api-objects.ts';
-import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { holds, optional } from '../checklists/tasks.ts';
-import { findObject } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { GET, ran } from '../programs.ts';
+import { findPod, isReady } from '../kit/checks/api-objects.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import { holds, optional } from '../kit/checklists/tasks.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { GET, ran } from '../kit/checks/programs.ts';
 import { DB } from './starts.ts';
 import { findClaim, findVolumeOf, hasOrders, oldVolumes, oldVolumesWithOrders } from './volumes.ts';
 

@@ -1,9 +1,9 @@
 import type { Node } from '../../cluster/api/index.ts';
 import { STORAGE_MANIFEST } from '../../topology/with-storage.ts';
-import { findPod, isReady, livePods, readObject } from '../api-objects.ts';
-import { findObject } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { ensure, keyExists, stopped, type Start } from '../starts.ts';
+import { findPod, isReady, livePods, readObject } from '../kit/checks/api-objects.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { ensure, keyExists, stopped, type Start } from '../kit/starts/starts.ts';
 import {
   findClaim,
   findVolumeOf,

@@ -1,6 +1,6 @@
-import { checklistStep, powerTask, typed } from '../checklists/steps.ts';
-import { shown, waitTask } from '../checklists/task-text.ts';
-import type { LessonText } from '../steps.ts';
+import { checklistStep, powerTask, typed } from '../kit/checklists/steps.ts';
+import { shown, waitTask } from '../kit/checklists/task-text.ts';
+import type { LessonText } from '../kit/definition/steps.ts';
 
 const TAINT = 'kubectl taint node worker-1 node.kubernetes.io/out-of-service';
 const TAKE_ORDER = 'kubectl exec db-0 -- redis-cli incr orders';

@@ -1,6 +1,6 @@
 import type { PersistentVolume, PersistentVolumeClaim } from '../../cluster/api/index.ts';
-import { listObjects, readObject } from '../api-objects.ts';
-import type { LabView } from '../lesson.ts';
+import { listObjects, readObject } from '../kit/checks/api-objects.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 
 export function findClaim(view: LabView, name: string): PersistentVolumeClaim | undefined {
   return readObject(view, `/registry/persistentvolumeclaims/default/${name}`);

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { CREATE_WITH_TYPO, DEPLOY_SHOP, TYPO_ADVICE } from '../../../tests/lessons/commands.ts';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
@@ -12,6 +11,7 @@ import {
   type,
 } from '../../../tests/lessons/step-cases.ts';
 import { lesson } from './lesson.ts';
+import { readPageSource } from '../../../src/curriculum/page-files.ts';
 
 testValidSolutions(lesson, [
   {
@@ -79,6 +79,6 @@ test('a bare `ls` finds the log, and a reopened port doesn’t count as blocked'
 });
 
 test('the chapter mentions flushing the firewall only to warn against it', () => {
-  const text = readFileSync('content/tunnel.mdx', 'utf8') + JSON.stringify(lesson.words);
+  const text = readPageSource('tunnel') + JSON.stringify(lesson.words);
   expect(text).not.toMatch(/(?<!Don't start over with `)iptables (-F|--flush)/);
 });

@@ -4,10 +4,10 @@
  * failed while the web servers kept running.
  */
 import { stackedTopology } from '../../topology/spec.ts';
-import { checklists } from '../checklists/index.ts';
-import type { Lesson } from '../lesson.ts';
-import { asSpecified, deploymentSpec, serviceSpec, keptIfWorking } from '../specs.ts';
-import { answering, ensure, keyExists } from '../starts.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import { asSpecified, deploymentSpec, serviceSpec, keptIfWorking } from '../kit/starts/specs.ts';
+import { answering, ensure, keyExists } from '../kit/starts/starts.ts';
 import { closed, fetchLog, path, without } from './logs.ts';
 import { forward, isForwarding, lost, onePod } from './port-forward.ts';
 import { words } from './steps.ts';

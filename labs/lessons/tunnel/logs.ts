@@ -1,9 +1,17 @@
 /* The steps that read a log, and take away each part of the path to it. */
 import type { Scene } from '../../observers/scene-shape.ts';
-import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { added, holds, run, see, startApiServer, stop, whileDown } from '../checklists/tasks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
-import { failed, GET_NODES, ran, visitedWorkers } from '../programs.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import {
+  added,
+  holds,
+  run,
+  see,
+  startApiServer,
+  stop,
+  whileDown,
+} from '../kit/checklists/tasks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { failed, GET_NODES, ran, visitedWorkers } from '../kit/checks/programs.ts';
 import { KUBELET_PORT } from './your-turn.ts';
 
 const LOGS = /kubectl logs /;

@@ -1,8 +1,8 @@
 /* The steps that forward a port to a Service, and find that it's tied to one pod. */
-import type { Checklist } from '../checklists/index.ts';
-import { deployed, exists, holds, run, see } from '../checklists/tasks.ts';
-import type { LabView } from '../lesson.ts';
-import { CHANGE_REPLICAS, findStarts, matches, ran } from '../programs.ts';
+import type { Checklist } from '../kit/checklists/index.ts';
+import { deployed, exists, holds, run, see } from '../kit/checklists/tasks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { CHANGE_REPLICAS, findStarts, matches, ran } from '../kit/checks/programs.ts';
 import { KUBELET_PORT } from './your-turn.ts';
 
 const FORWARD = /kubectl port-forward /;

@@ -1,6 +1,6 @@
-import { checklistStep, typed } from '../checklists/steps.ts';
-import { deploymentTask, manifestTask, shown } from '../checklists/task-text.ts';
-import type { LessonText } from '../steps.ts';
+import { checklistStep, typed } from '../kit/checklists/steps.ts';
+import { deploymentTask, manifestTask, shown } from '../kit/checklists/task-text.ts';
+import type { LessonText } from '../kit/definition/steps.ts';
 
 const LOGS = 'kubectl logs web-1 --tail=1';
 const CURL_LOCAL = 'curl http://localhost:8080/';

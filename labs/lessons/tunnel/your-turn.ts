@@ -1,6 +1,6 @@
 /** Checks the firewall task by testing connectivity, so any rules with the right effect pass. */
-import { countServing } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
+import { countServing } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 
 export const KUBELET_PORT = 10_250;
 

@@ -10,11 +10,11 @@ import {
   withSetup,
   withVersion,
 } from '../../topology/spec.ts';
-import { checklists } from '../checklists/index.ts';
-import { findObject } from '../checks.ts';
-import type { Check, Lesson } from '../lesson.ts';
-import { anyOrder } from '../needs.ts';
-import { doneBy, ensure, type Start } from '../starts.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { Check, Lesson } from '../kit/definition/lesson.ts';
+import { anyOrder } from '../kit/definition/needs.ts';
+import { doneBy, ensure, type Start } from '../kit/starts/starts.ts';
 import { checkKubelet, checkPackage } from './nodes.ts';
 import {
   apply,

@@ -2,10 +2,10 @@
 import { defaultSettings } from '../../cluster/kernel/index.ts';
 import { minorOf, packagedBinary } from '../../cluster/machine/packages.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
-import { findObject } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { findRuns } from '../programs.ts';
-import { fieldOf } from '../specs.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { findRuns } from '../kit/checks/programs.ts';
+import { fieldOf } from '../kit/starts/specs.ts';
 import { countShopPods } from './shop.ts';
 
 const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];

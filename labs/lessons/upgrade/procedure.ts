@@ -1,9 +1,17 @@
 /* The guided steps, which follow kubeadm's upgrade procedure. */
-import { ranOnce, type Checklist, type Task } from '../checklists/index.ts';
-import { added, holds, optional } from '../checklists/tasks.ts';
-import { findObject } from '../checks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
-import { failed, findRuns, findStarts, GET_NODES, matches, ran, wasRun } from '../programs.ts';
+import { ranOnce, type Checklist, type Task } from '../kit/checklists/index.ts';
+import { added, holds, optional } from '../kit/checklists/tasks.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import {
+  failed,
+  findRuns,
+  findStarts,
+  GET_NODES,
+  matches,
+  ran,
+  wasRun,
+} from '../kit/checks/programs.ts';
 import {
   checkDrained,
   checkKubelet,

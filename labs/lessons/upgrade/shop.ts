@@ -1,8 +1,8 @@
 /* The application that has to stay up, and a client that calls it once a second. */
 import { formatRfc3339 } from '../../cluster/kernel/index.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
-import { fileReader } from '../file-reader.ts';
-import type { LabView } from '../lesson.ts';
+import { fileReader } from '../kit/loading/file-reader.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 
 const readFiles = fileReader(import.meta.url, () =>
   import.meta.glob('./files/**', { query: '?raw', eager: true }),

@@ -1,6 +1,6 @@
 /* The task: upgrade the last worker without downtime, although both shop replicas run on it. */
 import type { Scene } from '../../observers/scene-shape.ts';
-import type { LabView } from '../lesson.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 import { checkDrained, checkWorker } from './nodes.ts';
 import { countFailuresSince, countShopPods, isTrafficRunning } from './shop.ts';
 

@@ -1,11 +1,11 @@
 /* Part 1: the steps about admission webhooks. */
 import type { Event } from '../../cluster/api/index.ts';
 import type { WebhookSpec } from '../../cluster/apiserver/admission/webhooks/configurations.ts';
-import { listObjects } from '../api-objects.ts';
-import { ranOnce, setUp, type Checklist, type Task } from '../checklists/index.ts';
-import { added, holds, optional } from '../checklists/tasks.ts';
-import type { Check, LabView, ProgramRun } from '../lesson.ts';
-import { failed, ran, requested } from '../programs.ts';
+import { listObjects } from '../kit/checks/api-objects.ts';
+import { ranOnce, setUp, type Checklist, type Task } from '../kit/checklists/index.ts';
+import { added, holds, optional } from '../kit/checklists/tasks.ts';
+import type { Check, LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { failed, ran, requested } from '../kit/checks/programs.ts';
 import {
   callsTo,
   covers,

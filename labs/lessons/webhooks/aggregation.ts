@@ -1,9 +1,9 @@
 /* Part 2: the steps about an aggregated API. */
-import { ranOnce, setUp, type Checklist } from '../checklists/index.ts';
-import { added, holds, optional } from '../checklists/tasks.ts';
-import { findObject } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { failed, kubectlOn, ran } from '../programs.ts';
+import { ranOnce, setUp, type Checklist } from '../kit/checklists/index.ts';
+import { added, holds, optional } from '../kit/checklists/tasks.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { failed, kubectlOn, ran } from '../kit/checks/programs.ts';
 import { isMetricsApiAvailable, METRICS_API, replicasOf, stuckNamespaces } from './queries.ts';
 
 const STAGING = '/registry/namespaces/staging';

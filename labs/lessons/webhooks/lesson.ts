@@ -5,11 +5,11 @@
  */
 import { policyWebhookFiles } from '../../topology/policy-webhook.ts';
 import { stackedTopology, withFiles, withSetup } from '../../topology/spec.ts';
-import { checklists } from '../checklists/index.ts';
-import { fileReader } from '../file-reader.ts';
-import type { Lesson } from '../lesson.ts';
-import { metricsServerManifest } from '../metrics-server.ts';
-import { anyOrder } from '../needs.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import { fileReader } from '../kit/loading/file-reader.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import { metricsServerManifest } from '../kit/manifests/metrics-server.ts';
+import { anyOrder } from '../kit/definition/needs.ts';
 import { deadlock, failClosed, failOpen, mutate, recover, validate } from './admission.ts';
 import { aggregate, available, discovery } from './aggregation.ts';
 import { billingManifest } from './billing.ts';

@@ -3,9 +3,9 @@ import { asSelector, matchesLabels, type KubeObject, type Pod } from '../../clus
 import type { WebhookSpec } from '../../cluster/apiserver/admission/webhooks/configurations.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
 import type { WebhookView } from '../../observers/state/api-server-shape.ts';
-import { isReady, listObjects, readObject } from '../api-objects.ts';
-import { findObject, podsNamed } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
+import { isReady, listObjects, readObject } from '../kit/checks/api-objects.ts';
+import { findObject, podsNamed } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 
 export const LABELS = '/registry/validatingwebhookconfigurations/policy';
 export const DEFAULTS = '/registry/mutatingwebhookconfigurations/policy';

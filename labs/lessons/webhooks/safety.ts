@@ -1,6 +1,6 @@
 /* Whether a webhook enforces its policy, and can recover from losing its pods. */
 import type { WebhookSpec } from '../../cluster/apiserver/admission/webhooks/configurations.ts';
-import type { LabView } from '../lesson.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 import { covers, isServing, replicasOf } from './queries.ts';
 
 /** Says why a webhook no longer enforces its policy on application pods. */

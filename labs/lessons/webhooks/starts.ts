@@ -1,7 +1,7 @@
-import { findPod } from '../api-objects.ts';
-import { findObject } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { ensure, keyExists, type Start } from '../starts.ts';
+import { findPod } from '../kit/checks/api-objects.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { ensure, keyExists, type Start } from '../kit/starts/starts.ts';
 import {
   BILLING,
   covers,

@@ -1,6 +1,6 @@
-import type { Checklist } from '../checklists/index.ts';
-import { holds, optional } from '../checklists/tasks.ts';
-import type { LabView } from '../lesson.ts';
+import type { Checklist } from '../kit/checklists/index.ts';
+import { holds, optional } from '../kit/checklists/tasks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 import { BILLING, callsTo, covers, findWebhook, podsIn } from './queries.ts';
 import { checkSafe } from './safety.ts';
 

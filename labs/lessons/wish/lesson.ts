@@ -4,12 +4,12 @@
  * so any way of stopping a component counts.
  */
 import { stackedTopology } from '../../topology/spec.ts';
-import { withoutDeployment } from '../api-objects.ts';
-import { checklists } from '../checklists/index.ts';
-import { desiredReplicas } from '../checks.ts';
-import type { Lesson } from '../lesson.ts';
-import { asSpecified, deploymentSpec, keptIfWorking } from '../specs.ts';
-import { keyExists, ensure, manifestMoved } from '../starts.ts';
+import { withoutDeployment } from '../kit/checks/api-objects.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import { desiredReplicas } from '../kit/checks/checks.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import { asSpecified, deploymentSpec, keptIfWorking } from '../kit/starts/specs.ts';
+import { keyExists, ensure, manifestMoved } from '../kit/starts/starts.ts';
 import { manifest } from './manifest.ts';
 import { back, noNode, unnoticed, visitor, wish } from './outages.ts';
 import { words } from './steps.ts';

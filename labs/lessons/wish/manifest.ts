@@ -1,8 +1,8 @@
 /* The step in which the reader edits a Deployment's manifest, applies it and reads its status. */
-import { setUp, type Checklist } from '../checklists/index.ts';
-import { holds, see } from '../checklists/tasks.ts';
-import { desiredReplicas } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
+import { setUp, type Checklist } from '../kit/checklists/index.ts';
+import { holds, see } from '../kit/checklists/tasks.ts';
+import { desiredReplicas } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 
 const readManifest = (view: LabView): string => view.file?.('workstation', '/root/blog.yaml') ?? '';
 

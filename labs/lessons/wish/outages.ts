@@ -1,6 +1,6 @@
 /* The steps that create `shop`, stop three components in turn, and start them again. */
 import type { Scene } from '../../observers/scene-shape.ts';
-import type { Checklist, Moment, Task } from '../checklists/index.ts';
+import type { Checklist, Moment, Task } from '../kit/checklists/index.ts';
 import {
   added,
   afterFailure,
@@ -15,10 +15,10 @@ import {
   startLeader,
   stop,
   whileDown,
-} from '../checklists/tasks.ts';
-import { desiredReplicas } from '../checks.ts';
-import type { LabView, ProgramRun } from '../lesson.ts';
-import { GET_PODS, HTTP_CLIENT, ran, requested } from '../programs.ts';
+} from '../kit/checklists/tasks.ts';
+import { desiredReplicas } from '../kit/checks/checks.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { GET_PODS, HTTP_CLIENT, ran, requested } from '../kit/checks/programs.ts';
 
 const SCHEDULER = 'kube-scheduler';
 const MANAGER = 'kube-controller-manager';

@@ -1,6 +1,6 @@
-import { checklistStep, typed } from '../checklists/steps.ts';
-import { manifestTask, shown } from '../checklists/task-text.ts';
-import type { LessonText } from '../steps.ts';
+import { checklistStep, typed } from '../kit/checklists/steps.ts';
+import { manifestTask, shown } from '../kit/checklists/task-text.ts';
+import type { LessonText } from '../kit/definition/steps.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests';
 const LIST = 'kubectl get pods -l app=shop';

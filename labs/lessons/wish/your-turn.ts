@@ -1,8 +1,8 @@
 /* The task: get each of a Deployment's three replicas stuck at a different stage of starting. */
 import type { Pod } from '../../cluster/api/index.ts';
-import { isOwned, isReady, livePods } from '../api-objects.ts';
-import { desiredReplicas, podsNamed } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
+import { isOwned, isReady, livePods } from '../kit/checks/api-objects.ts';
+import { desiredReplicas, podsNamed } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 
 export function checkYourTurn(view: LabView): string | undefined {
   const wanted = desiredReplicas(view, 'news');

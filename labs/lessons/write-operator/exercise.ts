@@ -1,5 +1,5 @@
 /* The files that the reader starts with: the skeleton, the CRD, the drill and the solutions. */
-import { fileReader } from '../file-reader.ts';
+import { fileReader } from '../kit/loading/file-reader.ts';
 import { readClient } from '../write-scheduler/kube-client.ts';
 
 const readFiles = fileReader(import.meta.url, () =>

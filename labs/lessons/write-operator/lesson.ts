@@ -4,8 +4,8 @@
  * files/drill.sh injects the failures, and leaves its verdict in a ConfigMap.
  */
 import { stackedTopology, withFiles, withSetup } from '../../topology/spec.ts';
-import { checklists } from '../checklists/index.ts';
-import type { Lesson } from '../lesson.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
 import { exerciseFiles } from './exercise.ts';
 import { create, define, drill, own, status } from './stages.ts';
 import { words } from './steps.ts';

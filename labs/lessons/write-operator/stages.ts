@@ -1,11 +1,11 @@
 /* The guided steps. */
 import type { ConfigMap, Deployment } from '../../cluster/api/index.ts';
-import { readObject } from '../api-objects.ts';
-import { ranOnce, type Checklist, type Task } from '../checklists/index.ts';
-import { added, exists, holds, optional } from '../checklists/tasks.ts';
-import { findObject } from '../checks.ts';
-import type { Check, LabView } from '../lesson.ts';
-import { findStarts, kubectlOn, matches, ran } from '../programs.ts';
+import { readObject } from '../kit/checks/api-objects.ts';
+import { ranOnce, type Checklist, type Task } from '../kit/checklists/index.ts';
+import { added, exists, holds, optional } from '../kit/checklists/tasks.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { Check, LabView } from '../kit/definition/lesson.ts';
+import { findStarts, kubectlOn, matches, ran } from '../kit/checks/programs.ts';
 import {
   checkDeployment,
   checkOwner,

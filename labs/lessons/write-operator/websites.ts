@@ -6,9 +6,9 @@ import {
   type Deployment,
   type KubeObject,
 } from '../../cluster/api/index.ts';
-import { readObject, wallSecondsOf } from '../api-objects.ts';
-import type { LabView } from '../lesson.ts';
-import { keyExists, ensure, type Start } from '../starts.ts';
+import { readObject, wallSecondsOf } from '../kit/checks/api-objects.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { keyExists, ensure, type Start } from '../kit/starts/starts.ts';
 
 export interface Website extends KubeObject {
   spec: { message: string; replicas: number };

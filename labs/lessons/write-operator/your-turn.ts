@@ -1,8 +1,8 @@
 /* The task: give each Website a Service that it owns, and that comes back when it's deleted. */
 import { parseTimestamp, type Endpoints, type Service } from '../../cluster/api/index.ts';
-import { readObject, wallSecondsOf } from '../api-objects.ts';
-import type { LabView } from '../lesson.ts';
-import { findRuns, findStarts, kubectlOn, matches } from '../programs.ts';
+import { readObject, wallSecondsOf } from '../kit/checks/api-objects.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { findRuns, findStarts, kubectlOn, matches } from '../kit/checks/programs.ts';
 import { checkOwner, findHello, isFromProgram, predatesEdit, versionsOf } from './websites.ts';
 
 const SERVICE = '/registry/services/specs/default/hello';

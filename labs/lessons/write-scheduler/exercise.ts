@@ -1,5 +1,5 @@
 /* The files that the reader starts with: the skeleton, its test pods and the solutions. */
-import { fileReader } from '../file-reader.ts';
+import { fileReader } from '../kit/loading/file-reader.ts';
 
 const readFiles = fileReader(import.meta.url, () =>
   import.meta.glob('./files/**', { query: '?raw', eager: true }),

@@ -4,9 +4,9 @@
  * neither the code nor the cluster has changed since the pod was bound.
  */
 import { parseTimestamp, type Pod } from '../../cluster/api/index.ts';
-import { wallSecondsOf } from '../api-objects.ts';
-import type { LabView } from '../lesson.ts';
-import { findStarts, ran } from '../programs.ts';
+import { wallSecondsOf } from '../kit/checks/api-objects.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { findStarts, ran } from '../kit/checks/programs.ts';
 import { listNodes, type Finding } from './placement.ts';
 
 const CHANGE_NODES = /kubectl (cordon|uncordon|drain|taint) /;

@@ -1,7 +1,7 @@
 /* Schedulers that a reader might write, and what the checks say about each. */
 import { expect, test } from 'vitest';
 import { drawView } from '../../../src/diagram/index.ts';
-import { sceneAfter } from '../../../src/figures/scenes.ts';
+import { sceneAfter } from '../../../src/figures/scenes/scenes.ts';
 import { followText } from '../../../tests/lessons/chapter-reader.ts';
 import { readCatchUp } from '../../../tests/lessons/chapter-text.ts';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';

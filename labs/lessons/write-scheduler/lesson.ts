@@ -5,11 +5,11 @@
  */
 import type { Node } from '../../cluster/api/index.ts';
 import { stackedTopology, withFiles } from '../../topology/spec.ts';
-import { findPod } from '../api-objects.ts';
-import { checklists } from '../checklists/index.ts';
-import { exists, optional } from '../checklists/tasks.ts';
-import type { Lesson } from '../lesson.ts';
-import { ensure, type Start } from '../starts.ts';
+import { findPod } from '../kit/checks/api-objects.ts';
+import { checklists } from '../kit/checklists/index.ts';
+import { exists, optional } from '../kit/checklists/tasks.ts';
+import type { Lesson } from '../kit/definition/lesson.ts';
+import { ensure, type Start } from '../kit/starts/starts.ts';
 import { exerciseFiles } from './exercise.ts';
 import { listNodes } from './placement.ts';
 import { bind, byHand, filter, findUnfitWorker, score, TAINT } from './stages.ts';

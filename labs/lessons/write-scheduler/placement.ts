@@ -1,8 +1,8 @@
 /* Checks of pod placement that all the steps share. */
 import type { Node, Pod } from '../../cluster/api/index.ts';
-import { listObjects } from '../api-objects.ts';
-import { findObject } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
+import { listObjects } from '../kit/checks/api-objects.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 
 export const SCHEDULER = 'my-scheduler';
 

@@ -1,11 +1,11 @@
 /* The guided steps. Each looks only at where its workload's pods ended up. */
 import type { Node, Pod } from '../../cluster/api/index.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
-import { findPod, listObjects, livePods } from '../api-objects.ts';
-import { ranOnce, type Checklist } from '../checklists/index.ts';
-import { exists, holds, optional } from '../checklists/tasks.ts';
-import type { LabView } from '../lesson.ts';
-import { findStarts, ran, wasRun } from '../programs.ts';
+import { findPod, listObjects, livePods } from '../kit/checks/api-objects.ts';
+import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import { exists, holds, optional } from '../kit/checklists/tasks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { findStarts, ran, wasRun } from '../kit/checks/programs.ts';
 import { explain } from './leftovers.ts';
 import {
   findMisplaced,

@@ -3,8 +3,8 @@
  * so the Job only completes if the scheduler adds up requests and retries the pods that wait.
  */
 import type { Job, Pod } from '../../cluster/api/index.ts';
-import { livePods, readObject } from '../api-objects.ts';
-import type { LabView } from '../lesson.ts';
+import { livePods, readObject } from '../kit/checks/api-objects.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 import { explain, wasEditedSince, wasRestartedDuring } from './leftovers.ts';
 import { findMisplaced, findUnscheduled, type Finding } from './placement.ts';
 import { START_JOB } from './steps.ts';

@@ -1,4 +1,4 @@
-/* A program's resource limits and their error messages. content/limits.mdx lists them. */
+/* A program's resource limits and their error messages. /limits/ lists them. */
 import { LimitError, MIB } from '../../cluster/kernel/index.ts';
 import { MEMORY_MAX, type SandboxLimit } from './sandbox.ts';
 

@@ -3,13 +3,13 @@
  * `NotReady`, and recovers it. The checks read the Node object, so they accept any way of getting
  * there. Replace this overview with what your lab teaches and what it leaves out.
  */
-import { checklists, ranOnce, setUp } from '../../../labs/lessons/checklists/index.ts';
-import { findObject } from '../../../labs/lessons/checks.ts';
-import { fileReader } from '../../../labs/lessons/file-reader.ts';
-import type { LabView, Lesson } from '../../../labs/lessons/lesson.ts';
-import { anyOrder } from '../../../labs/lessons/needs.ts';
-import { GET_NODES, ran } from '../../../labs/lessons/programs.ts';
-import { stopped } from '../../../labs/lessons/starts.ts';
+import { checklists, ranOnce, setUp } from '../../../labs/lessons/kit/checklists/index.ts';
+import { findObject } from '../../../labs/lessons/kit/checks/checks.ts';
+import { fileReader } from '../../../labs/lessons/kit/loading/file-reader.ts';
+import type { LabView, Lesson } from '../../../labs/lessons/kit/definition/lesson.ts';
+import { anyOrder } from '../../../labs/lessons/kit/definition/needs.ts';
+import { GET_NODES, ran } from '../../../labs/lessons/kit/checks/programs.ts';
+import { stopped } from '../../../labs/lessons/kit/starts/starts.ts';
 import type { Scene } from '../../../labs/observers/scene-shape.ts';
 import { stackedTopology, withFiles } from '../../../labs/topology/spec.ts';
 import { words } from './steps.ts';

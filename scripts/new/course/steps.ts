@@ -1,6 +1,6 @@
 // The lab's text. The page loads it before the simulator, so it may import only text and types.
-import { checklistStep } from '../../../labs/lessons/checklists/steps.ts';
-import type { LessonText } from '../../../labs/lessons/steps.ts';
+import { checklistStep } from '../../../labs/lessons/kit/checklists/steps.ts';
+import type { LessonText } from '../../../labs/lessons/kit/definition/steps.ts';
 
 export const words: LessonText = {
   id: '%NAME%',

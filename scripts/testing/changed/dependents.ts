@@ -8,8 +8,8 @@ export interface Project {
   readonly read: (file: string) => string;
 }
 
-/** The simulator imports the landing and playground lessons itself, so they're shared code. */
-const LESSON_FOLDER = /lessons\/(?!landing\/|playground\/)(?<lesson>[^/]+)\//;
+/** The simulator imports the kit, and the landing and playground lessons itself. */
+const LESSON_FOLDER = /lessons\/(?!kit\/|landing\/|playground\/)(?<lesson>[^/]+)\//;
 const INCIDENT_FILE = /incidents\/catalogue\/(?<incident>.+)\.ts$/;
 export const LAB = new RegExp(`^labs/(?:${LESSON_FOLDER.source}|${INCIDENT_FILE.source})`);
 
@@ -18,7 +18,8 @@ const STRING = /(?<!from |import |import\()['"`]([\w.][\w./-]*)/g;
 /** Code that reads or starts other files. */
 const READS_FILES = /^(?:tests|scripts|command)\/|\.test\.ts$|^astro\./;
 /** The test tooling names many files without using them. */
-const ONLY_NAMES_FILES = /^scripts\/testing\/|^tests\/(?:sequencer|tooling\/)/;
+const ONLY_NAMES_FILES =
+  /^scripts\/testing\/|^tests\/(?:sequencer|scripts\/(?!build-steps|diagram-files|glossary-links|page-documents))/;
 
 const isInSrc = (file: string): boolean => file.startsWith('src/');
 

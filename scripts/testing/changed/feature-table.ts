@@ -2,8 +2,10 @@
 // Code in src/ that isn't listed here runs all of them.
 
 export interface Feature {
-  /** Folders in src/. */
+  /** Folders in src/. The first feature that has a file's folder is the file's. */
   readonly folders: readonly string[];
+  /** Its data in content/. */
+  readonly data?: RegExp;
   /** Specs in tests/browser/, without `.full.spec.ts` or `.spec.ts`. */
   readonly specs: readonly string[];
   /** Addresses for the checks in pages.full.spec.ts, such as axe. */
@@ -14,13 +16,13 @@ const webContainer = ['failures', 'moves', 'reader-code'].map((name) => `webcont
 
 export const features: readonly Feature[] = [
   {
-    folders: ['components/cards'],
+    folders: ['ui/cards', 'figures/cards', 'playground'],
     specs: ['incident', 'paths', 'playground'],
     pages: ['/', '/incidents/', '/learn/', '/playground/', '/rehearse/'],
   },
-  { folders: ['components/compare'], specs: ['front-pages'], pages: ['/external/'] },
+  { folders: ['demos/comparison'], specs: ['front-pages'], pages: ['/external/'] },
   {
-    folders: ['components/frame'],
+    folders: ['chapter/frame'],
     specs: [
       'essentials',
       'incident',
@@ -34,58 +36,67 @@ export const features: readonly Feature[] = [
     pages: ['/essentials/control-plane/', '/quorum/', '/rehearse/restore-etcd/'],
   },
   {
-    folders: ['components/incidents', 'incidents'],
+    folders: ['incidents'],
     specs: ['incident', 'markdown-lab', 'practice', 'progress'],
     pages: ['/incidents/', '/incidents/node-not-ready/'],
   },
-  { folders: ['components/landing', 'lab/live'], specs: ['front-pages'], pages: ['/', '/start/'] },
-  { folders: ['components/paths'], specs: ['paths', 'progress'], pages: ['/paths/on-call/'] },
-  { folders: ['components/print'], specs: ['essentials'], pages: ['/print/'] },
+  { folders: ['landing'], specs: ['front-pages'], pages: ['/', '/start/'] },
+  { folders: ['site/print'], specs: ['essentials'], pages: ['/print/'] },
   {
-    folders: ['components/progress', 'components/storage', 'progress'],
-    specs: ['paths', 'progress', 'team-labs'],
-    pages: ['/progress/'],
+    folders: ['progress'],
+    specs: ['incident', 'paths', 'practice', 'progress', 'team-labs'],
+    pages: ['/paths/on-call/', '/progress/'],
   },
   {
-    folders: ['components/quiz'],
+    folders: ['questions', 'document/predictions'],
     specs: ['embed', 'paths', 'practice', 'progress', 'reading', 'reload'],
     pages: ['/leases/', '/wish/'],
   },
   {
-    folders: ['components/stepper'],
+    folders: ['chapter/stepper'],
     specs: ['chapter-steps', 'embed', 'essentials', 'stepper-controls'],
     pages: ['/essentials/control-plane/', '/essentials/high-availability/', '/scheduler/'],
   },
   {
-    folders: ['components/troubleshooting', 'troubleshooting'],
+    folders: ['troubleshooting'],
+    data: /^content\/practice\/troubleshooting\//,
     specs: ['troubleshooting'],
     pages: ['/reference/troubleshooting/'],
   },
-  { folders: ['demos', 'components/answers'], specs: ['answers'], pages: ['/answers/dead-node/'] },
+  { folders: ['demos'], specs: ['answers'], pages: ['/answers/dead-node/'] },
   { folders: ['designer'], specs: ['designer'], pages: ['/designer/'] },
+  { folders: ['diagram/ring', 'lab/diagram/ring'], specs: ['lab', 'sheet'], pages: ['/quorum/'] },
   {
-    folders: ['diagram', 'components/diagram', 'components/figures', 'lab/diagram'],
+    folders: ['diagram/inside', 'lab/inside'],
+    specs: ['inside', 'trace'],
+    pages: ['/reference/kube-scheduler/'],
+  },
+  {
+    folders: ['diagram', 'figures', 'lab/diagram'],
     specs: ['diagram', 'diagram-files', 'motion', 'playground', 'stacked', 'trace'],
     pages: ['/', '/balancer/', '/names/', '/start/', '/wish/'],
   },
-  { folders: ['lab/apiserver'], specs: ['trace'] },
-  { folders: ['lab/chapter'], specs: ['lab', 'loading', 'reading', 'sheet', 'upgrade-page'] },
-  { folders: ['lab/create'], specs: ['create'], pages: ['/create/'] },
-  { folders: ['lab/embed'], specs: ['embed', 'incident', 'markdown-lab', 'upgrade-wiki'] },
+  { folders: ['document/run'], specs: ['lab', 'loading', 'reading', 'sheet', 'upgrade-page'] },
+  { folders: ['create', 'lab/sharing/make-lab'], specs: ['create'], pages: ['/create/'] },
+  { folders: ['site/embed'], specs: ['embed', 'incident', 'markdown-lab', 'upgrade-wiki'] },
   { folders: ['lab/files'], specs: ['files', 'timeline', 'write-scheduler'] },
   {
     folders: ['lab/inspector'],
     specs: ['every-control', 'incident', 'lab', 'manifests', 'stacked'],
   },
-  { folders: ['lab/inside'], specs: ['inside', 'trace'], pages: ['/reference/kube-scheduler/'] },
   { folders: ['lab/manifests'], specs: ['manifests'], pages: ['/your-manifests/'] },
-  { folders: ['lab/markdown'], specs: ['create', 'markdown-lab', 'team-labs'], pages: ['/lab/'] },
+  {
+    folders: ['document/markdown'],
+    specs: ['create', 'markdown-lab', 'team-labs'],
+    pages: ['/lab/'],
+  },
   { folders: ['lab/narration'], specs: ['every-control', 'lab'] },
-  { folders: ['lab/records'], specs: ['lab-link', 'loading', 'manifests', 'reload', 'timeline'] },
+  {
+    folders: ['lab/sharing'],
+    specs: ['embed', 'lab-link', 'loading', 'manifests', 'reload', 'timeline', 'upgrade-wiki'],
+  },
   { folders: ['lab/requests'], specs: ['every-control', 'playground'] },
-  { folders: ['lab/ring'], specs: ['lab', 'sheet'], pages: ['/quorum/'] },
-  { folders: ['lab/sheet'], specs: ['sheet'] },
-  { folders: ['lab/steps'], specs: ['every-control', 'lab', 'reading', 'step-address'] },
+  { folders: ['document/step-card'], specs: ['every-control', 'lab', 'reading', 'step-address'] },
   {
     folders: ['lab/terminal'],
     specs: ['every-control', 'files', 'lab', 'loading', 'sheet', 'viewport', 'workspace'],
@@ -96,12 +107,14 @@ export const features: readonly Feature[] = [
   { folders: ['lab/webcontainer'], specs: webContainer },
   {
     folders: ['practice'],
+    data: /^content\/(?:practice\/symptoms\/|.*\.questions\.ts$)/,
     specs: ['incident', 'practice', 'progress'],
     pages: ['/checkpoints/essentials/', '/on-call-check/', '/progress/', '/review/'],
   },
   { folders: ['offline'], specs: ['offline'] },
   {
-    folders: ['rehearsals'],
+    folders: ['tested'],
+    data: /^content\/practice\/(?:rehearsals|real-cluster)\//,
     specs: [],
     pages: ['/rehearse/', '/rehearse/restore-etcd/', '/rehearse/rotate-ca/'],
   },
@@ -111,9 +124,9 @@ export const features: readonly Feature[] = [
 /** Node tests cover the simulator's behavior. These specs cover its use in a page. */
 export const simulatorSpecs: readonly (readonly [path: RegExp, specs: readonly string[]])[] = [
   [/^labs\/(?!designer\/)/, ['determinism', 'every-control', 'lab-link', 'loading', 'reload']],
-  [/^labs\/(?:designer|host\/drill)\//, ['designer']],
+  [/^labs\/(?:designer|drill)\//, ['designer']],
   [/^labs\/(?:incidents|host\/incident)\//, ['incident']],
-  [/^labs\/(?:host\/)?markdown\//, ['create', 'markdown-lab']],
+  [/^labs\/(?:adapt|(?:host\/)?markdown)\//, ['create', 'markdown-lab']],
   [/^labs\/(?:host\/demo|demos)\//, ['answers']],
   [/^labs\/lessons\/playground\//, ['manifests', 'playground']],
   [/^labs\/lessons\/landing\//, ['front-pages']],

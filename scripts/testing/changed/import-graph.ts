@@ -20,7 +20,7 @@ const importsOfPages: Plugin = {
   load: {
     filter: { id: /\.(?:astro|mdx)$/ },
     handler: (id) =>
-      [...readFileSync(id, 'utf8').matchAll(/(?:from |import |import\(|src=)['"](\.[^'"]+)['"]/g)]
+      [...readFileSync(id, 'utf8').matchAll(/(?:from |import |import\(|src=)['"]([.#][^'"]+)['"]/g)]
         .map(([, specifier]) => `import '${specifier}';`)
         .join('\n'),
   },

@@ -1,7 +1,8 @@
 // Decides which browser tests a change can affect, and which pages they have to visit.
-import { labsOf } from '../../../src/chapters.ts';
+import { labsOf } from '../../../src/curriculum/chapters.ts';
 import { LAB, type Dependents, type Project } from './dependents.ts';
 import { features, labHostFolders, simulatorSpecs, type Feature } from './feature-table.ts';
+import { isPage, slugOf } from '../../../src/curriculum/page-slug.ts';
 
 export interface BrowserTests {
   readonly specs: readonly string[];
@@ -43,7 +44,7 @@ export function selectBrowserTests(
   project: Project,
 ): BrowserTests {
   const all = allBrowserTests(project);
-  const code = inSite.filter((file) => !file.startsWith('content/') && !LAB.test(file));
+  const code = inSite.filter((file) => !isPage(file) && !LAB.test(file));
   const tools = dependents.of(changed.filter((file) => /^(?:scripts|tests)\//.test(file)));
   const isConfigChanged = tools.has('playwright.config.ts') || tools.has('astro.config.mjs');
   if (isConfigChanged || code.some(affectsEveryPage)) return all;
@@ -57,7 +58,8 @@ export function selectBrowserTests(
   }
 
   const labPages = project.files
-    .flatMap((file) => /^content\/(.+)\.mdx$/.exec(file)?.[1] ?? [])
+    .filter(isPage)
+    .map(slugOf)
     .filter((slug) => labsOf(slug).some((lab) => lessons.includes(lab)));
   const addresses = [...slugs, ...labPages, ...incidents.map((name) => `incidents/${name}`)].map(
     addressOf,
@@ -87,7 +89,8 @@ export function selectBrowserTests(
 }
 
 function featureOf(file: string): Feature | undefined {
-  return features.find(({ folders }) => folders.some((one) => file.startsWith(`src/${one}/`)));
+  const isIn = (folder: string): boolean => file.startsWith(`src/${folder}/`);
+  return features.find(({ data, folders }) => data?.test(file) || folders.some(isIn));
 }
 
 function affectsEveryPage(file: string): boolean {

@@ -1,5 +1,5 @@
 // Decides which tests a set of changed files can affect. Wherever it can't tell, it selects more.
-import { labsOf } from '../../../src/chapters.ts';
+import { labsOf } from '../../../src/curriculum/chapters.ts';
 import { readsSite, setOf } from '../test-sets.mjs';
 import { Dependents, LAB, type Project } from './dependents.ts';
 import {
@@ -8,6 +8,7 @@ import {
   selectBrowserTests,
   type BrowserTests,
 } from './select-browser-tests.ts';
+import { isPage, slugOf } from '../../../src/curriculum/page-slug.ts';
 
 export interface Selection extends BrowserTests {
   /** The nearest to the change come first. */
@@ -27,7 +28,6 @@ const TEST_TOOLING =
   /^scripts\/(?:testing\/|install\/|test\.ts|setup\.mjs)|^tests\/(?:sequencer\.ts|costs\/.*\.ts)/;
 const OUTSIDE_SITE = /^(?:tests|docs)\/|\.test\.ts$|(?:README|CONTRIBUTING)\.md$|\/samples\//;
 const SETUP = 'tests/setup.ts';
-const PAGE = /^content\/(.+?)(?:\/index)?\.mdx?$/;
 
 /** Tests find a lab through an index instead of importing it, so the graph doesn't show this. */
 interface LabKind {
@@ -61,7 +61,7 @@ export function selectTests(changed: readonly string[], project: Project): Selec
   const dependents = new Dependents(project);
   const allTests = project.files.filter(isNodeTest);
   const inSite = changed.filter((file) => !OUTSIDE_SITE.test(file));
-  const slugs = changed.flatMap((file) => PAGE.exec(file)?.[1] ?? []);
+  const slugs = changed.filter(isPage).map(slugOf);
   const inLabs = changed.filter((file) => LAB.test(file) && !isNodeTest(file));
   const isLesson = (name: string): boolean => project.imports.has(`labs/lessons/${name}/lesson.ts`);
   const lessons = namesIn(dependents.of(inLabs), 'lesson').filter(isLesson);
@@ -82,7 +82,7 @@ export function selectTests(changed: readonly string[], project: Project): Selec
 
   const imported = dependents.of(changed);
   const fromShared = dependents.withFolderReaders(
-    changed.filter((file) => !inLabs.includes(file) && !PAGE.test(file)),
+    changed.filter((file) => !inLabs.includes(file) && !isPage(file)),
   );
   // A lesson's own tests may read every page, but they use only their own.
   const fromReaders = [...dependents.withFolderReaders(changed)].filter(
@@ -160,6 +160,6 @@ function findLabTests(
 }
 
 function findTestCode(pattern: RegExp, { files, read }: Project): string[] {
-  const testCode = /^tests\/(?!tooling\/).*\.ts$|^tests\/transcripts\/|\.test\.ts$/;
+  const testCode = /^tests\/(?!scripts\/).*\.ts$|^tests\/transcripts\/|\.test\.ts$/;
   return files.filter((file) => testCode.test(file) && pattern.test(read(file)));
 }

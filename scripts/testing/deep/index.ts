@@ -66,7 +66,7 @@ export async function testDeep(options: Options): Promise<Outcome> {
 export function listDeepTests(project: Project): string[] {
   const deepCode = project.files.filter(
     (file) =>
-      /^(?:tests\/(?!setup\.ts|tooling\/).*|labs\/.*\.test)\.ts$/.test(file) &&
+      /^(?:tests\/(?!setup\.ts|scripts\/).*|labs\/.*\.test)\.ts$/.test(file) &&
       /process\.env\['DEEP'\]|from 'fast-check'/.test(project.read(file)),
   );
   return [...new Dependents(project).of(deepCode)].filter((file) =>

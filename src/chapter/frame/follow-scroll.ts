@@ -1,6 +1,6 @@
 /* In a one-page document, scrolling selects a step, and selecting a step scrolls the text. */
-import { isBefore } from '../../lab/chapter/step-markers.ts';
-import { isNarrow } from '../../lab/sheet/sheet.ts';
+import { isBefore } from '../../lab/session/page/step-markers.ts';
+import { isNarrow } from '../../ui/sheet.ts';
 import { drawProgress } from './draw-frame.ts';
 import { findAnchor, findUnreadClosing, frame, goForward, selectStep } from './frame.ts';
 import { onSelect, onStepsChange, type TextScroll } from './frame.ts';

@@ -5,7 +5,7 @@
  *
  * The text, the lab's card and a stepper each follow the selection through `onSelect`.
  */
-import { readProgress } from '../../lab/browser-storage/progress.ts';
+import { readProgress } from '../../progress/passed-steps.ts';
 
 export interface FrameStep {
   readonly title: string;
@@ -34,8 +34,6 @@ interface Frame {
   justPassed?: string;
   /** Returns true if the step is in another document, which it then opens. */
   leaveFor?: (at: number) => boolean;
-  /** Makes the open lab show its terminal. */
-  showTerminal?: () => void;
 }
 
 export const frame: Frame = { steps: [], at: 0 };

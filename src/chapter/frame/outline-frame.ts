@@ -1,11 +1,12 @@
 /* What the build knows about a page's frame: its section, its steps and the page that follows. */
 import type { StarlightRouteData } from '@astrojs/starlight/route-data';
 import { chapters as teamLabel } from 'virtual:own-settings';
-import type { LessonText } from '../../../labs/lessons/steps.ts';
-import { isFromTeam, parts } from '../../chapters.ts';
-import { incidentOfLab } from '../../incidents/lab-name.ts';
-import { loadLessonText } from '../../lab/steps/load-steps.ts';
-import { hasStepper } from '../../lab/steps/stepper-page.ts';
+import type { LessonText } from '../../../labs/lessons/kit/definition/steps.ts';
+import { isFromTeam } from '../../curriculum/chapters.ts';
+import { parts } from '../../curriculum/parts.ts';
+import { incidentOfLab } from '../../curriculum/incidents/lab-name.ts';
+import { loadLessonText } from '../../curriculum/load-steps.ts';
+import { hasStepper } from '../../lab/session/page/stepper-page.ts';
 import { linkTo } from '../../link-to.ts';
 import type { FrameStep } from './frame.ts';
 

@@ -2,10 +2,11 @@
  * The keyboard shortcuts of every lab, as FrameHead.astro lists them. They use Alt+Shift and a
  * letter: bash and nano treat that like Alt and the letter, so neither loses a command.
  */
-import { closeSheet, isNarrow } from '../../lab/sheet/sheet.ts';
+import { closeSheet, isNarrow } from '../../ui/sheet.ts';
 import { findPart } from './draw-frame.ts';
 import { readOn } from './follow-scroll.ts';
 import { findAnchor, frame, goBack } from './frame.ts';
+import { pageLab } from '../../lab/loader.ts';
 
 const find = (selector: string): HTMLElement | null => document.querySelector(selector);
 
@@ -53,7 +54,7 @@ function switchFocus(): void {
 }
 
 export function focusTerminal(): void {
-  frame.showTerminal?.();
+  pageLab.showTerminal?.();
   // The terminal may be visible only after the next render.
   setTimeout(() => find('.q-screen:not([hidden]) textarea')?.focus({ preventScroll: true }));
 }

@@ -1,5 +1,5 @@
 /* Connects the frame's markup to its steps, the text and the keyboard. */
-import { onProgress } from '../../lab/browser-storage/progress.ts';
+import { onProgress } from '../../progress/passed-steps.ts';
 import { drawProgress, drawSteps, findPart } from './draw-frame.ts';
 import { followScroll, readOn } from './follow-scroll.ts';
 import { goBack, onSelect, onStepsChange, selectStep, setSteps } from './frame.ts';

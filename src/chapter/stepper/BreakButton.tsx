@@ -1,4 +1,4 @@
-import type { StepText } from '../../../labs/lessons/steps.ts';
+import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { breakSomething } from './mystery.ts';
 

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks';
-import type { StepText } from '../../../labs/lessons/steps.ts';
+import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
-import { useSceneUpdates } from '../../lab/diagram/use-scene-updates.ts';
+import { useSceneUpdates } from '../../lab/session/use-scene-updates.ts';
 import BreakButton from './BreakButton.tsx';
 import { isWaitingToBreak } from './mystery.ts';
 import { progressOf } from './step-progress.ts';

@@ -1,8 +1,8 @@
-import type { StepText } from '../../../labs/lessons/steps.ts';
-import { isDiagramView } from '../../lab/diagram/diagram-state.ts';
+import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
+import { isDiagramView } from '../../diagram/diagram-state.ts';
 import { nameOf } from '../../lab/inside/views.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
-import { isNarrow, openSheet } from '../../lab/sheet/sheet.ts';
+import { isNarrow, openSheet } from '../../ui/sheet.ts';
 
 /** Offers the view that shows how a finished step worked. */
 export default function InsideButton({ session, step }: { session: LabSession; step: StepText }) {

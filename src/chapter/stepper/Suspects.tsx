@@ -1,5 +1,5 @@
 import { useSignal } from '@preact/signals';
-import type { StepText, Suspect } from '../../../labs/lessons/steps.ts';
+import type { StepText, Suspect } from '../../../labs/lessons/kit/definition/steps.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { findStopped } from './mystery.ts';
 import { progressOf } from './step-progress.ts';

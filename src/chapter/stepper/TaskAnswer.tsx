@@ -1,4 +1,4 @@
-import type { ChecklistTask } from '../../../labs/lessons/steps.ts';
+import type { ChecklistTask } from '../../../labs/lessons/kit/definition/steps.ts';
 import { Code } from './TaskText.tsx';
 
 /** Output with column headings scrolls sideways. Anything else wraps, so that its end is seen. */

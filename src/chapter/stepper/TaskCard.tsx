@@ -1,10 +1,10 @@
 import { useRef } from 'preact/hooks';
-import type { StepText } from '../../../labs/lessons/steps.ts';
-import { embedding } from '../../lab/embed/embedding.ts';
+import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
+import { embedding } from '../../ui/embedding.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
-import { closeSheet, isNarrow } from '../../lab/sheet/sheet.ts';
+import { closeSheet, isNarrow } from '../../ui/sheet.ts';
 import ApiStagesDock from '../../lab/diagram/ApiStagesDock.tsx';
-import { useSceneUpdates } from '../../lab/diagram/use-scene-updates.ts';
+import { useSceneUpdates } from '../../lab/session/use-scene-updates.ts';
 import BreakButton from './BreakButton.tsx';
 import { isWaitingToBreak } from './mystery.ts';
 import { pages, shownPage, stepOf } from './pages.ts';

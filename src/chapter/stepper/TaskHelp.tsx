@@ -1,8 +1,8 @@
 import { useSignal } from '@preact/signals';
-import type { StepText, ChecklistTask } from '../../../labs/lessons/steps.ts';
-import { isDiagramView } from '../../lab/diagram/diagram-state.ts';
+import type { StepText, ChecklistTask } from '../../../labs/lessons/kit/definition/steps.ts';
+import { isDiagramView } from '../../diagram/diagram-state.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
-import { isSheetOpen, openSheet } from '../../lab/sheet/sheet.ts';
+import { isSheetOpen, openSheet } from '../../ui/sheet.ts';
 import Suspects from './Suspects.tsx';
 import { progressOf } from './step-progress.ts';
 import { fillInCommand, findTarget } from './task-subjects.ts';

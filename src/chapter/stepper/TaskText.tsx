@@ -1,6 +1,6 @@
 import { createContext, type ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
-import { splitCodeSpans } from '../../lab/widgets/code-span.ts';
+import { splitCodeSpans } from '../../ui/code-span.ts';
 
 /** A sentence that ends by introducing a command. */
 const WITH_COMMAND = /^(.*: )`([^`]+)`\.$/;

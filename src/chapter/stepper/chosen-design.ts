@@ -2,9 +2,9 @@
  * Gives “Prove your design” the lab of the design that the reader chose. This has to run before the
  * stepper starts, so its script comes earlier in the page.
  */
-import { readProgress } from '../../lab/browser-storage/progress.ts';
-import { readAnswers } from '../quiz/answers.ts';
-import { optionText } from '../quiz/options.ts';
+import { readProgress } from '../../progress/passed-steps.ts';
+import { readAnswers } from '../../questions/answers.ts';
+import { optionText } from '../../questions/options.ts';
 
 const QUESTION = 'choice-any-two-hosts';
 

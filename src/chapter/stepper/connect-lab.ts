@@ -4,8 +4,8 @@
 import { computed, effect, signal } from '@preact/signals';
 import { h, render, type ComponentChild } from 'preact';
 import type { LabSession } from '../../lab/session/lab-session.ts';
-import { openSheet } from '../../lab/sheet/sheet.ts';
-import { CLEAR_LINE_KEYS } from '../../lab/terminal/prompt-watcher.ts';
+import { openSheet } from '../../ui/sheet.ts';
+import { CLEAR_LINE_KEYS } from '../../lab/session/terminal/prompt-watcher.ts';
 import Workspace, { type WorkspaceProps } from '../../lab/workspace/Workspace.tsx';
 import { onSelect } from '../frame/frame.ts';
 import { focusTerminal } from '../frame/shortcuts.ts';

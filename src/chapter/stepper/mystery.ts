@@ -1,7 +1,7 @@
 /* For a step with `suspects`: one of them is stopped in secret, and the reader has to name it. */
-import type { StepText, Suspect } from '../../../labs/lessons/steps.ts';
+import type { StepText, Suspect } from '../../../labs/lessons/kit/definition/steps.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
-import { openSheet } from '../../lab/sheet/sheet.ts';
+import { openSheet } from '../../ui/sheet.ts';
 import { progressOf } from './step-progress.ts';
 
 export function breakSomething(session: LabSession, { suspects = [] }: StepText): void {

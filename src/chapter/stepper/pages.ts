@@ -1,5 +1,5 @@
 /* The pages of the stepper in this document, and which of them is shown. */
-import { embedding } from '../../lab/embed/embedding.ts';
+import { embedding } from '../../ui/embedding.ts';
 import { frame } from '../frame/frame.ts';
 
 export const root = document.querySelector<HTMLElement>('.q-stepper');

@@ -2,7 +2,7 @@
  * Whether a stepper shows one step at a time, or the whole chapter. FrameHead.astro applies the
  * stored choice before the first paint, by setting `data-paged` on the root element.
  */
-import { writeStoredJson } from '../../lab/browser-storage/stored.ts';
+import { writeStoredJson } from '../../storage/stored.ts';
 
 const KEY = 'quorate:reading-mode:1';
 

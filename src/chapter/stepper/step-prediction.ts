@@ -2,10 +2,10 @@
  * A prediction on a stepper's page. Its experiment is the page's checklist, so its verdict waits
  * for the page's explanation. Read as one page, the explanation is already there.
  */
-import { readAnswers, saveAnswer } from '../quiz/answers.ts';
-import { optionsOf, optionText, predictionVerdict } from '../quiz/options.ts';
-import { isPending, setPending } from '../quiz/pending-predictions.ts';
-import { wasRevealed } from '../quiz/revealed-predictions.ts';
+import { readAnswers, saveAnswer } from '../../questions/answers.ts';
+import { optionsOf, optionText, predictionVerdict } from '../../questions/options.ts';
+import { isPending, setPending } from '../../questions/pending-predictions.ts';
+import { wasRevealed } from '../../questions/revealed-predictions.ts';
 import { isPaged } from './reading-mode.ts';
 
 export function connectStepPredictions(root: HTMLElement): void {

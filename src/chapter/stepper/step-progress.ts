@@ -1,6 +1,6 @@
-import type { StepText, ChecklistTask } from '../../../labs/lessons/steps.ts';
+import type { StepText, ChecklistTask } from '../../../labs/lessons/kit/definition/steps.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
-import { hasActed } from '../../lab/steps/has-acted.ts';
+import { hasActed } from '../../lab/session/has-acted.ts';
 
 export interface StepProgress {
   readonly isPassed: boolean;

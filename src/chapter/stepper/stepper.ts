@@ -2,9 +2,9 @@
  * Makes a stepper's pages the steps of the frame. The URL records the current page, and moving to a
  * page that needs a different cluster reloads the document. Scrolling through one page never does.
  */
-import { onProgress, readProgress } from '../../lab/browser-storage/progress.ts';
-import { embedding } from '../../lab/embed/embedding.ts';
-import { isNarrow, isSheetOpen, openSheet } from '../../lab/sheet/sheet.ts';
+import { onProgress, readProgress } from '../../progress/passed-steps.ts';
+import { embedding } from '../../ui/embedding.ts';
+import { isNarrow, isSheetOpen, openSheet } from '../../ui/sheet.ts';
 import { findPart } from '../frame/draw-frame.ts';
 import { frame, onSelect, selectStep, setSteps } from '../frame/frame.ts';
 import type { FrameStep, TextScroll } from '../frame/frame.ts';
@@ -204,7 +204,7 @@ function show(move?: TextScroll): void {
   document.documentElement.toggleAttribute('data-page-without-lab', labOf(page) === undefined);
   // If this doesn't load, the frame still leads to the next page of the course.
   if (page === pages.at(-1))
-    import('../../practice/next-step/chapter-end.ts').catch(() => undefined);
+    import('../../progress/next-step/chapter-end.ts').catch(() => undefined);
   if (isPaged()) scrollTo({ top: 0, behavior: 'instant' });
   if (move === undefined) return;
   if (!LAB_HASH.test(location.hash) && findAddressedPage() !== page) {

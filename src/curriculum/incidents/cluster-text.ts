@@ -1,5 +1,5 @@
 /* How the pages describe an incident's cluster. */
-import type { IncidentSummary } from '../../labs/host/protocol/incident.ts';
+import type { IncidentSummary } from '../../../labs/host/protocol/incident.ts';
 
 export const DIFFICULTY_LABELS: Readonly<Record<IncidentSummary['difficulty'], string>> = {
   easy: 'Easy',

@@ -1,6 +1,6 @@
 import { h, render } from 'preact';
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
-import StaticDiagram from '../diagram/StaticDiagram.tsx';
+import StaticDiagram from '../../diagram/render/StaticDiagram.tsx';
 
 /** Draws a scene in the same layout and size as the static figure that it replaces. */
 export function drawScene(figure: Element, scene: Scene): void {

@@ -2,7 +2,7 @@ import { useSignal } from '@preact/signals';
 import { formatCluster } from '../../../labs/designer/design.ts';
 import { configurationOf } from '../../../labs/designer/export/index.ts';
 import { formatReport } from '../../../labs/designer/report/index.ts';
-import { download } from '../../components/storage/download.ts';
+import { download } from '../../ui/download.ts';
 import CopyButton from '../CopyButton.tsx';
 import type { DesignerState, Side } from '../designer-state.ts';
 import Fold from '../Fold.tsx';

@@ -1,5 +1,5 @@
 import { formatReport } from '../../../labs/designer/report/index.ts';
-import { download } from '../../components/storage/download.ts';
+import { download } from '../../ui/download.ts';
 import type { Side } from '../designer-state.ts';
 
 export function saveReport(side: Side): void {

@@ -2,7 +2,7 @@ import { useRef } from 'preact/hooks';
 import { count } from '../../../labs/designer/phrases.ts';
 import { formatWorkload, type Workloads } from '../../../labs/designer/workloads.ts';
 import { fromPicker } from '../../lab/manifests/dropped-files.ts';
-import CodeText from '../../lab/widgets/CodeText.tsx';
+import CodeText from '../../ui/CodeText.tsx';
 import Fold from '../Fold.tsx';
 import TextList from '../TextList.tsx';
 import example from './example.yaml?raw';

@@ -1,6 +1,6 @@
 /* Keeps the reduced manifests across a reload. The reader's files themselves are never stored. */
 import type { Workloads } from '../../../labs/designer/workloads.ts';
-import { readStoredJson, writeText } from '../../lab/browser-storage/stored.ts';
+import { readStoredJson, writeText } from '../../storage/stored.ts';
 
 /** The number is the format's version. */
 const KEY = 'quorate:designer-workloads:1';

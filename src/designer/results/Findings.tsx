@@ -4,7 +4,7 @@ import { findingsOf, groupByAdvice, type Finding } from '../../../labs/designer/
 import { count } from '../../../labs/designer/phrases.ts';
 import { summaryOf, unjudgedByReason } from '../../../labs/designer/report/text.ts';
 import type { DesignQuery } from '../../../labs/designer/url.ts';
-import CodeText from '../../lab/widgets/CodeText.tsx';
+import CodeText from '../../ui/CodeText.tsx';
 import type { DesignerState, Side } from '../designer-state.ts';
 import { saveReport } from '../export/save-report.ts';
 import TextList from '../TextList.tsx';

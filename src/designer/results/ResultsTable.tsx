@@ -4,7 +4,7 @@ import { differsForApi } from '../../../labs/designer/comparison.ts';
 import { hostsOf } from '../../../labs/designer/design.ts';
 import type { Failure } from '../../../labs/designer/failures.ts';
 import { count } from '../../../labs/designer/phrases.ts';
-import CodeText from '../../lab/widgets/CodeText.tsx';
+import CodeText from '../../ui/CodeText.tsx';
 import type { Side } from '../designer-state.ts';
 import Icon from '../Icon.tsx';
 import ResultDetails from './ResultDetails.tsx';

@@ -2,7 +2,7 @@ import type { Drill } from '../../../labs/designer/results.ts';
 import { runningPlacementsOf } from '../../../labs/designer/running-cluster.ts';
 import { SURVIVAL_KEY, SURVIVAL_NAMES, survivalTableOf } from '../../../labs/designer/survival.ts';
 import { formatWorkload } from '../../../labs/designer/workloads.ts';
-import CodeText from '../../lab/widgets/CodeText.tsx';
+import CodeText from '../../ui/CodeText.tsx';
 import TextList from '../TextList.tsx';
 
 export default function WorkloadVerdicts({ drill }: { drill: Drill }) {

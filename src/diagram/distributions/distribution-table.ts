@@ -1,6 +1,6 @@
 /*
  * Where each distribution runs its components. The sources are linked from
- * content/answers/where-is-my-control-plane.mdx. A detail that no source confirms is left out.
+ * /answers/where-is-my-control-plane/. A detail that no source confirms is left out.
  */
 import type { TextVariants } from '../shapes/text.ts';
 

@@ -1,7 +1,7 @@
 // Turns a rendered diagram into an SVG file in the light theme. Styles become plain attributes,
 // because slide and drawing programs support little CSS.
-import diagramCss from '../../components/diagram/diagram.css?raw';
-import ringCss from '../../lab/ring/ring.css?raw';
+import diagramCss from '../render/diagram.css?raw';
+import ringCss from '../ring/ring.css?raw';
 import tokensCss from '../../styles/tokens.css?raw';
 import { textWidth } from '../shapes/text.ts';
 import { computeStyle, parseRules, type Style } from './cascade.ts';

@@ -1,5 +1,5 @@
 import type { Action } from '../../../labs/host/protocol/protocol.ts';
-import { formatFault } from '../../components/format-fault.ts';
+import { formatFault } from '../../ui/format-fault.ts';
 
 /** Names the command or fault that a view is about. */
 export default function ActionName({ action }: { action: Action | undefined }) {

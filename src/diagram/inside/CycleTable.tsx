@@ -1,5 +1,5 @@
 import './cycle-table.css';
-import type { CycleDiagram, NodeRow } from '../../../../labs/host/protocol/protocol.ts';
+import type { CycleDiagram, NodeRow } from '../../../labs/host/protocol/protocol.ts';
 import Lease from './Lease.tsx';
 import type { Progress } from './InsideDiagram.tsx';
 

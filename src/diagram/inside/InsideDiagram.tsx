@@ -1,5 +1,5 @@
 import './diagrams.css';
-import type { Story } from '../../../../labs/host/protocol/protocol.ts';
+import type { Story } from '../../../labs/host/protocol/protocol.ts';
 import CycleTable from './CycleTable.tsx';
 import PodLanes from './PodLanes.tsx';
 import RaftLogs from './RaftLogs.tsx';

@@ -1,4 +1,4 @@
-import type { LeaseDiagram, ReconcileDiagram } from '../../../../labs/host/protocol/protocol.ts';
+import type { LeaseDiagram, ReconcileDiagram } from '../../../labs/host/protocol/protocol.ts';
 
 interface Props {
   /** The component's name. */

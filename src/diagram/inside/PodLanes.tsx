@@ -1,6 +1,6 @@
 import './pod-lanes.css';
-import type { Lane, PodTimeline } from '../../../../labs/host/protocol/protocol.ts';
-import { formatSeconds } from '../../time/clock.ts';
+import type { Lane, PodTimeline } from '../../../labs/host/protocol/protocol.ts';
+import { formatSeconds } from '../../ui/format-clock.ts';
 import type { Progress } from './InsideDiagram.tsx';
 
 const SECOND_US = 1_000_000;

@@ -4,7 +4,7 @@ import type {
   LogColumn,
   MemberRow,
   RaftMoment,
-} from '../../../../labs/host/protocol/protocol.ts';
+} from '../../../labs/host/protocol/protocol.ts';
 
 const DOWN = {
   off: 'powered off',

@@ -1,7 +1,7 @@
 import './reconciles.css';
 import type { ComponentChildren } from 'preact';
-import type { ReconcileDiagram, ReconcileRow } from '../../../../labs/host/protocol/protocol.ts';
-import CodeText from '../../widgets/CodeText.tsx';
+import type { ReconcileDiagram, ReconcileRow } from '../../../labs/host/protocol/protocol.ts';
+import CodeText from '../../ui/CodeText.tsx';
 import Lease from './Lease.tsx';
 import type { Progress } from './InsideDiagram.tsx';
 

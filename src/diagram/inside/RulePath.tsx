@@ -1,5 +1,5 @@
 import './rule-path.css';
-import type { RulesDiagram } from '../../../../labs/host/protocol/protocol.ts';
+import type { RulesDiagram } from '../../../labs/host/protocol/protocol.ts';
 import type { Progress } from './InsideDiagram.tsx';
 
 /** The chains that a packet passes, in order, with the rule that applies at the current one. */

@@ -1,5 +1,5 @@
 import type { Frame } from '../../../labs/host/protocol/protocol.ts';
-import CodeText from '../widgets/CodeText.tsx';
+import CodeText from '../../ui/CodeText.tsx';
 
 interface Props {
   frame: Pick<Frame, 'isBad' | 'text'>;

@@ -1,4 +1,4 @@
-import type { Box } from '../../diagram/shapes/shapes.ts';
+import type { Box } from '../shapes/shapes.ts';
 import TextShape from './TextShape.tsx';
 
 const BAR_HEIGHT = 4;

@@ -1,5 +1,5 @@
-import type { Point } from '../../diagram/shapes/geometry.ts';
-import type { Line } from '../../diagram/shapes/shapes.ts';
+import type { Point } from '../shapes/geometry.ts';
+import type { Line } from '../shapes/shapes.ts';
 import { arrowPath, linePath, midpoint, shortenLine } from './svg-path.ts';
 
 const BREAK_RADIUS = 6.5;

@@ -1,6 +1,6 @@
 import { Fragment, type ComponentChild, type VNode } from 'preact';
-import type { Box, Drawing, Line } from '../../diagram/shapes/shapes.ts';
-import { isHighlighted } from '../../diagram/subjects.ts';
+import type { Box, Drawing, Line } from '../shapes/shapes.ts';
+import { isHighlighted } from '../subjects.ts';
 import BoxShape from './BoxShape.tsx';
 import LineShape from './LineShape.tsx';
 

@@ -1,9 +1,9 @@
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
-import type { ViewName } from '../../../labs/lessons/steps.ts';
-import { drawView } from '../../diagram/index.ts';
-import type { Size } from '../../diagram/shapes/geometry.ts';
-import { summarize } from '../../diagram/summary.ts';
-import type { Target } from '../../diagram/target.ts';
+import type { ViewName } from '../../../labs/lessons/kit/definition/steps.ts';
+import { drawView } from '../index.ts';
+import type { Size } from '../shapes/geometry.ts';
+import { summarize } from '../summary.ts';
+import type { Target } from '../target.ts';
 import Shapes from './Shapes.tsx';
 
 interface Props {

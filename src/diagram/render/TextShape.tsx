@@ -1,5 +1,5 @@
-import type { Icon, Text } from '../../diagram/shapes/shapes.ts';
-import { ICON_WIDTH } from '../../diagram/shapes/text.ts';
+import type { Icon, Text } from '../shapes/shapes.ts';
+import { ICON_WIDTH } from '../shapes/text.ts';
 
 /** SVG paths in a 10 × 10 square. The site's font has no glyphs for these icons. */
 const ICONS: Readonly<Record<Icon, string>> = {

@@ -1,6 +1,6 @@
-import type { Drawing } from '../../diagram/shapes/shapes.ts';
-import { BADGE_RADIUS, drawTrace } from '../../diagram/trace-overlay.ts';
-import type { DiagramTrace } from '../../diagram/trace.ts';
+import type { Drawing } from '../shapes/shapes.ts';
+import { BADGE_RADIUS, drawTrace } from '../trace-overlay.ts';
+import type { DiagramTrace } from '../trace.ts';
 import { Ring } from './BoxShape.tsx';
 import { arrowPath, linePath } from './svg-path.ts';
 

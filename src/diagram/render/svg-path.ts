@@ -1,4 +1,4 @@
-import type { Point } from '../../diagram/shapes/geometry.ts';
+import type { Point } from '../shapes/geometry.ts';
 
 const CORNER = 5;
 

@@ -1,6 +1,6 @@
 import './request-strip.css';
 import { SAMPLES_KEPT, type Sample } from '../../../labs/host/protocol/incident.ts';
-import { requestHealth, type RequestHealth } from '../../incidents/request-health.ts';
+import { requestHealth, type RequestHealth } from './request-health.ts';
 
 interface Props {
   name: string;

@@ -1,4 +1,4 @@
-import type { Sample } from '../../labs/host/protocol/incident.ts';
+import type { Sample } from '../../../labs/host/protocol/incident.ts';
 
 /**
  * This many consecutive failures count as an outage. That's enough samples to cover every worker

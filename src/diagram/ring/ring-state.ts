@@ -1,6 +1,6 @@
 /* What the ring says about each host, each link and the quorum. */
 import type { Scene, MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
-import type { Target } from '../../diagram/target.ts';
+import type { Target } from '../target.ts';
 import { findComponent, linksBetween, quorumOf, raftStateOf } from '../scene/scene-queries.ts';
 import { WORKSTATION } from './layout.ts';
 

@@ -1,6 +1,6 @@
 import { encodeLabFile } from '../../../labs/host/protocol/lab-file-link.ts';
 import type { LabSource } from '../../../labs/host/protocol/lab-file.ts';
-import { download } from '../../components/storage/download.ts';
+import { download } from '../../ui/download.ts';
 import { linkTo } from '../../link-to.ts';
 
 /** Gets a lab's Markdown back out of its link. */

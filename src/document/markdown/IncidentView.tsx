@@ -1,7 +1,7 @@
 import { useComputed, useSignal, useSignalEffect } from '@preact/signals';
-import TopologyStage from '../../components/incidents/TopologyStage.tsx';
-import LabStatus from '../narration/LabStatus.tsx';
-import Workspace, { type WorkspaceProps } from '../workspace/Workspace.tsx';
+import TopologyStage from '../../lab/diagram/TopologyStage.tsx';
+import LabStatus from '../../lab/narration/LabStatus.tsx';
+import Workspace, { type WorkspaceProps } from '../../lab/workspace/Workspace.tsx';
 
 /** The workspace of a Markdown incident, which hides the live status until it's asked for. */
 export default function IncidentView(props: WorkspaceProps) {

@@ -1,7 +1,7 @@
 import { useSignal } from '@preact/signals';
 import type { LabSource } from '../../../labs/host/protocol/lab-file.ts';
 import { linkTo } from '../../link-to.ts';
-import CodeText from '../widgets/CodeText.tsx';
+import CodeText from '../../ui/CodeText.tsx';
 import FileActions from './FileActions.tsx';
 import { linkToLab } from './lab-urls.ts';
 import { listSavedFiles, removeSavedLab, type SavedFile } from './saved-files.ts';

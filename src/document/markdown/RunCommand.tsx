@@ -1,4 +1,4 @@
-import '../../components/run.ts';
+import '../run/run.ts';
 import { h, type ComponentChild } from 'preact';
 import type { CommandPart } from '../../../labs/host/protocol/lab-file.ts';
 

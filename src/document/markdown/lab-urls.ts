@@ -2,7 +2,7 @@
 import { encodeLabFile } from '../../../labs/host/protocol/lab-file-link.ts';
 import type { LabSource } from '../../../labs/host/protocol/lab-file.ts';
 import { linkTo } from '../../link-to.ts';
-import { parseUrl } from '../../parse-url.ts';
+import { parseUrl } from '../../ui/parse-url.ts';
 import type { PublishedLab } from './published-lab.ts';
 
 /** The encoded file in this page's URL, if there is one. */

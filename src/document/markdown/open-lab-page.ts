@@ -2,10 +2,10 @@
 import { h, render } from 'preact';
 import { decodeLabFileLink } from '../../../labs/host/protocol/lab-file-link.ts';
 import type { LabDocument, LabSource } from '../../../labs/host/protocol/lab-file.ts';
-import { findPart } from '../../components/frame/draw-frame.ts';
+import { findPart } from '../../chapter/frame/draw-frame.ts';
 import { saveSteps } from '../../progress/save-steps.ts';
-import { endTrial } from '../create/trials.ts';
-import type { LabSession } from '../session/lab-session.ts';
+import { endTrial } from './trials.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
 import { fileFromUrl } from './lab-urls.ts';
 import { scrollToHeading } from './LabText.tsx';
 import LinkNote from './LinkNote.tsx';
@@ -16,7 +16,7 @@ import { keepReadingPosition } from './reading-position.ts';
 import { listVersions } from './saved-files.ts';
 import { showLab } from './show-lab.ts';
 import UpdateNote from './UpdateNote.tsx';
-import { openSheet } from '../sheet/sheet.ts';
+import { openSheet } from '../../ui/sheet.ts';
 
 export async function openLabPage(container: HTMLElement): Promise<void> {
   followFragment();

@@ -1,6 +1,6 @@
 import type { TextNode } from '../../../labs/host/protocol/lab-file.ts';
-import type { LessonText } from '../../../labs/lessons/steps.ts';
-import type { FrameStep } from '../../components/frame/frame.ts';
+import type { LessonText } from '../../../labs/lessons/kit/definition/steps.ts';
+import type { FrameStep } from '../../chapter/frame/frame.ts';
 
 /** Keeps a heading from taking the id of one of the page's own elements, such as `lab`. */
 export const ANCHOR_PREFIX = 'md-';

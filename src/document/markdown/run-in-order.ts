@@ -1,5 +1,5 @@
 /* Runs the commands of a block one after another, by pressing their own Run buttons. */
-import { onActivity, type CommandExit } from '../chapter/activity.ts';
+import { onActivity, type CommandExit } from '../activity.ts';
 
 /** The command that a sequence is waiting for. Starting another sequence abandons that one. */
 let awaited: { source: Element; resolve: (outcome?: CommandExit) => void } | undefined;

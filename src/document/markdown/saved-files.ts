@@ -4,7 +4,7 @@
  */
 import { isLabSource } from '../../../labs/host/protocol/lab-file-link.ts';
 import type { LabSource } from '../../../labs/host/protocol/lab-file.ts';
-import { readStoredJson, writeStoredJson } from '../browser-storage/stored.ts';
+import { readStoredJson, writeStoredJson } from '../../storage/stored.ts';
 
 /** The number is the format's version. A lab's id follows. */
 export const LAB_FILE_PREFIX = 'quorate:lab-file:1:';

@@ -3,17 +3,18 @@ import { signal } from '@preact/signals';
 import { h, render, type ComponentChild } from 'preact';
 import { encodeLabFile } from '../../../labs/host/protocol/lab-file-link.ts';
 import type { LabDocument } from '../../../labs/host/protocol/lab-file.ts';
-import { setSteps } from '../../components/frame/frame.ts';
-import { embedding } from '../embed/embedding.ts';
-import { prepareLab } from '../loader.ts';
-import type { LabSession } from '../session/lab-session.ts';
-import type { WorkspaceProps } from '../workspace/Workspace.tsx';
+import { setSteps } from '../../chapter/frame/frame.ts';
+import { embedding } from '../../ui/embedding.ts';
+import { prepareLab } from '../../lab/loader.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
+import type { WorkspaceProps } from '../../lab/workspace/Workspace.tsx';
 import { linkToLab } from './lab-urls.ts';
 import LabText from './LabText.tsx';
 import { FROM_LINK } from './LinkNote.tsx';
 import { outlineSections } from './outline-sections.ts';
 import type { PublishedLab } from './published-lab.ts';
 import { saveFile } from './saved-files.ts';
+import { markSavedCommands } from '../run/mark-saved-commands.ts';
 
 export interface ShowOptions {
   /** Shown above the text. */
@@ -49,10 +50,10 @@ export async function showLab(
   setSteps(outlineSections(embedding() === 'lab' ? [] : body, words));
   prepareLab(root, async (place, host) => {
     // The terminal is the largest download, so it starts now.
-    void import('../terminal/screen.ts').catch(() => undefined);
+    void import('../../lab/terminal/screen.ts').catch(() => undefined);
     const [{ mountLab }, { createDocumentWorkspace }, incident] = await Promise.all([
-      import('../mount-lab.ts'),
-      import('../chapter/document-workspace.ts'),
+      import('../../lab/mount-lab.ts'),
+      import('../document-workspace.ts'),
       file.isIncident || published?.isStatusHidden ? import('./IncidentView.tsx') : undefined,
     ]);
     const createView = (props: WorkspaceProps): ComponentChild =>
@@ -67,6 +68,7 @@ export async function showLab(
     onOpen?.(session);
     return session;
   });
+  markSavedCommands(root);
 }
 
 /** Stores a copy of the file as soon as the reader has done something in the lab. */

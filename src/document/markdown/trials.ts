@@ -2,9 +2,11 @@
  * Each version of a draft is a lab of its own, with its own saved record. Marking those that only
  * /create/ has run lets it remove the old ones without touching a lab that a reader is working on.
  */
-import { readStoredJson, writeText } from '../browser-storage/stored.ts';
-import { removeSavedLab } from '../markdown/saved-files.ts';
-import { DRAFTS_PREFIX, listKeys } from './drafts.ts';
+import { listKeys, readStoredJson, writeText } from '../../storage/stored.ts';
+import { removeSavedLab } from './saved-files.ts';
+
+/** What all of /create/'s keys start with. */
+export const DRAFTS_PREFIX = 'quorate:lab-drafts:1:';
 
 /** A lab's id follows. The value is when it was last run, in milliseconds since 1970. */
 const TRIAL_PREFIX = `${DRAFTS_PREFIX}trial:`;

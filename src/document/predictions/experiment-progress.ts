@@ -1,4 +1,4 @@
-import type { CommandExit } from '../../lab/chapter/activity.ts';
+import type { CommandExit } from '../activity.ts';
 
 const WAIT = /^kubectl (-n \S+ )?(wait|rollout status) /;
 

@@ -1,4 +1,4 @@
-import { isBefore } from '../../lab/chapter/step-markers.ts';
+import { isBefore } from '../../lab/session/page/step-markers.ts';
 
 /**
  * Finds the Run and Fault elements that make up a prediction's experiment, if it has one.

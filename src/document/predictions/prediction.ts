@@ -1,13 +1,13 @@
-import { onActivity, type LabActivity } from '../../lab/chapter/activity.ts';
-import { isBefore, stepContaining, stepMarkers } from '../../lab/chapter/step-markers.ts';
-import { readProgress } from '../../lab/browser-storage/progress.ts';
-import { saveAnswer, readAnswers } from './answers.ts';
-import type { Choice } from './choice.ts';
+import { onActivity, type LabActivity } from '../activity.ts';
+import { isBefore, stepContaining, stepMarkers } from '../../lab/session/page/step-markers.ts';
+import { readProgress } from '../../progress/passed-steps.ts';
+import { saveAnswer, readAnswers } from '../../questions/answers.ts';
+import type { Choice } from '../../questions/choice.ts';
 import { ExperimentProgress, isExpectedOutcome, splitCommands } from './experiment-progress.ts';
 import { blockOf, findExperiment } from './experiment.ts';
-import { optionText, predictionVerdict } from './options.ts';
-import { isPending, setPending } from './pending-predictions.ts';
-import { saveRevealed, wasRevealed } from './revealed-predictions.ts';
+import { optionText, predictionVerdict } from '../../questions/options.ts';
+import { isPending, setPending } from '../../questions/pending-predictions.ts';
+import { saveRevealed, wasRevealed } from '../../questions/revealed-predictions.ts';
 import { addGuard, noteGuess, removeGuard } from './spoiler-guard.ts';
 
 /**

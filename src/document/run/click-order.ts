@@ -1,8 +1,8 @@
 import type { Fault } from '../../../labs/host/protocol/protocol.ts';
-import { formatFault } from '../../components/format-fault.ts';
-import { codeSpan } from '../widgets/code-span.ts';
-import type { LabSession } from '../session/lab-session.ts';
-import { CommandOutput } from './command-output.ts';
+import { formatFault } from '../../ui/format-fault.ts';
+import { codeSpan } from '../../ui/code-span.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
+import { CommandOutput } from '../../lab/terminal/command-output.ts';
 
 /**
  * The longest that a fault waits for a running command. Some commands, such as a watch, never end.

@@ -1,6 +1,6 @@
 import type { CommandResult } from '../../../labs/host/protocol/protocol.ts';
-import type { LabSession } from '../session/lab-session.ts';
-import type { CommandExit } from './activity.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
+import type { CommandExit } from '../activity.ts';
 
 /** The exit status of a command that was interrupted with Ctrl-C. */
 const INTERRUPTED = 130;

@@ -1,8 +1,8 @@
 /* Marks the Run and Do it blocks that a lab's record contains, however they were started. */
 import type { RecordedInput } from '../../../labs/host/protocol/protocol.ts';
-import { actionsOf } from '../timeline/actions.ts';
-import { parseRecord } from '../records/record-format.ts';
-import { readStoredText } from '../browser-storage/stored.ts';
+import { actionsOf } from '../../lab/session/records/actions.ts';
+import { parseRecord } from '../../lab/session/records/record-format.ts';
+import { readStoredText } from '../../storage/stored.ts';
 
 /**
  * When a command is repeated, a later block with that command is marked only if it's within this

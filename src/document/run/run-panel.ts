@@ -1,4 +1,4 @@
-import type { LabPane } from '../session/lab-state.ts';
+import type { LabPane } from '../../lab/session/lab-state.ts';
 
 export interface RunStatus {
   readonly label: string;

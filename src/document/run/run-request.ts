@@ -1,17 +1,17 @@
 import type { Fault } from '../../../labs/host/protocol/protocol.ts';
-import { findAnchor, frame, selectStep } from '../../components/frame/frame.ts';
-import type { Run } from '../../components/run.ts';
-import { pageLab } from '../loader.ts';
-import type { LabSession } from '../session/lab-session.ts';
-import type { LabPane } from '../session/lab-state.ts';
-import { isNarrow, openSheet } from '../sheet/sheet.ts';
-import { traceWhenTyped } from '../trace/trace-command.ts';
-import { reportActivity, type CommandExit } from './activity.ts';
+import { findAnchor, frame, selectStep } from '../../chapter/frame/frame.ts';
+import type { Run } from './run.ts';
+import { pageLab } from '../../lab/loader.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
+import type { LabPane } from '../../lab/session/lab-state.ts';
+import { isNarrow, openSheet } from '../../ui/sheet.ts';
+import { traceWhenTyped } from '../../lab/trace/trace-command.ts';
+import { reportActivity, type CommandExit } from '../activity.ts';
 import { clickOrderOf } from './click-order.ts';
 import { formatOutcome, watchExitCode } from './command-outcome.ts';
-import { CommandOutput } from './command-output.ts';
+import { CommandOutput } from '../../lab/terminal/command-output.ts';
 import { RunPanel, type RunStatus } from './run-panel.ts';
-import { isBefore } from './step-markers.ts';
+import { isBefore } from '../../lab/session/page/step-markers.ts';
 
 interface CommandRequest {
   readonly command: string;

@@ -1,7 +1,7 @@
-import { TypedLine } from '../timeline/typed-line.ts';
-import type { LabSession } from '../session/lab-session.ts';
-import { CLEAR_LINE_KEYS } from '../terminal/prompt-watcher.ts';
-import { stepContaining } from './step-markers.ts';
+import { TypedLine } from '../../lab/session/records/typed-line.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
+import { CLEAR_LINE_KEYS } from '../../lab/session/terminal/prompt-watcher.ts';
+import { stepContaining } from '../../lab/session/page/step-markers.ts';
 
 export interface ChapterCommand {
   readonly command: string;

@@ -1,6 +1,6 @@
-import { frame } from '../../components/frame/frame.ts';
-import type { LabSession } from '../session/lab-session.ts';
-import CodeText from '../widgets/CodeText.tsx';
+import { frame } from '../../chapter/frame/frame.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
+import CodeText from '../../ui/CodeText.tsx';
 
 interface Props {
   session: LabSession;

@@ -1,7 +1,7 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useRef } from 'preact/hooks';
-import type { LabSession } from '../session/lab-session.ts';
-import { nextOpenStep } from './step-navigator.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
+import { nextOpenStep } from '../../lab/session/step-navigator.ts';
 
 /** Announces each passed step, and the next one, to screen readers. */
 export default function StepAnnouncer({ session }: { session: LabSession }) {

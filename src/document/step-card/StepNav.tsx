@@ -1,6 +1,6 @@
-import { frame, selectStep } from '../../components/frame/frame.ts';
-import { frameAt } from '../chapter/connect-frame.ts';
-import type { LabSession } from '../session/lab-session.ts';
+import { frame, selectStep } from '../../chapter/frame/frame.ts';
+import { frameAt } from './connect-frame.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
 
 /** The step number between previous and next buttons, for when the frame isn't visible. */
 export default function StepNav({ session }: { session: LabSession }) {

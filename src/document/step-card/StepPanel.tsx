@@ -1,15 +1,15 @@
 import { useSignal } from '@preact/signals';
 import type { StepResult } from '../../../labs/host/protocol/protocol.ts';
-import type { StepText } from '../../../labs/lessons/steps.ts';
-import { frame, goForward } from '../../components/frame/frame.ts';
-import type { LabSession } from '../session/lab-session.ts';
+import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
+import { frame, goForward } from '../../chapter/frame/frame.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
 import { outlineLab } from '../../progress/lab-outline.ts';
 import { findNewSteps } from '../../progress/new-steps.ts';
-import CodeText from '../widgets/CodeText.tsx';
-import SkipButton from '../time/SkipButton.tsx';
-import { hasActed } from './has-acted.ts';
-import { labelHintButton } from './hint-label.ts';
-import SolveButton from './SolveButton.tsx';
+import CodeText from '../../ui/CodeText.tsx';
+import SkipButton from '../../lab/time/SkipButton.tsx';
+import { hasActed } from '../../lab/session/has-acted.ts';
+import { labelHintButton } from '../../lab/workspace/hint-label.ts';
+import SolveButton from '../../lab/workspace/SolveButton.tsx';
 import { waitSecondsOf } from './step-wait.ts';
 
 const NO_HINT = 'This step has no written hint, but the lab can solve it.';

@@ -1,7 +1,7 @@
-import { frame, goForward } from '../../components/frame/frame.ts';
-import { frameAt } from '../chapter/connect-frame.ts';
-import type { LabSession } from '../session/lab-session.ts';
-import CodeText from '../widgets/CodeText.tsx';
+import { frame, goForward } from '../../chapter/frame/frame.ts';
+import { frameAt } from './connect-frame.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
+import CodeText from '../../ui/CodeText.tsx';
 import AllDone from './AllDone.tsx';
 import StepNav from './StepNav.tsx';
 import StepAnnouncer from './StepAnnouncer.tsx';

@@ -1,8 +1,8 @@
 /* Keeps the frame and the lab's card on the same step, and gives the frame the lab's results. */
 import { signal } from '@preact/signals';
-import { announcePassed, drawProgress } from '../../components/frame/draw-frame.ts';
-import { frame, onSelect, selectStep, type TextScroll } from '../../components/frame/frame.ts';
-import type { LabSession } from '../session/lab-session.ts';
+import { announcePassed, drawProgress } from '../../chapter/frame/draw-frame.ts';
+import { frame, onSelect, selectStep, type TextScroll } from '../../chapter/frame/frame.ts';
+import type { LabSession } from '../../lab/session/lab-session.ts';
 
 /** The position of the frame's selected step, for the card. */
 export const frameAt = signal(0);

@@ -9,8 +9,8 @@
  */
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import type { StepScene } from '../../labs/host/scene.ts';
-import { teamFolder } from '../../scripts/team/team.mjs';
+import type { StepScene } from '../../../labs/host/scene.ts';
+import { teamFolder } from '../../../scripts/team/team.mjs';
 import { hashFolder, hashLesson, hashSimulator } from './source-hashes.ts';
 
 const CACHE = 'node_modules/.cache/quorate';

@@ -1,6 +1,6 @@
-import type { DemoFigure } from '../../labs/host/protocol/demo.ts';
-import type { Scene, Story } from '../../labs/host/protocol/protocol.ts';
-import type { StepScene } from '../../labs/host/scene.ts';
+import type { DemoFigure } from '../../../labs/host/protocol/demo.ts';
+import type { Scene, Story } from '../../../labs/host/protocol/protocol.ts';
+import type { StepScene } from '../../../labs/host/scene.ts';
 import { cacheHashOf, cacheScenes, isDevServer, readScenes, type Scenes } from './scene-cache.ts';
 
 /** The key of the Inside views' examples. scene-cache.ts describes the others. */
@@ -39,7 +39,7 @@ export function exampleStories(): Promise<Scenes<Story>> {
 /** Runs the lab of a key. With `wanted`, a lesson stops after the last of those steps. */
 export async function simulate(key: string, wanted?: readonly string[]): Promise<Scenes<unknown>> {
   // The simulator takes seconds to load, and isn't needed if every scene is stored.
-  const simulator = await import('../../labs/host/scene.ts');
+  const simulator = await import('../../../labs/host/scene.ts');
   if (key === INSIDE_EXAMPLES_KEY) return simulator.exampleStories();
   const demo = /^demos\/(.+)/.exec(key)?.[1];
   if (demo) return new Map([['figure', await simulator.playFigure(demo)]]);

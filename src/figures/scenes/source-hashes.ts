@@ -2,8 +2,8 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
-/** The simulator imports these two lessons itself, so they count as part of it. */
-const IN_A_LESSON = /^(?:lessons\/(?!landing\/|playground\/)[^/]+|demos)\//;
+/** The simulator imports the kit and these two lessons itself, so they count as part of it. */
+const IN_A_LESSON = /^(?:lessons\/(?!kit\/|landing\/|playground\/)[^/]+|demos)\//;
 
 const TEST_OR_LEFTOVER = /(?:\.test\.ts|~|\.(?:swp|orig|rej|bak|DS_Store))$/;
 const GENERATED = /^(?:demos\/|lessons\/[^/]+\/)?(?:released|scenes)$/;
@@ -13,9 +13,9 @@ export function hashSimulator(labs: string): string {
   return hashFolder(labs, (path) => !IN_A_LESSON.test(path));
 }
 
-/** A lesson's folder, those of the lessons that it imports from, and the files that all share. */
+/** A lesson's folder, those of the lessons that it imports from, and the kit. */
 export function hashLesson(labs: string, lesson: string): string {
-  const names = new Set([lesson]);
+  const names = new Set([lesson, 'kit']);
   for (const name of names) {
     const folder = `${labs}/lessons/${name}`;
     for (const path of listSources(folder).filter((one) => one.endsWith('.ts'))) {
@@ -23,7 +23,7 @@ export function hashLesson(labs: string, lesson: string): string {
       for (const [, other] of imports) names.add(other!);
     }
   }
-  const hash = createHash('sha256').update(hashFiles(`${labs}/lessons`, listShared(labs)));
+  const hash = createHash('sha256');
   for (const name of names) hash.update(hashFolder(`${labs}/lessons/${name}`));
   return hash.digest('hex');
 }
@@ -40,12 +40,6 @@ function hashFiles(folder: string, paths: readonly string[]): string {
     hash.update(`${path}\n`).update(text);
   }
   return hash.digest('hex');
-}
-
-function listShared(labs: string): string[] {
-  return readdirSync(`${labs}/lessons`)
-    .filter((name) => name.endsWith('.ts'))
-    .sort();
 }
 
 /** Paths relative to `folder`. No lab reads its tests, or what scripts and editors write. */

@@ -1,7 +1,7 @@
 import { linkTo } from '../../link-to.ts';
-import { pathOfCheck } from './check-link.ts';
+import { pathOfCheck } from '../../progress/practice/check-link.ts';
 import { pageRun } from './follow-incident.ts';
-import { checkOf, formatClock, LIMIT_MS } from './run.ts';
+import { checkOf, formatClock, LIMIT_MS } from '../../progress/practice/on-call-run.ts';
 
 /** On an incident's card: the time left, and the way back to the check. */
 export default function CheckClock() {

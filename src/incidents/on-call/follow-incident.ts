@@ -1,15 +1,15 @@
 /* Connects an incident's page to the on-call check that its `?check=` names. */
 import { computed, effect, signal } from '@preact/signals';
 import { causeNumberOf } from '../../../labs/host/protocol/attempt.ts';
-import { countHints, readHelp } from '../../incidents/attempts.ts';
-import type { IncidentPlay } from '../../incidents/incident-play.ts';
-import { readResults } from '../../incidents/results.ts';
+import { countHints, readHelp } from '../attempts.ts';
+import type { IncidentPlay } from '../incident-play.ts';
+import { readResults } from '../../progress/incident-results.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { linkTo } from '../../link-to.ts';
-import { pointFrameAt } from '../next-step/NextStep.tsx';
-import { pathOfCheck } from './check-link.ts';
-import { recordOutcome, type Observation } from './record-outcome.ts';
-import { checkOf, maybeSaveClock, readRun, type Run } from './run.ts';
+import { pointFrameAt } from '../../progress/next-step/NextStep.tsx';
+import { pathOfCheck } from '../../progress/practice/check-link.ts';
+import { recordOutcome, type Observation } from '../../progress/practice/record-outcome.ts';
+import { checkOf, maybeSaveClock, readRun, type Run } from '../../progress/practice/on-call-run.ts';
 
 /** Undefined outside a check. */
 export const pageRun = signal<Run | undefined>(undefined);

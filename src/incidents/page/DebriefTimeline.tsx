@@ -1,6 +1,6 @@
 import { formatOffset } from '../../../labs/host/protocol/debrief.ts';
 import type { TimelineEntry } from '../../../labs/host/protocol/incident.ts';
-import CodeText from '../../lab/widgets/CodeText.tsx';
+import CodeText from '../../ui/CodeText.tsx';
 
 interface Props {
   timeline: readonly TimelineEntry[];

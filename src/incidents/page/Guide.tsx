@@ -1,8 +1,8 @@
-import { startNewAttempt } from '../../incidents/attempt-url.ts';
-import type { IncidentPlay } from '../../incidents/incident-play.ts';
-import { pageUrl } from '../../lab/embed/embedding.ts';
+import { startNewAttempt } from '../attempt-url.ts';
+import type { IncidentPlay } from '../incident-play.ts';
+import { pageUrl } from '../../ui/embedding.ts';
 import type { WorkspaceProps } from '../../lab/workspace/Workspace.tsx';
-import { pageCheck } from '../../practice/on-call/follow-incident.ts';
+import { pageCheck } from '../on-call/follow-incident.ts';
 import CopyButton from './CopyButton.tsx';
 import Debrief from './Debrief.tsx';
 import Hints from './Hints.tsx';

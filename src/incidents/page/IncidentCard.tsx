@@ -2,16 +2,16 @@ import { useComputed, useSignal, useSignalEffect } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import type { CheckState } from '../../../labs/host/protocol/incident.ts';
 import { HINT_COUNT } from '../../../labs/host/protocol/incident-result.ts';
-import type { IncidentPlay } from '../../incidents/incident-play.ts';
+import type { IncidentPlay } from '../incident-play.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import type { Relay } from '../../lab/session/relay.ts';
-import { labelHintButton } from '../../lab/steps/hint-label.ts';
-import CodeText from '../../lab/widgets/CodeText.tsx';
-import { isTextBeside } from '../../lab/workspace/text-beside.ts';
-import CheckClock from '../../practice/on-call/CheckClock.tsx';
-import { isHelpOff } from '../../practice/on-call/follow-incident.ts';
+import { labelHintButton } from '../../lab/workspace/hint-label.ts';
+import CodeText from '../../ui/CodeText.tsx';
+import { isTextBeside } from '../../lab/session/page/text-beside.ts';
+import CheckClock from '../on-call/CheckClock.tsx';
+import { isHelpOff } from '../on-call/follow-incident.ts';
 import { showGuideSection } from './guide-navigation.ts';
-import RequestStrip from '../requests/RequestStrip.tsx';
+import RequestStrip from '../../diagram/request-strip/RequestStrip.tsx';
 import RewindMenu from './RewindMenu.tsx';
 
 interface Props {

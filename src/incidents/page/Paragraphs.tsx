@@ -1,4 +1,4 @@
-import CodeText from '../../lab/widgets/CodeText.tsx';
+import CodeText from '../../ui/CodeText.tsx';
 
 /** Plain text in which a blank line separates paragraphs and backticks mark code. */
 export default function Paragraphs({ text }: { text: string }) {

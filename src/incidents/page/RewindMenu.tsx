@@ -3,8 +3,8 @@ import { formatOffset } from '../../../labs/host/protocol/debrief.ts';
 import { rewinderOf } from '../../lab/timeline/rewinder.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import type { Relay } from '../../lab/session/relay.ts';
-import CodeText from '../../lab/widgets/CodeText.tsx';
-import Dropdown from '../../lab/widgets/Dropdown.tsx';
+import CodeText from '../../ui/CodeText.tsx';
+import Dropdown from '../../ui/Dropdown.tsx';
 import CancelRewind from '../../lab/timeline/CancelRewind.tsx';
 
 interface Props {

@@ -1,5 +1,5 @@
 import type { IncidentSummary } from '../../../labs/host/protocol/incident.ts';
-import { DIFFICULTY_LABELS } from '../../incidents/cluster-text.ts';
+import { DIFFICULTY_LABELS } from '../../curriculum/incidents/cluster-text.ts';
 import Paragraphs from './Paragraphs.tsx';
 
 export default function Ticket({ incident }: { incident: IncidentSummary }) {

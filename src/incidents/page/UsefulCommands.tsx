@@ -1,5 +1,5 @@
 import type { IncidentSummary } from '../../../labs/host/protocol/incident.ts';
-import { chooseCommands } from '../../incidents/useful-commands.ts';
+import { chooseCommands } from '../useful-commands.ts';
 
 export default function UsefulCommands({ incident }: { incident: IncidentSummary }) {
   return (

@@ -3,10 +3,10 @@
  * tab when the text column is hidden.
  */
 import { signal } from '@preact/signals';
-import type { IncidentPlay } from '../../incidents/incident-play.ts';
+import type { IncidentPlay } from '../incident-play.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
-import { scrollText } from '../frame/follow-scroll.ts';
-import { frame, selectStep } from '../frame/frame.ts';
+import { scrollText } from '../../chapter/frame/follow-scroll.ts';
+import { frame, selectStep } from '../../chapter/frame/frame.ts';
 
 /** Whether the ticket replaces the diagram. A phone uses `shownPart` instead. */
 export const isTicketShown = signal(true);

@@ -1,9 +1,10 @@
 /* The script that runs when an incident's page loads, before the lab itself is downloaded. */
 import { incidentLabId, NO_HINTS } from '../../../labs/host/protocol/attempt.ts';
 import type { IncidentSummary } from '../../../labs/host/protocol/incident.ts';
-import { checkFromUrl, chooseAttempt, startNewAttempt } from '../../incidents/attempt-url.ts';
+import { checkFromUrl, chooseAttempt, startNewAttempt } from '../attempt-url.ts';
 import { prepareLab } from '../../lab/loader.ts';
-import { openSheet } from '../../lab/sheet/sheet.ts';
+import { openSheet } from '../../ui/sheet.ts';
+import { markSavedCommands } from '../../document/run/mark-saved-commands.ts';
 
 export function prepareIncident(root: HTMLElement): void {
   const incident = JSON.parse(root.dataset['incident']!) as IncidentSummary;
@@ -19,6 +20,7 @@ export function prepareIncident(root: HTMLElement): void {
     const { mountIncident } = await import('./mount-incident.ts');
     return mountIncident(place, host, incident, attempt);
   });
+  markSavedCommands(root);
 }
 
 /** Shows the invalid-code message in place of the lab, the only area that every layout can show. */

@@ -2,8 +2,8 @@ import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { ApiRequestState } from '../../../labs/host/protocol/protocol.ts';
 import type { CoveredDrawing } from '../../diagram/cover-workers.ts';
-import type ApiStages from './ApiStages.tsx';
-import { DRAWING_MARGIN } from './use-size.ts';
+import type ApiStages from '../inside/apiserver/ApiStages.tsx';
+import { DRAWING_MARGIN } from '../../ui/use-size.ts';
 
 interface Props {
   request: ApiRequestState | undefined;
@@ -16,7 +16,9 @@ export default function ApiStagesDock({ request, covered, frameHeight = 0 }: Pro
   // Most labs never show the stages, so they aren't in the first download.
   const loaded = useSignal<{ default: typeof ApiStages } | undefined>(undefined);
   useEffect(() => {
-    import('./ApiStages.tsx').then((module) => (loaded.value = module)).catch(() => undefined);
+    import('../inside/apiserver/ApiStages.tsx')
+      .then((module) => (loaded.value = module))
+      .catch(() => undefined);
   }, []);
   const Stages = loaded.value?.default;
   if (!Stages) return null;

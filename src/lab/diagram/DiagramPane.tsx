@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { LabSession } from '../session/lab-session.ts';
 import LazyInspector from './LazyInspector.tsx';
-import { useSceneUpdates } from './use-scene-updates.ts';
+import { useSceneUpdates } from '../session/use-scene-updates.ts';
 
 interface Props {
   session: LabSession;

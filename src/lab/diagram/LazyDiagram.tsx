@@ -10,7 +10,7 @@ export default function LazyDiagram({ session }: { session: LabSession }) {
   const loaded = useSignal<{ default: Diagram } | 'failed' | undefined>(undefined);
   useEffect(() => {
     const isEtcd = session.words.profile === 'etcd';
-    void (isEtcd ? import('../ring/Ring.tsx') : import('./LiveDiagram.tsx')).then(
+    void (isEtcd ? import('./ring/Ring.tsx') : import('./LiveDiagram.tsx')).then(
       (module) => (loaded.value = module),
       () => (loaded.value = 'failed'),
     );

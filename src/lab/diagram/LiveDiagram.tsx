@@ -1,19 +1,19 @@
-import '../../components/diagram/diagram.css';
+import '../../diagram/render/diagram.css';
 import type { ComponentChild, VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { coverWorkers } from '../../diagram/cover-workers.ts';
 import type { Box, Line } from '../../diagram/shapes/shapes.ts';
 import { summarize } from '../../diagram/summary.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import Shapes from '../../components/diagram/Shapes.tsx';
-import TraceShapes from '../../components/diagram/TraceShapes.tsx';
+import Shapes from '../../diagram/render/Shapes.tsx';
+import TraceShapes from '../../diagram/render/TraceShapes.tsx';
 import ApiStagesDock from './ApiStagesDock.tsx';
 import { moveFocus, useDiagramFocus } from './focus.ts';
-import ScrollCue from './ScrollCue.tsx';
+import ScrollCue from '../../ui/ScrollCue.tsx';
 import ShapeButton from './ShapeButton.tsx';
 import { shownStages } from './shown-stages.ts';
 import { useDrawing } from './use-drawing.ts';
-import { DRAWING_MARGIN, useSize } from './use-size.ts';
+import { DRAWING_MARGIN, useSize } from '../../ui/use-size.ts';
 
 /** The selected view of a running Kubernetes cluster. It's one tab stop; arrow keys move inside. */
 export default function LiveDiagram({ session }: { session: LabSession }) {

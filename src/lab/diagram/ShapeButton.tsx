@@ -2,7 +2,7 @@ import type { Signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { Box, Line } from '../../diagram/shapes/shapes.ts';
 import { targetId, type Target } from '../../diagram/target.ts';
-import { linePath } from '../../components/diagram/svg-path.ts';
+import { linePath } from '../../diagram/render/svg-path.ts';
 
 interface Props {
   /** A shape that has a target. */

@@ -1,10 +1,10 @@
-import '../diagram/diagram.css';
+import '../../diagram/render/diagram.css';
 import { useMemo, useRef } from 'preact/hooks';
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
 import { drawTopology, summarizeTopology } from '../../diagram/topology.ts';
-import Shapes from '../diagram/Shapes.tsx';
-import ScrollCue from '../../lab/diagram/ScrollCue.tsx';
-import { useSize } from '../../lab/diagram/use-size.ts';
+import Shapes from '../../diagram/render/Shapes.tsx';
+import ScrollCue from '../../ui/ScrollCue.tsx';
+import { useSize } from '../../ui/use-size.ts';
 
 const SCROLLBAR = 12;
 

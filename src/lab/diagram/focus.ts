@@ -1,6 +1,6 @@
 import type { RefObject } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
-import { nextIndex } from '../widgets/roving.ts';
+import { nextIndex } from '../../ui/roving.ts';
 
 /** Left, Right, Home and End go through a diagram's shapes in order. Up and Down go by layout. */
 export function moveFocus(event: KeyboardEvent): void {

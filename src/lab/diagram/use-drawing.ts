@@ -1,7 +1,7 @@
 import { useComputed } from '@preact/signals';
 import { useMemo, useRef } from 'preact/hooks';
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
-import type { ViewName } from '../../../labs/lessons/steps.ts';
+import type { ViewName } from '../../../labs/lessons/kit/definition/steps.ts';
 import { drawView } from '../../diagram/index.ts';
 import { hideComponents, hideServices } from '../../diagram/hide-components.ts';
 import { recentRequests } from '../../diagram/network/services.ts';
@@ -10,8 +10,8 @@ import type { Drawing } from '../../diagram/shapes/shapes.ts';
 import { stateAtHop } from '../../diagram/state-at-hop.ts';
 import { focusOf } from '../../diagram/subjects.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import { isDiagramView } from './diagram-state.ts';
-import { DRAWING_MARGIN } from './use-size.ts';
+import { isDiagramView } from '../../diagram/diagram-state.ts';
+import { DRAWING_MARGIN } from '../../ui/use-size.ts';
 
 const SECOND_US = 1_000_000;
 const SCROLLBAR = 12;

@@ -1,7 +1,7 @@
 import type { DirectoryEntry } from '../../../labs/host/protocol/files.ts';
 import type { FileBrowser } from './file-browser.ts';
 import { resolve } from './paths.ts';
-import { nextIndex } from '../widgets/roving.ts';
+import { nextIndex } from '../../ui/roving.ts';
 
 interface Props {
   browser: FileBrowser;

@@ -1,6 +1,6 @@
 import { formatLocation } from './drafts.ts';
 import type { FileBrowser } from './file-browser.ts';
-import CodeText from '../widgets/CodeText.tsx';
+import CodeText from '../../ui/CodeText.tsx';
 
 /** The bottom line: the outcome of the last action, or else what is still unsaved. */
 export default function FileStatus({ browser }: { browser: FileBrowser }) {

@@ -4,7 +4,7 @@ import { formatLocation } from './drafts.ts';
 import type { FileBrowser } from './file-browser.ts';
 import { problemOf } from './upload-file.ts';
 import { formatProblem } from './file-messages.ts';
-import CodeText from '../widgets/CodeText.tsx';
+import CodeText from '../../ui/CodeText.tsx';
 import DirectoryActions from './DirectoryActions.tsx';
 import FileActions from './FileActions.tsx';
 import FileEditor from './FileEditor.tsx';

@@ -5,7 +5,7 @@ import { formatLocation, type Drafts } from './drafts.ts';
 import { FileBrowser } from './file-browser.ts';
 import { fileClientOf } from './file-client.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import type { ShellLocations } from '../terminal/shell-locations.ts';
+import type { ShellLocations } from './shell-locations.ts';
 import FileView from './FileView.tsx';
 import { isScript } from './is-script.ts';
 import './files.css';

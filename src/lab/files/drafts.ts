@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import type { FileLocation } from '../../../labs/host/protocol/files.ts';
-import { isText, listOf, shape } from '../records/record-input.ts';
-import { reportUnsaved } from '../browser-storage/stored.ts';
+import { isText, listOf, shape } from '../session/records/record-input.ts';
+import { reportUnsaved } from '../../storage/stored.ts';
 import { fileName } from './paths.ts';
 
 export interface Draft extends FileLocation {

@@ -1,7 +1,7 @@
 import { batch, signal, type Signal } from '@preact/signals';
 import { DOWNLOAD_SIZE_MAX, EDIT_SIZE_MAX, isFilePath } from '../../../labs/host/protocol/files.ts';
 import type { FileLocation, FileResult } from '../../../labs/host/protocol/files.ts';
-import { codeSpan } from '../widgets/code-span.ts';
+import { codeSpan } from '../../ui/code-span.ts';
 import type { Draft, Drafts } from './drafts.ts';
 import type { FileClient } from './file-client.ts';
 import { formatProblem } from './file-messages.ts';

@@ -6,7 +6,7 @@ import {
 } from '../../../labs/host/protocol/files.ts';
 import type { FileLocation, FileProblem } from '../../../labs/host/protocol/files.ts';
 import { INPUTS_KEPT } from '../../../labs/host/protocol/protocol.ts';
-import { codeSpan } from '../widgets/code-span.ts';
+import { codeSpan } from '../../ui/code-span.ts';
 import { fileName } from './paths.ts';
 
 export type Problem = FileProblem | 'unknown-encoding' | 'unreadable' | 'too-large-to-download';

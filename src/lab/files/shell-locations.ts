@@ -1,5 +1,5 @@
 import type { FileLocation } from '../../../labs/host/protocol/files.ts';
-import { HOME } from '../files/paths.ts';
+import { HOME } from './paths.ts';
 
 /** bash turns bracketed paste on before each prompt, and off when the line is entered. */
 const PASTE_MODE = '\x1b[?2004';

@@ -1,6 +1,6 @@
 import { DROP_SIZE_MAX, EDIT_SIZE_MAX } from '../../../labs/host/protocol/files.ts';
 import type { FileProblem, FileResult, SaveRequest } from '../../../labs/host/protocol/files.ts';
-import { decodeUpload, type DecodedUpload } from './decode-upload.ts';
+import { decodeUpload, type DecodedUpload } from '../../ui/decode-upload.ts';
 import type { FileClient } from './file-client.ts';
 import type { Problem } from './file-messages.ts';
 

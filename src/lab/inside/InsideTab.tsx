@@ -5,9 +5,9 @@
 import './inside-tab.css';
 import { useEffect } from 'preact/hooks';
 import type { Story } from '../../../labs/host/protocol/protocol.ts';
-import ApiServerTab from '../apiserver/ApiServerTab.tsx';
+import ApiServerTab from './apiserver/ApiServerTab.tsx';
 import type { LabSession } from '../session/lab-session.ts';
-import { nextIndex } from '../widgets/roving.ts';
+import { nextIndex } from '../../ui/roving.ts';
 import StoryPlayer from './StoryPlayer.tsx';
 import { nameOf, VIEWS } from './views.ts';
 

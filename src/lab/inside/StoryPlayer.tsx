@@ -1,11 +1,11 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Story } from '../../../labs/host/protocol/protocol.ts';
-import ScrollCue from '../diagram/ScrollCue.tsx';
-import { useSize } from '../diagram/use-size.ts';
-import { formatMoment } from '../time/clock.ts';
-import ActionName from './ActionName.tsx';
-import InsideDiagram from './diagrams/InsideDiagram.tsx';
-import Sentence from './Sentence.tsx';
+import ScrollCue from '../../ui/ScrollCue.tsx';
+import { useSize } from '../../ui/use-size.ts';
+import { formatMoment } from '../../ui/format-clock.ts';
+import ActionName from '../../diagram/inside/ActionName.tsx';
+import InsideDiagram from '../../diagram/inside/InsideDiagram.tsx';
+import Sentence from '../../diagram/inside/Sentence.tsx';
 
 interface Props {
   label: string;

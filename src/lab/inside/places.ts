@@ -1,8 +1,8 @@
 /* Which Inside view belongs to a part of the diagram, or to a hop of a trace. */
 import type { HopEffect, TraceHop } from '../../../labs/host/protocol/protocol.ts';
-import type { InsideName } from '../../../labs/lessons/steps.ts';
+import type { InsideName } from '../../../labs/lessons/kit/definition/steps.ts';
 import type { Target } from '../../diagram/target.ts';
-import type { InsidePlace } from '../diagram/diagram-state.ts';
+import type { InsidePlace } from '../../diagram/diagram-state.ts';
 import { VIEWS } from './views.ts';
 
 const EFFECTS: Readonly<Partial<Record<HopEffect, InsideName>>> = {

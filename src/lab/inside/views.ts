@@ -1,5 +1,5 @@
 import type { ComponentName } from '../../../labs/host/protocol/protocol.ts';
-import type { InsideName } from '../../../labs/lessons/steps.ts';
+import type { InsideName } from '../../../labs/lessons/kit/definition/steps.ts';
 
 interface View {
   readonly view: InsideName;

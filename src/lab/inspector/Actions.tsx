@@ -1,4 +1,4 @@
-import CodeText from '../widgets/CodeText.tsx';
+import CodeText from '../../ui/CodeText.tsx';
 import type { Action } from './actions/action.ts';
 
 const MAIN_ACTIONS_MAX = 4;

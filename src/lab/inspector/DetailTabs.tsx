@@ -1,7 +1,7 @@
 import { useId, useState } from 'preact/hooks';
 import type { Target } from '../../diagram/target.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import { nextIndex } from '../widgets/roving.ts';
+import { nextIndex } from '../../ui/roving.ts';
 import { WORKSTATION, type Action } from './actions/action.ts';
 import { AllActions } from './Actions.tsx';
 import type { Details } from './details/details.ts';

@@ -1,11 +1,11 @@
 import './inspector.css';
 import { useRef } from 'preact/hooks';
 import { targetId, type Target } from '../../diagram/target.ts';
-import { codeSpan } from '../widgets/code-span.ts';
+import { codeSpan } from '../../ui/code-span.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import { isStepperPage } from '../steps/stepper-page.ts';
-import CodeText from '../widgets/CodeText.tsx';
-import { formatFault } from '../../components/format-fault.ts';
+import { isStepperPage } from '../session/page/stepper-page.ts';
+import CodeText from '../../ui/CodeText.tsx';
+import { formatFault } from '../../ui/format-fault.ts';
 import { isPowerAction, WORKSTATION, type Action } from './actions/action.ts';
 import { MainActions } from './Actions.tsx';
 import type { Details } from './details/details.ts';
@@ -13,7 +13,7 @@ import { detailsOf, titleOf } from './details/index.ts';
 import DetailTabs from './DetailTabs.tsx';
 import { usePanel } from './use-panel.ts';
 import { placeOfTarget } from '../inside/places.ts';
-import type { InsidePlace } from '../diagram/diagram-state.ts';
+import type { InsidePlace } from '../../diagram/diagram-state.ts';
 
 /** A non-modal panel that explains the selected part of the diagram and offers ways to break it. */
 export default function Inspector({ session }: { session: LabSession }) {

@@ -9,8 +9,8 @@ import { qualifiedName } from '../../diagram/appearance/format.ts';
 import { linkTo } from '../../link-to.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { explain, STATUS_LABELS, summarize, worstFirst } from './availability-text.ts';
-import { formatFault } from '../../components/format-fault.ts';
-import { useSceneUpdates } from '../diagram/use-scene-updates.ts';
+import { formatFault } from '../../ui/format-fault.ts';
+import { useSceneUpdates } from '../session/use-scene-updates.ts';
 
 /** Shows each workload's replicas by node and zone, with switches to fail a node or a zone. */
 export default function Availability({ session }: { session: LabSession }) {

@@ -2,8 +2,8 @@ import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { LabSession } from '../session/lab-session.ts';
 import { fromPicker } from './dropped-files.ts';
 import { ManifestImport } from './manifest-import.ts';
-import CodeText from '../widgets/CodeText.tsx';
-import { acceptFileDrops } from '../files/file-drop.ts';
+import CodeText from '../../ui/CodeText.tsx';
+import { acceptFileDrops } from '../../ui/file-drop.ts';
 
 /**
  * Accepts the reader's manifests by drag and drop or file picker, and shows the result of applying

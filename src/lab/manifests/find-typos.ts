@@ -1,4 +1,4 @@
-import { codeSpan } from '../widgets/code-span.ts';
+import { codeSpan } from '../../ui/code-span.ts';
 
 /**
  * Each pattern matches only where YAML expects syntax, so these characters are fine inside a value.

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { CommandOutput } from '../chapter/command-output.ts';
+import { CommandOutput } from '../terminal/command-output.ts';
 import { fileClientOf } from '../files/file-client.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { reportApply } from './apply-report.ts';

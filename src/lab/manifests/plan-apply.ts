@@ -1,5 +1,5 @@
 /* Works out the commands that a project's install instructions would give for the dropped files. */
-import { codeSpan } from '../widgets/code-span.ts';
+import { codeSpan } from '../../ui/code-span.ts';
 import { listObjects, type ListedObject } from './list-objects.ts';
 
 export interface ApplyPlan {

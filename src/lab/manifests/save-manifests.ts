@@ -1,6 +1,6 @@
 /* Saves the reader's manifests on the workstation, and writes the command that applies them. */
 import { DROP_SIZE_MAX } from '../../../labs/host/protocol/files.ts';
-import { codeSpan } from '../widgets/code-span.ts';
+import { codeSpan } from '../../ui/code-span.ts';
 import type { FileClient } from '../files/file-client.ts';
 import { formatProblem } from '../files/file-messages.ts';
 import { fileName, HOME } from '../files/paths.ts';

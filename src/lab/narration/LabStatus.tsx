@@ -1,5 +1,5 @@
 import type { LabSession } from '../session/lab-session.ts';
-import CodeText from '../widgets/CodeText.tsx';
+import CodeText from '../../ui/CodeText.tsx';
 import { labStatus } from './status-text.ts';
 
 /** Replaces the narration line in an incident, where it would give away the fault. */

@@ -1,10 +1,10 @@
-import { splitCodeSpans } from '../widgets/code-span.ts';
+import { splitCodeSpans } from '../../ui/code-span.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import CodeText from '../widgets/CodeText.tsx';
+import CodeText from '../../ui/CodeText.tsx';
 import { currentFault } from './current-fault.ts';
 import { labStatus } from './status-text.ts';
 import { narratorOf } from './narrator.ts';
-import { isNarrowWindow } from '../workspace/text-beside.ts';
+import { isNarrowWindow } from '../session/page/text-beside.ts';
 
 interface Props {
   session: LabSession;

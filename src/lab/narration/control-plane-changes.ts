@@ -7,7 +7,7 @@ import {
   findProcess,
   isSameEnd,
   linksBetween,
-} from '../scene/scene-queries.ts';
+} from '../../diagram/scene/scene-queries.ts';
 import { nameKey, pairWithPrevious, CHANGE_RANK, without, type Change } from './change.ts';
 import { componentKey } from './host-changes.ts';
 

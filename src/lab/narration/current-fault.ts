@@ -1,5 +1,5 @@
 import type { ClusterState, Scene } from '../../../labs/host/protocol/protocol.ts';
-import { componentsOf, quorumOf, raftStateOf } from '../scene/scene-queries.ts';
+import { componentsOf, quorumOf, raftStateOf } from '../../diagram/scene/scene-queries.ts';
 import { qualifiedName } from './change.ts';
 import { componentKey, describeDisk, describeExpiry, describeLink } from './host-changes.ts';
 

@@ -3,7 +3,7 @@ import type {
   Scene,
   MachineSnapshot,
 } from '../../../labs/host/protocol/protocol.ts';
-import { componentsOf, linksBetween } from '../scene/scene-queries.ts';
+import { componentsOf, linksBetween } from '../../diagram/scene/scene-queries.ts';
 import { nameKey, pairWithPrevious, CHANGE_RANK, without, type Change } from './change.ts';
 
 const LEASE_HOLDERS = new Set(['kube-scheduler', 'kube-controller-manager']);

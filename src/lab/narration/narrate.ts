@@ -1,6 +1,6 @@
 import { DAY_US } from '../../../labs/host/protocol/calendar.ts';
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
-import { formatLabDate } from '../time/lab-date.ts';
+import { formatLabDate } from '../session/lab-date.ts';
 import { plural, CHANGE_RANK, type Change } from './change.ts';
 import { controlPlaneChanges } from './control-plane-changes.ts';
 import type { CrashLoops } from './crash-loops.ts';

@@ -1,8 +1,8 @@
 import { signal } from '@preact/signals';
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import { namesCulprit } from '../steps/culprit.ts';
-import { formatClock } from '../time/clock.ts';
+import { namesCulprit } from '../session/culprit.ts';
+import { formatClock } from '../../ui/format-clock.ts';
 import { CHANGE_RANK } from './change.ts';
 import { CrashLoops } from './crash-loops.ts';
 import { LineQueue, type Line } from './line-queue.ts';

@@ -1,6 +1,6 @@
 import type { SleepCause } from '../../../labs/host/protocol/protocol.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import { codeSpan } from '../widgets/code-span.ts';
+import { codeSpan } from '../../ui/code-span.ts';
 
 const BOOT_MESSAGES = {
   loading: 'Loading the lab…',

@@ -2,8 +2,8 @@ import { useSignal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
 import type { RequestPeer, RequestRow } from '../../../labs/host/protocol/protocol.ts';
 import type { RequestFeed } from './request-feed.ts';
-import CodeText from '../widgets/CodeText.tsx';
-import { formatMoment } from '../time/clock.ts';
+import CodeText from '../../ui/CodeText.tsx';
+import { formatMoment } from '../../ui/format-clock.ts';
 import { formatLatency, formatPeer, formatRowStatus } from './row-text.ts';
 import { explainRow } from './row-explanation.ts';
 

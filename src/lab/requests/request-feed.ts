@@ -5,7 +5,7 @@ import type {
   RequestBody,
   RequestRow,
 } from '../../../labs/host/protocol/protocol.ts';
-import { describeInput } from '../records/describe-input.ts';
+import { describeInput } from '../session/records/describe-input.ts';
 import type { LabSession } from '../session/lab-session.ts';
 
 /** The row limit, chosen to keep useful history while staying fast to render. */

@@ -1,5 +1,5 @@
 import type { RequestPeer, RequestRow } from '../../../labs/host/protocol/protocol.ts';
-import { formatMoment } from '../time/clock.ts';
+import { formatMoment } from '../../ui/format-clock.ts';
 import { explainRow } from './row-explanation.ts';
 
 /** For example, `cp-1 kube-apiserver`. */

@@ -1,4 +1,4 @@
-import type { LabState } from '../session/lab-state.ts';
+import type { LabState } from './lab-state.ts';
 
 /** Whether `text` names the culprit of a step that the reader hasn't passed yet. */
 export function namesCulprit(lab: Pick<LabState, 'steps' | 'words'>, text: string): boolean {

@@ -1,4 +1,4 @@
-import { readStoredJson, writeStoredJson } from '../browser-storage/stored.ts';
+import { readStoredJson, writeStoredJson } from '../../storage/stored.ts';
 
 const KEY = 'quorate:fast-forward:1';
 

@@ -1,4 +1,4 @@
-import type { LabSession } from '../session/lab-session.ts';
+import type { LabSession } from './lab-session.ts';
 
 /** Whether the reader has done anything in the lab. Until then, no check has anything to judge. */
 export function hasActed({ recordStore }: LabSession): boolean {

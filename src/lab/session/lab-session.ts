@@ -14,15 +14,15 @@ import type {
   StepResult,
 } from '../../../labs/host/protocol/protocol.ts';
 import type { FileRequest } from '../../../labs/host/protocol/files.ts';
-import type { LessonText } from '../../../labs/lessons/steps.ts';
+import type { LessonText } from '../../../labs/lessons/kit/definition/steps.ts';
 import { saveSteps } from '../../progress/save-steps.ts';
-import { branchesOf } from '../timeline/branches.ts';
-import { codeSpan } from '../widgets/code-span.ts';
-import { saveFastForward } from '../time/fast-forward.ts';
-import { hostsOf } from '../scene/fault-hosts.ts';
-import { InputQueue } from '../terminal/input-queue.ts';
+import { branchesOf } from './records/branches.ts';
+import { codeSpan } from '../../ui/code-span.ts';
+import { saveFastForward } from './fast-forward.ts';
+import { hostsOf } from '../../diagram/scene/fault-hosts.ts';
+import { InputQueue } from './terminal/input-queue.ts';
 import { LabState } from './lab-state.ts';
-import { PromptWatcher } from '../terminal/prompt-watcher.ts';
+import { PromptWatcher } from './terminal/prompt-watcher.ts';
 import {
   crashed,
   versionMismatch,
@@ -31,11 +31,11 @@ import {
   unresponsive,
   type Failure,
 } from './lab-failure.ts';
-import { readLink } from '../records/lab-link.ts';
-import type { LabRecord } from '../records/record-format.ts';
-import { RecordStore, type UrlOptions } from '../records/record-store.ts';
-import { StepNavigator } from '../steps/step-navigator.ts';
-import { TerminalFeed } from '../terminal/terminal-feed.ts';
+import { readLink } from './records/lab-link.ts';
+import type { LabRecord } from './records/record-format.ts';
+import { RecordStore, type UrlOptions } from './records/record-store.ts';
+import { StepNavigator } from './step-navigator.ts';
+import { TerminalFeed } from './terminal/terminal-feed.ts';
 import { Watchdog } from './watchdog.ts';
 import { buildOf, workerHost } from './worker-host.ts';
 

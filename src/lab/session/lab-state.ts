@@ -14,14 +14,14 @@ import type {
 } from '../../../labs/host/protocol/protocol.ts';
 import type { IncidentReply } from '../../../labs/host/protocol/incident.ts';
 import { applySceneReply } from '../../../labs/host/protocol/scene.ts';
-import type { LessonText } from '../../../labs/lessons/steps.ts';
-import { ButtonQueue } from '../terminal/button-queue.ts';
-import { DiagramState } from '../diagram/diagram-state.ts';
-import { readFastForward } from '../time/fast-forward.ts';
+import type { LessonText } from '../../../labs/lessons/kit/definition/steps.ts';
+import { ButtonQueue } from './terminal/button-queue.ts';
+import { DiagramState } from '../../diagram/diagram-state.ts';
+import { readFastForward } from './fast-forward.ts';
 import type { Failure } from './lab-failure.ts';
-import type { LabRecord } from '../records/record-format.ts';
-import type { UrlOptions } from '../records/record-store.ts';
-import { TerminalSize } from '../terminal/terminal-size.ts';
+import type { LabRecord } from './records/record-format.ts';
+import type { UrlOptions } from './records/record-store.ts';
+import { TerminalSize } from './terminal/terminal-size.ts';
 
 /** The pane to show when the window only has room for one. */
 export type LabPane = 'ticket' | 'picture' | 'terminal';

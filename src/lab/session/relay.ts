@@ -8,7 +8,7 @@ import type {
   OpenRequest,
   Recording,
 } from '../../../labs/host/protocol/protocol.ts';
-import { withMarkedSteps } from '../chapter/team-page.ts';
+import { withMarkedSteps } from './page/team-page.ts';
 
 /** The requests that change a lab's state. */
 const CHANGES: ReadonlySet<LabRequest['type']> = new Set([

@@ -1,8 +1,8 @@
 import { batch, computed, effect, untracked } from '@preact/signals';
 import type { StepResult } from '../../../labs/host/protocol/protocol.ts';
-import type { StepText } from '../../../labs/lessons/steps.ts';
-import type { LabState } from '../session/lab-state.ts';
-import { isStepperPage } from './stepper-page.ts';
+import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
+import type { LabState } from './lab-state.ts';
+import { isStepperPage } from './page/stepper-page.ts';
 
 /** The first unfinished step after `id`, or else the first unfinished step before it. */
 export function nextOpenStep(steps: readonly StepResult[], id: string): string | undefined {

@@ -1,6 +1,6 @@
 import type { RefObject } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { LabSession } from '../session/lab-session.ts';
+import type { LabSession } from './lab-session.ts';
 
 const visibleViews = new WeakMap<LabSession, Set<Element>>();
 

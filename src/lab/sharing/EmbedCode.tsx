@@ -1,7 +1,7 @@
 import { useSignal } from '@preact/signals';
 import type { LabSession } from '../session/lab-session.ts';
 import { listEmbedStarts, type EmbedStart, type EmbedStarts } from './embed-starts.ts';
-import { formatIframe } from './iframe-code.ts';
+import { formatIframe } from '../../ui/iframe-code.ts';
 
 /**
  * Copies the `<iframe>` markup that embeds this lab in another site, such as a wiki. It keeps as

@@ -1,8 +1,8 @@
 import { DEMO_BUILD } from '../../../labs/host/protocol/demo.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import { previewActions } from './record-actions.ts';
-import { urlWithoutHash } from '../steps/step-url.ts';
-import CodeText from '../widgets/CodeText.tsx';
+import { previewActions } from '../session/records/record-actions.ts';
+import { urlWithoutHash } from '../session/page/step-url.ts';
+import CodeText from '../../ui/CodeText.tsx';
 import SavedFiles from '../files/SavedFiles.tsx';
 
 /** Previews the actions in a shared lab and asks whether to replay them. */

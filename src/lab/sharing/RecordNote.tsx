@@ -1,9 +1,9 @@
 import { useComputed } from '@preact/signals';
 import type { LabSession } from '../session/lab-session.ts';
 import { canMakeOwnLab } from './own-lab-offer.ts';
-import { needsAttention, recordNotes } from './record-notes.ts';
-import { urlWithoutHash } from '../steps/step-url.ts';
-import CodeText from '../widgets/CodeText.tsx';
+import { needsAttention, recordNotes } from '../session/records/record-notes.ts';
+import { urlWithoutHash } from '../session/page/step-url.ts';
+import CodeText from '../../ui/CodeText.tsx';
 
 /** Shows any notice about the saved lab. */
 export default function RecordNote({ session }: { session: LabSession }) {

@@ -1,6 +1,6 @@
 import { render } from 'preact';
 import type { RecordedInput } from '../../../labs/host/protocol/protocol.ts';
-import CodeText from '../widgets/CodeText.tsx';
+import CodeText from '../../ui/CodeText.tsx';
 import { findSecrets } from './find-secrets.ts';
 
 const PLACES_LISTED = 5;

@@ -1,10 +1,10 @@
 import { useSignal } from '@preact/signals';
-import { download } from '../../components/storage/download.ts';
-import { pageUrl } from '../embed/embedding.ts';
+import { download } from '../../ui/download.ts';
+import { pageUrl } from '../../ui/embedding.ts';
 import { confirmSharing } from './confirm-sharing.ts';
-import { URL_LENGTH_MAX, writeLink } from './lab-link.ts';
+import { URL_LENGTH_MAX, writeLink } from '../session/records/lab-link.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import { formatOverflow } from './record-notes.ts';
+import { formatOverflow } from '../session/records/record-notes.ts';
 
 const messages = {
   nothing: 'You haven’t done anything in this lab yet, so just share this page’s URL.',

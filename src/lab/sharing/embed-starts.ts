@@ -1,9 +1,9 @@
-import { confirmSharing } from '../records/confirm-sharing.ts';
-import { URL_LENGTH_MAX, writeLink } from '../records/lab-link.ts';
-import { listActions } from '../records/record-actions.ts';
-import { formatOverflow } from '../records/record-notes.ts';
+import { confirmSharing } from './confirm-sharing.ts';
+import { URL_LENGTH_MAX, writeLink } from '../session/records/lab-link.ts';
+import { listActions } from '../session/records/record-actions.ts';
+import { formatOverflow } from '../session/records/record-notes.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import { pageUrl } from './embedding.ts';
+import { pageUrl } from '../../ui/embedding.ts';
 
 /** A state that an embedded lab can start from. */
 export interface EmbedStart {

@@ -1,7 +1,7 @@
 /* Finds the Secrets that a record would reveal. It matches text, so it can't find every one. */
 import type { RecordedInput } from '../../../labs/host/protocol/protocol.ts';
-import { TypedLine } from '../timeline/typed-line.ts';
-import { codeSpan } from '../widgets/code-span.ts';
+import { TypedLine } from '../session/records/typed-line.ts';
+import { codeSpan } from '../../ui/code-span.ts';
 
 /** These match block YAML, flow YAML and JSON, also inside a quoted shell argument. */
 const KIND = /\bkind\\?["']? *: *\\?["']?Secret(?![\w-])/;

@@ -1,10 +1,10 @@
 /* Copies a lab that came from a link or file over the reader's own saved lab. */
-import { Branches, BRANCHES_KEPT, type LeaveOutcome } from '../timeline/branches.ts';
+import { Branches, BRANCHES_KEPT, type LeaveOutcome } from '../session/records/branches.ts';
 import { Drafts } from '../files/drafts.ts';
-import { storedKeys, textKeysOf } from './file-texts.ts';
+import { storedKeys, textKeysOf } from '../session/records/file-texts.ts';
 import { CONFIRMATION } from './own-lab-offer.ts';
-import type { RecordStore } from './record-store.ts';
-import { urlWithoutHash } from '../steps/step-url.ts';
+import type { RecordStore } from '../session/records/record-store.ts';
+import { urlWithoutHash } from '../session/page/step-url.ts';
 
 const DONE = 'This is now your lab.';
 const REPLACED = `${DONE} The one it replaced is under “Previous runs” in the clock menu.`;

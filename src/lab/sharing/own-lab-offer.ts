@@ -1,5 +1,5 @@
 /* What every lab needs of *Make this my lab*. The rest loads once a reader selects it. */
-import { incidentOfLab } from '../../incidents/lab-name.ts';
+import { incidentOfLab } from '../../curriculum/incidents/lab-name.ts';
 import type { LabSession } from '../session/lab-session.ts';
 
 /** The sessionStorage key that holds the confirmation message across the page load. */

@@ -1,7 +1,7 @@
 import { effect } from '@preact/signals';
 import { outlineLab } from '../../progress/lab-outline.ts';
 import { findNewSteps } from '../../progress/new-steps.ts';
-import { embedderOrigin } from './embedding.ts';
+import { embedderOrigin } from '../../ui/embedding.ts';
 import type { LabSession } from '../session/lab-session.ts';
 
 /** What an embedded lab posts to its parent page when it starts and after each step. */

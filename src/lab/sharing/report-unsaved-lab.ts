@@ -1,11 +1,11 @@
-import { branchesOf } from '../timeline/branches.ts';
-import { pageUrl } from '../embed/embedding.ts';
+import { branchesOf } from '../session/records/branches.ts';
+import { pageUrl } from '../../ui/embedding.ts';
 import { confirmSharing } from './confirm-sharing.ts';
-import { writeLink } from './lab-link.ts';
+import { writeLink } from '../session/records/lab-link.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import type { LabRecord } from './record-format.ts';
-import { recordNotes } from './record-notes.ts';
-import { reportUnsaved } from '../browser-storage/stored.ts';
+import type { LabRecord } from '../session/records/record-format.ts';
+import { recordNotes } from '../session/records/record-notes.ts';
+import { reportUnsaved } from '../../storage/stored.ts';
 
 const ADVICE =
   'To load a lab file, click More (⋯) in the lab, then “Open a file”. In a chapter or' +

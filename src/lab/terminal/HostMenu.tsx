@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { nextIndex } from '../widgets/roving.ts';
+import { nextIndex } from '../../ui/roving.ts';
 
 interface Props {
   hosts: readonly string[];

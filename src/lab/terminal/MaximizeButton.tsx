@@ -1,4 +1,4 @@
-import type { TerminalSize } from './terminal-size.ts';
+import type { TerminalSize } from '../session/terminal/terminal-size.ts';
 
 const OUTWARDS = 'M9.5 2.5h4v4M13.5 2.5 9 7M6.5 13.5h-4v-4M2.5 13.5 7 9';
 const INWARDS = 'M13 7H9V3M9 7l4.5-4.5M3 9h4v4M7 9l-4.5 4.5';

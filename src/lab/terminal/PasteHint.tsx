@@ -1,8 +1,8 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { LabSession } from '../session/lab-session.ts';
-import CodeText from '../widgets/CodeText.tsx';
-import type { ShellLocations } from './shell-locations.ts';
+import CodeText from '../../ui/CodeText.tsx';
+import type { ShellLocations } from '../files/shell-locations.ts';
 
 const PASTE_START = '\x1b[200~';
 

@@ -1,5 +1,5 @@
-import type { ButtonQueue } from './button-queue.ts';
-import CodeText from '../widgets/CodeText.tsx';
+import type { ButtonQueue } from '../session/terminal/button-queue.ts';
+import CodeText from '../../ui/CodeText.tsx';
 
 /** The commands and faults that wait for the running command, in the order they'll start. */
 export default function QueueBar({ queue }: { queue: ButtonQueue }) {

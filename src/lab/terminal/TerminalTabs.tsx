@@ -1,5 +1,5 @@
 import type { LabSession } from '../session/lab-session.ts';
-import { nextIndex } from '../widgets/roving.ts';
+import { nextIndex } from '../../ui/roving.ts';
 import HostMenu from './HostMenu.tsx';
 import { panelId, tabId } from './ids.ts';
 import { useOpenTerminals } from './open-terminals.ts';

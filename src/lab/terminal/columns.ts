@@ -4,7 +4,7 @@
  */
 import type { FitAddon } from '@xterm/addon-fit';
 import type { Terminal } from '@xterm/xterm';
-import { onResize } from '../widgets/on-resize.ts';
+import { onResize } from '../../ui/on-resize.ts';
 import { TTY_COLUMNS } from './line-wrapper.ts';
 
 /**

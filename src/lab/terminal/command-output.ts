@@ -1,4 +1,4 @@
-import { PlainScreen } from '../terminal/plain-screen.ts';
+import { PlainScreen } from '../session/terminal/plain-screen.ts';
 
 /** Bash turns bracketed paste off when it accepts a line, and on again at the next prompt. */
 const ACCEPTED = '\x1b[?2004l';

@@ -1,6 +1,6 @@
 /* The screen reader setting, which is saved and applies to all terminals. */
 import { effect, signal } from '@preact/signals';
-import { readStoredJson, writeStoredJson } from '../browser-storage/stored.ts';
+import { readStoredJson, writeStoredJson } from '../../storage/stored.ts';
 
 const KEY = 'quorate:screen-reader-mode:1';
 

@@ -5,7 +5,7 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
-import type { TerminalFeed } from './terminal-feed.ts';
+import type { TerminalFeed } from '../session/terminal/terminal-feed.ts';
 import { autoFit, type TerminalSize } from './columns.ts';
 import { helpId } from './ids.ts';
 import { preventFocusTrap } from './prevent-focus-trap.ts';

@@ -1,7 +1,7 @@
 import { useComputed } from '@preact/signals';
 import type { LabSession } from '../session/lab-session.ts';
-import { formatSeconds } from './clock.ts';
-import { formatLabDate } from './lab-date.ts';
+import { formatSeconds } from '../../ui/format-clock.ts';
+import { formatLabDate } from '../session/lab-date.ts';
 
 /** Simulated time since the lab started, and the date once the calendar has jumped. */
 export default function Clock({ session }: { session: LabSession }) {

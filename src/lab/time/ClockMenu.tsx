@@ -2,7 +2,7 @@ import { useComputed, useSignal } from '@preact/signals';
 import { rewinderOf } from '../timeline/rewinder.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import type { Relay } from '../session/relay.ts';
-import Dropdown from '../widgets/Dropdown.tsx';
+import Dropdown from '../../ui/Dropdown.tsx';
 import LazyTimeline from '../timeline/LazyTimeline.tsx';
 import Clock from './Clock.tsx';
 import LazyCalendarJump from './LazyCalendarJump.tsx';

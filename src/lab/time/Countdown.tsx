@@ -1,5 +1,5 @@
 import type { LabSession } from '../session/lab-session.ts';
-import { formatSeconds } from './clock.ts';
+import { formatSeconds } from '../../ui/format-clock.ts';
 
 const SECOND_US = 1_000_000;
 

@@ -1,8 +1,8 @@
 import { useSignal } from '@preact/signals';
 import type { Rewinder } from './rewinder.ts';
-import { formatClock } from '../time/clock.ts';
-import CodeText from '../widgets/CodeText.tsx';
-import { nextIndex } from '../widgets/roving.ts';
+import { formatClock } from '../../ui/format-clock.ts';
+import CodeText from '../../ui/CodeText.tsx';
+import { nextIndex } from '../../ui/roving.ts';
 
 /** The reader's commands and faults, newest first. Choosing one rewinds to just before it. */
 export default function ActionList({ rewinder }: { rewinder: Rewinder }) {

@@ -1,5 +1,5 @@
 import type { Rewinder } from './rewinder.ts';
-import CodeText from '../widgets/CodeText.tsx';
+import CodeText from '../../ui/CodeText.tsx';
 
 /** Names the rewind in progress, with a button to cancel it. */
 export default function CancelRewind({ rewinder }: { rewinder: Rewinder }) {

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import CodeText from '../widgets/CodeText.tsx';
-import { nextIndex } from '../widgets/roving.ts';
+import CodeText from '../../ui/CodeText.tsx';
+import { nextIndex } from '../../ui/roving.ts';
 
 export interface RewindPoint {
   readonly name: string;

@@ -1,7 +1,7 @@
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
-import { isLarge } from '../records/file-texts.ts';
-import { branchesOf } from './branches.ts';
+import { isLarge } from '../session/records/file-texts.ts';
+import { branchesOf } from '../session/records/branches.ts';
 import { startOver } from './start-over.ts';
 import type { LabSession } from '../session/lab-session.ts';
 

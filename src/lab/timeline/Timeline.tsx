@@ -1,7 +1,7 @@
 import './timeline.css';
 import { useSignal } from '@preact/signals';
 import type { Rewinder } from './rewinder.ts';
-import { BRANCHES_KEPT } from './branches.ts';
+import { BRANCHES_KEPT } from '../session/records/branches.ts';
 import ActionList from './ActionList.tsx';
 import { useRewindFocus } from './use-rewind-focus.ts';
 import MomentMenu from './MomentMenu.tsx';

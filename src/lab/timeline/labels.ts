@@ -1,7 +1,7 @@
-import { actionsOf } from './actions.ts';
+import { actionsOf } from '../session/records/actions.ts';
 import type { Rewinder } from './rewinder.ts';
-import type { LabRecord } from '../records/record-format.ts';
-import { formatClock } from '../time/clock.ts';
+import type { LabRecord } from '../session/records/record-format.ts';
+import { formatClock } from '../../ui/format-clock.ts';
 import type { RewindPoint } from './MomentMenu.tsx';
 
 /** Menu entries for the previous runs, each named after its last action. */

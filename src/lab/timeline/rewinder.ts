@@ -8,13 +8,18 @@
 import { computed, signal } from '@preact/signals';
 import type { LabHost } from '../../../labs/host/protocol/protocol.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import type { LabRecord } from '../records/record-format.ts';
-import { RecordStore } from '../records/record-store.ts';
+import type { LabRecord } from '../session/records/record-format.ts';
+import { RecordStore } from '../session/records/record-store.ts';
 import type { Relay } from '../session/relay.ts';
 import { buildOf } from '../session/worker-host.ts';
-import { actionsOf, type Action } from './actions.ts';
+import { actionsOf, type Action } from '../session/records/actions.ts';
 import { BackgroundReplay } from './background-replay.ts';
-import { BRANCHES_KEPT, branchesOf, type LeaveOutcome, type Branches } from './branches.ts';
+import {
+  BRANCHES_KEPT,
+  branchesOf,
+  type LeaveOutcome,
+  type Branches,
+} from '../session/records/branches.ts';
 
 const failed = 'The rewind failed, so your lab continues from where it was.';
 const droppedInputMessage = 'Commands that were waiting for a prompt didn’t run.';

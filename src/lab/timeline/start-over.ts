@@ -1,6 +1,6 @@
-import { isLarge } from '../records/file-texts.ts';
+import { isLarge } from '../session/records/file-texts.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import { branchesOf } from './branches.ts';
+import { branchesOf } from '../session/records/branches.ts';
 
 /**
  * Resets a lab and keeps the old run under “Previous runs”. It's synchronous so that the next key

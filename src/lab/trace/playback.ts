@@ -2,7 +2,7 @@ import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { CommandTrace } from '../../../labs/host/protocol/protocol.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import { isDiagramView } from '../diagram/diagram-state.ts';
+import { isDiagramView } from '../../diagram/diagram-state.ts';
 
 /** Long enough to read one sentence and find the hop in the diagram. */
 const HOP_MS = 2_200;

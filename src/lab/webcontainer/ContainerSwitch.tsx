@@ -5,7 +5,7 @@ import type { Relay } from '../session/relay.ts';
 import type { ContainerRun } from './container-run.ts';
 import type { ContainerState } from './container-state.ts';
 import { linkTo } from '../../link-to.ts';
-import { containerAvailability, settings } from '../../settings.ts';
+import { containerAvailability, settings } from './settings.ts';
 
 interface Props {
   session: LabSession;

@@ -3,7 +3,7 @@
  * answer. So a slow boot and a failed one look alike, and the reader decides how long to wait.
  */
 import { configureAPIKey, WebContainer } from '@webcontainer/api';
-import { settings } from '../../settings.ts';
+import { settings } from './settings.ts';
 import type { Failure } from '../session/lab-failure.ts';
 
 const SLOW_AFTER_MS = 10_000;

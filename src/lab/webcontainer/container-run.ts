@@ -8,7 +8,7 @@ import loadPrograms from 'virtual:lab-program';
 import type { LabHost, Recording } from '../../../labs/host/protocol/protocol.ts';
 import type { Failure } from '../session/lab-failure.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import { formatOverflow } from '../records/record-notes.ts';
+import { formatOverflow } from '../session/records/record-notes.ts';
 import type { Relay } from '../session/relay.ts';
 import { workerHost } from '../session/worker-host.ts';
 import { bootContainer, BootError } from './boot.ts';

@@ -1,6 +1,6 @@
 import type { WebContainer, WebContainerProcess } from '@webcontainer/api';
 import type { ExternalTerminal } from '../session/lab-session.ts';
-import { TerminalFeed } from '../terminal/terminal-feed.ts';
+import { TerminalFeed } from '../session/terminal/terminal-feed.ts';
 import { readUntilExit } from './process-output.ts';
 
 const GREETING =

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { onResize } from '../widgets/on-resize.ts';
-import { isTextBeside } from '../workspace/text-beside.ts';
+import { onResize } from '../../ui/on-resize.ts';
+import { isTextBeside } from '../session/page/text-beside.ts';
 
 /**
  * Docks a card at the bottom of the text column, if there is one. The card stays in the lab's part

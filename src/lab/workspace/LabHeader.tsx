@@ -1,9 +1,9 @@
 import type { ComponentChildren } from 'preact';
 import type { LabSession } from '../session/lab-session.ts';
-import { closeSheet } from '../sheet/sheet.ts';
-import CardDock from '../steps/CardDock.tsx';
-import PartTabs from '../sheet/PartTabs.tsx';
-import { isTextBeside } from './text-beside.ts';
+import { closeSheet } from '../../ui/sheet.ts';
+import CardDock from './CardDock.tsx';
+import PartTabs from './PartTabs.tsx';
+import { isTextBeside } from '../session/page/text-beside.ts';
 
 interface Props {
   session: LabSession;

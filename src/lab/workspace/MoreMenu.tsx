@@ -1,13 +1,13 @@
 import { useSignal, type Signal } from '@preact/signals';
-import { embedding, pageUrl } from '../embed/embedding.ts';
+import { embedding, pageUrl } from '../../ui/embedding.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import type { Relay } from '../session/relay.ts';
 import type { ContainerState } from '../webcontainer/container-state.ts';
 import ContainerSwitch from '../webcontainer/ContainerSwitch.tsx';
-import Dropdown from '../widgets/Dropdown.tsx';
+import Dropdown from '../../ui/Dropdown.tsx';
 import ResetDialog from '../timeline/ResetDialog.tsx';
 import { ResizeButton } from './Separator.tsx';
-import SolveButton from '../steps/SolveButton.tsx';
+import SolveButton from './SolveButton.tsx';
 import ReaderModeSwitch from '../terminal/ReaderModeSwitch.tsx';
 import WidthSwitch from './WidthSwitch.tsx';
 import type SharingItems from './SharingItems.tsx';

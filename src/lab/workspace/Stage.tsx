@@ -1,5 +1,5 @@
 import type { LabSession } from '../session/lab-session.ts';
-import { isDiagramView } from '../diagram/diagram-state.ts';
+import { isDiagramView } from '../../diagram/diagram-state.ts';
 import DiagramPane from '../diagram/DiagramPane.tsx';
 import LazyDiagram from '../diagram/LazyDiagram.tsx';
 import LazyInside from '../inside/LazyInside.tsx';

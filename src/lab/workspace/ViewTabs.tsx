@@ -1,5 +1,5 @@
 import type { LabSession } from '../session/lab-session.ts';
-import { nextIndex } from '../widgets/roving.ts';
+import { nextIndex } from '../../ui/roving.ts';
 
 const LABELS = {
   architecture: 'Architecture',

@@ -1,4 +1,4 @@
-import { isWide } from './width.ts';
+import { isWide } from '../session/page/width.ts';
 
 /** Gives the lab the whole page, so that wide tables fit its terminals, or brings the text back. */
 export default function WidthSwitch() {

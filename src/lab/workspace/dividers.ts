@@ -3,7 +3,7 @@
  * Each sets a CSS custom property to the size of the pane before it, as a percentage, and is saved
  * in localStorage. TwoColumnContent.astro restores the text width before the first paint.
  */
-import { readStoredJson, writeStoredJson } from '../browser-storage/stored.ts';
+import { readStoredJson, writeStoredJson } from '../../storage/stored.ts';
 
 export interface Divider {
   readonly label: string;

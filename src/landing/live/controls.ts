@@ -1,5 +1,5 @@
 /* The server-rendered controls of LiveCluster.astro. This module loads before the lab does. */
-import type { ViewName } from '../../../labs/lessons/steps.ts';
+import type { ViewName } from '../../../labs/lessons/kit/definition/steps.ts';
 import type { ExperimentId } from './experiments.ts';
 import type { Explanation } from './explanation.ts';
 

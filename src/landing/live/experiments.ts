@@ -5,7 +5,7 @@ import type {
   Scene,
   MachineSnapshot,
 } from '../../../labs/host/protocol/protocol.ts';
-import type { ViewName } from '../../../labs/lessons/steps.ts';
+import type { ViewName } from '../../../labs/lessons/kit/definition/steps.ts';
 
 export type ExperimentId = 'pod' | 'worker' | 'control-plane' | 'restore';
 

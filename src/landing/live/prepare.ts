@@ -1,5 +1,5 @@
-import { openLabNow, whenVisible } from '../loader.ts';
-import { whenBesideText } from '../sheet/sheet.ts';
+import { openLabNow, whenVisible } from '../../lab/loader.ts';
+import { whenBesideText } from '../../ui/sheet.ts';
 import { choiceOf, showExplanation, type Choice } from './controls.ts';
 import type { LiveCluster } from './live-cluster.ts';
 

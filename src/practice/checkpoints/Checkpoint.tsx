@@ -1,15 +1,20 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { linkTo } from '../../link-to.ts';
-import type { Course, CoursePart } from '../course.ts';
+import type { Course, CoursePart } from '../../progress/course.ts';
 import Diagnosis from '../diagnosis/Diagnosis.tsx';
 import { failures } from '../diagnosis/failures.ts';
-import { useProgress, useScreenFocus } from '../hooks.ts';
-import { readStudied } from '../next-step/studied.ts';
+import { useProgress, useScreenFocus } from '../../progress/hooks.ts';
+import { readStudied } from '../../progress/next-step/studied.ts';
 import Position from '../widgets/Position.tsx';
 import QuestionCard from '../widgets/QuestionCard.tsx';
-import { addAttempt, readAttempts, saveAnswer, type Attempt } from './attempts.ts';
+import {
+  addAttempt,
+  readAttempts,
+  saveAnswer,
+  type Attempt,
+} from '../../progress/practice/checkpoint-attempts.ts';
 import { drawAttempt, QUESTION_COUNT } from './draw.ts';
-import { checkpointQuestions } from './pool.ts';
+import { checkpointQuestions } from '../pool.ts';
 import Result from './Result.tsx';
 
 /** Undefined for an attempt that was imported from a site with other questions. */

@@ -1,11 +1,11 @@
-import type { Course } from '../course.ts';
+import type { Course } from '../../progress/course.ts';
 import type { Failure } from '../diagnosis/failures.ts';
-import NextStep from '../next-step/NextStep.tsx';
+import NextStep from '../../progress/next-step/NextStep.tsx';
 import { readQueue } from '../review/queue.ts';
 import MissList from '../widgets/MissList.tsx';
 import Text from '../widgets/Text.tsx';
-import { isPassed, PASS_COUNT, type Attempt } from './attempts.ts';
-import type { PoolQuestion } from './pool.ts';
+import { isPassed, PASS_COUNT, type Attempt } from '../../progress/practice/checkpoint-attempts.ts';
+import type { PoolQuestion } from '../pool.ts';
 
 interface Props {
   course: Course;

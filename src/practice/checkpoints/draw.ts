@@ -1,11 +1,11 @@
-import { shuffle } from '../../components/quiz/option-order.ts';
-import { isInPart, slugOfStep, type CoursePart } from '../course.ts';
+import { shuffle } from '../../questions/option-order.ts';
+import { isInPart, slugOfStep, type CoursePart } from '../../progress/course.ts';
 import { failures } from '../diagnosis/failures.ts';
-import { diagnosisFormat } from '../history.ts';
+import { diagnosisFormat } from '../../progress/practice/history.ts';
 import type { Question } from '../question.ts';
-import { readValue } from '../stored-format.ts';
-import type { Attempt } from './attempts.ts';
-import { checkpointQuestions } from './pool.ts';
+import { readValue } from '../../progress/practice/stored-format.ts';
+import type { Attempt } from '../../progress/practice/checkpoint-attempts.ts';
+import { checkpointQuestions } from '../pool.ts';
 
 export const QUESTION_COUNT = 8;
 const DIAGRAM_COUNT = 2;

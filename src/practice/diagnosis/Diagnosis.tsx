@@ -1,4 +1,4 @@
-import { useLoaded } from '../hooks.ts';
+import { useLoaded } from '../../progress/hooks.ts';
 import LoadFailure from '../widgets/LoadFailure.tsx';
 import Options, { type AnswerProps } from '../widgets/Options.tsx';
 import Text from '../widgets/Text.tsx';

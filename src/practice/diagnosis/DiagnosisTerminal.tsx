@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
 import type { LabDocument } from '../../../labs/host/protocol/lab-file.ts';
-import { readLabFile } from '../../lab/markdown/read-lab-file.ts';
+import { readLabFile } from '../../document/markdown/read-lab-file.ts';
 import FailureNote from '../../lab/session/FailureNote.tsx';
 import { LabSession } from '../../lab/session/lab-session.ts';
 import { Relay } from '../../lab/session/relay.ts';
@@ -12,11 +12,11 @@ import KeyRow from '../../lab/terminal/KeyRow.tsx';
 import QueueBar from '../../lab/terminal/QueueBar.tsx';
 import TerminalTabs from '../../lab/terminal/TerminalTabs.tsx';
 import TerminalView from '../../lab/terminal/TerminalView.tsx';
-import { useLoaded } from '../hooks.ts';
+import { useLoaded } from '../../progress/hooks.ts';
 import LoadFailure from '../widgets/LoadFailure.tsx';
 import SceneDiagram from '../widgets/SceneDiagram.tsx';
 import type { Failure } from './failures.ts';
-import { formatLab } from './symptom.ts';
+import { formatLab } from '../../../content/practice/symptoms/symptom.ts';
 
 interface Props {
   failure: Failure;

@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
-import { readSeed } from '../../components/quiz/option-order.ts';
+import { readSeed } from '../../questions/option-order.ts';
 import { linkTo } from '../../link-to.ts';
-import type { Course } from '../course.ts';
-import { addTry, diagnosisFormat } from '../history.ts';
-import { useScreenFocus } from '../hooks.ts';
-import { recommend } from '../next-step/recommend.ts';
-import { readStudied } from '../next-step/studied.ts';
+import type { Course } from '../../progress/course.ts';
+import { addTry, diagnosisFormat } from '../../progress/practice/history.ts';
+import { useScreenFocus } from '../../progress/hooks.ts';
+import { recommend } from '../../progress/next-step/recommend.ts';
+import { readStudied } from '../../progress/next-step/studied.ts';
 import StepLink from '../widgets/StepLink.tsx';
 import Diagnosis from './Diagnosis.tsx';
 import { failures, failuresOf, pickFailure, type Failure } from './failures.ts';

@@ -1,9 +1,9 @@
-import { hash } from '../../components/quiz/option-order.ts';
-import { slugOfStep } from '../course.ts';
-import { diagnosisFormat, type Try } from '../history.ts';
-import { readValue } from '../stored-format.ts';
-import type { Cause, Symptom } from './symptom.ts';
-import { symptoms } from './symptoms/index.ts';
+import { hash } from '../../questions/option-order.ts';
+import { slugOfStep } from '../../progress/course.ts';
+import { diagnosisFormat, type Try } from '../../progress/practice/history.ts';
+import { readValue } from '../../progress/practice/stored-format.ts';
+import type { Cause, Symptom } from '../../../content/practice/symptoms/symptom.ts';
+import { symptoms } from '../../../content/practice/symptoms/index.ts';
 
 export interface Failure {
   readonly symptom: Symptom;

@@ -1,13 +1,13 @@
 import { useMemo, useState } from 'preact/hooks';
-import { shuffle } from '../../components/quiz/option-order.ts';
-import { DIFFICULTY_LABELS } from '../../incidents/cluster-text.ts';
+import { shuffle } from '../../questions/option-order.ts';
+import { DIFFICULTY_LABELS } from '../../curriculum/incidents/cluster-text.ts';
 import { linkTo } from '../../link-to.ts';
-import type { Course, CourseIncident } from '../course.ts';
-import Assumes from '../next-step/Assumes.tsx';
-import { makeCheck, pathOfCheck } from './check-link.ts';
+import type { Course, CourseIncident } from '../../progress/course.ts';
+import Assumes from '../../progress/next-step/Assumes.tsx';
+import { makeCheck, pathOfCheck } from '../../progress/practice/check-link.ts';
 import LinkField from './LinkField.tsx';
 import PastChecks from './PastChecks.tsx';
-import { LIMIT_MINUTES } from './run.ts';
+import { LIMIT_MINUTES } from '../../progress/practice/on-call-run.ts';
 
 /** Two easy incidents and a medium one fit the time for someone new to on-call. */
 function pickIncidents({ incidents }: Course): CourseIncident[] {

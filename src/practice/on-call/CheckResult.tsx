@@ -1,8 +1,15 @@
 import type { ComponentChildren } from 'preact';
 import Text from '../widgets/Text.tsx';
-import { COMMANDS_MAX } from './record-outcome.ts';
-import { countFixed, formatClock, formatDay, isFixed, LIMIT_MINUTES, LIMIT_MS } from './run.ts';
-import type { Outcome, Run } from './run.ts';
+import { COMMANDS_MAX } from '../../progress/practice/record-outcome.ts';
+import {
+  countFixed,
+  formatClock,
+  formatDay,
+  isFixed,
+  LIMIT_MINUTES,
+  LIMIT_MS,
+} from '../../progress/practice/on-call-run.ts';
+import type { Outcome, Run } from '../../progress/practice/on-call-run.ts';
 
 interface Props {
   run: Run;

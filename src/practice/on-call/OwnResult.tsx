@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'preact/hooks';
 import { URL_LENGTH_MAX } from '../../../labs/host/protocol/compressed-text.ts';
 import { linkTo } from '../../link-to.ts';
-import NextStep, { NextStepCard } from '../next-step/NextStep.tsx';
-import { pathOfAssignment } from './check-link.ts';
+import NextStep, { NextStepCard } from '../../progress/next-step/NextStep.tsx';
+import { pathOfAssignment } from '../../progress/practice/check-link.ts';
 import CheckResult from './CheckResult.tsx';
 import LinkField from './LinkField.tsx';
 import { formatResultLink } from './result-link.ts';
-import { changeRun, checkOf, isFixed, type Run } from './run.ts';
+import { changeRun, checkOf, isFixed, type Run } from '../../progress/practice/on-call-run.ts';
 
 /** The reader's result, with the means to pass it on. */
 export default function OwnResult({ run }: { run: Run }) {

@@ -1,6 +1,6 @@
 import { linkTo } from '../../link-to.ts';
-import { pathOfCheck } from './check-link.ts';
-import { checkOf, countFixed, formatDay, readRuns } from './run.ts';
+import { pathOfCheck } from '../../progress/practice/check-link.ts';
+import { checkOf, countFixed, formatDay, readRuns } from '../../progress/practice/on-call-run.ts';
 
 export default function PastChecks() {
   const runs = readRuns(Date.now());

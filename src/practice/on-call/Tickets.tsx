@@ -1,9 +1,9 @@
 /* A check before its clock starts, and while it runs. */
 import { useState } from 'preact/hooks';
 import { linkTo } from '../../link-to.ts';
-import type { Course } from '../course.ts';
-import Assumes from '../next-step/Assumes.tsx';
-import { pathOfAssignment, type Assignment } from './check-link.ts';
+import type { Course } from '../../progress/course.ts';
+import Assumes from '../../progress/next-step/Assumes.tsx';
+import { pathOfAssignment, type Assignment } from '../../progress/practice/check-link.ts';
 import {
   changeRun,
   checkOf,
@@ -13,7 +13,7 @@ import {
   LIMIT_MS,
   startRun,
   type Run,
-} from './run.ts';
+} from '../../progress/practice/on-call-run.ts';
 
 export function Briefing({
   assignments,

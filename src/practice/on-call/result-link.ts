@@ -3,7 +3,7 @@
  * on-call-result 1, `#result=1.DATAz`, packed like a Markdown lab's link.
  */
 import { compressText, expandText } from '../../../labs/host/protocol/compressed-text.ts';
-import { isRun, type Run } from './run.ts';
+import { isRun, type Run } from '../../progress/practice/on-call-run.ts';
 
 export const RESULT_PREFIX = '#result=';
 const FORMAT = 1;

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { findChapter, slugOfStep, type Course } from '../course.ts';
-import { useLoaded, useProgress, useScreenFocus } from '../hooks.ts';
-import NextStep from '../next-step/NextStep.tsx';
+import { findChapter, slugOfStep, type Course } from '../../progress/course.ts';
+import { useLoaded, useProgress, useScreenFocus } from '../../progress/hooks.ts';
+import NextStep from '../../progress/next-step/NextStep.tsx';
 import type { Question } from '../question.ts';
 import LoadFailure from '../widgets/LoadFailure.tsx';
 import MissList from '../widgets/MissList.tsx';

@@ -1,5 +1,5 @@
-import { checkpointQuestions } from '../checkpoints/pool.ts';
-import { fetchFromSite } from '../course.ts';
+import { checkpointQuestions } from '../pool.ts';
+import { fetchFromSite } from '../../progress/course.ts';
 import type { Question } from '../question.ts';
 
 /** Every question on the site. The chapters' are in /review/: see QuestionBank.astro. */

@@ -1,6 +1,6 @@
 /* Reads a rendered page's quiz questions and predictions, while the site is built. */
 import { parse, type HTMLElement } from 'node-html-parser';
-import { isFromTeam } from '../../chapters.ts';
+import { isFromTeam } from '../../curriculum/chapters.ts';
 import { parseChoices } from '../../progress/parse-quiz.ts';
 import type { Question } from '../question.ts';
 

@@ -1,18 +1,11 @@
 /* The questions that the reader has met, and which of them are due. */
-import { hash } from '../../components/quiz/option-order.ts';
-import { readStoredJson } from '../../lab/browser-storage/stored.ts';
+import { hash } from '../../questions/option-order.ts';
+import { readStoredJson } from '../../storage/stored.ts';
 import { linkTo } from '../../link-to.ts';
-import { addTry, reviewFormat } from '../history.ts';
+import { addTry, answerTimeFormat, reviewFormat } from '../../progress/practice/history.ts';
 import type { Question } from '../question.ts';
-import { isCount, readValue, type StoredFormat } from '../stored-format.ts';
+import { readValue } from '../../progress/practice/stored-format.ts';
 import { DAY_MS, firstSchedule, isDue, replay, type Schedule } from './schedule.ts';
-
-/** When a question on a page was last answered. components/quiz/answers.ts writes it. */
-export const answerTimeFormat: StoredFormat<number> = {
-  id: 'answer-time:1',
-  isValid: isCount,
-  merge: Math.max,
-};
 
 export interface Queue {
   /** Misses first, then what has waited longest. */

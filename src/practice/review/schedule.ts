@@ -1,5 +1,5 @@
 /* When a question comes back. It uses elapsed time only, so time zones don't matter. */
-import type { History } from '../history.ts';
+import type { History } from '../../progress/practice/history.ts';
 
 const HOUR_MS = 3_600_000;
 export const DAY_MS = 24 * HOUR_MS;

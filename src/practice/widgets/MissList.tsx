@@ -1,4 +1,4 @@
-import type { Course } from '../course.ts';
+import type { Course } from '../../progress/course.ts';
 import type { Question } from '../question.ts';
 import StepLink from './StepLink.tsx';
 import Text from './Text.tsx';

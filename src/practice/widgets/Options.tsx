@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { readSeed, shuffle } from '../../components/quiz/option-order.ts';
+import { readSeed, shuffle } from '../../questions/option-order.ts';
 import type { Question } from '../question.ts';
 import Text from './Text.tsx';
 

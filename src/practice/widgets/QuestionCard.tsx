@@ -1,7 +1,7 @@
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
-import { sceneName, type QuestionFigure } from '../checkpoints/checkpoint-question.ts';
-import { fetchFromSite } from '../course.ts';
-import { useLoaded } from '../hooks.ts';
+import { sceneName, type QuestionFigure } from '../../../content/checkpoint-question.ts';
+import { fetchFromSite } from '../../progress/course.ts';
+import { useLoaded } from '../../progress/hooks.ts';
 import type { Question } from '../question.ts';
 import LoadFailure from './LoadFailure.tsx';
 import Options, { type AnswerProps } from './Options.tsx';

@@ -1,9 +1,9 @@
 import { useRef } from 'preact/hooks';
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
-import type { ViewName } from '../../../labs/lessons/steps.ts';
-import StaticDiagram from '../../components/diagram/StaticDiagram.tsx';
-import { useSize } from '../../lab/diagram/use-size.ts';
-import { FIGURE_SIZES } from '../checkpoints/checkpoint-question.ts';
+import type { ViewName } from '../../../labs/lessons/kit/definition/steps.ts';
+import StaticDiagram from '../../diagram/render/StaticDiagram.tsx';
+import { useSize } from '../../ui/use-size.ts';
+import { FIGURE_SIZES } from '../../../content/checkpoint-question.ts';
 
 /** A cluster in one of two layouts, scaled to its container. */
 export default function SceneDiagram({ scene, view }: { scene: Scene; view: ViewName }) {

@@ -1,5 +1,5 @@
 import { linkTo } from '../../link-to.ts';
-import { findChapter, slugOfStep, type Course } from '../course.ts';
+import { findChapter, slugOfStep, type Course } from '../../progress/course.ts';
 
 /** A link to the heading that teaches something. */
 export default function StepLink({ course, step }: { course: Course; step: string }) {

@@ -1,4 +1,4 @@
-import { unsavedValues, type UnsavedWork } from '../../lab/browser-storage/stored.ts';
+import { unsavedValues, type UnsavedWork } from '../../storage/stored.ts';
 
 /** Tracks whether closing the page would lose work that is neither stored nor downloaded. */
 export class LeaveGuard {

@@ -1,5 +1,5 @@
-import type { QuizQuestion } from './outline.ts';
-import type { PageProgress } from './progress-data.ts';
+import type { QuizQuestion } from '../outline.ts';
+import type { PageProgress } from '../progress-data.ts';
 
 /** Merges local and imported answers for a page, so that the score is no lower than in either. */
 export function mergePage(

@@ -1,6 +1,6 @@
 /* The file that readers export and import. Format: progress-file 1 (docs/site.md). */
-import type { IncidentResult } from '../incidents/results.ts';
-import { decodeUpload } from '../lab/files/decode-upload.ts';
+import type { IncidentResult } from '../incident-results.ts';
+import { decodeUpload } from '../../ui/decode-upload.ts';
 import { formatOfKey, isPracticeKey } from '../practice/stored-formats.ts';
 import {
   isAnswers,
@@ -13,7 +13,7 @@ import {
   ProgressError,
   type PageProgress,
   type Progress,
-} from './progress-data.ts';
+} from '../progress-data.ts';
 
 const TYPE = 'quorate-progress';
 const FORMAT = 1;

@@ -3,12 +3,12 @@
  * unreadable value as absent, but this module skips it instead, so that an import never overwrites
  * it.
  */
-import { RESULTS_PREFIX, type IncidentResult } from '../incidents/results.ts';
-import { EDITION_PREFIX, STEPS_PREFIX } from '../lab/browser-storage/progress.ts';
-import { unsavedValues } from '../lab/browser-storage/stored.ts';
+import { RESULTS_PREFIX, type IncidentResult } from '../incident-results.ts';
+import { EDITION_PREFIX, STEPS_PREFIX } from '../passed-steps.ts';
+import { unsavedValues } from '../../storage/stored.ts';
 import { formatOfKey, isPracticeKey, PRACTICE_PREFIX } from '../practice/stored-formats.ts';
 import { mergePage, union } from './merge-page.ts';
-import type { ChapterOutline } from './outline.ts';
+import type { ChapterOutline } from '../outline.ts';
 import {
   isAnswers,
   isEdition,
@@ -19,7 +19,7 @@ import {
   ProgressError,
   type PageProgress,
   type Progress,
-} from './progress-data.ts';
+} from '../progress-data.ts';
 import { withKnownFields } from './progress-file.ts';
 
 const PAGE_PREFIXES = {

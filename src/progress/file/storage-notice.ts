@@ -1,8 +1,8 @@
 /* The notice that appears on any page when the browser refuses to store the reader's work. */
-import { unsavedValues, type UnsavedWork } from '../../lab/browser-storage/stored.ts';
+import { unsavedValues, type UnsavedWork } from '../../storage/stored.ts';
 import { linkTo } from '../../link-to.ts';
-import { exportFile } from '../progress/transfer.ts';
-import { download } from './download.ts';
+import { exportFile } from './transfer.ts';
+import { download } from '../../ui/download.ts';
 import { LeaveGuard } from './leave-guard.ts';
 // Import the CSS inline, or Astro would add it to the stylesheet of every page.
 import styles from './storage-notice.css?inline';

@@ -1,12 +1,12 @@
 /* Export and import, loaded when the reader first uses either. */
-import { requestPersistence } from '../../lab/browser-storage/persistence.ts';
-import { announceProgress } from '../../lab/browser-storage/progress.ts';
-import { describeExport, describeImport } from '../../progress/messages.ts';
-import type { ChapterOutline } from '../../progress/outline.ts';
-import { ProgressError } from '../../progress/progress-data.ts';
-import { formatProgressFile, readProgressFile } from '../../progress/progress-file.ts';
-import { exportProgress, importProgress } from '../../progress/progress-store.ts';
-import { download } from '../storage/download.ts';
+import { requestPersistence } from '../../storage/persistence.ts';
+import { announceProgress } from '../passed-steps.ts';
+import { describeExport, describeImport } from './messages.ts';
+import type { ChapterOutline } from '../outline.ts';
+import { ProgressError } from '../progress-data.ts';
+import { formatProgressFile, readProgressFile } from './progress-file.ts';
+import { exportProgress, importProgress } from './progress-store.ts';
+import { download } from '../../ui/download.ts';
 
 export interface TransferOutcome {
   readonly kind: 'done' | 'warning' | 'error';

@@ -1,6 +1,6 @@
 /* Picks the one thing that a reader should do next, from what they've done. */
-import { readResults } from '../../incidents/results.ts';
-import { isFinished, readAttempts } from '../checkpoints/attempts.ts';
+import { readResults } from '../incident-results.ts';
+import { isFinished, readAttempts } from '../practice/checkpoint-attempts.ts';
 import { findChapter, slugOfStep } from '../course.ts';
 import type { Chapter, Course, CourseIncident, CoursePart } from '../course.ts';
 import { hasSteps, readStudied } from './studied.ts';

@@ -1,5 +1,5 @@
-import { countSteps } from '../../progress/status.ts';
-import { isPassed, readAttempts } from '../checkpoints/attempts.ts';
+import { countSteps } from '../status.ts';
+import { isPassed, readAttempts } from '../practice/checkpoint-attempts.ts';
 import type { Chapter, Course } from '../course.ts';
 
 /** Someone who skipped a step or two isn't sent back for them. */

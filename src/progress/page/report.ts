@@ -1,13 +1,13 @@
 /* Fills the progress page's tables, which are built empty, from the browser's storage. */
-import { readResults } from '../../incidents/results.ts';
+import { readResults } from '../incident-results.ts';
 import {
   findNextChapter,
   isStarted,
   readChapterStatus,
   type ChapterStatus,
-} from '../../progress/chapter-status.ts';
-import type { ChapterOutline } from '../../progress/outline.ts';
-import { describeResults, isComplete, type ProgressCount } from '../../progress/status.ts';
+} from '../chapter-status.ts';
+import type { ChapterOutline } from '../outline.ts';
+import { describeResults, isComplete, type ProgressCount } from '../status.ts';
 
 export const base = import.meta.env.BASE_URL.replace(/\/$/, '');
 

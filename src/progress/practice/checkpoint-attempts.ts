@@ -1,9 +1,9 @@
 /* A reader's attempts at one checkpoint. Stored format: checkpoint 1. */
-import { STEPS_PREFIX } from '../../lab/browser-storage/progress.ts';
-import { writeStoredJson } from '../../lab/browser-storage/stored.ts';
-import { isRecord, isStrings } from '../../progress/progress-data.ts';
-import { addTry, diagnosisFormat, reviewFormat } from '../history.ts';
-import { isCount, nextOrder, readValue, writeValue, type StoredFormat } from '../stored-format.ts';
+import { STEPS_PREFIX } from '../passed-steps.ts';
+import { writeStoredJson } from '../../storage/stored.ts';
+import { isRecord, isStrings } from '../progress-data.ts';
+import { addTry, diagnosisFormat, reviewFormat } from './history.ts';
+import { isCount, nextOrder, readValue, writeValue, type StoredFormat } from './stored-format.ts';
 
 export interface Answer {
   /** The index of the option, or of the cause among its symptom's. -1 for "I don't know". */

@@ -39,3 +39,10 @@ export function addTry(format: StoredFormat<History>, name: string, one: Omit<Tr
   const history = readValue(format, name) ?? [];
   writeValue(format, name, merge(history, [{ order: nextOrder(history, one.atMs), ...one }]));
 }
+
+/** When a question on a page was last answered. questions/answers.ts writes it. */
+export const answerTimeFormat: StoredFormat<number> = {
+  id: 'answer-time:1',
+  isValid: isCount,
+  merge: Math.max,
+};

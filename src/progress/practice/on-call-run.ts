@@ -1,7 +1,7 @@
 /* A reader's run through an on-call check, and its clock. Stored format: on-call 1. */
-import { announceProgress } from '../../lab/browser-storage/progress.ts';
-import { writeText } from '../../lab/browser-storage/stored.ts';
-import { isCount, keyOf, readValue, writeValue, type StoredFormat } from '../stored-format.ts';
+import { announceProgress } from '../passed-steps.ts';
+import { writeText } from '../../storage/stored.ts';
+import { isCount, keyOf, readValue, writeValue, type StoredFormat } from './stored-format.ts';
 import { formatCheck, INCIDENT_COUNT, type Assignment } from './check-link.ts';
 
 export const LIMIT_MINUTES = 45;

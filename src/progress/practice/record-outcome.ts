@@ -1,5 +1,5 @@
 import type { Setbacks, TimelineEntry } from '../../../labs/host/protocol/incident.ts';
-import { changeRun, isFixed, readRun, type Command, type Outcome } from './run.ts';
+import { changeRun, isFixed, readRun, type Command, type Outcome } from './on-call-run.ts';
 
 export const COMMANDS_MAX = 200;
 const COMMAND_CHARACTERS_MAX = 500;

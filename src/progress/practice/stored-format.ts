@@ -1,5 +1,5 @@
-import { announceProgress } from '../lab/browser-storage/progress.ts';
-import { readStoredJson, writeStoredJson } from '../lab/browser-storage/stored.ts';
+import { announceProgress } from '../passed-steps.ts';
+import { readStoredJson, writeStoredJson } from '../../storage/stored.ts';
 
 export const PRACTICE_PREFIX = 'quorate:';
 

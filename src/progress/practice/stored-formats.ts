@@ -1,8 +1,7 @@
 /* What practice adds to the progress file. A key is `FORMAT:NUMBER:NAME`. */
-import { checkpointFormat } from './checkpoints/attempts.ts';
-import { diagnosisFormat, reviewFormat } from './history.ts';
-import { onCallFormat } from './on-call/run.ts';
-import { answerTimeFormat } from './review/queue.ts';
+import { checkpointFormat } from './checkpoint-attempts.ts';
+import { answerTimeFormat, diagnosisFormat, reviewFormat } from './history.ts';
+import { onCallFormat } from './on-call-run.ts';
 import type { StoredFormat } from './stored-format.ts';
 
 export { PRACTICE_PREFIX } from './stored-format.ts';

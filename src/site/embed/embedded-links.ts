@@ -2,7 +2,7 @@
  * Adjusts links in an embedded page. An embedded chapter stays embedded as the reader moves between
  * pages. Other links open in a new tab, with the site's header and menu.
  */
-import { embedderOrigin, embedding } from './embedding.ts';
+import { embedderOrigin, embedding } from '../../ui/embedding.ts';
 
 document.addEventListener(
   'click',

@@ -1,9 +1,9 @@
 /* The entry point for scripts that only embedded pages need. */
 import './embedded-links.ts';
-import { embedding } from './embedding.ts';
+import { embedding } from '../../ui/embedding.ts';
 
 // `?embed=lab` hides the text beside a lab, and the quiz with it.
 const isTextShown = embedding() === 'chapter' || document.getElementById('lab') === null;
 if (isTextShown && document.querySelector('q-quiz') !== null) {
-  void import('../../components/quiz/post-answer.ts').then(({ postAnswer }) => postAnswer());
+  void import('../../questions/post-answer.ts').then(({ postAnswer }) => postAnswer());
 }

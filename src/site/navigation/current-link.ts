@@ -1,5 +1,5 @@
 import type { StarlightRouteData } from '@astrojs/starlight/route-data';
-import { areaOf } from '../../chapters.ts';
+import { areaOf } from '../../curriculum/chapters.ts';
 
 /** The slug of the header link that leads to a page. The front page and the 404 page have none. */
 export function currentLinkOf({ id }: StarlightRouteData): string | undefined {

@@ -1,7 +1,7 @@
 import { openSession } from '../../../labs/host/open-session.ts';
 import type { Session } from '../../../labs/host/session.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
-import type { Lesson } from '../../../labs/lessons/lesson.ts';
+import type { Lesson } from '../../../labs/lessons/kit/definition/lesson.ts';
 import { stackedTopology } from '../../../labs/topology/spec.ts';
 import type { Scene } from '../../../labs/observers/scene-shape.ts';
 import { costOf, type Cost } from './cost.ts';

@@ -10,7 +10,7 @@ import { LabServer } from '../../../labs/host/server/lab-server.ts';
 import { playStep } from '../../../labs/host/steps/play-step.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
 import { words } from '../../../labs/lessons/stacked/steps.ts';
-import { actionsOf } from '../../../src/lab/timeline/actions.ts';
+import { actionsOf } from '../../../src/lab/session/records/actions.ts';
 import { costOfAsync, totalSteps, type Cost } from './cost.ts';
 import { isProfiling } from './profiler.ts';
 

@@ -4,7 +4,7 @@ import { words as quorum } from '../../../labs/lessons/quorum/steps.ts';
 import { words as stacked } from '../../../labs/lessons/stacked/steps.ts';
 import { ContainerPage, test } from './container-page.ts';
 
-// tests/host/webcontainer.full.test.ts covers the other labs in Node.
+// tests/host/webcontainer/webcontainer.full.test.ts covers the other labs in Node.
 for (const words of process.env['DEEP'] === '1' ? [quorum, stacked] : [quorum]) {
   // A move in either direction only succeeds if both labs have the same trace. See move.ts.
   test(

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { findLesson } from '../../../labs/lessons/index.ts';
-import { metricsServerManifestWith } from '../../../labs/lessons/metrics-server.ts';
+import { metricsServerManifestWith } from '../../../labs/lessons/kit/manifests/metrics-server.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 
 const API_SERVICE = 'apiservice/v1beta1.metrics.k8s.io';

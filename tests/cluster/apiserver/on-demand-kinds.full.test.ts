@@ -1,7 +1,7 @@
 /* One cluster for the whole file: each test continues from the one before it. */
 import { beforeAll, expect, test } from 'vitest';
 import { groupVersionOf, inertKinds, kinds } from '../../../labs/cluster/api/index.ts';
-import { openObservedCluster, type ObservedLab } from '../../topology/observed-lab.ts';
+import { openObservedCluster, type ObservedLab } from '../../observers/observed-lab.ts';
 import { backend, samples, template } from './inert-objects.ts';
 
 let lab: ObservedLab;

@@ -1,6 +1,6 @@
 /* One cluster for the whole file, with a namespace for each test. */
 import { beforeAll, expect, test } from 'vitest';
-import { openObservedCluster, type ObservedLab } from '../../topology/observed-lab.ts';
+import { openObservedCluster, type ObservedLab } from '../../observers/observed-lab.ts';
 import { cronTab, definition } from './custom-resources.ts';
 
 let lab: ObservedLab;

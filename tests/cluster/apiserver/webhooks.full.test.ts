@@ -7,7 +7,7 @@ import { StageLog } from '../../../labs/cluster/api/stages.ts';
 import type { ApiServerView } from '../../../labs/cluster/apiserver/apiserver.ts';
 import type { Session } from '../../../labs/host/session.ts';
 import { observeCluster } from '../../../labs/observers/state/index.ts';
-import { shell } from '../../topology/observed-lab.ts';
+import { shell } from '../../observers/observed-lab.ts';
 import { run } from '../../topology/playground-lab.ts';
 import { openWebhookLab } from './webhook-lab.ts';
 

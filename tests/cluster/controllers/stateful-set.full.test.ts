@@ -1,6 +1,6 @@
 /* One cluster for the whole file: each test continues from the one before it. */
 import { beforeAll, expect, test } from 'vitest';
-import { openObservedCluster, type ObservedLab } from '../../topology/observed-lab.ts';
+import { openObservedCluster, type ObservedLab } from '../../observers/observed-lab.ts';
 import { statefulSet } from './stateful-sets.ts';
 
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service=nodeshutdown:NoExecute';

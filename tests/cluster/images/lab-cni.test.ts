@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import * as build from '../../fidelity/drills/by-hand.ts';
-import { openObservedLab } from '../../site/inspector/observed-lab.ts';
+import { openObservedLab } from '../../site/lab/inspector/observed-lab.ts';
 
 test('the CNI plugin reports that the cluster has no pod network range', async () => {
   const lab = await openObservedLab('playground/empty-3-2');

@@ -2,7 +2,7 @@ import { openSession } from '../../../labs/host/open-session.ts';
 import type { Session } from '../../../labs/host/session.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
 import { stackedTopology, withStorage } from '../../../labs/topology/spec.ts';
-import { shell } from '../../topology/observed-lab.ts';
+import { shell } from '../../observers/observed-lab.ts';
 
 export interface StorageLab {
   readonly session: Session;

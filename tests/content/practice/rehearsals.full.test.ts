@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { testLab } from '../../../labs/host/markdown/test-lab.ts';
 import { openSession } from '../../../labs/host/open-session.ts';
-import { readChangeRehearsals, readRehearsals } from '../../../src/rehearsals/compose.ts';
+import { readChangeRehearsals, readRehearsals } from '../../../src/curriculum/compose-rehearsal.ts';
 import { listProcedures } from '../../../src/tested/catalogue.ts';
 import { sample } from '../../depth.ts';
 import { describeError, fence, read } from '../../markdown/lab-files.ts';
 import { inShard } from '../../shard.ts';
-import { kubeadmBlocks } from './kubeadm-runbook.ts';
+import { kubeadmBlocks } from '../reference/kubeadm-runbook.ts';
 
 const TIMEOUT_MS = 300_000;
 const deploy = [

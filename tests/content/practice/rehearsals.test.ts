@@ -5,13 +5,14 @@ import {
   composeLab,
   readChangeRehearsals,
   readRehearsals,
-} from '../../../src/rehearsals/compose.ts';
+} from '../../../src/curriculum/compose-rehearsal.ts';
 import { fence } from '../../markdown/lab-files.ts';
+import { readPageSource } from '../../../src/curriculum/page-files.ts';
 
 test('every runbook starts with a link to a rehearsal that includes it and links back', () => {
   const texts = new Map(readRehearsals().map(({ name, text }) => [name, text]));
   for (const page of ['runbooks', 'kubeadm-runbooks']) {
-    const source = readFileSync(`content/reference/${page}.mdx`, 'utf8');
+    const source = readPageSource(`reference/${page}`);
     for (const [, heading, line] of source.matchAll(
       /^## (?!Before|If a wait|What this|Further)(.*)\n\n(.*)/gm,
     )) {
@@ -26,7 +27,7 @@ test('every runbook starts with a link to a rehearsal that includes it and links
 });
 
 test('the list links to every rehearsal', () => {
-  const list = readFileSync('content/rehearse.mdx', 'utf8');
+  const list = readPageSource('rehearse');
   const names = [...readRehearsals(), ...readChangeRehearsals()].map(({ name }) => name);
   expect(list.match(/(?<=href="\/rehearse\/)[\w-]+/g)!.toSorted()).toEqual(names.toSorted());
 });
@@ -53,12 +54,12 @@ test('the live status is hidden if the reader is asked to find the fault', () =>
 const procedures = [
   ...['runbooks', 'kubeadm-runbooks'].map((name) => ({
     name,
-    text: readFileSync(`content/reference/${name}.mdx`, 'utf8'),
+    text: readPageSource(`reference/${name}`),
   })),
   ...readChangeRehearsals(),
 ];
 const RETRY = /^retry\(\) \{$[^]*?^\}$/m;
-const retry = RETRY.exec(readFileSync('src/rehearsals/partials/retry.md', 'utf8'))![0];
+const retry = RETRY.exec(readFileSync('content/practice/rehearsals/partials/retry.md', 'utf8'))![0];
 
 test.each(procedures)('nothing in $name can wait forever', ({ text }) => {
   const blocks = [...text.matchAll(/^( *)```sh(?! check).*\n([^]*?)```/gm)];

@@ -1,13 +1,13 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { SECOND } from '../../../labs/cluster/kernel/index.ts';
 import { compileLab } from '../../../labs/host/markdown/index.ts';
-import { parts } from '../../../src/chapters.ts';
-import { formatLab, type Cause, type Symptom } from '../../../src/practice/diagnosis/symptom.ts';
-import { symptoms } from '../../../src/practice/diagnosis/symptoms/index.ts';
+import { parts } from '../../../src/curriculum/parts.ts';
+import { formatLab, type Cause, type Symptom } from '../../../content/practice/symptoms/symptom.ts';
+import { symptoms } from '../../../content/practice/symptoms/index.ts';
 import { isDeep, sample } from '../../depth.ts';
 import { read } from '../../markdown/lab-files.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
+import { readPageSource } from '../../../src/curriculum/page-files.ts';
 
 /** CI boots these, besides the first symptom's causes. */
 const SAMPLE = ['write-admission', 'service-readiness', 'custom-scheduler-rbac'];
@@ -21,7 +21,7 @@ const cases = symptoms.flatMap((symptom) =>
 const chapterOf = ({ step }: Cause): string => step.slice(1, step.indexOf('/#'));
 
 function headingIds(chapter: string): string[] {
-  const headings = readFileSync(`content/${chapter}.mdx`, 'utf8').match(/(?<=^## ).+/gm) ?? [];
+  const headings = readPageSource(chapter).match(/(?<=^## ).+/gm) ?? [];
   return headings.map((text) =>
     text
       .toLowerCase()

@@ -1,5 +1,5 @@
 /* Reads the command blocks of a runbook page. */
-import { readFileSync } from 'node:fs';
+import { readPageSource } from '../../../src/curriculum/page-files.ts';
 
 export interface Block {
   readonly heading: string;
@@ -18,10 +18,9 @@ const TITLE = /title="(?<title>.*?)(?: \((?<variant>.*)\))?"/;
 const COMMANDS = /^\( [^]*?^\)$|^\w+\(\) [({]$[^]*?^[)}]$|^(?:.*(?:\\|&&)\n)*.+/gm;
 
 export function readBlocks(page: 'runbooks' | 'kubeadm-runbooks'): Block[] {
-  const path = new URL(`../../../content/reference/${page}.mdx`, import.meta.url);
   const blocks: Block[] = [];
   let place = { heading: '', step: 0 };
-  for (const { groups } of readFileSync(path, 'utf8').matchAll(TOKENS)) {
+  for (const { groups } of readPageSource(`reference/${page}`).matchAll(TOKENS)) {
     const { heading, step, meta = '', code = '' } = groups!;
     if (heading) place = { heading, step: 0 };
     else if (step) place = { ...place, step: Number(step) };

@@ -1,6 +1,6 @@
 /* Reads the failure matrix from its page and reproduces its cells in the simulator. */
-import { readFileSync } from 'node:fs';
 import { PlaygroundShell } from './playground-shell.ts';
+import { readPageSource } from '../../../src/curriculum/page-files.ts';
 
 interface Layout {
   readonly topology: string;
@@ -8,7 +8,6 @@ interface Layout {
   readonly members: readonly string[];
 }
 
-const PAGE = new URL('../../../content/reference/choosing-a-topology.mdx', import.meta.url);
 /** Long enough for the elections and the load balancer's health checks. */
 const FAILOVER_S = 25;
 /**
@@ -36,7 +35,9 @@ export const layouts: Readonly<Record<string, Layout>> = {
 
 /** The published cells, by column heading and then by row heading. */
 export function readMatrix(): Record<string, Record<string, string>> {
-  const section = readFileSync(PAGE, 'utf8').split('## Failure matrix')[1]!.split('\n## ')[0]!;
+  const section = readPageSource('reference/choosing-a-topology')
+    .split('## Failure matrix')[1]!
+    .split('\n## ')[0]!;
   const [header, , ...rows] = section
     .split('\n')
     .filter((line) => line.startsWith('|'))

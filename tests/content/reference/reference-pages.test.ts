@@ -1,16 +1,16 @@
 /* Checks the ports, paths and flags in content/reference/ against a lab and the flag tables. */
-import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { apiserverFlags } from '../../labs/cluster/apiserver/flag-table.ts';
-import { controllerManagerFlags } from '../../labs/cluster/controllers/flag-table.ts';
-import { etcdFlagTables } from '../../labs/cluster/etcd/flag-table.ts';
-import { listFlags, type FlagTable } from '../../labs/cluster/flags/index.ts';
-import { kubeletFlags } from '../../labs/cluster/kubelet/flag-table.ts';
-import { proxyFlags } from '../../labs/cluster/proxy/flag-table.ts';
-import { schedulerFlags } from '../../labs/cluster/scheduler/flag-table.ts';
-import type { Session } from '../../labs/host/session.ts';
-import { shell } from './observed-lab.ts';
-import { open } from './playground-lab.ts';
+import { apiserverFlags } from '../../../labs/cluster/apiserver/flag-table.ts';
+import { controllerManagerFlags } from '../../../labs/cluster/controllers/flag-table.ts';
+import { etcdFlagTables } from '../../../labs/cluster/etcd/flag-table.ts';
+import { listFlags, type FlagTable } from '../../../labs/cluster/flags/index.ts';
+import { kubeletFlags } from '../../../labs/cluster/kubelet/flag-table.ts';
+import { proxyFlags } from '../../../labs/cluster/proxy/flag-table.ts';
+import { schedulerFlags } from '../../../labs/cluster/scheduler/flag-table.ts';
+import type { Session } from '../../../labs/host/session.ts';
+import { shell } from '../../observers/observed-lab.ts';
+import { open } from '../../topology/playground-lab.ts';
+import { pageFiles, readPageSource } from '../../../src/curriculum/page-files.ts';
 
 /** Paths on a real node that the lab doesn't have, or has only inside a container. */
 const pathsNotOnHosts = [
@@ -30,8 +30,8 @@ const flagTables: Readonly<Record<string, readonly FlagTable[]>> = {
   'timeouts-and-defaults': [apiserverFlags, controllerManagerFlags, etcdFlagTables['3.6']],
 };
 
-const pages = readdirSync('content/reference').map((file) => file.replace(/\.mdx$/, ''));
-const read = (page: string): string => readFileSync(`content/reference/${page}.mdx`, 'utf8');
+const pages = [...pageFiles.keys()].flatMap((slug) => /^reference\/(.+)/.exec(slug)?.[1] ?? []);
+const read = (page: string): string => readPageSource(`reference/${page}`);
 const captures = (text: string, pattern: RegExp): string[] =>
   [...new Set([...text.matchAll(pattern)].map(([, capture]) => capture!))].toSorted();
 const portsOn = (page: string): string[] => captures(read(page), /^\| (\d+) +\|/gm);
@@ -66,7 +66,7 @@ test('the port overview agrees with the component pages', () => {
 });
 
 test('every path exists in the lab, apart from the listed exceptions', () => {
-  // The runbooks create their own paths, and tests/lessons/reference/ runs their commands.
+  // The runbooks create their own paths, and tests/content/reference/ runs their commands.
   const text = pages.filter((page) => !page.endsWith('runbooks')).map(read);
   const paths = captures(text.join('\n'), /[`= ](\/(?:etc|run|var)\/[\w./-]*\w)/g);
   const line = `for path in ${paths.join(' ')}; do if [ -e $path ]; then echo $path; fi; done`;

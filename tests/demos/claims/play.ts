@@ -1,5 +1,4 @@
 /* What the tests of the quick answers' claims share. */
-import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { runPreloaded, SECOND } from '../../../labs/cluster/kernel/index.ts';
 import type { DemoRun } from '../../../labs/host/demo/index.ts';
@@ -10,10 +9,11 @@ import { playRecord } from '../../../labs/host/replay.ts';
 import { scriptTask } from '../../../labs/host/steps/play-script.ts';
 import { observeCluster } from '../../../labs/observers/state/index.ts';
 import type { ClusterState, PodState } from '../../../labs/observers/state/state-shape.ts';
+import { readPageSource } from '../../../src/curriculum/page-files.ts';
 
 /** Returns an assertion that the page still makes a claim, so that a rewrite revisits its proof. */
 export function claimsOf(page: string): (claim: string) => void {
-  const text = readFileSync(`content/answers/${page}.mdx`, 'utf8')
+  const text = readPageSource(`answers/${page}`)
     .replace(/\[([^\]]+)\]\([^)]+\)/g, '$1')
     .replace(/\*\*|`/g, '')
     .replace(/\s+/g, ' ');

@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { findingsOf, idOf, type Finding } from '../../../labs/designer/findings.ts';
 import type { Drill } from '../../../labs/designer/results.ts';
-import { runFailureInNode } from '../../../labs/host/drill/run-in-node.ts';
+import { runFailureInNode } from '../../../labs/drill/run-in-node.ts';
 import { read } from '../inputs.ts';
 import { apart, budget, containersWith, deployment, designWith, explore } from './explore.ts';
 import { HOST, object, required, spreading, statefulSet, workload, ZONE } from './explore.ts';

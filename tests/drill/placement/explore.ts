@@ -2,12 +2,12 @@
 import { runPreloaded } from '../../../labs/cluster/kernel/index.ts';
 import { DEFAULT_DESIGN, resize, spread, type Design } from '../../../labs/designer/design.ts';
 import type { Drill } from '../../../labs/designer/results.ts';
-import { DrillCluster } from '../../../labs/host/drill/drill-cluster.ts';
-import { readManifests } from '../../../labs/host/drill/manifests/index.ts';
-import { explorePlacements, readModel } from '../../../labs/host/drill/placement/index.ts';
-import { WorkloadWatch } from '../../../labs/host/drill/workload-watch.ts';
+import { DrillCluster } from '../../../labs/drill/drill-cluster.ts';
+import { readManifests } from '../../../labs/drill/manifests/index.ts';
+import { explorePlacements, readModel } from '../../../labs/drill/placement/index.ts';
+import { WorkloadWatch } from '../../../labs/drill/workload-watch.ts';
 import { profile } from '../../../labs/topology/profiles/kubernetes-profile.ts';
-import { makeDrill } from '../fake-drill.ts';
+import { makeDrill } from '../../designer/fake-drill.ts';
 
 export const HOST = 'kubernetes.io/hostname';
 export const ZONE = 'topology.kubernetes.io/zone';

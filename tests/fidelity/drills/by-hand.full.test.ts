@@ -6,7 +6,7 @@ import { runPreloaded } from '../../../labs/cluster/kernel/index.ts';
 import { runTrial } from '../../../labs/host/comparison/comparison.ts';
 import { topologyNames, type Layout, type Loss } from '../../../labs/host/protocol/comparison.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
-import type { Lesson } from '../../../labs/lessons/lesson.ts';
+import type { Lesson } from '../../../labs/lessons/kit/definition/lesson.ts';
 import { profile } from '../../../labs/topology/profiles/kubernetes-profile.ts';
 import { withSetup } from '../../../labs/topology/spec.ts';
 import { externalBuild, stackedBuild } from './by-hand.ts';

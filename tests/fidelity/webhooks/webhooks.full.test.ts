@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import type { Session } from '../../../labs/host/session.ts';
 import { openWebhookLab } from '../../cluster/apiserver/webhook-lab.ts';
-import { shell } from '../../topology/observed-lab.ts';
+import { shell } from '../../observers/observed-lab.ts';
 import { cases, otherPorts, scriptOf, servers, setup } from './cases.ts';
 
 interface Result {

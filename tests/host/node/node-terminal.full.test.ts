@@ -1,7 +1,7 @@
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { describe, expect, it, vi } from 'vitest';
-import { chooseByShortName } from '../../labs/host/node/incidents.ts';
-import { readPromptCommand } from '../../labs/host/node/prompt.ts';
+import { chooseByShortName } from '../../../labs/host/node/incidents.ts';
+import { readPromptCommand } from '../../../labs/host/node/prompt.ts';
 
 const TIMEOUT_MS = 50_000;
 

@@ -4,9 +4,9 @@ import { parts } from '../../../labs/host/parts.ts';
 import { INPUTS_KEPT } from '../../../labs/host/protocol/protocol.ts';
 import { playRecord } from '../../../labs/host/replay.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
-import { RecordStore } from '../../../src/lab/records/record-store.ts';
-import { formatReplay } from '../../../src/lab/records/record-notes.ts';
-import { Storage } from '../../site/timeline/storage.ts';
+import { RecordStore } from '../../../src/lab/session/records/record-store.ts';
+import { formatReplay } from '../../../src/lab/session/records/record-notes.ts';
+import { Storage } from '../../site/lab/timeline/storage.ts';
 import { LabHarness } from '../lab-harness.ts';
 import { run, wait } from './terminal.ts';
 

@@ -10,12 +10,12 @@ import type { LabDocument, LabSource } from '../../../labs/host/protocol/lab-fil
 import { startingCluster } from '../../../labs/host/records/index.ts';
 import { findIncident } from '../../../labs/incidents/index.ts';
 import { findProblem } from '../../../labs/incidents/validate.ts';
-import { findFault } from '../../../labs/lessons/faults.ts';
+import { findFault } from '../../../labs/lessons/kit/definition/check-lesson.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
-import type { Lesson } from '../../../labs/lessons/lesson.ts';
-import { toLesson } from '../../../labs/lessons/team.ts';
+import type { Lesson } from '../../../labs/lessons/kit/definition/lesson.ts';
+import { toLesson } from '../../../labs/lessons/kit/teams/team.ts';
 import { generationOf } from '../../../labs/topology/generations.ts';
-import { parseRecord, type LabRecord } from '../../../src/lab/records/record-format.ts';
+import { parseRecord, type LabRecord } from '../../../src/lab/session/records/record-format.ts';
 import { incident as teamIncident } from '../../team/kept/incidents/checkout-down.ts';
 import { lesson as teamLesson } from '../../team/kept/labs/silent-worker/lesson.ts';
 import { run } from './terminal.ts';

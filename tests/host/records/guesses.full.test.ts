@@ -6,7 +6,7 @@ import type { Replay } from '../../../labs/host/protocol/protocol.ts';
 import { playRecord } from '../../../labs/host/replay.ts';
 import type { Session } from '../../../labs/host/session.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
-import { formatReplay, needsAttention } from '../../../src/lab/records/record-notes.ts';
+import { formatReplay, needsAttention } from '../../../src/lab/session/records/record-notes.ts';
 import { run, wait } from './terminal.ts';
 
 const open = (seed: string): Promise<Session> =>

@@ -2,9 +2,9 @@
 import { openSession } from '../../../labs/host/open-session.ts';
 import { playStep } from '../../../labs/host/steps/play-step.ts';
 import type { Session } from '../../../labs/host/session.ts';
-import type { Lesson } from '../../../labs/lessons/lesson.ts';
-import { writeLink } from '../../../src/lab/records/lab-link.ts';
-import { RECORD_FORMAT } from '../../../src/lab/records/record-format.ts';
+import type { Lesson } from '../../../labs/lessons/kit/definition/lesson.ts';
+import { writeLink } from '../../../src/lab/session/records/lab-link.ts';
+import { RECORD_FORMAT } from '../../../src/lab/session/records/record-format.ts';
 import type { Sample } from './sample-files.ts';
 import { run, wait } from './terminal.ts';
 

@@ -6,8 +6,8 @@ import type { RecordedInput } from '../../../labs/host/protocol/protocol.ts';
 import { parseSeed } from '../../../labs/host/protocol/seed.ts';
 import { startMigration } from '../../../labs/host/records/start-migration.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
-import { readRecord } from '../../../src/lab/records/record-format.ts';
-import { formatReplay } from '../../../src/lab/records/record-notes.ts';
+import { readRecord } from '../../../src/lab/session/records/record-format.ts';
+import { formatReplay } from '../../../src/lab/session/records/record-notes.ts';
 import { LabHarness } from '../lab-harness.ts';
 import { onDisturbedEngine } from './disturbed-engine.ts';
 

@@ -2,7 +2,7 @@
 import { etcdReleaseOf } from '../../../labs/cluster/client/etcd/index.ts';
 import { BINARY_HEADER } from '../../../labs/cluster/machine/packages.ts';
 import type { Session } from '../../../labs/host/session.ts';
-import { fieldOf } from '../../../labs/lessons/specs.ts';
+import { fieldOf } from '../../../labs/lessons/kit/starts/specs.ts';
 import { newestMember, objectAt, parseObject } from '../../../labs/observers/objects.ts';
 import type { ObjectSnapshot } from '../../../labs/observers/scene-shape.ts';
 import type { Cluster } from '../../../labs/topology/cluster.ts';

@@ -4,11 +4,11 @@ import { LabServer } from '../../../labs/host/server/lab-server.ts';
 import { parts } from '../../../labs/host/parts.ts';
 import type { LabHost } from '../../../labs/host/protocol/protocol.ts';
 import { words } from '../../../labs/lessons/quorum/steps.ts';
-import { branchesOf } from '../../../src/lab/timeline/branches.ts';
-import { splitCodeSpans } from '../../../src/lab/widgets/code-span.ts';
+import { branchesOf } from '../../../src/lab/session/records/branches.ts';
+import { splitCodeSpans } from '../../../src/ui/code-span.ts';
 import { LabSession } from '../../../src/lab/session/lab-session.ts';
-import { previewActions } from '../../../src/lab/records/record-actions.ts';
-import { Storage } from '../../site/timeline/storage.ts';
+import { previewActions } from '../../../src/lab/session/records/record-actions.ts';
+import { Storage } from '../../site/lab/timeline/storage.ts';
 
 beforeEach(() => {
   vi.stubGlobal('localStorage', new Storage());

@@ -12,7 +12,7 @@ import { startMigration } from '../../../labs/host/records/start-migration.ts';
 import { playRecord } from '../../../labs/host/replay.ts';
 import type { Lab } from '../../../labs/host/session.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
-import { readLink, readMark } from '../../../src/lab/records/lab-link.ts';
+import { readLink, readMark } from '../../../src/lab/session/records/lab-link.ts';
 import type { Sample } from './sample-files.ts';
 
 export interface SavedLab {

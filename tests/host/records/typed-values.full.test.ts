@@ -7,7 +7,7 @@ import { parseSeed } from '../../../labs/host/protocol/seed.ts';
 import { playRecord } from '../../../labs/host/replay.ts';
 import type { Session } from '../../../labs/host/session.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
-import { formatReplay, needsAttention } from '../../../src/lab/records/record-notes.ts';
+import { formatReplay, needsAttention } from '../../../src/lab/session/records/record-notes.ts';
 import { onDisturbedEngine } from './disturbed-engine.ts';
 import { run, wait } from './terminal.ts';
 

@@ -6,7 +6,7 @@ import { buildOf, minorOf } from '../../../labs/cluster/machine/index.ts';
 import { withOwnVersions } from '../../../labs/host/steps/own-versions.ts';
 import { findIncident } from '../../../labs/incidents/index.ts';
 import { findProblem } from '../../../labs/incidents/validate.ts';
-import { findFault } from '../../../labs/lessons/faults.ts';
+import { findFault } from '../../../labs/lessons/kit/definition/check-lesson.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
 import { generationOf, versionOf } from '../../../labs/topology/generations.ts';
 import { shiftVersions } from '../../../labs/topology/shift-versions.ts';

@@ -3,7 +3,7 @@
  * share one lab and run in order.
  */
 import { beforeAll, expect, test } from 'vitest';
-import type { ApiRequestState } from '../../labs/host/protocol/protocol.ts';
+import type { ApiRequestState } from '../../../labs/host/protocol/protocol.ts';
 import { TracedLab } from './traced-lab.ts';
 
 const RUN = 'kubectl run hello --image=nginx';

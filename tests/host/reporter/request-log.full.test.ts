@@ -1,12 +1,12 @@
 /* The request log: the messages between cluster components, as the reader sees them. */
 import { beforeAll, expect, test } from 'vitest';
-import type { LabRequest, RequestRow } from '../../labs/host/protocol/protocol.ts';
-import { LabHarness } from './lab-harness.ts';
+import type { LabRequest, RequestRow } from '../../../labs/host/protocol/protocol.ts';
+import { LabHarness } from '../lab-harness.ts';
 
 const create = 'kubectl create deployment web --image=nginx';
 
 /** The request log's code is loaded on demand, so preload it. */
-beforeAll(() => import('../../labs/host/reporter/request-report.ts'));
+beforeAll(() => import('../../../labs/host/reporter/request-report.ts'));
 const loaded = () => new Promise((resolve) => setTimeout(resolve, 5));
 
 async function open(lesson: string, ...requests: LabRequest[]): Promise<LabHarness> {

@@ -1,7 +1,7 @@
 /* Traces of requests that leave the API server. The tests share one cluster and run in order. */
 import { beforeAll, expect, test } from 'vitest';
-import { metricsServerManifest } from '../../labs/lessons/metrics-server.ts';
-import { policyWebhookFiles } from '../../labs/topology/policy-webhook.ts';
+import { metricsServerManifest } from '../../../labs/lessons/kit/manifests/metrics-server.ts';
+import { policyWebhookFiles } from '../../../labs/topology/policy-webhook.ts';
 import { TracedLab } from './traced-lab.ts';
 
 const lab = new TracedLab();

@@ -1,9 +1,9 @@
 /* Traces through the StatefulSet controller, the binder and the provisioner, in one cluster. */
 import { beforeAll, expect, test } from 'vitest';
-import { parts } from '../../labs/host/parts.ts';
-import { findLesson } from '../../labs/lessons/index.ts';
-import { stackedTopology, withFiles, withStorage } from '../../labs/topology/spec.ts';
-import { statefulSet } from '../cluster/controllers/stateful-sets.ts';
+import { parts } from '../../../labs/host/parts.ts';
+import { findLesson } from '../../../labs/lessons/index.ts';
+import { stackedTopology, withFiles, withStorage } from '../../../labs/topology/spec.ts';
+import { statefulSet } from '../../cluster/controllers/stateful-sets.ts';
 import { TracedLab } from './traced-lab.ts';
 
 const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };

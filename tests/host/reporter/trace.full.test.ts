@@ -1,10 +1,10 @@
 /* Tests the hops in a command's trace. The Kubernetes tests share one cluster and run in order. */
 import { beforeAll, expect, test } from 'vitest';
-import { parts } from '../../labs/host/parts.ts';
-import type { ClusterState, Scene } from '../../labs/host/protocol/protocol.ts';
-import { applySceneReply } from '../../labs/host/protocol/scene.ts';
-import { stateAtHop } from '../../src/diagram/state-at-hop.ts';
-import { targetId } from '../../src/diagram/target.ts';
+import { parts } from '../../../labs/host/parts.ts';
+import type { ClusterState, Scene } from '../../../labs/host/protocol/protocol.ts';
+import { applySceneReply } from '../../../labs/host/protocol/scene.ts';
+import { stateAtHop } from '../../../src/diagram/state-at-hop.ts';
+import { targetId } from '../../../src/diagram/target.ts';
 import { TracedLab } from './traced-lab.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests';

@@ -1,5 +1,5 @@
-import type { CommandTrace } from '../../labs/host/protocol/protocol.ts';
-import { LabHarness } from './lab-harness.ts';
+import type { CommandTrace } from '../../../labs/host/protocol/protocol.ts';
+import { LabHarness } from '../lab-harness.ts';
 
 /** A lab that is traced through the same protocol as on the page. */
 export class TracedLab extends LabHarness {

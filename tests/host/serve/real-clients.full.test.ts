@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import WebSocketClient from 'ws';
-import { EPOCH_SECONDS } from '../../labs/cluster/kernel/index.ts';
-import { ByteDecoder, ByteEncoder } from '../../labs/host/serve/binary-text.ts';
-import { ClockOffset } from '../../labs/host/serve/clock-offset.ts';
-import { describeApiV2 } from '../../labs/host/serve/openapi-v2.ts';
-import { decodeProtobuf, readMessage } from '../../labs/host/serve/protobuf.ts';
+import { EPOCH_SECONDS } from '../../../labs/cluster/kernel/index.ts';
+import { ByteDecoder, ByteEncoder } from '../../../labs/host/serve/binary-text.ts';
+import { ClockOffset } from '../../../labs/host/serve/clock-offset.ts';
+import { describeApiV2 } from '../../../labs/host/serve/openapi-v2.ts';
+import { decodeProtobuf, readMessage } from '../../../labs/host/serve/protobuf.ts';
 import { fetchPage, ServedLab } from './served-lab.ts';
 
 const WAIT_OPTIONS = { timeout: 60_000 };

@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { checkKubeconfigPath } from '../../labs/host/serve/index.ts';
-import { describeApi } from '../../labs/host/serve/openapi.ts';
-import { decodeProtobuf } from '../../labs/host/serve/protobuf.ts';
-import { SpdySession } from '../../labs/host/serve/spdy.ts';
+import { checkKubeconfigPath } from '../../../labs/host/serve/index.ts';
+import { describeApi } from '../../../labs/host/serve/openapi.ts';
+import { decodeProtobuf } from '../../../labs/host/serve/protobuf.ts';
+import { SpdySession } from '../../../labs/host/serve/spdy.ts';
 import { fetchPage, listen, ServedLab } from './served-lab.ts';
 
 const WAIT_OPTIONS = { timeout: 60_000 };

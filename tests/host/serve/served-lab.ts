@@ -3,10 +3,10 @@ import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
-import { LabServer } from '../../labs/host/server/lab-server.ts';
-import { parts } from '../../labs/host/parts.ts';
-import type { LabRequest } from '../../labs/host/protocol/protocol.ts';
-import { ApiHost } from '../../labs/host/serve/index.ts';
+import { LabServer } from '../../../labs/host/server/lab-server.ts';
+import { parts } from '../../../labs/host/parts.ts';
+import type { LabRequest } from '../../../labs/host/protocol/protocol.ts';
+import { ApiHost } from '../../../labs/host/serve/index.ts';
 
 /** A server's address and CA, with optional client credentials. */
 type Access = Pick<Required<RequestOptions>, 'host' | 'port' | 'ca'> & {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { openSession } from '../../labs/host/open-session.ts';
-import { Pacer } from '../../labs/host/server/pacer.ts';
-import { playRecord } from '../../labs/host/replay.ts';
-import type { Session } from '../../labs/host/session.ts';
-import { findLesson } from '../../labs/lessons/index.ts';
-import { LabHarness } from './lab-harness.ts';
+import { openSession } from '../../../labs/host/open-session.ts';
+import { Pacer } from '../../../labs/host/server/pacer.ts';
+import { playRecord } from '../../../labs/host/replay.ts';
+import type { Session } from '../../../labs/host/session.ts';
+import { findLesson } from '../../../labs/lessons/index.ts';
+import { LabHarness } from '../lab-harness.ts';
 
 const type = (text: string) => ({ type: 'type', terminal: 'workstation', text }) as const;
 

@@ -1,10 +1,10 @@
 import { describe, expect, it, vi } from 'vitest';
-import { Kernel } from '../../labs/cluster/kernel/index.ts';
-import { parts } from '../../labs/host/parts.ts';
-import type { LabReply } from '../../labs/host/protocol/protocol.ts';
-import { LabServer } from '../../labs/host/server/lab-server.ts';
-import { Session } from '../../labs/host/session.ts';
-import { LabHarness } from './lab-harness.ts';
+import { Kernel } from '../../../labs/cluster/kernel/index.ts';
+import { parts } from '../../../labs/host/parts.ts';
+import type { LabReply } from '../../../labs/host/protocol/protocol.ts';
+import { LabServer } from '../../../labs/host/server/lab-server.ts';
+import { Session } from '../../../labs/host/session.ts';
+import { LabHarness } from '../lab-harness.ts';
 
 const PROMPT = 'root@workstation:~# ';
 

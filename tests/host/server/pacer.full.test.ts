@@ -1,6 +1,6 @@
 /* A lab's clock follows the wall clock, but doesn't catch up after a gap. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { LabHarness } from './lab-harness.ts';
+import { LabHarness } from '../lab-harness.ts';
 
 const MINUTE_MS = 60_000;
 

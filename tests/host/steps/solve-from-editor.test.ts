@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { openSession } from '../../labs/host/open-session.ts';
-import { playStep } from '../../labs/host/steps/play-step.ts';
-import { lesson } from '../../labs/lessons/quorum/lesson.ts';
-import { HOME } from '../../src/lab/files/paths.ts';
+import { openSession } from '../../../labs/host/open-session.ts';
+import { playStep } from '../../../labs/host/steps/play-step.ts';
+import { lesson } from '../../../labs/lessons/quorum/lesson.ts';
+import { HOME } from '../../../src/lab/files/paths.ts';
 
 test.each([
   ['vi notes', 'hello\n'],

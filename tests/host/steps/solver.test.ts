@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { SECOND } from '../../labs/cluster/kernel/index.ts';
-import { openSession } from '../../labs/host/open-session.ts';
-import { findLesson } from '../../labs/lessons/index.ts';
-import type { LabView } from '../../labs/lessons/lesson.ts';
+import { SECOND } from '../../../labs/cluster/kernel/index.ts';
+import { openSession } from '../../../labs/host/open-session.ts';
+import { findLesson } from '../../../labs/lessons/index.ts';
+import type { LabView } from '../../../labs/lessons/kit/definition/lesson.ts';
 
 test('solving a step waits for the previous step’s solution to finish', async () => {
   const lesson = findLesson('quorum')!;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { StepList } from '../../labs/host/steps/step-list.ts';
-import type { LabView, Lesson } from '../../labs/lessons/lesson.ts';
+import { StepList } from '../../../labs/host/steps/step-list.ts';
+import type { LabView, Lesson } from '../../../labs/lessons/kit/definition/lesson.ts';
 
 const view: LabView = { scene: { atUs: 0, machines: [], links: [] }, commands: [], programs: [] };
 

@@ -1,8 +1,8 @@
 import { onTestFinished } from 'vitest';
-import { encodeFrame, FrameDecoder } from '../../labs/host/protocol/frames.ts';
-import type { LabReply, LabRequest } from '../../labs/host/protocol/protocol.ts';
-import { programFile, TerminalProcess } from '../browser/webcontainer/terminal-process.ts';
-import { makeTestFolder } from './test-folder.ts';
+import { encodeFrame, FrameDecoder } from '../../../labs/host/protocol/frames.ts';
+import type { LabReply, LabRequest } from '../../../labs/host/protocol/protocol.ts';
+import { programFile, TerminalProcess } from '../../browser/webcontainer/terminal-process.ts';
+import { makeTestFolder } from '../test-folder.ts';
 
 /** Runs the WebContainer host's program on a worst-case terminal. See `TerminalProcess`. */
 export class ContainerProgram {

@@ -1,14 +1,14 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { openSession } from '../../labs/host/open-session.ts';
-import { EDIT_SIZE_MAX } from '../../labs/host/protocol/files.ts';
-import { handleFileRequest } from '../../labs/host/server/file-access.ts';
-import type { Session } from '../../labs/host/session.ts';
-import { FileMirror } from '../../labs/host/webcontainer/file-mirror.ts';
-import { findLesson } from '../../labs/lessons/index.ts';
-import { HOME } from '../../src/lab/files/paths.ts';
-import { makeTestFolder } from './test-folder.ts';
+import { openSession } from '../../../labs/host/open-session.ts';
+import { EDIT_SIZE_MAX } from '../../../labs/host/protocol/files.ts';
+import { handleFileRequest } from '../../../labs/host/server/file-access.ts';
+import type { Session } from '../../../labs/host/session.ts';
+import { FileMirror } from '../../../labs/host/webcontainer/file-mirror.ts';
+import { findLesson } from '../../../labs/lessons/index.ts';
+import { HOME } from '../../../src/lab/files/paths.ts';
+import { makeTestFolder } from '../test-folder.ts';
 
 let session: Session;
 let folder: string;

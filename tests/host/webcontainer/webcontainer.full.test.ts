@@ -1,10 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { openSession } from '../../labs/host/open-session.ts';
-import { playStep } from '../../labs/host/steps/play-step.ts';
-import { lessons } from '../../labs/lessons/index.ts';
-import { HOME } from '../../src/lab/files/paths.ts';
+import { openSession } from '../../../labs/host/open-session.ts';
+import { playStep } from '../../../labs/host/steps/play-step.ts';
+import { lessons } from '../../../labs/lessons/index.ts';
+import { HOME } from '../../../src/lab/files/paths.ts';
 import { ContainerProgram } from './container-program.ts';
 
 async function start({ echoesAlways = false } = {}): Promise<ContainerProgram> {

@@ -1,8 +1,8 @@
 import { relative } from 'node:path';
 import { build } from 'vite';
 import { describe, expect, it } from 'vitest';
-import { etcdLessons, lessons } from '../../labs/lessons/index.ts';
-import { teamAlias } from '../../scripts/team/team.mjs';
+import { etcdLessons, lessons } from '../../../labs/lessons/index.ts';
+import { teamAlias } from '../../../scripts/team/team.mjs';
 
 /** The source files in a worker's first download. Vite builds it, since that expands the globs. */
 async function sourcesOf(worker: string): Promise<readonly string[]> {
@@ -56,7 +56,7 @@ describe("a worker's first download", () => {
 
   it('can omit lessons, because each lesson’s id matches its folder', async () => {
     for (const lesson of lessons) {
-      const file = (await import(`../../labs/lessons/${lesson.words.id}/lesson.ts`)) as {
+      const file = (await import(`../../../labs/lessons/${lesson.words.id}/lesson.ts`)) as {
         lesson: unknown;
       };
       expect(file.lesson).toBe(lesson);

@@ -2,7 +2,7 @@
 import '../../../labs/host/modules/preload.ts';
 import { runPreloaded } from '../../../labs/cluster/kernel/index.ts';
 import { hostsOf, type Design, type Host } from '../../../labs/designer/design.ts';
-import { DrillCluster } from '../../../labs/host/drill/drill-cluster.ts';
+import { DrillCluster } from '../../../labs/drill/drill-cluster.ts';
 import { parts } from '../../../labs/host/parts.ts';
 import { objectsAt } from '../../../labs/observers/objects.ts';
 import type { ApiObject } from './api.ts';

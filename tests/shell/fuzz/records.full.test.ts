@@ -5,9 +5,9 @@ import { expect, it } from 'vitest';
 import { openSession } from '../../../labs/host/open-session.ts';
 import { playRecord } from '../../../labs/host/replay.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
-import { actionsOf } from '../../../src/lab/timeline/actions.ts';
-import { readLink } from '../../../src/lab/records/lab-link.ts';
-import { previewActions } from '../../../src/lab/records/record-actions.ts';
+import { actionsOf } from '../../../src/lab/session/records/actions.ts';
+import { readLink } from '../../../src/lab/session/records/lab-link.ts';
+import { previewActions } from '../../../src/lab/session/records/record-actions.ts';
 import { sampleSize } from '../../depth.ts';
 
 const terminal = 'workstation';

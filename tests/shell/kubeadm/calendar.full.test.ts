@@ -10,7 +10,7 @@ import type { Session } from '../../../labs/host/session.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
 import { stackedTopology, withKubeadm } from '../../../labs/topology/spec.ts';
 import { describeExpiry, hostChanges } from '../../../src/lab/narration/host-changes.ts';
-import { componentsOf } from '../../../src/lab/scene/scene-queries.ts';
+import { componentsOf } from '../../../src/diagram/scene/scene-queries.ts';
 import { run, wait } from '../../host/records/terminal.ts';
 
 const KUBELET_PEM = '/var/lib/kubelet/pki/kubelet-client-current.pem';

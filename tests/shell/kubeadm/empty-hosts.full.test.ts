@@ -8,7 +8,7 @@ import { isProblem } from '../../../src/diagram/shapes/boxes.ts';
 import { geometryFlaws } from '../../site/diagram/geometry-flaws.ts';
 import { SIZES, VIEWS } from '../../site/diagram/sizes.ts';
 import * as build from '../../fidelity/drills/by-hand.ts';
-import { openObservedLab, type ObservedLab } from '../../site/inspector/observed-lab.ts';
+import { openObservedLab, type ObservedLab } from '../../site/lab/inspector/observed-lab.ts';
 
 const SIZE = SIZES['1366×768'];
 

@@ -4,10 +4,10 @@ import { SECOND } from '../../../labs/cluster/kernel/index.ts';
 import { openSession } from '../../../labs/host/open-session.ts';
 import { playStep } from '../../../labs/host/steps/play-step.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
-import type { Lesson } from '../../../labs/lessons/lesson.ts';
-import { ensure } from '../../../labs/lessons/starts.ts';
+import type { Lesson } from '../../../labs/lessons/kit/definition/lesson.ts';
+import { ensure } from '../../../labs/lessons/kit/starts/starts.ts';
 import * as build from '../../fidelity/drills/by-hand.ts';
-import { shell } from '../../topology/observed-lab.ts';
+import { shell } from '../../observers/observed-lab.ts';
 
 const SCHEDULER = '/etc/kubernetes/manifests/kube-scheduler.yaml';
 const LOOK = 'kubectl get nodes';

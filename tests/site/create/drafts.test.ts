@@ -1,18 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { FILE_BYTES_MAX as READER_BYTES_MAX } from '../../../labs/markdown/index.ts';
-import { unsavedValues } from '../../../src/lab/browser-storage/stored.ts';
+import { unsavedValues } from '../../../src/storage/stored.ts';
 import {
   createDraft,
   editDraft,
   fileNameOf,
   listDrafts,
   listUnsavedDrafts,
-} from '../../../src/lab/create/drafts.ts';
-import { FILE_BYTES_MAX } from '../../../src/lab/create/file-size.ts';
-import { formatImageLink, isLocalLink, toEmbedUrl } from '../../../src/lab/create/snippets.ts';
-import { endTrial, startTrial, TRIALS_KEPT } from '../../../src/lab/create/trials.ts';
-import { Storage } from '../timeline/storage.ts';
+} from '../../../src/create/drafts.ts';
+import { FILE_BYTES_MAX } from '../../../src/lab/sharing/make-lab/file-size.ts';
+import { formatImageLink, isLocalLink, toEmbedUrl } from '../../../src/create/snippets.ts';
+import { endTrial, startTrial, TRIALS_KEPT } from '../../../src/document/markdown/trials.ts';
+import { Storage } from '../lab/timeline/storage.ts';
 
 let storage: Storage;
 

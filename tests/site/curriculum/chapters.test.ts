@@ -1,26 +1,76 @@
-import { readdirSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { areas } from '../../src/areas.ts';
-import {
-  areaOf,
-  sortPages,
-  parts,
-  sidebarOf,
-  excludedFromPrint,
-  withTeamSection,
-} from '../../src/chapters.ts';
+import { areas } from '../../../src/curriculum/areas.ts';
+import { areaOf, excludedFromPrint } from '../../../src/curriculum/chapters.ts';
+import { parts, partsOf } from '../../../src/curriculum/parts.ts';
+import { sortPages, sidebarOf, withTeamSection } from '../../../src/curriculum/sidebar.ts';
+import { indexPages, pageFiles } from '../../../src/curriculum/page-files.ts';
+import { slugOf } from '../../../src/curriculum/page-slug.ts';
+import { COURSE_ORDER_FILE, formatCourseOrder } from '../../../scripts/curriculum/course-order.ts';
+import { teamPages } from '../../../scripts/team/team.mjs';
 
 /** Pages that don't belong in the chapter list. */
 const outside = ['index', '404', ...areas.map(({ slug }) => slug)];
 
-test('every page is listed exactly once in src/chapters.ts', () => {
+test('every page is in exactly one part', () => {
   const listed = parts.flatMap(({ pages }) => pages);
-  const written = readdirSync('content', { recursive: true })
-    .map((file) => String(file).replaceAll('\\', '/'))
-    .filter((file) => /\.mdx?$/.test(file))
-    .map((file) => file.replace(/(\/index)?\.mdx?$/, ''));
-  expect(written.filter((slug) => !listed.includes(slug) && !outside.includes(slug))).toEqual([]);
-  expect(new Set(listed).size).toBe(listed.length);
+  const written = [...pageFiles.keys()].filter((slug) => !outside.includes(slug));
+  expect(listed.toSorted()).toEqual(written.toSorted());
+});
+
+test('no two pages of a folder have the same number', () => {
+  const places = [...pageFiles.values()].flatMap((path) => /^.*\/\d+(?=-[^/]+$)/.exec(path) ?? []);
+  expect(places.filter((place, at) => places.indexOf(place) !== at)).toEqual([]);
+});
+
+test('the labs’ order is up to date; if it isn’t, run `npm run curriculum`', () => {
+  expect(readFileSync(COURSE_ORDER_FILE, 'utf8')).toBe(formatCourseOrder());
+});
+
+test.each([
+  ['content/index.mdx', 'index'],
+  ['content/course/index.mdx', 'learn'],
+  ['content/course/0-start.mdx', 'start'],
+  ['content/course/1-control-plane/12-etcd.mdx', 'etcd'],
+  ['content/course/1-control-plane/checkpoint.mdx', 'checkpoints/control-plane'],
+  ['content/essentials/checkpoint.mdx', 'checkpoints/essentials'],
+  ['content/essentials/1-control-plane.mdx', 'essentials/control-plane'],
+  ['content/reference/3-components/03-etcd.mdx', 'reference/etcd'],
+  ['content/tools/index.mdx', 'tools'],
+  // A team's folders and numbers stay in its URLs.
+  [`${teamPages}/course/1-intro/2-First Day.mdx`, 'team/course/1-intro/2-first-day'],
+  [`${teamPages}/tools/checkpoint.mdx`, 'team/tools/checkpoint'],
+  [`${teamPages}/about/index.md`, 'team/about'],
+  [`${teamPages}/index.mdx`, 'team'],
+])('%s is at /%s/', (path, slug) => {
+  expect(slugOf(path)).toBe(slug);
+});
+
+test('two files with one URL are refused by name', () => {
+  expect(() => indexPages(['content/tools/1-a.mdx', 'content/about/2-a.mdx'])).toThrow(
+    'content/tools/1-a.mdx and content/about/2-a.mdx would both be at /a/.',
+  );
+});
+
+test('a new folder of the course is a new part, named after it', () => {
+  const paths = ['course/0-start', 'course/6-day-two/1-a', 'course/6-day-two/checkpoint'];
+  const files = indexPages([...paths, 'practice/rehearsals/b'].map((one) => `content/${one}.mdx`));
+  expect(partsOf(files).filter(({ pages }) => pages.length > 0)).toEqual([
+    { area: 'learn', label: 'Overview', pages: ['start'], isFlat: true },
+    { area: 'learn', label: 'Day two', pages: ['a', 'checkpoints/day-two'] },
+  ]);
+});
+
+test('the sidebar has a group for each area, and omits an empty section', () => {
+  const [learn, , tools] = sidebarOf();
+  expect(learn!.items).toContain('start');
+  expect(learn!.items).toContainEqual({
+    label: 'Write your own',
+    items: ['write-scheduler', 'write-operator', 'checkpoints/write-your-own'],
+    collapsed: true,
+  });
+  expect(learn!.items).not.toContainEqual(expect.objectContaining({ items: [] }));
+  expect(tools).toMatchObject({ label: 'tools', items: expect.arrayContaining(['create']) });
 });
 
 test('reference pages are left out of the printable course', () => {
@@ -52,14 +102,6 @@ test('a folder’s pages stay together, at the position of the first one', () =>
   );
   const names = ['on-call', 'on-call/first', 'on-call/late', 'week', 'b', 'a'];
   expect(sorted.map(({ id }) => id)).toEqual(names.map((name) => `team/${name}`));
-});
-
-test('the sidebar lists only existing pages, and omits empty sections', () => {
-  const group = (label: string, ...items: unknown[]) => ({ label, items, collapsed: true });
-  expect(sidebarOf((slug) => ['start', 'leases', 'quorum', 'create'].includes(slug))).toEqual([
-    group('learn', 'start', group('High availability', 'quorum', 'leases')),
-    group('tools', 'create'),
-  ]);
 });
 
 test.each([

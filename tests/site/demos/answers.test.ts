@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { parse } from 'node-html-parser';
 import { expect, test } from 'vitest';
-import { demos } from '../../labs/demos/index.ts';
-import { readPages } from '../../scripts/site/built-site.mjs';
-import { answers } from '../../src/chapters.ts';
-import { distributions } from '../../src/diagram/distributions/distribution-table.ts';
+import { demos } from '../../../labs/demos/index.ts';
+import { readPages } from '../../../scripts/site/built-site.mjs';
+import { answers } from '../../../src/curriculum/chapters.ts';
+import { distributions } from '../../../src/diagram/distributions/distribution-table.ts';
 
 const html = new Map(readPages().map((page) => [page.address, page.html]));
 const pages = answers.map((slug) => [slug, parse(html.get(`/${slug}/`)!)] as const);

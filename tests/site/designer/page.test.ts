@@ -7,7 +7,7 @@ import { diagramStateOf } from '../../../src/designer/diagram/host-states.ts';
 import { tarArchive } from '../../../src/designer/export/tar-archive.ts';
 import { readWorkloads, storeWorkloads } from '../../../src/designer/manifests/stored-workloads.ts';
 import { columnsOf } from '../../../src/designer/results/verdicts.ts';
-import { Storage } from '../timeline/storage.ts';
+import { Storage } from '../lab/timeline/storage.ts';
 
 const sample = new URL('../../host/stored/designer-workloads-1.json', import.meta.url);
 const [KEY, STORED] = Object.entries<string>(JSON.parse(readFileSync(sample, 'utf8')))[0]!;

@@ -4,7 +4,7 @@ import { formatDesignQuery, STARTING_DESIGN } from '../../../labs/designer/url.t
 import type { FailureReply, FailureRequest } from '../../../labs/host/protocol/drill.ts';
 import { DesignerState } from '../../../src/designer/designer-state.ts';
 import { makeDrill, manifests } from '../../designer/fake-drill.ts';
-import { Storage } from '../timeline/storage.ts';
+import { Storage } from '../lab/timeline/storage.ts';
 
 const larger = resize(STARTING_DESIGN, { controlPlanes: 5 });
 const workers = new Set<FakeWorker>();

@@ -11,7 +11,7 @@ import { isProblem } from '../../../src/diagram/shapes/boxes.ts';
 import type { Drawing } from '../../../src/diagram/shapes/shapes.ts';
 import { drawTopology } from '../../../src/diagram/topology.ts';
 import { frontmatter, read } from '../../markdown/lab-files.ts';
-import { shell } from '../../topology/observed-lab.ts';
+import { shell } from '../../observers/observed-lab.ts';
 import { fakeScene } from './fake-scene.ts';
 import { geometryFlaws } from './geometry-flaws.ts';
 import { SIZES, VIEWS } from './sizes.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { lessons } from '../../../labs/lessons/index.ts';
 import { drawView } from '../../../src/diagram/index.ts';
 import { isHighlighted } from '../../../src/diagram/subjects.ts';
-import { sceneAfter } from '../../../src/figures/scenes.ts';
+import { sceneAfter } from '../../../src/figures/scenes/scenes.ts';
 import { isSelected } from '../../lessons/selected-lessons.ts';
 import { geometryFlaws } from './geometry-flaws.ts';
 import { SIZES, VIEWS } from './sizes.ts';

@@ -1,12 +1,12 @@
 /* Situations in which a careless diagram would look healthy, or blame the wrong thing. */
 import { beforeEach, expect, test } from 'vitest';
-import type { ViewName } from '../../../labs/lessons/steps.ts';
+import type { ViewName } from '../../../labs/lessons/kit/definition/steps.ts';
 import { detailsOf } from '../../../src/lab/inspector/details/index.ts';
 import { drawView } from '../../../src/diagram/index.ts';
 import { focusOf } from '../../../src/diagram/subjects.ts';
 import { summarize } from '../../../src/diagram/summary.ts';
 import type { Target } from '../../../src/diagram/target.ts';
-import { openObservedCluster, type ObservedLab } from '../../topology/observed-lab.ts';
+import { openObservedCluster, type ObservedLab } from '../../observers/observed-lab.ts';
 import { run } from '../../topology/playground-lab.ts';
 import { geometryFlaws } from './geometry-flaws.ts';
 import { SIZES } from './sizes.ts';

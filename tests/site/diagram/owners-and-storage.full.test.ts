@@ -10,7 +10,7 @@ import { detailsOf } from '../../../src/lab/inspector/details/index.ts';
 import { drawView } from '../../../src/diagram/index.ts';
 import { summarize } from '../../../src/diagram/summary.ts';
 import { statefulSet } from '../../cluster/controllers/stateful-sets.ts';
-import { shell } from '../../topology/observed-lab.ts';
+import { shell } from '../../observers/observed-lab.ts';
 import { geometryFlaws } from './geometry-flaws.ts';
 import { SIZES } from './sizes.ts';
 

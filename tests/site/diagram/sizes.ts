@@ -1,4 +1,4 @@
-import type { ViewName } from '../../../labs/lessons/steps.ts';
+import type { ViewName } from '../../../labs/lessons/kit/definition/steps.ts';
 import type { Size } from '../../../src/diagram/shapes/geometry.ts';
 
 export const VIEWS: readonly ViewName[] = ['architecture', 'workloads', 'network'];

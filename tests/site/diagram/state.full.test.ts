@@ -1,10 +1,10 @@
 /* The drawing is compared with what the lab's own tools print, never with the observer's state. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { ViewName } from '../../../labs/lessons/steps.ts';
+import type { ViewName } from '../../../labs/lessons/kit/definition/steps.ts';
 import { drawView } from '../../../src/diagram/index.ts';
 import type { Box, Drawing } from '../../../src/diagram/shapes/shapes.ts';
 import { summarize } from '../../../src/diagram/summary.ts';
-import { openObservedCluster, type ObservedLab } from '../../topology/observed-lab.ts';
+import { openObservedCluster, type ObservedLab } from '../../observers/observed-lab.ts';
 import { run } from '../../topology/playground-lab.ts';
 import { geometryFlaws, touches } from './geometry-flaws.ts';
 import { SIZES } from './sizes.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { ViewName } from '../../../labs/lessons/steps.ts';
+import type { ViewName } from '../../../labs/lessons/kit/definition/steps.ts';
 import { detailsOf } from '../../../src/lab/inspector/details/index.ts';
 import { drawView } from '../../../src/diagram/index.ts';
-import { openObservedLab } from '../inspector/observed-lab.ts';
+import { openObservedLab } from '../lab/inspector/observed-lab.ts';
 import { geometryFlaws } from './geometry-flaws.ts';
 import { SIZES } from './sizes.ts';
 

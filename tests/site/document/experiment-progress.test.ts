@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import {
   ExperimentProgress,
   isExpectedOutcome,
-} from '../../src/components/quiz/experiment-progress.ts';
+} from '../../../src/document/predictions/experiment-progress.ts';
 
 const experiment = ['Power off cp-2', "ssh cp-1 'date'; sleep 20; kubectl get nodes"];
 

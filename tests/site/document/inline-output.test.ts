@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { words } from '../../labs/lessons/quorum/steps.ts';
-import { formatOutcome, watchExitCode } from '../../src/lab/chapter/command-outcome.ts';
-import { CommandOutput } from '../../src/lab/chapter/command-output.ts';
-import { LabSession } from '../../src/lab/session/lab-session.ts';
-import { Storage } from '../site/timeline/storage.ts';
-import { ServerHost } from './server-host.ts';
+import { words } from '../../../labs/lessons/quorum/steps.ts';
+import { formatOutcome, watchExitCode } from '../../../src/document/run/command-outcome.ts';
+import { CommandOutput } from '../../../src/lab/terminal/command-output.ts';
+import { LabSession } from '../../../src/lab/session/lab-session.ts';
+import { Storage } from '../lab/timeline/storage.ts';
+import { ServerHost } from '../../host/server-host.ts';
 
 beforeEach(() => vi.stubGlobal('localStorage', new Storage()));
 afterEach(() => void vi.unstubAllGlobals());

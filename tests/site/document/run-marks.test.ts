@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findRunBlocks } from '../../src/lab/chapter/run-marks.ts';
+import { findRunBlocks } from '../../../src/document/run/run-marks.ts';
 
 const blocks = ['get', 'stop', 'scale', 'wait', 'start', 'get'];
 

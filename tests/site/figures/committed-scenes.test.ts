@@ -3,10 +3,10 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { labOfKey, listCommittedKeys } from '../../scripts/scenes/committed-keys.ts';
-import { findDifference } from '../../scripts/scenes/find-difference.ts';
-import { findMissing, planFigures, readSources } from '../../scripts/site/figure-scenes.ts';
-import { committedFileOf, readCommitted } from '../../src/figures/scene-cache.ts';
+import { labOfKey, listCommittedKeys } from '../../../scripts/scenes/committed-keys.ts';
+import { findDifference } from '../../../scripts/scenes/find-difference.ts';
+import { findMissing, planFigures, readSources } from '../../../scripts/site/figure-scenes.ts';
+import { committedFileOf, readCommitted } from '../../../src/figures/scenes/scene-cache.ts';
 
 test('no lesson has changed since its scenes were committed', () => {
   const stale = listCommittedKeys().filter((key) => readCommitted(key) === undefined);
@@ -58,8 +58,8 @@ const editLesson = (): void => fs.appendFileSync('labs/lessons/quorum/lesson.ts'
 
 test('a lesson is drawn from its committed scenes until it is edited', async () => {
   enterCopy();
-  const { formatCommitted } = await import('../../src/figures/scene-cache.ts');
-  const { sceneAtStart } = await import('../../src/figures/scenes.ts');
+  const { formatCommitted } = await import('../../../src/figures/scenes/scene-cache.ts');
+  const { sceneAtStart } = await import('../../../src/figures/scenes/scenes.ts');
   const empty = new Map([['start', { machines: [] }]]);
   fs.writeFileSync(committedFileOf('quorum/start'), formatCommitted('quorum/start', empty));
   expect((await sceneAtStart('quorum')).machines).toEqual([]);
@@ -69,8 +69,8 @@ test('a lesson is drawn from its committed scenes until it is edited', async () 
 
 test('scenes are stale if their lesson was edited while they were simulated', async () => {
   enterCopy();
-  const { readScenes } = await import('../../src/figures/scene-cache.ts');
-  const { sceneAtStart } = await import('../../src/figures/scenes.ts');
+  const { readScenes } = await import('../../../src/figures/scenes/scene-cache.ts');
+  const { sceneAtStart } = await import('../../../src/figures/scenes/scenes.ts');
   const simulation = sceneAtStart('quorum');
   editLesson();
   await simulation;

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { hashLesson, hashSimulator } from '../../src/figures/source-hashes.ts';
+import { hashLesson, hashSimulator } from '../../../src/figures/scenes/source-hashes.ts';
 
 const files = {
   'lessons/operator/lesson.ts': "import '../scheduler/client.ts';",

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { excerpt } from '../../src/figures/task-output.ts';
+import { excerpt } from '../../../src/figures/scenes/task-output.ts';
 
 const numbers = (count: number): string =>
   Array.from({ length: count }, (_, at) => `<${at + 1}>`).join('\n');

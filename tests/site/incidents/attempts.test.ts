@@ -9,9 +9,9 @@ import type {
 import { findOpenAttempt, makeAttempt, readHelp } from '../../../src/incidents/attempts.ts';
 import { setCurrentAttempt } from '../../../src/incidents/attempts.ts';
 import { IncidentPlay } from '../../../src/incidents/incident-play.ts';
-import { requestHealth } from '../../../src/incidents/request-health.ts';
-import { readResults } from '../../../src/incidents/results.ts';
-import { Storage } from '../timeline/storage.ts';
+import { requestHealth } from '../../../src/diagram/request-strip/request-health.ts';
+import { readResults } from '../../../src/progress/incident-results.ts';
+import { Storage } from '../lab/timeline/storage.ts';
 
 const ID = 'node-not-ready';
 const NO_HELP = { hints: 0, isDiagramLive: false, isSolutionShown: false };

@@ -1,6 +1,6 @@
 // Checkpoints, the drill, and what's recommended after each thing that a reader finishes.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { addResults } from '../../../src/incidents/results.ts';
+import { addResults } from '../../../src/progress/incident-results.ts';
 import {
   addAttempt,
   checkpointFormat,
@@ -8,19 +8,19 @@ import {
   saveAnswer,
   scoreOf,
   type Attempt,
-} from '../../../src/practice/checkpoints/attempts.ts';
+} from '../../../src/progress/practice/checkpoint-attempts.ts';
 import { drawAttempt } from '../../../src/practice/checkpoints/draw.ts';
-import { checkpointQuestions } from '../../../src/practice/checkpoints/pool.ts';
+import { checkpointQuestions } from '../../../src/practice/pool.ts';
 import {
   findChapter,
   isInPart,
   slugOfStep,
   type CoursePart,
-} from '../../../src/practice/course.ts';
+} from '../../../src/progress/course.ts';
 import { failures, failuresOf, pickFailure } from '../../../src/practice/diagnosis/failures.ts';
-import { addTry, diagnosisFormat } from '../../../src/practice/history.ts';
-import { recommend, type Finished } from '../../../src/practice/next-step/recommend.ts';
-import { readStudied } from '../../../src/practice/next-step/studied.ts';
+import { addTry, diagnosisFormat } from '../../../src/progress/practice/history.ts';
+import { recommend, type Finished } from '../../../src/progress/next-step/recommend.ts';
+import { readStudied } from '../../../src/progress/next-step/studied.ts';
 import { readQueue } from '../../../src/practice/review/queue.ts';
 import { result, useStorage } from '../progress/samples.ts';
 import { course } from './built-course.ts';

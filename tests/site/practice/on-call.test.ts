@@ -1,20 +1,20 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { CourseIncident } from '../../../src/practice/course.ts';
+import type { CourseIncident } from '../../../src/progress/course.ts';
 import {
   formatCheck,
   makeCheck,
   parseCheck,
   type Assignment,
-} from '../../../src/practice/on-call/check-link.ts';
-import { recordOutcome, type Observation } from '../../../src/practice/on-call/record-outcome.ts';
+} from '../../../src/progress/practice/check-link.ts';
+import { recordOutcome, type Observation } from '../../../src/progress/practice/record-outcome.ts';
 import { formatResultLink, parseResultLink } from '../../../src/practice/on-call/result-link.ts';
 import {
   maybeSaveClock,
   onCallFormat,
   readRun,
   startRun,
-} from '../../../src/practice/on-call/run.ts';
+} from '../../../src/progress/practice/on-call-run.ts';
 import { useStorage } from '../progress/samples.ts';
 
 const MINUTE_MS = 60_000;

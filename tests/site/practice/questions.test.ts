@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { readSeed, shuffle } from '../../../src/components/quiz/option-order.ts';
-import { releasedQuestions } from '../../../src/components/quiz/storage-keys.ts';
+import { readSeed, shuffle } from '../../../src/questions/option-order.ts';
+import { releasedQuestions } from '../../../src/questions/storage-keys.ts';
 import { drawView } from '../../../src/diagram/index.ts';
-import { FIGURE_SIZES, sceneName } from '../../../src/practice/checkpoints/checkpoint-question.ts';
-import { checkpointQuestions } from '../../../src/practice/checkpoints/pool.ts';
-import { findChapter, slugOfStep } from '../../../src/practice/course.ts';
+import { FIGURE_SIZES, sceneName } from '../../../content/checkpoint-question.ts';
+import { checkpointQuestions } from '../../../src/practice/pool.ts';
+import { findChapter, slugOfStep } from '../../../src/progress/course.ts';
 import { failures } from '../../../src/practice/diagnosis/failures.ts';
 import type { Question } from '../../../src/practice/question.ts';
 import { useStorage } from '../progress/samples.ts';

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
-import { unsavedValues } from '../../../src/lab/browser-storage/stored.ts';
-import { readAttempts } from '../../../src/practice/checkpoints/attempts.ts';
-import { checkpointQuestions } from '../../../src/practice/checkpoints/pool.ts';
-import { readRuns } from '../../../src/practice/on-call/run.ts';
+import { unsavedValues } from '../../../src/storage/stored.ts';
+import { readAttempts } from '../../../src/progress/practice/checkpoint-attempts.ts';
+import { checkpointQuestions } from '../../../src/practice/pool.ts';
+import { readRuns } from '../../../src/progress/practice/on-call-run.ts';
 import { readQueue, saveReview } from '../../../src/practice/review/queue.ts';
 import { DAY_MS } from '../../../src/practice/review/schedule.ts';
-import { formatProgressFile, readProgressFile } from '../../../src/progress/progress-file.ts';
-import { exportProgress, importProgress } from '../../../src/progress/progress-store.ts';
+import { formatProgressFile, readProgressFile } from '../../../src/progress/file/progress-file.ts';
+import { exportProgress, importProgress } from '../../../src/progress/file/progress-store.ts';
 import { useStorage } from '../progress/samples.ts';
 import { chapterQuestions } from './built-course.ts';
 

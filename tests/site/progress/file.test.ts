@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import { formatProgressFile, readProgressFile } from '../../../src/progress/progress-file.ts';
+import { formatProgressFile, readProgressFile } from '../../../src/progress/file/progress-file.ts';
 import { result } from './samples.ts';
 
 const sample = readFileSync('tests/host/stored/progress-file-1.json', 'utf8');

@@ -1,6 +1,6 @@
 import { vi } from 'vitest';
 import type { ChapterOutline } from '../../../src/progress/outline.ts';
-import { Storage } from '../timeline/storage.ts';
+import { Storage } from '../lab/timeline/storage.ts';
 
 export const question = { name: 'choice-how-many', options: ['One', 'Two', 'Three'], right: 1 };
 

@@ -2,36 +2,39 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { RecordedInput } from '../../../labs/host/protocol/protocol.ts';
 import { words } from '../../../labs/lessons/quorum/steps.ts';
-import { saveAnswer } from '../../../src/components/quiz/answers.ts';
-import { setPending } from '../../../src/components/quiz/pending-predictions.ts';
-import { saveRevealed } from '../../../src/components/quiz/revealed-predictions.ts';
-import { LeaveGuard } from '../../../src/components/storage/leave-guard.ts';
+import { saveAnswer } from '../../../src/questions/answers.ts';
+import { setPending } from '../../../src/questions/pending-predictions.ts';
+import { saveRevealed } from '../../../src/questions/revealed-predictions.ts';
+import { LeaveGuard } from '../../../src/progress/file/leave-guard.ts';
 import { setCurrentAttempt } from '../../../src/incidents/attempts.ts';
-import { addResults } from '../../../src/incidents/results.ts';
-import { branchesOf, Branches } from '../../../src/lab/timeline/branches.ts';
+import { addResults } from '../../../src/progress/incident-results.ts';
+import { branchesOf, Branches } from '../../../src/lab/session/records/branches.ts';
 import { Drafts } from '../../../src/lab/files/drafts.ts';
-import { readLink, readMark } from '../../../src/lab/records/lab-link.ts';
+import { readLink, readMark } from '../../../src/lab/session/records/lab-link.ts';
 import { LabSession } from '../../../src/lab/session/lab-session.ts';
-import { saveAsOwnLab } from '../../../src/lab/records/make-own-lab.ts';
-import { canMakeOwnLab } from '../../../src/lab/records/own-lab-offer.ts';
-import { RECORD_FORMAT, type LabRecord } from '../../../src/lab/records/record-format.ts';
-import { RecordStore } from '../../../src/lab/records/record-store.ts';
-import { reportUnsavedLab } from '../../../src/lab/records/report-unsaved-lab.ts';
+import { saveAsOwnLab } from '../../../src/lab/sharing/make-own-lab.ts';
+import { canMakeOwnLab } from '../../../src/lab/sharing/own-lab-offer.ts';
+import { RECORD_FORMAT, type LabRecord } from '../../../src/lab/session/records/record-format.ts';
+import { RecordStore } from '../../../src/lab/session/records/record-store.ts';
+import { reportUnsavedLab } from '../../../src/lab/sharing/report-unsaved-lab.ts';
 import {
+  onUnsaved,
   unsavedValues,
   writeStoredJson,
   type UnsavedWork,
-} from '../../../src/lab/browser-storage/stored.ts';
-import { exportProgress } from '../../../src/progress/progress-store.ts';
+} from '../../../src/storage/stored.ts';
+import { exportProgress } from '../../../src/progress/file/progress-store.ts';
 import { saveSteps } from '../../../src/progress/save-steps.ts';
-import { Storage } from '../timeline/storage.ts';
+import { Storage } from '../lab/timeline/storage.ts';
 import { result, useStorage } from './samples.ts';
+import { warnUnsaved } from '../../../src/progress/file/warn-unsaved.ts';
 
 const showStorageNotice = vi.hoisted(() => vi.fn<(work?: UnsavedWork) => void>());
-vi.mock('../../../src/components/storage/storage-notice.ts', () => ({ showStorageNotice }));
+vi.mock('../../../src/progress/file/storage-notice.ts', () => ({ showStorageNotice }));
 
 let storage: Storage;
 beforeEach(() => {
+  onUnsaved(warnUnsaved);
   storage = useStorage({ 'quorate:progress:1:quorum': ['leader'] });
   vi.stubGlobal('document', { documentElement: { dataset: {} } });
   vi.stubGlobal('location', new URL('https://learn.example/quorum/'));

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
-import { mergePage } from '../../../src/progress/merge-page.ts';
-import { describeImport } from '../../../src/progress/messages.ts';
+import { mergePage } from '../../../src/progress/file/merge-page.ts';
+import { describeImport } from '../../../src/progress/file/messages.ts';
 import type { PageProgress, Progress } from '../../../src/progress/progress-data.ts';
-import { formatProgressFile, readProgressFile } from '../../../src/progress/progress-file.ts';
-import { exportProgress, importProgress } from '../../../src/progress/progress-store.ts';
+import { formatProgressFile, readProgressFile } from '../../../src/progress/file/progress-file.ts';
+import { exportProgress, importProgress } from '../../../src/progress/file/progress-store.ts';
 import { scoreQuiz } from '../../../src/progress/quiz-score.ts';
 import { question, quorum, result, useStorage } from './samples.ts';
 

@@ -136,9 +136,17 @@ describe('the index', () => {
 
   test('leaves out the answers to predictions, and the hints of rehearsals', () => {
     const answers = [
-      ['/names/', 'content/names.mdx', 'The connection would work'],
-      ['/write-operator/', 'content/write-operator.mdx', 'is just an integer'],
-      ['/rehearse/init-timeout/', 'src/rehearsals/changes/init-timeout.md', 'no longer has a'],
+      ['/names/', 'content/course/2-worker-nodes/5-names.mdx', 'The connection would work'],
+      [
+        '/write-operator/',
+        'content/course/5-write-your-own/2-write-operator.mdx',
+        'is just an integer',
+      ],
+      [
+        '/rehearse/init-timeout/',
+        'content/practice/rehearsals/changes/init-timeout.md',
+        'no longer has a',
+      ],
     ] as const;
     for (const [url, file, answer] of answers) {
       expect(readFileSync(file, 'utf8')).toContain(answer);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findPageError } from '../../src/check-team-page.ts';
+import { findPageError } from '../../../src/site/check-team-page.ts';
 
 const names = ['#course/Run.astro', '#course/Quiz.astro'];
 const fault = (text: string): string => findPageError(new TextEncoder().encode(text), names);

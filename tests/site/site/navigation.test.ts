@@ -1,13 +1,13 @@
 // Tests the header, the landing pages, the sidebar and the page order in the built site.
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { dist, readPages } from '../../scripts/site/built-site.mjs';
-import { areas } from '../../src/areas.ts';
-import { parts } from '../../src/chapters.ts';
-import { listIncidents } from '../../src/incidents/catalogue.ts';
-import { formatLength } from '../../src/components/landing/course-length.ts';
-import { describeSymptom } from '../../src/incidents/symptom.ts';
-import { findComparisons } from '../../src/tested/compared-labs.ts';
+import { dist, readPages } from '../../../scripts/site/built-site.mjs';
+import { areas } from '../../../src/curriculum/areas.ts';
+import { parts } from '../../../src/curriculum/parts.ts';
+import { listIncidents } from '../../../src/curriculum/incidents/catalogue.ts';
+import { formatLength } from '../../../src/landing/course-length.ts';
+import { describeSymptom } from '../../../src/curriculum/incidents/symptom.ts';
+import { findComparisons } from '../../../src/tested/compared-labs.ts';
 
 const pages = new Map(readPages().map((page) => [page.address, page.html]));
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { toPrintHtml } from '../../../src/components/print/print-html.ts';
+import { toPrintHtml } from '../../../src/site/print/print-html.ts';
 
 const slugs = ['quorum', 'glossary'];
 const paper = (html: string): string => toPrintHtml(html, 'quorum', slugs);

@@ -5,7 +5,7 @@ import {
   choosePreview,
   PREVIEW_SIZE,
   previewImages,
-} from '../../src/preview-images.ts';
+} from '../../../src/site/preview-images.ts';
 
 test('every preview image exists, has the declared size and stays small', () => {
   const files = [...Object.keys(previewImages), ...answerPreviews.values()].map(

@@ -1,13 +1,18 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { findLesson } from '../../labs/lessons/index.ts';
-import { readLabFile } from '../../labs/markdown/index.ts';
-import { readReferencePage } from '../../src/rehearsals/compose.ts';
-import { listProcedures, type Listed } from '../../src/tested/catalogue.ts';
-import { claimOfRunbooks, findPassed } from '../../src/tested/claims.ts';
-import { comparedLabs, findComparisons, fingerprintOfLab } from '../../src/tested/compared-labs.ts';
-import { fingerprintOf, procedureOf } from '../../src/tested/procedure.ts';
-import { pathOfRun, type RecordedRun } from '../../src/tested/recorded-runs.ts';
+import { findLesson } from '../../../labs/lessons/index.ts';
+import { readLabFile } from '../../../labs/markdown/index.ts';
+import { readReferencePage } from '../../../src/curriculum/compose-rehearsal.ts';
+import { listProcedures, type Listed } from '../../../src/tested/catalogue.ts';
+import { claimOfRunbooks, findPassed } from '../../../src/tested/claims.ts';
+import {
+  comparedLabs,
+  findComparisons,
+  fingerprintOfLab,
+} from '../../../src/tested/compared-labs.ts';
+import { fingerprintOf, procedureOf } from '../../../src/tested/procedure.ts';
+import { pathOfRun, type RecordedRun } from '../../../src/tested/recorded-runs.ts';
+import { readPageSource } from '../../../src/curriculum/page-files.ts';
 
 const procedures = listProcedures();
 const removal = procedures.find(({ name }) => name === 'remove-node')!;
@@ -56,7 +61,9 @@ test('a page of runbooks lists the steps that no recorded run includes', () => {
 
 test('every starting state still applies, and every recorded run has its procedure', () => {
   for (const { name, read } of procedures) expect(read().stages, name).not.toEqual([]);
-  const recorded = readdirSync('src/tested/runs').map((file) => `src/tested/runs/${file}`);
+  const recorded = readdirSync('content/practice/real-cluster/runs').map(
+    (file) => `content/practice/real-cluster/runs/${file}`,
+  );
   const compared = Object.values(comparedLabs).flatMap((labs) =>
     labs.map((lab) => `compare:${lab}`),
   );
@@ -66,7 +73,7 @@ test('every starting state still applies, and every recorded run has its procedu
 
 test('a chapter says that it was compared only while its commands and faults are the same', () => {
   const tags = '<Run command="sleep 20" />\n<Fault kind="power-off" machine="cp-1" />\n';
-  const text = readFileSync('content/external.mdx', 'utf8') + tags;
+  const text = readPageSource('external') + tags;
   const recorded = { ...run, fingerprint: fingerprintOfLab('external', () => text)! };
   const count = (old: string, replacement: string): number => {
     expect(text).toContain(old);

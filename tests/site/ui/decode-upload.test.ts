@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { decodeUpload } from '../../../src/lab/files/decode-upload.ts';
+import { decodeUpload } from '../../../src/ui/decode-upload.ts';
 
 const text = 'kind: Pod\nnote: café\n';
 const utf16 = (source: string): Buffer => Buffer.from(source, 'utf16le');

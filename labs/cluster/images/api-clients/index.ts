@@ -4,7 +4,7 @@
  * Both use their ServiceAccount token and the `kubernetes` Service, and retry as client-go does.
  * Each pod has one connection, so all its requests go to one API server until that server dies.
  * They only do harm in a lab that uses `withListCost`. Their manifests are in
- * labs/lessons/api-clients.ts.
+ * labs/lessons/kit/manifests/api-clients.ts.
  *
  * `node-agent` is for a DaemonSet. It lists pods on a timer, without waiting for earlier lists.
  *

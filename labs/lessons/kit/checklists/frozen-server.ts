@@ -1,8 +1,8 @@
 /* Tasks about an API server that the reader freezes. Its liveness probe restarts it in the end. */
-import type { MachineSnapshot, Scene } from '../../observers/scene-shape.ts';
-import { listScenes } from '../checks.ts';
-import type { LabView } from '../lesson.ts';
-import { ran } from '../programs.ts';
+import type { MachineSnapshot, Scene } from '../../../observers/scene-shape.ts';
+import { listScenes } from '../checks/checks.ts';
+import type { LabView } from '../definition/lesson.ts';
+import { ran } from '../checks/programs.ts';
 import { setUp, type Task } from './index.ts';
 
 export function isServerFrozen({ isOn, pods }: MachineSnapshot): boolean {

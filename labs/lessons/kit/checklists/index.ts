@@ -4,9 +4,9 @@
  * Progress isn't stored. It's recomputed from the lab's history and current state each time, so it
  * stays correct after a reload or an undo.
  */
-import type { Scene } from '../../observers/scene-shape.ts';
-import type { Check, LabView, Lesson, ProgramRun } from '../lesson.ts';
-import type { LessonText } from '../steps.ts';
+import type { Scene } from '../../../observers/scene-shape.ts';
+import type { Check, LabView, Lesson, ProgramRun } from '../definition/lesson.ts';
+import type { LessonText } from '../definition/steps.ts';
 import { adviseAfterKill } from './kill-advice.ts';
 import { adviseOnTerminal } from './terminal-advice.ts';
 

@@ -1,7 +1,7 @@
-import type { Fault } from '../../topology/fault.ts';
-import type { LabView } from '../lesson.ts';
-import { findRuns } from '../programs.ts';
-import type { ChecklistTask } from '../steps.ts';
+import type { Fault } from '../../../topology/fault.ts';
+import type { LabView } from '../definition/lesson.ts';
+import { findRuns } from '../checks/programs.ts';
+import type { ChecklistTask } from '../definition/steps.ts';
 
 /** `pkill` or `killall` with a signal that ends the process. */
 const KILL = /(pkill|killall) (?!.*\b(SIG)?(STOP|CONT|1[89])\b)/;

@@ -1,5 +1,5 @@
-import type { Fault } from '../../topology/fault.ts';
-import type { StepText, ChecklistTask } from '../steps.ts';
+import type { Fault } from '../../../topology/fault.ts';
+import type { StepText, ChecklistTask } from '../definition/steps.ts';
 
 type Checklist = Omit<StepText, 'text' | 'hints' | 'solution'> & Required<Pick<StepText, 'tasks'>>;
 

@@ -1,5 +1,5 @@
 /* The text of tasks that several labs have. `steps.ts` has only what `/stacked/` downloads. */
-import type { ChecklistTask } from '../steps.ts';
+import type { ChecklistTask } from '../definition/steps.ts';
 import { solutionOf, typed } from './steps.ts';
 
 /** A task that shows its command after `sentence`. */

@@ -1,15 +1,15 @@
 /* Tasks and conditions that several labs use. */
-import type { MachineSnapshot, Scene } from '../../observers/scene-shape.ts';
+import type { MachineSnapshot, Scene } from '../../../observers/scene-shape.ts';
 import {
   controlPlane,
   countInRotation,
   desiredReplicas,
   findObject,
   podsNamed,
-} from '../checks.ts';
-import type { Check, LabView, ProgramRun } from '../lesson.ts';
-import { showedPodNodes } from '../pod-nodes.ts';
-import { failed, GET_PODS, matches, ran } from '../programs.ts';
+} from '../checks/checks.ts';
+import type { Check, LabView, ProgramRun } from '../definition/lesson.ts';
+import { showedPodNodes } from '../checks/pod-nodes.ts';
+import { failed, GET_PODS, matches, ran } from '../checks/programs.ts';
 import type { Checklist, Moment, Task } from './index.ts';
 
 export type Condition = (moment: Moment) => string | undefined;

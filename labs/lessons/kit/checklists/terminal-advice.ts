@@ -1,6 +1,6 @@
-import type { LabView } from '../lesson.ts';
-import { failed, matches } from '../programs.ts';
-import type { ChecklistTask } from '../steps.ts';
+import type { LabView } from '../definition/lesson.ts';
+import { failed, matches } from '../checks/programs.ts';
+import type { ChecklistTask } from '../definition/steps.ts';
 
 const WATCH = /kubectl get .*--watch=true/;
 

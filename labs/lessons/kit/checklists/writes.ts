@@ -1,5 +1,5 @@
-import type { Scene } from '../../observers/scene-shape.ts';
-import { matches, ran, requested } from '../programs.ts';
+import type { Scene } from '../../../observers/scene-shape.ts';
+import { matches, ran, requested } from '../checks/programs.ts';
 import { ranOnce, type Task } from './index.ts';
 
 const KUBECTL = /kubectl (?!config|completion|version)\w/;

@@ -1,10 +1,10 @@
 /* Typed access to API objects, for checks that need more than the scene. */
-import type { Pod } from '../cluster/api/index.ts';
-import { EPOCH_SECONDS, SECOND } from '../cluster/kernel/index.ts';
-import type { Scene } from '../observers/scene-shape.ts';
+import type { Pod } from '../../../cluster/api/index.ts';
+import { EPOCH_SECONDS, SECOND } from '../../../cluster/kernel/index.ts';
+import type { Scene } from '../../../observers/scene-shape.ts';
 import { findObject } from './checks.ts';
-import type { LabView } from './lesson.ts';
-import { ensure, type Start } from './starts.ts';
+import type { LabView } from '../definition/lesson.ts';
+import { ensure, type Start } from '../starts/starts.ts';
 
 /** The object at an etcd key. The caller knows its kind from the key. */
 export function readObject<T>(view: LabView, key: string): T | undefined {

@@ -4,8 +4,8 @@ import type {
   ObjectSnapshot,
   StaticPodSnapshot,
   Scene,
-} from '../observers/scene-shape.ts';
-import type { History, LabView, ProgramRun } from './lesson.ts';
+} from '../../../observers/scene-shape.ts';
+import type { History, LabView, ProgramRun } from '../definition/lesson.ts';
 
 /**
  * True if the reader ran a program that `isInspection` accepts, and `isReached` was true when that

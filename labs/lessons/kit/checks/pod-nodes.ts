@@ -1,4 +1,4 @@
-import type { ProgramRun } from './lesson.ts';
+import type { ProgramRun } from '../definition/lesson.ts';
 import { GET_PODS, kubectlOn, ran } from './programs.ts';
 
 const DESCRIBE = kubectlOn('describe', 'po|pods?|no|nodes?');

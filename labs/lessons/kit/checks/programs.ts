@@ -4,8 +4,8 @@
  * A pattern is matched from the start of a program's `command`, so `/kubectl get/` matches neither
  * `echo kubectl get` nor `ssh cp-1 kubectl get`. The kubectl that ssh starts has its own entry.
  */
-import type { MachineSnapshot } from '../observers/scene-shape.ts';
-import type { LabView, ProgramRun, StartedProgram } from './lesson.ts';
+import type { MachineSnapshot } from '../../../observers/scene-shape.ts';
+import type { LabView, ProgramRun, StartedProgram } from '../definition/lesson.ts';
 
 const ONLY_PRETENDS = /^(?:(?! -- ).)* --(help|dry-run)\b(?!=(none|false))/;
 const ENDLESS = /--(watch|watch-only|follow)=true/;

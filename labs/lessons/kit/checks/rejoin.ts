@@ -1,7 +1,7 @@
 /* Diagnoses why a host hasn't joined an existing etcd cluster yet, for the rejoin tasks. */
-import type { MachineSnapshot } from '../observers/scene-shape.ts';
-import { manifestPath } from '../topology/static-pods.ts';
-import type { LabView } from './lesson.ts';
+import type { MachineSnapshot } from '../../../observers/scene-shape.ts';
+import { manifestPath } from '../../../topology/static-pods.ts';
+import type { LabView } from '../definition/lesson.ts';
 
 const peerUrlOf = ({ address }: MachineSnapshot): string => `https://${address}:2380`;
 

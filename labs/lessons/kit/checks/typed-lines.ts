@@ -2,7 +2,7 @@
  * Queries on the typed line, which teams' labs from earlier releases use. They miss aliases, loops
  * and scripts, so new checks use programs.ts.
  */
-import type { CommandRecord, LabView } from './lesson.ts';
+import type { CommandRecord, LabView } from '../definition/lesson.ts';
 
 /** The exit code after Ctrl-C, which is the normal way to end a watch. */
 const INTERRUPTED = 130;

@@ -1,4 +1,4 @@
-import { checkWrittenFor, isGeneration, LATEST_GENERATION } from '../topology/generations.ts';
+import { checkWrittenFor, isGeneration, LATEST_GENERATION } from '../../../topology/generations.ts';
 import type { Lesson } from './lesson.ts';
 
 /**

@@ -8,11 +8,11 @@
  * (`checks.ts`), and the programs that ran (`programs.ts`). The builders for starting states are in
  * `starts.ts`.
  */
-import type { Fault } from '../topology/fault.ts';
-import type { TopologySpec } from '../topology/spec.ts';
-import type { Scene, ObjectSnapshot } from '../observers/scene-shape.ts';
-import type { ProgramRun, StartedProgram } from '../observers/program-log.ts';
-import type { Start } from './starts.ts';
+import type { Fault } from '../../../topology/fault.ts';
+import type { TopologySpec } from '../../../topology/spec.ts';
+import type { Scene, ObjectSnapshot } from '../../../observers/scene-shape.ts';
+import type { ProgramRun, StartedProgram } from '../../../observers/program-log.ts';
+import type { Start } from '../starts/starts.ts';
 import type { LessonText } from './steps.ts';
 
 /** A finished command line, with a snapshot of the cluster when it ended. */

@@ -1,5 +1,5 @@
-import type { Fault } from '../topology/fault.ts';
-import type { ProfileName } from '../topology/spec.ts';
+import type { Fault } from '../../../topology/fault.ts';
+import type { ProfileName } from '../../../topology/spec.ts';
 
 export type ViewName = 'architecture' | 'workloads' | 'network';
 

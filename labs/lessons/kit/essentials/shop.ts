@@ -1,11 +1,11 @@
 /* The application in every Essentials lab: two replicas behind a NodePort Service. */
-import type { Scene, MachineSnapshot } from '../../observers/scene-shape.ts';
-import { withFiles, withKubeadm, withSetup, type TopologySpec } from '../../topology/spec.ts';
+import type { Scene, MachineSnapshot } from '../../../observers/scene-shape.ts';
+import { withFiles, withKubeadm, withSetup, type TopologySpec } from '../../../topology/spec.ts';
 import { checklists } from '../checklists/index.ts';
-import { findObject } from '../checks.ts';
-import { fileReader } from '../file-reader.ts';
-import type { LabView } from '../lesson.ts';
-import { ensure, type Start } from '../starts.ts';
+import { findObject } from '../checks/checks.ts';
+import { fileReader } from '../loading/file-reader.ts';
+import type { LabView } from '../definition/lesson.ts';
+import { ensure, type Start } from '../starts/starts.ts';
 
 const readFiles = fileReader(import.meta.url, () =>
   import.meta.glob('./files/**', { query: '?raw', eager: true }),

@@ -1,4 +1,4 @@
-import type { ChecklistTask } from '../steps.ts';
+import type { ChecklistTask } from '../definition/steps.ts';
 
 export const CURL_SHOP = 'curl worker-1:30080';
 

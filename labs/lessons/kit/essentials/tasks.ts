@@ -1,8 +1,8 @@
 /* Tasks and conditions that several Essentials labs use. */
-import type { Scene, MachineSnapshot } from '../../observers/scene-shape.ts';
+import type { Scene, MachineSnapshot } from '../../../observers/scene-shape.ts';
 import type { Task } from '../checklists/index.ts';
 import { KUBECTL_WRITE, run, type Condition } from '../checklists/tasks.ts';
-import { failed, matches } from '../programs.ts';
+import { failed, matches } from '../checks/programs.ts';
 
 export const CURL = /(curl|wget) .*:30080\b/;
 

@@ -31,7 +31,7 @@ export function importFromFolders<T>(
   const { existsSync, readdirSync } = process.getBuiltinModule('node:fs');
   const require = process.getBuiltinModule('node:module').createRequire(import.meta.url);
   const { dirname } = process.getBuiltinModule('node:path');
-  const lessons = dirname(require.resolve('./lesson.ts'));
+  const lessons = dirname(require.resolve('../../index.ts'));
   const found: Record<string, T> = {};
   for (const folder of readdirSync(lessons)) {
     const path = `${lessons}/${folder}/${file}`;

@@ -3,9 +3,9 @@
  * in its image. `kubectl create` can't overwrite an object, so *Solve this step* deletes it first.
  * The solution, or a `keyExists` condition listed afterwards, then creates it again.
  */
-import type { ObjectSnapshot } from '../observers/scene-shape.ts';
-import { findObject } from './checks.ts';
-import type { LabView } from './lesson.ts';
+import type { ObjectSnapshot } from '../../../observers/scene-shape.ts';
+import { findObject } from '../checks/checks.ts';
+import type { LabView } from '../definition/lesson.ts';
 import type { Start } from './starts.ts';
 
 /** An object as a lesson's solution creates it. */

@@ -11,9 +11,9 @@
  * *Solve this step* restores this state, applying the entries in order, before it types the
  * solution. See labs/host/repair.
  */
-import { manifestPath } from '../topology/static-pods.ts';
-import { findLostSite } from './checks.ts';
-import type { LabView } from './lesson.ts';
+import { manifestPath } from '../../../topology/static-pods.ts';
+import { findLostSite } from '../checks/checks.ts';
+import type { LabView } from '../definition/lesson.ts';
 
 /** One difference from a healthy cluster. */
 export type Start =

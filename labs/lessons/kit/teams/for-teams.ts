@@ -13,7 +13,7 @@ export {
   zonedTopology,
 } from './former-names.ts';
 export type { TeamTopology as TopologySpec } from './former-names.ts';
-export type { Scene, MachineSnapshot, ObjectSnapshot } from '../observers/scene-shape.ts';
+export type { Scene, MachineSnapshot, ObjectSnapshot } from '../../../observers/scene-shape.ts';
 export {
   answering,
   cut,
@@ -27,22 +27,26 @@ export {
   ensure,
   manifestMoved,
   stopped,
-} from './starts.ts';
-export type { Start } from './starts.ts';
-export { countServing, findLoss, findObject, podsNamed } from './checks.ts';
-export { findRuns } from './programs.ts';
-export { hasRun, succeeded } from './typed-lines.ts';
-export type { CommandRecord, ProgramRun } from './lesson.ts';
+} from '../starts/starts.ts';
+export type { Start } from '../starts/starts.ts';
+export { countServing, findLoss, findObject, podsNamed } from '../checks/checks.ts';
+export { findRuns } from '../checks/programs.ts';
+export { hasRun, succeeded } from '../checks/typed-lines.ts';
+export type { CommandRecord, ProgramRun } from '../definition/lesson.ts';
 export type { TeamCheck as Check, TeamView as LabView } from './former-names.ts';
 export type { TeamLesson as Lesson } from './team.ts';
-export type { TeamLessonText as LessonText } from './steps.ts';
+export type { TeamLessonText as LessonText } from '../definition/steps.ts';
 
 // Earlier names of the exports above. Team folders may still import them.
 export { withCoreDns as withNames, withSetup as withPast } from './former-names.ts';
 export type {
   MachineSnapshot as SeenMachine,
   ObjectSnapshot as SeenObject,
-} from '../observers/scene-shape.ts';
-export { ensure as seen, fileContains as fileSays, manifestMoved as shelved } from './starts.ts';
-export { succeeded as worked } from './typed-lines.ts';
-export type { TeamLessonText as LessonWords } from './steps.ts';
+} from '../../../observers/scene-shape.ts';
+export {
+  ensure as seen,
+  fileContains as fileSays,
+  manifestMoved as shelved,
+} from '../starts/starts.ts';
+export { succeeded as worked } from '../checks/typed-lines.ts';
+export type { TeamLessonText as LessonWords } from '../definition/steps.ts';

@@ -2,9 +2,9 @@
  * The topology builders that `#course/lab` exports. Earlier releases called the `profile` field
  * `outfit`, so these builders accept either name, and their results have both.
  */
-import * as spec from '../topology/spec.ts';
-import type { LabView } from './lesson.ts';
-import { withProfile, type ProfileOrOutfit } from './steps.ts';
+import * as spec from '../../../topology/spec.ts';
+import type { LabView } from '../definition/lesson.ts';
+import { withProfile, type ProfileOrOutfit } from '../definition/steps.ts';
 
 export type TeamTopology = ProfileOrOutfit<spec.TopologySpec>;
 

@@ -5,12 +5,12 @@
  * Bundles include them at build time, through the `#team` alias in scripts/team/team.mjs. When Node
  * runs the source directly, as in `npm run lab`, they're read from disk.
  */
-import { FIRST_GENERATION } from '../topology/generations.ts';
-import type { TopologySpec } from '../topology/spec.ts';
+import { FIRST_GENERATION } from '../../../topology/generations.ts';
+import type { TopologySpec } from '../../../topology/spec.ts';
 import type { TeamTopology } from './former-names.ts';
-import type { Lesson } from './lesson.ts';
-import { importEach, listFolder, teamPath } from './node-files.ts';
-import { withProfile, type LessonText, type TeamLessonText } from './steps.ts';
+import type { Lesson } from '../definition/lesson.ts';
+import { importEach, listFolder, teamPath } from '../loading/node-files.ts';
+import { withProfile, type LessonText, type TeamLessonText } from '../definition/steps.ts';
 
 /** A lesson whose id comes from its folder name. */
 export interface TeamLesson extends Omit<
@@ -39,7 +39,7 @@ export const teamLessons: readonly Lesson[] = Object.entries(found).flatMap(([fi
 
 export function toLesson(id: string, lesson: TeamLesson): Lesson {
   const { clusterGeneration: generation = FIRST_GENERATION } = lesson;
-  // Don't fail on a missing topology here. faults.ts reports it to the lab's author.
+  // Don't fail on a missing topology here. check-lesson.ts reports it to the lab's author.
   const read = (topology: TeamTopology) =>
     topology && { ...withProfile<TopologySpec>(topology), generation };
   return {

@@ -1,10 +1,10 @@
-import type { Scene } from '../../../labs/host/protocol/protocol.ts';
-import type { LabSession } from '../session/lab-session.ts';
-import Card from './Card.tsx';
-import { rectAround } from './geometry.ts';
-import { Legend, QuorumBadge } from './Labels.tsx';
-import type { Layout } from './layout.ts';
-import Link, { LinkMark } from './Link.tsx';
+import type { Scene } from '../../../../labs/host/protocol/protocol.ts';
+import type { LabSession } from '../../session/lab-session.ts';
+import Card from '../../../diagram/ring/Card.tsx';
+import { rectAround } from '../../../diagram/ring/geometry.ts';
+import { Legend, QuorumBadge } from '../../../diagram/ring/Labels.tsx';
+import type { Layout } from '../../../diagram/ring/layout.ts';
+import Link, { LinkMark } from '../../../diagram/ring/Link.tsx';
 import LinkHitAreas from './LinkHitAreas.tsx';
 import { useCounts } from './message-counts.ts';
 import Messages from './Messages.tsx';
@@ -15,7 +15,7 @@ import {
   viewHost,
   viewLink,
   viewQuorum,
-} from './ring-state.ts';
+} from '../../../diagram/ring/ring-state.ts';
 import Shape, { Toolbar } from './Shape.tsx';
 import TraceLayer from './TraceLayer.tsx';
 

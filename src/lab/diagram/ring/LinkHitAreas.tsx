@@ -1,7 +1,7 @@
-import type { DiagramState } from '../diagram/diagram-state.ts';
-import type { Layout } from './layout.ts';
-import { pointsOf } from './Link.tsx';
-import { linkTarget } from './ring-state.ts';
+import type { DiagramState } from '../../../diagram/diagram-state.ts';
+import type { Layout } from '../../../diagram/ring/layout.ts';
+import { pointsOf } from '../../../diagram/ring/Link.tsx';
+import { linkTarget } from '../../../diagram/ring/ring-state.ts';
 
 /** Lets a pointer select a link anywhere along it. The keyboard uses the links' buttons. */
 export default function LinkHitAreas({

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks';
-import type { LabSession } from '../session/lab-session.ts';
-import { prefersReducedMotion } from '../widgets/motion.ts';
-import type { Layout } from './layout.ts';
+import type { LabSession } from '../../session/lab-session.ts';
+import { prefersReducedMotion } from '../../../ui/motion.ts';
+import type { Layout } from '../../../diagram/ring/layout.ts';
 import { MessageLayer } from './message-layer.ts';
 
 interface Props {

@@ -1,10 +1,10 @@
 import { useMemo, useRef } from 'preact/hooks';
-import type { LabSession } from '../session/lab-session.ts';
-import ScrollCue from '../diagram/ScrollCue.tsx';
-import { useSize } from '../diagram/use-size.ts';
+import type { LabSession } from '../../session/lab-session.ts';
+import ScrollCue from '../../../ui/ScrollCue.tsx';
+import { useSize } from '../../../ui/use-size.ts';
 import Drawing from './Drawing.tsx';
-import { layOutRing } from './layout.ts';
-import { summarize } from './ring-state.ts';
+import { layOutRing } from '../../../diagram/ring/layout.ts';
+import { summarize } from '../../../diagram/ring/ring-state.ts';
 
 /** The diagram of an etcd-only lab: its members, their links and the Raft messages on them. */
 export default function Ring({ session }: { session: LabSession }) {

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
-import { targetId, type Target } from '../../diagram/target.ts';
-import type { DiagramState } from '../diagram/diagram-state.ts';
-import { nextIndex } from '../widgets/roving.ts';
-import type { Rect } from './geometry.ts';
+import { targetId, type Target } from '../../../diagram/target.ts';
+import type { DiagramState } from '../../../diagram/diagram-state.ts';
+import { nextIndex } from '../../../ui/roving.ts';
+import type { Rect } from '../../../diagram/ring/geometry.ts';
 
 interface Props {
   diagram: DiagramState;

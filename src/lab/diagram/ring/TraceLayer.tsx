@@ -1,7 +1,7 @@
-import type { DiagramTrace } from '../../diagram/trace.ts';
-import { routeOf, WORKSTATION, type Layout } from './layout.ts';
-import { Arrowhead, pointsOf } from './Link.tsx';
-import { hostOf } from './ring-state.ts';
+import type { DiagramTrace } from '../../../diagram/trace.ts';
+import { routeOf, WORKSTATION, type Layout } from '../../../diagram/ring/layout.ts';
+import { Arrowhead, pointsOf } from '../../../diagram/ring/Link.tsx';
+import { hostOf } from '../../../diagram/ring/ring-state.ts';
 
 /** The current hop of a trace: its path, and its number on the host that acts. */
 export default function TraceLayer({ trace, layout }: { trace: DiagramTrace; layout: Layout }) {

@@ -1,8 +1,8 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import type { Traffic } from '../../../labs/host/protocol/protocol.ts';
-import type { LabSession } from '../session/lab-session.ts';
-import { prefersReducedMotion } from '../widgets/motion.ts';
+import type { Traffic } from '../../../../labs/host/protocol/protocol.ts';
+import type { LabSession } from '../../session/lab-session.ts';
+import { prefersReducedMotion } from '../../../ui/motion.ts';
 
 /**
  * Counts each link's messages in the last second, for readers who prefer reduced motion.

@@ -3,11 +3,11 @@
  * is shown for a fixed time instead, and a reply starts once its request's dot has arrived. The
  * dots use the Web Animations API, outside Preact, so no script runs per frame.
  */
-import type { Traffic } from '../../../labs/host/protocol/protocol.ts';
-import { offsetRoute, lengthOf, sliceRoute } from './geometry.ts';
-import type { Point, Route } from './geometry.ts';
-import { routeOf, type Layout } from './layout.ts';
-import { kindOf, messageOutlines } from './message-kinds.ts';
+import type { Traffic } from '../../../../labs/host/protocol/protocol.ts';
+import { offsetRoute, lengthOf, sliceRoute } from '../../../diagram/ring/geometry.ts';
+import type { Point, Route } from '../../../diagram/ring/geometry.ts';
+import { routeOf, type Layout } from '../../../diagram/ring/layout.ts';
+import { kindOf, messageOutlines } from '../../../diagram/ring/message-kinds.ts';
 
 const SHOWN_FOR_MS = 420;
 const LIVE_DOTS_MAX = 60;

@@ -5,10 +5,10 @@
  */
 import './apiserver.css';
 import { useRef } from 'preact/hooks';
-import ScrollCue from '../diagram/ScrollCue.tsx';
-import { useSize } from '../diagram/use-size.ts';
-import type { LabSession } from '../session/lab-session.ts';
-import { namesCulprit } from '../steps/culprit.ts';
+import ScrollCue from '../../../ui/ScrollCue.tsx';
+import { useSize } from '../../../ui/use-size.ts';
+import type { LabSession } from '../../session/lab-session.ts';
+import { namesCulprit } from '../../session/culprit.ts';
 import Calls from './Calls.tsx';
 import Load from './Load.tsx';
 import { listCalls } from './call-rows.ts';

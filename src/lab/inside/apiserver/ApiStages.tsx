@@ -1,6 +1,6 @@
 import './api-stages.css';
 import { Fragment } from 'preact';
-import type { ApiRequestState, StageState } from '../../../labs/host/protocol/protocol.ts';
+import type { ApiRequestState, StageState } from '../../../../labs/host/protocol/protocol.ts';
 
 const names: Readonly<Record<StageState['stage'], string>> = {
   authentication: 'Authentication',

@@ -1,7 +1,7 @@
 import { useComputed } from '@preact/signals';
-import type { ClusterState } from '../../../labs/host/protocol/protocol.ts';
-import ApiStages from '../diagram/ApiStages.tsx';
-import type { LabSession } from '../session/lab-session.ts';
+import type { ClusterState } from '../../../../labs/host/protocol/protocol.ts';
+import ApiStages from './ApiStages.tsx';
+import type { LabSession } from '../../session/lab-session.ts';
 import { formatAgo, muteIfOld, type CallRow } from './call-rows.ts';
 import Icon from './Icon.tsx';
 

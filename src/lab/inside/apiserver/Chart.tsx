@@ -1,6 +1,6 @@
 import { useRef } from 'preact/hooks';
-import type { ApiHistory, ServerHistory } from '../../../labs/host/protocol/protocol.ts';
-import { useSize } from '../diagram/use-size.ts';
+import type { ApiHistory, ServerHistory } from '../../../../labs/host/protocol/protocol.ts';
+import { useSize } from '../../../ui/use-size.ts';
 import { describeChart, layOutChart } from './chart-layout.ts';
 
 /** The element is the plot itself. The axes' labels are drawn in its margins. */

@@ -1,6 +1,6 @@
-import type { ApiRequestState } from '../../../labs/host/protocol/protocol.ts';
-import ApiStages from '../diagram/ApiStages.tsx';
-import Sentence from '../inside/Sentence.tsx';
+import type { ApiRequestState } from '../../../../labs/host/protocol/protocol.ts';
+import ApiStages from './ApiStages.tsx';
+import Sentence from '../../../diagram/inside/Sentence.tsx';
 
 /** The stages that the reader's latest request passed, and how it ended. */
 export default function LatestRequest({ request }: { request: ApiRequestState | undefined }) {

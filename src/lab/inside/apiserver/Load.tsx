@@ -1,5 +1,5 @@
-import type { ApiServerState, ClusterState } from '../../../labs/host/protocol/protocol.ts';
-import { formatMemory } from '../../diagram/appearance/format.ts';
+import type { ApiServerState, ClusterState } from '../../../../labs/host/protocol/protocol.ts';
+import { formatMemory } from '../../../diagram/appearance/format.ts';
 import Chart from './Chart.tsx';
 import Icon from './Icon.tsx';
 import Queues from './Queues.tsx';

@@ -1,4 +1,4 @@
-import type { ApiServerState, PriorityLevelView } from '../../../labs/host/protocol/protocol.ts';
+import type { ApiServerState, PriorityLevelView } from '../../../../labs/host/protocol/protocol.ts';
 import { formatCount, levelPressure, pickLevels } from './server-rows.ts';
 
 interface Props {

@@ -2,8 +2,8 @@ import type {
   ApiServiceView,
   ClusterState,
   WebhookView,
-} from '../../../labs/host/protocol/protocol.ts';
-import { plural } from '../../diagram/appearance/format.ts';
+} from '../../../../labs/host/protocol/protocol.ts';
+import { plural } from '../../../diagram/appearance/format.ts';
 
 /** A webhook or an aggregated API, and what became of the API server's last call to it. */
 export interface CallRow {

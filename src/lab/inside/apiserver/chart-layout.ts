@@ -3,9 +3,9 @@ import type {
   ApiHistory,
   ServerHistory,
   TrafficSample,
-} from '../../../labs/host/protocol/protocol.ts';
-import { plural } from '../../diagram/appearance/format.ts';
-import type { Size } from '../../diagram/shapes/geometry.ts';
+} from '../../../../labs/host/protocol/protocol.ts';
+import { plural } from '../../../diagram/appearance/format.ts';
+import type { Size } from '../../../diagram/shapes/geometry.ts';
 import { formatAgo } from './call-rows.ts';
 
 const MINUTE_US = 60e6;

@@ -4,7 +4,7 @@ import type {
   ComponentState,
   PriorityLevelView,
   ServerHistory,
-} from '../../../labs/host/protocol/protocol.ts';
+} from '../../../../labs/host/protocol/protocol.ts';
 
 const LEVELS_SHOWN = 3;
 /** A resource counts as used up from this share. */

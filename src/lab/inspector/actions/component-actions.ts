@@ -1,5 +1,5 @@
 import type { ComponentState, Scene } from '../../../../labs/host/protocol/protocol.ts';
-import { findProcess } from '../../scene/scene-queries.ts';
+import { findProcess } from '../../../diagram/scene/scene-queries.ts';
 import { onHost, type Action } from './action.ts';
 import { kubeletPortActions } from './network-actions.ts';
 

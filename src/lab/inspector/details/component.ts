@@ -3,7 +3,12 @@ import type {
   ConnectionEnd,
   Scene,
 } from '../../../../labs/host/protocol/protocol.ts';
-import { findComponent, findHost, findProcess, quorumOf } from '../../scene/scene-queries.ts';
+import {
+  findComponent,
+  findHost,
+  findProcess,
+  quorumOf,
+} from '../../../diagram/scene/scene-queries.ts';
 import { kubectl, onHost } from '../actions/action.ts';
 import { componentActions, runModeOf } from '../actions/component-actions.ts';
 import { powerAction } from '../actions/host-actions.ts';

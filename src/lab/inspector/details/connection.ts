@@ -10,7 +10,7 @@ import {
   findHost,
   isSameEnd,
   linksBetween,
-} from '../../scene/scene-queries.ts';
+} from '../../../diagram/scene/scene-queries.ts';
 import { onHost, type Action } from '../actions/action.ts';
 import { componentActions } from '../actions/component-actions.ts';
 import { kubeletPortActions, linkActions } from '../actions/network-actions.ts';

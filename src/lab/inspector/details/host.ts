@@ -1,5 +1,5 @@
 import type { NodeState, Scene, MachineSnapshot } from '../../../../labs/host/protocol/protocol.ts';
-import { componentsOf, findHost, linksBetween } from '../../scene/scene-queries.ts';
+import { componentsOf, findHost, linksBetween } from '../../../diagram/scene/scene-queries.ts';
 import { onHost } from '../actions/action.ts';
 import {
   diskActions,

@@ -6,8 +6,8 @@ import type {
   ServiceState,
 } from '../../../../labs/host/protocol/protocol.ts';
 import { compareRules } from '../../../diagram/network/rule-drift.ts';
-import { findComponent } from '../../scene/scene-queries.ts';
-import { formatClock } from '../../time/clock.ts';
+import { findComponent } from '../../../diagram/scene/scene-queries.ts';
+import { formatClock } from '../../../ui/format-clock.ts';
 import { kubectl, onHost, type Action } from '../actions/action.ts';
 import { componentActions } from '../actions/component-actions.ts';
 import { scaleActions } from '../actions/workload-actions.ts';

@@ -7,8 +7,8 @@ import type {
 } from '../../../../labs/host/protocol/protocol.ts';
 import { customOwnerOf, workloadAppearance } from '../../../diagram/appearance/workloads.ts';
 import type { Target } from '../../../diagram/target.ts';
-import { findHost } from '../../scene/scene-queries.ts';
-import { formatClock } from '../../time/clock.ts';
+import { findHost } from '../../../diagram/scene/scene-queries.ts';
+import { formatClock } from '../../../ui/format-clock.ts';
 import { kubectl, onHost } from '../actions/action.ts';
 import { nodeActions } from '../actions/host-actions.ts';
 import { podActions, workloadActions } from '../actions/workload-actions.ts';

@@ -2,7 +2,7 @@
  * `/playground/?problem=ID` opens a lab that reproduces an entry of the troubleshooting reference.
  * The scripts are in the playground's HTML, so no other page downloads them.
  */
-import type { Reproduction } from '../../troubleshooting/problem.ts';
+import type { Reproduction } from '../../../../content/practice/troubleshooting/problem.ts';
 
 /** The problem that choose.ts put on the lab's element, if the address names one. */
 export function problemFromUrl(root: HTMLElement): Reproduction | undefined {

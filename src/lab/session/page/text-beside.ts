@@ -1,5 +1,5 @@
 import { computed, signal } from '@preact/signals';
-import { isNarrow } from '../sheet/sheet.ts';
+import { isNarrow } from '../../../ui/sheet.ts';
 import { isWide } from './width.ts';
 
 export const isNarrowWindow = signal(isNarrow());

@@ -3,7 +3,7 @@
  * text and the sidebar, including from the keyboard and screen readers.
  */
 import { effect, signal } from '@preact/signals';
-import { embedding } from '../embed/embedding.ts';
+import { embedding } from '../../../ui/embedding.ts';
 
 export const isWide = signal(typeof document === 'object' && embedding() === 'lab');
 

@@ -3,10 +3,10 @@
  * file saves. The record is finer-grained: it has an input for each key typed over ssh, and for
  * each terminal resize.
  */
-import type { RecordedInput } from '../../../labs/host/protocol/protocol.ts';
-import { formatFault } from '../../components/format-fault.ts';
-import { describeInput } from '../records/describe-input.ts';
-import type { LabRecord } from '../records/record-format.ts';
+import type { RecordedInput } from '../../../../labs/host/protocol/protocol.ts';
+import { formatFault } from '../../../ui/format-fault.ts';
+import { describeInput } from './describe-input.ts';
+import type { LabRecord } from './record-format.ts';
 import { TypedLine } from './typed-line.ts';
 
 export interface Action {

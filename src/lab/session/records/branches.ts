@@ -9,11 +9,11 @@
  * As with records, every release must read what earlier ones wrote. See record-format.ts.
  */
 import { signal, type Signal } from '@preact/signals';
-import type { LabRecord } from '../records/record-format.ts';
-import { isLarge, withDatabase, withTextKey, withTexts } from '../records/file-texts.ts';
-import { FILES_MISSING, LARGE_FORMAT, readRecord } from '../records/record-format.ts';
-import type { RecordStore } from '../records/record-store.ts';
-import { readStoredJson, readStoredText, writeText } from '../browser-storage/stored.ts';
+import type { LabRecord } from './record-format.ts';
+import { isLarge, withDatabase, withTextKey, withTexts } from './file-texts.ts';
+import { FILES_MISSING, LARGE_FORMAT, readRecord } from './record-format.ts';
+import type { RecordStore } from './record-store.ts';
+import { readStoredJson, readStoredText, writeText } from '../../../storage/stored.ts';
 import { isPrefixOf, type Run } from './actions.ts';
 
 /** Increment this for any change that an older release would misread. */

@@ -1,5 +1,5 @@
-import type { Input } from '../../../labs/host/protocol/protocol.ts';
-import { codeSpan } from '../widgets/code-span.ts';
+import type { Input } from '../../../../labs/host/protocol/protocol.ts';
+import { codeSpan } from '../../../ui/code-span.ts';
 
 /** Describes an input as a phrase that can follow "after" in a message. */
 export function describeInput(input: Input): string {

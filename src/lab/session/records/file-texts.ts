@@ -3,8 +3,8 @@
  * there, and each `write-file` input has a `textKey` instead of its `text`. The texts are in
  * IndexedDB (see file-database.ts), and are loaded into memory before the lab opens.
  */
-import { EDIT_SIZE_MAX, INLINE_SIZE_MAX } from '../../../labs/host/protocol/files.ts';
-import type { RecordedInput } from '../../../labs/host/protocol/protocol.ts';
+import { EDIT_SIZE_MAX, INLINE_SIZE_MAX } from '../../../../labs/host/protocol/files.ts';
+import type { RecordedInput } from '../../../../labs/host/protocol/protocol.ts';
 import type * as database from './file-database.ts';
 
 /** The texts that this page has loaded or given a key, by key. */

@@ -5,14 +5,14 @@
  * Opening such a link asks for confirmation first. The shared lab is stored separately, so the
  * reader's own lab doesn't change.
  */
-import { compressText, expandText } from '../../../labs/host/protocol/compressed-text.ts';
-import { SAVED_SIZE_MAX } from '../../../labs/host/protocol/files.ts';
+import { compressText, expandText } from '../../../../labs/host/protocol/compressed-text.ts';
+import { SAVED_SIZE_MAX } from '../../../../labs/host/protocol/files.ts';
 import { isLarge, withDatabase } from './file-texts.ts';
 import { LARGE_FORMAT, readRecord, RECORD_FORMAT } from './record-format.ts';
 import type { LabRecord } from './record-format.ts';
 import { isObject } from './record-input.ts';
 
-export { URL_LENGTH_MAX } from '../../../labs/host/protocol/compressed-text.ts';
+export { URL_LENGTH_MAX } from '../../../../labs/host/protocol/compressed-text.ts';
 
 /** A Markdown lab's record follows its file: `#md=…&lab=…`. */
 const MARK = /#(?:md=[^&#]*&)?lab=/;

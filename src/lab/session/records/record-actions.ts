@@ -1,6 +1,6 @@
-import type { RecordedInput } from '../../../labs/host/protocol/protocol.ts';
-import { TypedLine } from '../timeline/typed-line.ts';
-import { codeSpan } from '../widgets/code-span.ts';
+import type { RecordedInput } from '../../../../labs/host/protocol/protocol.ts';
+import { TypedLine } from './typed-line.ts';
+import { codeSpan } from '../../../ui/code-span.ts';
 import { describeInput } from './describe-input.ts';
 
 /** Something the reader did: a whole command line, a fault, a file save or an API request. */

@@ -15,12 +15,12 @@ import {
   parseSeed,
   UNNAMED_GENERATION,
   type Seed,
-} from '../../../labs/host/protocol/seed.ts';
+} from '../../../../labs/host/protocol/seed.ts';
 import {
   INPUTS_KEPT,
   type RecordedInput,
   type SolverProgress,
-} from '../../../labs/host/protocol/protocol.ts';
+} from '../../../../labs/host/protocol/protocol.ts';
 import { withTexts, type ReadFileText } from './file-texts.ts';
 import {
   isCount,

@@ -1,7 +1,7 @@
-import { findJumpProblem } from '../../../labs/host/protocol/calendar.ts';
-import { DROP_SIZE_MAX, isFilePath } from '../../../labs/host/protocol/files.ts';
-import type { Fault, RecordedInput } from '../../../labs/host/protocol/protocol.ts';
-import { isDecision } from '../../../labs/host/protocol/seed.ts';
+import { findJumpProblem } from '../../../../labs/host/protocol/calendar.ts';
+import { DROP_SIZE_MAX, isFilePath } from '../../../../labs/host/protocol/files.ts';
+import type { Fault, RecordedInput } from '../../../../labs/host/protocol/protocol.ts';
+import { isDecision } from '../../../../labs/host/protocol/seed.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 type Check = (value: unknown) => boolean;

@@ -3,9 +3,9 @@ import {
   INPUTS_KEPT,
   type RecordedInput,
   type ReplayReport,
-} from '../../../labs/host/protocol/protocol.ts';
-import { formatClock } from '../time/clock.ts';
-import { codeSpan } from '../widgets/code-span.ts';
+} from '../../../../labs/host/protocol/protocol.ts';
+import { formatClock } from '../../../ui/format-clock.ts';
+import { codeSpan } from '../../../ui/code-span.ts';
 
 export const recordNotes = {
   step: 'This lab starts at the step in the link. Your own lab is unchanged.',

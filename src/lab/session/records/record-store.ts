@@ -7,17 +7,21 @@
  * - An unreadable record is left untouched until the reader starts over.
  */
 import { signal } from '@preact/signals';
-import { INPUTS_KEPT } from '../../../labs/host/protocol/protocol.ts';
-import type { LabReply, OpenRequest, RecordedInput } from '../../../labs/host/protocol/protocol.ts';
-import { readProgress } from '../browser-storage/progress.ts';
+import { INPUTS_KEPT } from '../../../../labs/host/protocol/protocol.ts';
+import type {
+  LabReply,
+  OpenRequest,
+  RecordedInput,
+} from '../../../../labs/host/protocol/protocol.ts';
+import { readProgress } from '../../../progress/passed-steps.ts';
 import { findSuspect, listActions } from './record-actions.ts';
 import { storedKeys, textKeysOf, withDatabase, withTextKey } from './file-texts.ts';
 import { headKey, parseRecord, CHUNK_SIZE, chunkKey } from './record-format.ts';
 import { LARGE_FORMAT, RECORD_FORMAT } from './record-format.ts';
 import type { LabRecord, RecordHead } from './record-format.ts';
 import { formatOverflow, formatRecovery, formatReplay, recordNotes } from './record-notes.ts';
-import { readStoredJson, readStoredText } from '../browser-storage/stored.ts';
-import { writeAtomically } from '../browser-storage/write-atomically.ts';
+import { readStoredJson, readStoredText } from '../../../storage/stored.ts';
+import { writeAtomically } from '../../../storage/write-atomically.ts';
 
 /** The minimum interval between writes when only the clock has changed. */
 const CLOCK_MS = 5_000;

@@ -1,5 +1,5 @@
 import { useSignal } from '@preact/signals';
-import type { LabSession } from '../session/lab-session.ts';
+import type { LabSession } from '../../session/lab-session.ts';
 
 /** For a Kubernetes playground's More menu. The rest is only loaded on a click. */
 export default function MakeLabButton({ session }: { session: LabSession }) {

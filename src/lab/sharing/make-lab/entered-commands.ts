@@ -4,8 +4,8 @@
  * The record has each command's exact line, host and exit code, but only the start of a long line,
  * and not its terminal or when it began. Those come from the keys that were typed.
  */
-import type { CommandResult, RecordedInput } from '../../../labs/host/protocol/protocol.ts';
-import { TypedLine } from '../timeline/typed-line.ts';
+import type { CommandResult, RecordedInput } from '../../../../labs/host/protocol/protocol.ts';
+import { TypedLine } from '../../session/records/typed-line.ts';
 import { isUnfinished } from './shell-text.ts';
 
 export interface EnteredCommand extends CommandResult {

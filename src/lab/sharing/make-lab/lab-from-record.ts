@@ -1,5 +1,5 @@
 /* Writes a Markdown lab whose setup repeats what a reader did in a playground. */
-import type { RecordedInput } from '../../../labs/host/protocol/protocol.ts';
+import type { RecordedInput } from '../../../../labs/host/protocol/protocol.ts';
 import { listEnteredCommands } from './entered-commands.ts';
 import { SetupWriter } from './setup-writer.ts';
 

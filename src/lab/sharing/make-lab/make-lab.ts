@@ -1,8 +1,8 @@
-import { encodeLabFile } from '../../../labs/host/protocol/lab-file-link.ts';
-import { download } from '../../components/storage/download.ts';
-import { linkTo } from '../../link-to.ts';
-import { confirmSharing } from '../records/confirm-sharing.ts';
-import type { LabSession } from '../session/lab-session.ts';
+import { encodeLabFile } from '../../../../labs/host/protocol/lab-file-link.ts';
+import { download } from '../../../ui/download.ts';
+import { linkTo } from '../../../link-to.ts';
+import { confirmSharing } from '../confirm-sharing.ts';
+import type { LabSession } from '../../session/lab-session.ts';
 import { FILE_BYTES_MAX } from './file-size.ts';
 import { writeLabFromRecord } from './lab-from-record.ts';
 

@@ -1,7 +1,7 @@
 /* Turns a reader's commands, faults and files into the `setup` of a Markdown lab. */
-import { commandForFault } from '../../../labs/host/protocol/fault-command.ts';
-import type { WriteFileInput } from '../../../labs/host/protocol/files.ts';
-import type { Fault } from '../../../labs/host/protocol/protocol.ts';
+import { commandForFault } from '../../../../labs/host/protocol/fault-command.ts';
+import type { WriteFileInput } from '../../../../labs/host/protocol/files.ts';
+import type { Fault } from '../../../../labs/host/protocol/protocol.ts';
 import type { EnteredCommand } from './entered-commands.ts';
 import { findShellState, isReadOnly, needsTerminal, quote } from './shell-text.ts';
 

@@ -1,11 +1,11 @@
 /* The clusters in the checkpoints' diagram questions. The browser draws them to fit its window. */
 import type { APIRoute, GetStaticPaths } from 'astro';
-import { sceneAfter } from '../../../figures/scenes.ts';
+import { sceneAfter } from '../../../figures/scenes/scenes.ts';
 import {
   sceneName,
   type QuestionFigure,
-} from '../../../practice/checkpoints/checkpoint-question.ts';
-import { checkpointQuestions } from '../../../practice/checkpoints/pool.ts';
+} from '../../../../content/checkpoint-question.ts';
+import { checkpointQuestions } from '../../../practice/pool.ts';
 
 export const getStaticPaths: GetStaticPaths = () => {
   const figures = checkpointQuestions.flatMap(({ figure }) => figure ?? []);

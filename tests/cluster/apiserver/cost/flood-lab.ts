@@ -3,11 +3,11 @@ import type { ApiServerView } from '../../../../labs/cluster/apiserver/apiserver
 import type { Process } from '../../../../labs/cluster/kernel/index.ts';
 import { openSession } from '../../../../labs/host/open-session.ts';
 import type { Session } from '../../../../labs/host/session.ts';
-import * as clients from '../../../../labs/lessons/api-clients.ts';
+import * as clients from '../../../../labs/lessons/kit/manifests/api-clients.ts';
 import { findLesson } from '../../../../labs/lessons/index.ts';
 import { machinesOf, stackedTopology, withFiles } from '../../../../labs/topology/spec.ts';
 import { withListCost } from '../../../../labs/topology/with-list-cost.ts';
-import { shell } from '../../../topology/observed-lab.ts';
+import { shell } from '../../../observers/observed-lab.ts';
 
 const files = {
   'flood.yaml': clients.nodeAgentManifest(),

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { EPOCH_SECONDS, SECOND } from '../../../../labs/cluster/kernel/index.ts';
 import type { Session } from '../../../../labs/host/session.ts';
 import { sample } from '../../../depth.ts';
-import { shell } from '../../../topology/observed-lab.ts';
+import { shell } from '../../../observers/observed-lab.ts';
 import { run } from '../../../topology/playground-lab.ts';
 import { apiServers, apiServerViews, apply, openFloodLab, secondsOf } from './flood-lab.ts';
 

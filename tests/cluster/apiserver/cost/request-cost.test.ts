@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { SharedCpus } from '../../../../labs/cluster/apiserver/cost/shared-cpus.ts';
 import { Kernel, SECOND } from '../../../../labs/cluster/kernel/index.ts';
 import type { Session } from '../../../../labs/host/session.ts';
-import { shell } from '../../../topology/observed-lab.ts';
+import { shell } from '../../../observers/observed-lab.ts';
 import { run } from '../../../topology/playground-lab.ts';
 import { apiServers, apiServerViews, apply, openFloodLab, secondsOf } from './flood-lab.ts';
 

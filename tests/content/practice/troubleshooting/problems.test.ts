@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { RecordStore } from '../../../src/lab/records/record-store.ts';
-import { problems } from '../../../src/troubleshooting/index.ts';
+import { RecordStore } from '../../../../src/lab/session/records/record-store.ts';
+import { problems } from '../../../../content/practice/troubleshooting/index.ts';
 import { expectMessage, storeFor, openLab } from './reproduce.ts';
+import { readPageSource } from '../../../../src/curriculum/page-files.ts';
 
 const etcdProblem = problems.find(({ id }) => id === 'deadline-exceeded')!;
 
@@ -17,7 +18,7 @@ beforeEach(() => {
 afterEach(() => vi.unstubAllGlobals());
 
 test('the page has every problem once, under its title', () => {
-  const page = readFileSync('content/reference/troubleshooting.mdx', 'utf8');
+  const page = readPageSource('reference/troubleshooting');
   const entries = [...page.matchAll(/^### (.+)\s+(?:<Problem id="(.+)" \/>)?/gm)];
   expect(entries.map(([, title, id]) => [id, title])).toEqual(
     problems.map(({ id, title }) => [id, title]),
@@ -26,7 +27,7 @@ test('the page has every problem once, under its title', () => {
 });
 
 test('published problems keep their id and topology', () => {
-  const published = readFileSync('tests/lessons/troubleshooting/published.txt', 'utf8')
+  const published = readFileSync('tests/content/practice/troubleshooting/published.txt', 'utf8')
     .trim()
     .split('\n');
   const current = problems.map(({ id, topology }) => `${id} ${topology}`);

@@ -1,9 +1,12 @@
 import { stripVTControlCharacters } from 'node:util';
 import { expect } from 'vitest';
-import { isTableRow } from '../../../src/lab/terminal/table-row.ts';
-import { RecordStore } from '../../../src/lab/records/record-store.ts';
-import { reproductionOf, type Problem } from '../../../src/troubleshooting/problem.ts';
-import { LabHarness } from '../../host/lab-harness.ts';
+import { isTableRow } from '../../../../src/lab/terminal/table-row.ts';
+import { RecordStore } from '../../../../src/lab/session/records/record-store.ts';
+import {
+  reproductionOf,
+  type Problem,
+} from '../../../../content/practice/troubleshooting/problem.ts';
+import { LabHarness } from '../../../host/lab-harness.ts';
 
 const PROMPT = 'root@workstation:~# ';
 

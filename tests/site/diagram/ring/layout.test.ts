@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { cardLines, LINE_PX } from '../../../src/lab/ring/card-lines.ts';
-import { rectAround, overlaps, touches } from '../../../src/lab/ring/geometry.ts';
-import { layOutFigure, layOutRing } from '../../../src/lab/ring/layout.ts';
-import type { HostView } from '../../../src/lab/ring/ring-state.ts';
+import { cardLines, LINE_PX } from '../../../../src/diagram/ring/card-lines.ts';
+import { rectAround, overlaps, touches } from '../../../../src/diagram/ring/geometry.ts';
+import { layOutFigure, layOutRing } from '../../../../src/diagram/ring/layout.ts';
+import type { HostView } from '../../../../src/diagram/ring/ring-state.ts';
 
 const STAGES = [
   { width: 790, height: 270 },

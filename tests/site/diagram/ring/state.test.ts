@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { detailsOf } from '../../../src/lab/inspector/details/index.ts';
+import { detailsOf } from '../../../../src/lab/inspector/details/index.ts';
 import {
   describeHost,
   isHighlighted,
@@ -7,8 +7,8 @@ import {
   viewHost,
   viewLink,
   viewQuorum,
-} from '../../../src/lab/ring/ring-state.ts';
-import { openObservedLab } from '../inspector/observed-lab.ts';
+} from '../../../../src/diagram/ring/ring-state.ts';
+import { openObservedLab } from '../../lab/inspector/observed-lab.ts';
 
 async function openRing(members: number) {
   const lab = await openObservedLab(`playground/etcd-${members}`);

@@ -1,18 +1,22 @@
 import { beforeEach, expect, it } from 'vitest';
-import { handleFileRequest } from '../../../labs/host/server/file-access.ts';
-import { openSession } from '../../../labs/host/open-session.ts';
-import { DROP_SIZE_MAX, EDIT_SIZE_MAX, SAVED_SIZE_MAX } from '../../../labs/host/protocol/files.ts';
-import { playRecord } from '../../../labs/host/replay.ts';
-import type { Session } from '../../../labs/host/session.ts';
-import { findLesson } from '../../../labs/lessons/index.ts';
-import { actionsOf } from '../../../src/lab/timeline/actions.ts';
-import { Drafts } from '../../../src/lab/files/drafts.ts';
-import { FileBrowser } from '../../../src/lab/files/file-browser.ts';
-import type { FileClient } from '../../../src/lab/files/file-client.ts';
-import { previewActions } from '../../../src/lab/records/record-actions.ts';
-import { isRecordedInput } from '../../../src/lab/records/record-input.ts';
-import { run } from '../../host/records/terminal.ts';
-import { LabHarness } from '../../host/lab-harness.ts';
+import { handleFileRequest } from '../../../../labs/host/server/file-access.ts';
+import { openSession } from '../../../../labs/host/open-session.ts';
+import {
+  DROP_SIZE_MAX,
+  EDIT_SIZE_MAX,
+  SAVED_SIZE_MAX,
+} from '../../../../labs/host/protocol/files.ts';
+import { playRecord } from '../../../../labs/host/replay.ts';
+import type { Session } from '../../../../labs/host/session.ts';
+import { findLesson } from '../../../../labs/lessons/index.ts';
+import { actionsOf } from '../../../../src/lab/session/records/actions.ts';
+import { Drafts } from '../../../../src/lab/files/drafts.ts';
+import { FileBrowser } from '../../../../src/lab/files/file-browser.ts';
+import type { FileClient } from '../../../../src/lab/files/file-client.ts';
+import { previewActions } from '../../../../src/lab/session/records/record-actions.ts';
+import { isRecordedInput } from '../../../../src/lab/session/records/record-input.ts';
+import { run } from '../../../host/records/terminal.ts';
+import { LabHarness } from '../../../host/lab-harness.ts';
 
 const lesson = findLesson('quorum')!;
 const machine = 'workstation';

@@ -6,9 +6,9 @@ import type {
   ServiceState,
   TrafficSample,
   WebhookView,
-} from '../../../labs/host/protocol/protocol.ts';
-import { listCalls, muteIfOld } from '../../../src/lab/apiserver/call-rows.ts';
-import { describeChart, layOutChart } from '../../../src/lab/apiserver/chart-layout.ts';
+} from '../../../../labs/host/protocol/protocol.ts';
+import { listCalls, muteIfOld } from '../../../../src/lab/inside/apiserver/call-rows.ts';
+import { describeChart, layOutChart } from '../../../../src/lab/inside/apiserver/chart-layout.ts';
 import {
   cpuPressure,
   formatCount,
@@ -16,7 +16,7 @@ import {
   levelPressure,
   pickLevels,
   statusOf,
-} from '../../../src/lab/apiserver/server-rows.ts';
+} from '../../../../src/lab/inside/apiserver/server-rows.ts';
 
 const SECOND = 1_000_000;
 

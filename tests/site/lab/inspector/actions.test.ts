@@ -1,11 +1,11 @@
 import { beforeAll, expect, test } from 'vitest';
-import type { ConnectionEnd } from '../../../labs/host/protocol/protocol.ts';
+import type { ConnectionEnd } from '../../../../labs/host/protocol/protocol.ts';
 import {
   manifestPath,
   disabledManifestPath,
   staticPodNames,
-} from '../../../labs/topology/static-pods.ts';
-import { detailsOf } from '../../../src/lab/inspector/details/index.ts';
+} from '../../../../labs/topology/static-pods.ts';
+import { detailsOf } from '../../../../src/lab/inspector/details/index.ts';
 import { openObservedLab, type ObservedLab } from './observed-lab.ts';
 
 let lab: ObservedLab;

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
-import { recentLogs } from '../../../labs/host/server/recent-logs.ts';
-import { detailsOf } from '../../../src/lab/inspector/details/index.ts';
-import { targetId, type Target } from '../../../src/diagram/target.ts';
+import { recentLogs } from '../../../../labs/host/server/recent-logs.ts';
+import { detailsOf } from '../../../../src/lab/inspector/details/index.ts';
+import { targetId, type Target } from '../../../../src/diagram/target.ts';
 import { openObservedLab, type ObservedLab } from './observed-lab.ts';
 
 const shop = { namespace: 'default', name: 'shop' };

@@ -1,12 +1,12 @@
-import { SECOND } from '../../../labs/cluster/kernel/index.ts';
-import { openObserved } from '../../../labs/host/scene.ts';
-import type { Scene } from '../../../labs/host/protocol/protocol.ts';
-import type { Session } from '../../../labs/host/session.ts';
-import { findLesson } from '../../../labs/lessons/index.ts';
-import { detailsOf } from '../../../src/lab/inspector/details/index.ts';
-import { CrashLoops } from '../../../src/lab/narration/crash-loops.ts';
-import { narrate } from '../../../src/lab/narration/narrate.ts';
-import type { Target } from '../../../src/diagram/target.ts';
+import { SECOND } from '../../../../labs/cluster/kernel/index.ts';
+import { openObserved } from '../../../../labs/host/scene.ts';
+import type { Scene } from '../../../../labs/host/protocol/protocol.ts';
+import type { Session } from '../../../../labs/host/session.ts';
+import { findLesson } from '../../../../labs/lessons/index.ts';
+import { detailsOf } from '../../../../src/lab/inspector/details/index.ts';
+import { CrashLoops } from '../../../../src/lab/narration/crash-loops.ts';
+import { narrate } from '../../../../src/lab/narration/narrate.ts';
+import type { Target } from '../../../../src/diagram/target.ts';
 
 export interface ObservedLab {
   readonly session: Session;

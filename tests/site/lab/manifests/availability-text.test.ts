@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
-import type { AvailabilityState, MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
-import { majorityOf } from '../../../labs/observers/state/availability.ts';
-import { explain, summarize, worstFirst } from '../../../src/lab/manifests/availability-text.ts';
+import type {
+  AvailabilityState,
+  MachineSnapshot,
+} from '../../../../labs/host/protocol/protocol.ts';
+import { majorityOf } from '../../../../labs/observers/state/availability.ts';
+import { explain, summarize, worstFirst } from '../../../../src/lab/manifests/availability-text.ts';
 
 /** A node's name starts with the letter of its zone. */
 const machines = ['a1', 'a2', 'b1', 'c1'].map(

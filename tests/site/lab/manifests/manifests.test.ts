@@ -1,13 +1,13 @@
 import { beforeAll, expect, it } from 'vitest';
-import { openSession } from '../../../labs/host/open-session.ts';
-import { DROP_SIZE_MAX } from '../../../labs/host/protocol/files.ts';
-import { handleFileRequest } from '../../../labs/host/server/file-access.ts';
-import type { Session } from '../../../labs/host/session.ts';
-import { findLesson } from '../../../labs/lessons/index.ts';
-import { reportApply } from '../../../src/lab/manifests/apply-report.ts';
-import { findTypos } from '../../../src/lab/manifests/find-typos.ts';
-import { FILES_MAX, saveManifests } from '../../../src/lab/manifests/save-manifests.ts';
-import { run } from '../../host/records/terminal.ts';
+import { openSession } from '../../../../labs/host/open-session.ts';
+import { DROP_SIZE_MAX } from '../../../../labs/host/protocol/files.ts';
+import { handleFileRequest } from '../../../../labs/host/server/file-access.ts';
+import type { Session } from '../../../../labs/host/session.ts';
+import { findLesson } from '../../../../labs/lessons/index.ts';
+import { reportApply } from '../../../../src/lab/manifests/apply-report.ts';
+import { findTypos } from '../../../../src/lab/manifests/find-typos.ts';
+import { FILES_MAX, saveManifests } from '../../../../src/lab/manifests/save-manifests.ts';
+import { run } from '../../../host/records/terminal.ts';
 
 let session: Session;
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { ComponentState, Scene } from '../../../labs/host/protocol/protocol.ts';
-import { stackedTopology } from '../../../labs/topology/spec.ts';
-import { CrashLoops } from '../../../src/lab/narration/crash-loops.ts';
-import { currentFault } from '../../../src/lab/narration/current-fault.ts';
-import { narrate } from '../../../src/lab/narration/narrate.ts';
-import { fakeScene } from '../diagram/fake-scene.ts';
+import type { ComponentState, Scene } from '../../../../labs/host/protocol/protocol.ts';
+import { stackedTopology } from '../../../../labs/topology/spec.ts';
+import { CrashLoops } from '../../../../src/lab/narration/crash-loops.ts';
+import { currentFault } from '../../../../src/lab/narration/current-fault.ts';
+import { narrate } from '../../../../src/lab/narration/narrate.ts';
+import { fakeScene } from '../../diagram/fake-scene.ts';
 
 const healthy = fakeScene(stackedTopology(3, 2), 'healthy', 0);
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { CrashLoops } from '../../../src/lab/narration/crash-loops.ts';
-import { narrate } from '../../../src/lab/narration/narrate.ts';
-import { sceneAfter } from '../../../src/figures/scenes.ts';
+import { CrashLoops } from '../../../../src/lab/narration/crash-loops.ts';
+import { narrate } from '../../../../src/lab/narration/narrate.ts';
+import { sceneAfter } from '../../../../src/figures/scenes/scenes.ts';
 
 test('an eviction is narrated even if fast-forward skipped its countdown', async () => {
   const before = await sceneAfter('storage', 'statefulset');

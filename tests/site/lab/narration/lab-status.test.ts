@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
-import { words } from '../../labs/lessons/quorum/steps.ts';
-import { labStatus } from '../../src/lab/narration/status-text.ts';
-import { LabSession } from '../../src/lab/session/lab-session.ts';
+import { words } from '../../../../labs/lessons/quorum/steps.ts';
+import { labStatus } from '../../../../src/lab/narration/status-text.ts';
+import { LabSession } from '../../../../src/lab/session/lab-session.ts';
 
 test.each(['real-time', 'simulated-time'] as const)(
   'a lab that hit its %s idle limit says where to type',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { CHANGE_RANK } from '../../../src/lab/narration/change.ts';
-import { LineQueue, type Line } from '../../../src/lab/narration/line-queue.ts';
+import { CHANGE_RANK } from '../../../../src/lab/narration/change.ts';
+import { LineQueue, type Line } from '../../../../src/lab/narration/line-queue.ts';
 
 function line(rank: keyof typeof CHANGE_RANK, text: string, subject = text): Line {
   return { rank: CHANGE_RANK[rank], text, subject };

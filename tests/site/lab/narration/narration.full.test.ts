@@ -1,6 +1,6 @@
 /* Tests the narration of changes in a running cluster. The tests share one and run in order. */
 import { beforeAll, expect, test } from 'vitest';
-import { openObservedLab, type ObservedLab } from './observed-lab.ts';
+import { openObservedLab, type ObservedLab } from '../inspector/observed-lab.ts';
 
 let lab: ObservedLab;
 

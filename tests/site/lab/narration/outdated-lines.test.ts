@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { ClusterState, Scene } from '../../../labs/host/protocol/protocol.ts';
-import { stackedTopology } from '../../../labs/topology/spec.ts';
-import { CrashLoops } from '../../../src/lab/narration/crash-loops.ts';
-import { LineQueue } from '../../../src/lab/narration/line-queue.ts';
-import { narrate } from '../../../src/lab/narration/narrate.ts';
-import { fakeScene } from '../diagram/fake-scene.ts';
+import type { ClusterState, Scene } from '../../../../labs/host/protocol/protocol.ts';
+import { stackedTopology } from '../../../../labs/topology/spec.ts';
+import { CrashLoops } from '../../../../src/lab/narration/crash-loops.ts';
+import { LineQueue } from '../../../../src/lab/narration/line-queue.ts';
+import { narrate } from '../../../../src/lab/narration/narrate.ts';
+import { fakeScene } from '../../diagram/fake-scene.ts';
 
 const base = fakeScene(stackedTopology(1, 2), 'healthy', 1);
 const cluster: ClusterState = base.cluster!;

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import type { RequestRow } from '../../labs/host/protocol/protocol.ts';
-import type { LabSession } from '../../src/lab/session/lab-session.ts';
-import { RequestFeed } from '../../src/lab/requests/request-feed.ts';
+import type { RequestRow } from '../../../../labs/host/protocol/protocol.ts';
+import type { LabSession } from '../../../../src/lab/session/lab-session.ts';
+import { RequestFeed } from '../../../../src/lab/requests/request-feed.ts';
 
 afterEach(() => vi.useRealTimers());
 

@@ -1,10 +1,10 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { LabReply, LabRequest } from '../../labs/host/protocol/protocol.ts';
-import { words } from '../../labs/lessons/balancer/steps.ts';
-import { clickOrderOf, COMMAND_WAIT_MS } from '../../src/lab/chapter/click-order.ts';
-import { followTypedCommands } from '../../src/lab/chapter/typed-commands.ts';
-import { LabSession } from '../../src/lab/session/lab-session.ts';
-import { CLEAR_LINE_KEYS } from '../../src/lab/terminal/prompt-watcher.ts';
+import type { LabReply, LabRequest } from '../../../../labs/host/protocol/protocol.ts';
+import { words } from '../../../../labs/lessons/balancer/steps.ts';
+import { clickOrderOf, COMMAND_WAIT_MS } from '../../../../src/document/run/click-order.ts';
+import { followTypedCommands } from '../../../../src/document/run/typed-commands.ts';
+import { LabSession } from '../../../../src/lab/session/lab-session.ts';
+import { CLEAR_LINE_KEYS } from '../../../../src/lab/session/terminal/prompt-watcher.ts';
 
 /** Opens a ready lab on a fake host. `asked` collects its requests, and `reply` sends a reply. */
 function openReady() {

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { PromptWatcher } from '../../src/lab/terminal/prompt-watcher.ts';
+import { PromptWatcher } from '../../../../src/lab/session/terminal/prompt-watcher.ts';
 
 const PROMPT = '\x1b[?2004hroot@workstation:~# ';
 const ENTERED = '\r\n\x1b[?2004l\r';

@@ -1,9 +1,9 @@
 import { beforeEach, expect, it } from 'vitest';
-import { words } from '../../labs/lessons/wish/steps.ts';
-import { waitSecondsOf } from '../../src/lab/steps/step-wait.ts';
-import type { CommandTrace } from '../../labs/host/protocol/protocol.ts';
-import { LabState } from '../../src/lab/session/lab-state.ts';
-import { StepNavigator } from '../../src/lab/steps/step-navigator.ts';
+import { words } from '../../../../labs/lessons/wish/steps.ts';
+import { waitSecondsOf } from '../../../../src/document/step-card/step-wait.ts';
+import type { CommandTrace } from '../../../../labs/host/protocol/protocol.ts';
+import { LabState } from '../../../../src/lab/session/lab-state.ts';
+import { StepNavigator } from '../../../../src/lab/session/step-navigator.ts';
 
 const views = ['workloads', 'network', 'architecture'] as const;
 const steps = views.map((view, at) => ({

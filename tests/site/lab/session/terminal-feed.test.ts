@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { TerminalFeed } from '../../src/lab/terminal/terminal-feed.ts';
+import { TerminalFeed } from '../../../../src/lab/session/terminal/terminal-feed.ts';
 
 /** Attaches a screen that draws synchronously, and returns a live list of its writes. */
 function drawn(feed: TerminalFeed): string[] {

@@ -1,11 +1,11 @@
 /* What the page knows while a step's link or a saved lab opens, on a real lab without a browser. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { LabReply } from '../../labs/host/protocol/protocol.ts';
-import { words } from '../../labs/lessons/quorum/steps.ts';
-import { LabSession } from '../../src/lab/session/lab-session.ts';
-import { Storage } from '../site/timeline/storage.ts';
-import { LabHarness } from './lab-harness.ts';
-import { ServerHost } from './server-host.ts';
+import type { LabReply } from '../../../../labs/host/protocol/protocol.ts';
+import { words } from '../../../../labs/lessons/quorum/steps.ts';
+import { LabSession } from '../../../../src/lab/session/lab-session.ts';
+import { Storage } from '../timeline/storage.ts';
+import { LabHarness } from '../../../host/lab-harness.ts';
+import { ServerHost } from '../../../host/server-host.ts';
 
 const step = words.steps.at(-1)!.id;
 

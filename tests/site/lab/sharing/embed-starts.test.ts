@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { listEmbedStarts } from '../../src/lab/embed/embed-starts.ts';
-import type { LabSession } from '../../src/lab/session/lab-session.ts';
-import { stepFromUrl } from '../../src/lab/steps/step-url.ts';
+import { listEmbedStarts } from '../../../../src/lab/sharing/embed-starts.ts';
+import type { LabSession } from '../../../../src/lab/session/lab-session.ts';
+import { stepFromUrl } from '../../../../src/lab/session/page/step-url.ts';
 
 beforeEach(() => {
   vi.stubGlobal('location', new URL('https://learn.example/quorum/?tell=a#a-heading'));

@@ -1,15 +1,19 @@
 import { expect, test } from 'vitest';
-import { compileLab } from '../../../labs/host/markdown/index.ts';
-import { parseFault } from '../../../labs/host/markdown/lab-command.ts';
-import { testLab } from '../../../labs/host/markdown/test-lab.ts';
-import { openSession } from '../../../labs/host/open-session.ts';
-import type { Fault } from '../../../labs/host/protocol/protocol.ts';
-import type { Session } from '../../../labs/host/session.ts';
-import { findPlayground } from '../../../labs/lessons/playground/lesson.ts';
-import { commandForFault } from '../../../labs/host/protocol/fault-command.ts';
-import { writeLabFromRecord } from '../../../src/lab/create/lab-from-record.ts';
-import { isReadOnly, isUnfinished, needsTerminal } from '../../../src/lab/create/shell-text.ts';
-import { read } from '../../markdown/lab-files.ts';
+import { compileLab } from '../../../../labs/host/markdown/index.ts';
+import { parseFault } from '../../../../labs/host/markdown/lab-command.ts';
+import { testLab } from '../../../../labs/host/markdown/test-lab.ts';
+import { openSession } from '../../../../labs/host/open-session.ts';
+import type { Fault } from '../../../../labs/host/protocol/protocol.ts';
+import type { Session } from '../../../../labs/host/session.ts';
+import { findPlayground } from '../../../../labs/lessons/playground/lesson.ts';
+import { commandForFault } from '../../../../labs/host/protocol/fault-command.ts';
+import { writeLabFromRecord } from '../../../../src/lab/sharing/make-lab/lab-from-record.ts';
+import {
+  isReadOnly,
+  isUnfinished,
+  needsTerminal,
+} from '../../../../src/lab/sharing/make-lab/shell-text.ts';
+import { read } from '../../../markdown/lab-files.ts';
 
 const CLUSTER = 'stacked-1-2';
 const HOME = '/root';

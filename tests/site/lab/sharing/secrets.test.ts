@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Input } from '../../../labs/host/protocol/protocol.ts';
-import { findSecrets } from '../../../src/lab/records/find-secrets.ts';
+import type { Input } from '../../../../labs/host/protocol/protocol.ts';
+import { findSecrets } from '../../../../src/lab/sharing/find-secrets.ts';
 
 const machine = 'workstation';
 const saved = (text: string): Input => ({ type: 'write-file', machine, path: '/a', text });

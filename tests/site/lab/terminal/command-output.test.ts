@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CommandOutput } from '../../../src/lab/chapter/command-output.ts';
+import { CommandOutput } from '../../../../src/lab/terminal/command-output.ts';
 
 const ACCEPTED = '\x1b[?2004l\r';
 const PROMPT = '\x1b[?2004hroot@workstation:~# ';

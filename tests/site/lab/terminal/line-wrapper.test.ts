@@ -1,9 +1,9 @@
 import { Terminal } from '@xterm/xterm';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { makeCell } from '../../../labs/shell/editor/cells.ts';
-import { Display } from '../../../labs/shell/editor/display.ts';
-import { LineWrapper, TTY_COLUMNS } from '../../../src/lab/terminal/line-wrapper.ts';
+import { makeCell } from '../../../../labs/shell/editor/cells.ts';
+import { Display } from '../../../../labs/shell/editor/display.ts';
+import { LineWrapper, TTY_COLUMNS } from '../../../../src/lab/terminal/line-wrapper.ts';
 
 const WIDTH = 40;
 const ROWS = 60;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findPasteProblems } from '../../../src/lab/terminal/paste-problems.ts';
+import { findPasteProblems } from '../../../../src/lab/terminal/paste-problems.ts';
 
 it.each([
   ['$ kubectl get pods', 'The leading `$`'],

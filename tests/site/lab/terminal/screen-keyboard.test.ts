@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { keysBetween } from '../../src/lab/terminal/screen-keyboard.ts';
+import { keysBetween } from '../../../../src/lab/terminal/screen-keyboard.ts';
 
 describe('an edit by a phone’s keyboard', () => {
   it.each([

@@ -1,12 +1,12 @@
 /* Rewinding, branching and returning to a previous run, on a real lab without a browser. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { words } from '../../../labs/lessons/quorum/steps.ts';
-import { actionsOf } from '../../../src/lab/timeline/actions.ts';
-import { Rewinder } from '../../../src/lab/timeline/rewinder.ts';
-import { fileClientOf } from '../../../src/lab/files/file-client.ts';
-import { LabSession } from '../../../src/lab/session/lab-session.ts';
-import { Relay } from '../../../src/lab/session/relay.ts';
-import { ServerHost } from '../../host/server-host.ts';
+import { words } from '../../../../labs/lessons/quorum/steps.ts';
+import { actionsOf } from '../../../../src/lab/session/records/actions.ts';
+import { Rewinder } from '../../../../src/lab/timeline/rewinder.ts';
+import { fileClientOf } from '../../../../src/lab/files/file-client.ts';
+import { LabSession } from '../../../../src/lab/session/lab-session.ts';
+import { Relay } from '../../../../src/lab/session/relay.ts';
+import { ServerHost } from '../../../host/server-host.ts';
 import { Storage } from './storage.ts';
 
 beforeEach(() => vi.stubGlobal('localStorage', new Storage()));

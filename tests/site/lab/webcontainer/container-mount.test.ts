@@ -1,6 +1,6 @@
 import type { WebContainer } from '@webcontainer/api';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { mountFiles } from '../../src/lab/webcontainer/mount-files.ts';
+import { mountFiles } from '../../../../src/lab/webcontainer/mount-files.ts';
 
 type Listener = (error: { message: string }) => void;
 

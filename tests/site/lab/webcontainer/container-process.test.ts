@@ -2,10 +2,10 @@
 // closes.
 import type { WebContainer } from '@webcontainer/api';
 import { expect, test, vi } from 'vitest';
-import { encodeFrame } from '../../labs/host/protocol/frames.ts';
-import { PROTOCOL_VERSION, type LabReply } from '../../labs/host/protocol/protocol.ts';
-import { processHost, WRITE_MAX } from '../../src/lab/webcontainer/process-host.ts';
-import { Shell } from '../../src/lab/webcontainer/shell.ts';
+import { encodeFrame } from '../../../../labs/host/protocol/frames.ts';
+import { PROTOCOL_VERSION, type LabReply } from '../../../../labs/host/protocol/protocol.ts';
+import { processHost, WRITE_MAX } from '../../../../src/lab/webcontainer/process-host.ts';
+import { Shell } from '../../../../src/lab/webcontainer/shell.ts';
 
 function fakeContainer() {
   const writes: string[] = [];

@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, it, test, vi } from 'vitest';
-import type { LabReply, Recording } from '../../labs/host/protocol/protocol.ts';
-import { Relay } from '../../src/lab/session/relay.ts';
-import { RecordingMirror } from '../../src/lab/webcontainer/recording-mirror.ts';
-import { moveLab, reviveLab } from '../../src/lab/webcontainer/move.ts';
-import { ServerHost } from './server-host.ts';
+import type { LabReply, Recording } from '../../../../labs/host/protocol/protocol.ts';
+import { Relay } from '../../../../src/lab/session/relay.ts';
+import { RecordingMirror } from '../../../../src/lab/webcontainer/recording-mirror.ts';
+import { moveLab, reviveLab } from '../../../../src/lab/webcontainer/move.ts';
+import { ServerHost } from '../../../host/server-host.ts';
 
 const type = (text: string) => ({ type: 'type', terminal: 'workstation', text }) as const;
 

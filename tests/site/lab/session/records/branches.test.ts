@@ -1,11 +1,11 @@
 /* Previous runs of a lab: which ones are kept, and how they are stored in the browser. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { RecordedInput } from '../../../labs/host/protocol/protocol.ts';
-import { actionsOf } from '../../../src/lab/timeline/actions.ts';
-import { Branches, BRANCHES_KEPT } from '../../../src/lab/timeline/branches.ts';
-import type { LabRecord } from '../../../src/lab/records/record-format.ts';
-import { Storage } from './storage.ts';
+import type { RecordedInput } from '../../../../../labs/host/protocol/protocol.ts';
+import { actionsOf } from '../../../../../src/lab/session/records/actions.ts';
+import { Branches, BRANCHES_KEPT } from '../../../../../src/lab/session/records/branches.ts';
+import type { LabRecord } from '../../../../../src/lab/session/records/record-format.ts';
+import { Storage } from '../../timeline/storage.ts';
 
 let storage: Storage;
 beforeEach(() => vi.stubGlobal('localStorage', (storage = new Storage())));

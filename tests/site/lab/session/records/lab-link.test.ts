@@ -1,14 +1,14 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { RecordedInput } from '../../labs/host/protocol/protocol.ts';
+import type { RecordedInput } from '../../../../../labs/host/protocol/protocol.ts';
 import {
   TEXT_MAX,
   URL_LENGTH_MAX,
   readLink,
   readMark,
   writeLink,
-} from '../../src/lab/records/lab-link.ts';
-import type { LabRecord } from '../../src/lab/records/record-format.ts';
+} from '../../../../../src/lab/session/records/lab-link.ts';
+import type { LabRecord } from '../../../../../src/lab/session/records/record-format.ts';
 
 const PAGE = 'https://learn.example/quorum/';
 

@@ -1,17 +1,25 @@
 /* Records whose saved files are too large for localStorage. */
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { expandText } from '../../labs/host/protocol/compressed-text.ts';
-import { EDIT_SIZE_MAX, INLINE_SIZE_MAX } from '../../labs/host/protocol/files.ts';
-import type { RecordedInput } from '../../labs/host/protocol/protocol.ts';
-import * as texts from '../../src/lab/records/file-texts.ts';
-import { readLink, readMark, TEXT_MAX, writeLink } from '../../src/lab/records/lab-link.ts';
-import { saveAsOwnLab } from '../../src/lab/records/make-own-lab.ts';
-import { recordNotes } from '../../src/lab/records/record-notes.ts';
-import { RecordStore, type UrlOptions } from '../../src/lab/records/record-store.ts';
-import { Branches } from '../../src/lab/timeline/branches.ts';
+import { expandText } from '../../../../../labs/host/protocol/compressed-text.ts';
+import { EDIT_SIZE_MAX, INLINE_SIZE_MAX } from '../../../../../labs/host/protocol/files.ts';
+import type { RecordedInput } from '../../../../../labs/host/protocol/protocol.ts';
+import * as texts from '../../../../../src/lab/session/records/file-texts.ts';
+import {
+  readLink,
+  readMark,
+  TEXT_MAX,
+  writeLink,
+} from '../../../../../src/lab/session/records/lab-link.ts';
+import { saveAsOwnLab } from '../../../../../src/lab/sharing/make-own-lab.ts';
+import { recordNotes } from '../../../../../src/lab/session/records/record-notes.ts';
+import {
+  RecordStore,
+  type UrlOptions,
+} from '../../../../../src/lab/session/records/record-store.ts';
+import { Branches } from '../../../../../src/lab/session/records/branches.ts';
 import { FakeIndexedDb } from './fake-indexed-db.ts';
-import { LabHarness } from './lab-harness.ts';
+import { LabHarness } from '../../../../host/lab-harness.ts';
 
 const LAB = 'quorum';
 const LARGE = '#\n'.repeat(EDIT_SIZE_MAX / 2 + 1);

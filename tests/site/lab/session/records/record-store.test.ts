@@ -5,15 +5,15 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { LabReply, RecordedInput } from '../../labs/host/protocol/protocol.ts';
-import { saveAnswer, readAnswers } from '../../src/components/quiz/answers.ts';
-import { isPending } from '../../src/components/quiz/pending-predictions.ts';
-import { wasRevealed } from '../../src/components/quiz/revealed-predictions.ts';
-import { readProgress } from '../../src/lab/browser-storage/progress.ts';
-import { parseRecord } from '../../src/lab/records/record-format.ts';
-import { Drafts } from '../../src/lab/files/drafts.ts';
-import { RecordStore } from '../../src/lab/records/record-store.ts';
-import { LabHarness } from './lab-harness.ts';
+import type { LabReply, RecordedInput } from '../../../../../labs/host/protocol/protocol.ts';
+import { saveAnswer, readAnswers } from '../../../../../src/questions/answers.ts';
+import { isPending } from '../../../../../src/questions/pending-predictions.ts';
+import { wasRevealed } from '../../../../../src/questions/revealed-predictions.ts';
+import { readProgress } from '../../../../../src/progress/passed-steps.ts';
+import { parseRecord } from '../../../../../src/lab/session/records/record-format.ts';
+import { Drafts } from '../../../../../src/lab/files/drafts.ts';
+import { RecordStore } from '../../../../../src/lab/session/records/record-store.ts';
+import { LabHarness } from '../../../../host/lab-harness.ts';
 
 const KEY = 'quorate:record:quorum';
 

@@ -1,9 +1,9 @@
-import type { Question } from '../question.ts';
-import type { CheckpointQuestion } from './checkpoint-question.ts';
+import type { Question } from './question.ts';
+import type { CheckpointQuestion } from '../../content/checkpoint-question.ts';
 
 export type PoolQuestion = Question & Pick<CheckpointQuestion, 'topic' | 'source'>;
 
-const files = import.meta.glob<readonly CheckpointQuestion[]>('./questions/*.ts', {
+const files = import.meta.glob<readonly CheckpointQuestion[]>('../../content/**/*.questions.ts', {
   eager: true,
   import: 'questions',
 });

@@ -1,5 +1,5 @@
 /* A reader's progress in a form that doesn't depend on where the site is hosted. */
-import { isIncidentResult, type IncidentResult } from '../incidents/results.ts';
+import { isIncidentResult, type IncidentResult } from './incident-results.ts';
 
 /** By question: the first answer, then the latest if it differs. Includes predictions. */
 export type Answers = Readonly<Record<string, readonly string[]>>;
