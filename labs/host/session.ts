@@ -9,7 +9,6 @@
  * times give the same run on every host, however that host slices time.
  */
 import {
-  Cause,
   runPreloaded,
   withCause,
   type HostTask,
@@ -27,10 +26,10 @@ import { takeScene } from '../observers/scene.ts';
 import type { Profile } from '../topology/profiles/profiles.ts';
 import type { Scene, Traffic } from '../observers/scene-shape.ts';
 import { waitForBoot } from './boot.ts';
+import { dispatchInput, type InputTargets } from './dispatch-input.ts';
 import type { IncidentRun } from './incident/incident-run.ts';
 import type { MarkdownRun } from './markdown/markdown-run.ts';
 import type { Controls } from './server/controls.ts';
-import { writeFile } from './server/file-access.ts';
 import type {
   ApiEndpoint,
   HttpChunk,
@@ -39,8 +38,7 @@ import type {
   RecordedInput,
   StepResult,
 } from './protocol/protocol.ts';
-import { formatSeed, type Seed } from './protocol/seed.ts';
-import { InputLog, ReferenceFinder, startingCluster, type PromptId } from './records/index.ts';
+import { Recorder, startingCluster, type Progress, type ReferenceFinder } from './records/index.ts';
 import type { Migration } from './records/releases/index.ts';
 import { viewLab } from './steps/lab-view.ts';
 import { withOwnVersions } from './steps/own-versions.ts';
@@ -48,6 +46,7 @@ import { ReaderHistory } from './steps/reader-history.ts';
 import { runCheck, StepList } from './steps/step-list.ts';
 import { TrafficBuffer } from './reporter/traffic-buffer.ts';
 import type { RepairContext } from './repair/repair-context.ts';
+import { Terminals } from './terminals.ts';
 
 /** A lesson, or an attempt at an incident together with the code that runs it. */
 export interface Lab extends Lesson {
@@ -71,26 +70,18 @@ export class Session {
   readonly lesson: Lab;
   /** Set if the lab is opened for a record from before format 5. */
   readonly migration: Migration | undefined;
-  readonly references = new ReferenceFinder((host, path) =>
-    this.cluster.machines.get(host)?.files.read(path),
-  );
+  readonly references: ReferenceFinder;
   incident: IncidentRun | undefined;
   markdown: MarkdownRun | undefined;
   /**
    * Called before an input takes effect, so that the page learns of it even if it hangs the lab.
    */
   beforeInput: ((input: Input) => void) | undefined;
-  readonly #start: Seed;
-  readonly #log = new InputLog();
-  /** Where the record ends, if the log has overflowed. */
-  #overflow: Pick<Recording, 'endUs' | 'isIncomplete' | 'traceHash'> | undefined;
-  /** Attributes the cluster's activity to the latest input. */
-  #cause: Cause | undefined;
+  readonly #recorder: Recorder;
+  readonly #terminals: Terminals;
   /** The terminal that was typed into last. */
   #typedInto = '';
   readonly #history = new ReaderHistory();
-  readonly #ended = new Map<string, number>();
-  readonly #halfTyped = new Set<string>();
   readonly #steps: StepList;
   /** Set by `complete`. */
   #controls: Controls | undefined;
@@ -99,24 +90,21 @@ export class Session {
   constructor({ lesson, profile, seed, migration, passed = [] }: SessionOptions) {
     const start = startingCluster(lesson, seed);
     this.lesson = withOwnVersions(lesson, start.topology);
-    this.#start = start;
     this.migration = migration;
     this.cluster = new Cluster(start.topology, start.base, profile, start);
     this.#steps = new StepList(lesson, passed);
-    const { consoles, kernel } = this.cluster;
+    this.#terminals = new Terminals(this.cluster);
+    const { kernel } = this.cluster;
     kernel.journal = new NoteLog(kernel);
     kernel.trace.observe((event) => this.#observe(event));
-    kernel.decisions.expect(start.decisions ?? []);
-    kernel.decisions.onRecord = (decision) => this.#overflow ?? this.#log.addDecision(decision);
-    for (const [name, { tty }] of consoles) {
-      tty.onOutput = (text) => this.references.history.add(name, text, this.#log.lastIndex);
-    }
+    this.#recorder = new Recorder(this.cluster, start, () => this.#progress);
+    this.references = this.#recorder.references;
     this.cluster.boot();
   }
 
   /** Includes the decisions made during boot, so the string can change until the first input. */
   get seed(): string {
-    return formatSeed({ ...this.#start, decisions: this.#log.bootDecisions });
+    return this.#recorder.seed;
   }
 
   get nowUs(): number {
@@ -130,7 +118,7 @@ export class Session {
 
   /** The recorded inputs, oldest first. */
   get record(): readonly RecordedInput[] {
-    return this.#log.inputs;
+    return this.#recorder.inputs;
   }
 
   /** Finished commands, oldest first. */
@@ -140,7 +128,7 @@ export class Session {
 
   /** The total number of commands that have finished on a host. */
   endedCommands(machine: string): number {
-    return this.#ended.get(machine) ?? 0;
+    return this.#terminals.endedCommands(machine);
   }
 
   /**
@@ -171,19 +159,17 @@ export class Session {
   input(input: Input): void {
     const { kernel } = this.cluster;
     if (kernel.isStalled || !kernel.settle()) return kernel.afterStall(() => this.input(input));
-    if (input.type === 'resize' && this.#hasSize(input)) return;
+    if (input.type === 'resize' && this.#terminals.hasSize(input)) return;
     if (input.type === 'type') this.#typedInto = input.terminal;
     const hasPlace = ['type', 'fault', 'write-file'].includes(input.type);
-    const prompt = hasPlace ? this.#promptOf(this.#typedInto) : undefined;
-    if (this.#log.add(kernel.nowUs, input, prompt)) this.beforeInput?.(input);
-    else
-      this.#overflow ??= { endUs: kernel.nowUs, traceHash: kernel.trace.hash, isIncomplete: true };
+    const prompt = hasPlace ? this.#terminals.promptOf(this.#typedInto) : undefined;
+    if (this.#recorder.add(input, prompt)) this.beforeInput?.(input);
     this.#apply(input);
   }
 
   /** Repeats a saved input. The cluster must have run up to its time. */
   *repeat(recorded: RecordedInput): HostTask {
-    this.#log.repeat(recorded);
+    this.#recorder.repeat(recorded);
     this.beforeInput?.(recorded.input);
     this.#apply(recorded.input);
     yield* this.cluster.kernel.finishStall();
@@ -196,40 +182,28 @@ export class Session {
 
   /** What another host needs to continue this run, with the inputs from number `since` on. */
   recording(since: number): Omit<Recording, 'skipUs'> {
-    this.#log.seal();
-    return this.#recordingFrom(since);
+    return this.#recorder.handOver(since);
   }
 
   /** What was recorded since the last call, if anything. */
   takeRecorded(): Omit<Recording, 'skipUs'> | undefined {
-    if (!this.#log.hasUnreported || this.isStalled || !this.cluster.kernel.settle())
-      return undefined;
-    const since = this.#log.takeUnreported();
-    return since === undefined ? undefined : this.#recordingFrom(since);
+    return this.#recorder.takeUnreported();
   }
 
   /** Like `takeRecorded`, but leaves the inputs to be reported again. */
   peekRecorded(): Omit<Recording, 'skipUs'> {
-    return this.#recordingFrom(this.#log.firstUnreported);
+    return this.#recorder.peekUnreported();
   }
 
-  #recordingFrom(since: number): Omit<Recording, 'skipUs'> {
-    const { kernel } = this.cluster;
-    kernel.settle();
+  get #progress(): Progress {
     return {
-      seed: this.seed,
-      since,
-      record: this.record.slice(since),
-      endUs: kernel.nowUs,
       passed: this.#steps.passed,
       solving: this.#requiredControls.solver?.solving ?? { lines: [], tries: [], isStarted: false },
-      traceHash: kernel.trace.hash,
-      ...this.#overflow,
     };
   }
 
   /** Restores the state that inputs don't capture: passed steps and the solver's progress. */
-  resumeProgress({ passed, solving }: Pick<Recording, 'passed' | 'solving'>): void {
+  resumeProgress({ passed, solving }: Progress): void {
     this.#steps.pass(passed);
     this.#requiredControls.solver?.resume(solving);
   }
@@ -261,7 +235,7 @@ export class Session {
 
   /** A terminal's output since the last call. */
   takeOutput(terminal: string): string {
-    return this.cluster.consoles.get(terminal)?.tty.takeOutput() ?? '';
+    return this.#terminals.takeOutput(terminal);
   }
 
   takeScene(): Scene {
@@ -298,26 +272,12 @@ export class Session {
 
   /** The command line of a terminal's foreground program, or undefined at a prompt. */
   foreground(terminal: string): string | undefined {
-    const machine = this.cluster.machines.get(terminal);
-    const group = this.cluster.consoles.get(terminal)?.tty.terminal.foregroundGroup;
-    const all = [...(machine?.processes.values() ?? [])];
-    return all.find((process) => process.group === group && !isShell(process.argv))?.argv.join(' ');
+    return this.#terminals.foreground(terminal);
   }
 
   /** Whether the terminal is at a prompt, locally or over ssh. */
   hasPrompt(terminal: string): boolean {
-    return this.cluster.consoles.get(terminal)?.tty.prompt !== undefined;
-  }
-
-  #hasSize({ columns, rows, terminal }: Extract<Input, { type: 'resize' }>): boolean {
-    const size = this.cluster.consoles.get(terminal)?.tty.size;
-    return size?.columns === columns && size.rows === rows;
-  }
-
-  #promptOf(terminal: string): PromptId | undefined {
-    const number = this.cluster.consoles.get(terminal)?.tty.prompt;
-    if (number === undefined) return undefined;
-    return { number, isLocal: this.foreground(terminal) === undefined };
+    return this.#terminals.hasPrompt(terminal);
   }
 
   /** True if the local shell is waiting for a command or a continuation line. */
@@ -327,7 +287,7 @@ export class Session {
 
   /** True if anything was typed since the last command finished. */
   isHalfTyped(terminal: string): boolean {
-    return this.#halfTyped.has(terminal);
+    return this.#terminals.isHalfTyped(terminal);
   }
 
   /** Throws if `complete` hasn't run yet. */
@@ -342,59 +302,23 @@ export class Session {
     return { ...viewLab(this.cluster, this.#history), shellCheck };
   }
 
-  #apply(input: Input): void {
-    const { kernel } = this.cluster;
-    const number = this.record.length;
-    if (!this.#overflow) this.#log.addReferences(this.references.referencesOf(input));
-    // The keys of one line are merged into one input, so they share one `Cause`.
-    if (this.#cause?.inputs[0] === number) this.#cause.count(0, kernel.nowUs);
-    else this.#cause = new Cause([number], kernel.nowUs);
-    withCause(this.#cause, () => this.#dispatch(input));
-    kernel.settle();
+  get #targets(): InputTargets {
+    const controls = () => this.#requiredControls;
+    return { cluster: this.cluster, terminals: this.#terminals, history: this.#history, controls };
   }
 
-  #dispatch(input: Input): void {
-    const { consoles } = this.cluster;
-    switch (input.type) {
-      case 'fault':
-        this.#history.addFault(input.fault, this.takeScene());
-        this.cluster.kernel.journal?.noteFault(input.fault);
-        this.#requiredControls.apply(input.fault);
-        break;
-      case 'type':
-        this.#halfTyped.add(input.terminal);
-        consoles.get(input.terminal)?.tty.input(input.text);
-        break;
-      case 'write-file':
-        writeFile(this.cluster.machines.get(input.machine), input);
-        break;
-      case 'resize':
-        consoles.get(input.terminal)?.tty.resize({ columns: input.columns, rows: input.rows });
-        break;
-      case 'http':
-        this.#requiredControls.gateway.send(input);
-        break;
-      case 'http-word':
-        this.#requiredControls.gateway.sendData(input);
-        break;
-      case 'http-cancel':
-        this.#requiredControls.gateway.cancel(input.id);
-        break;
-    }
+  #apply(input: Input): void {
+    withCause(this.#recorder.beginEffects(input), () => dispatchInput(input, this.#targets));
+    this.cluster.kernel.settle();
   }
 
   #observe(event: TraceEvent): void {
     this.#traffic.add(event);
     if (event.kind !== 'command') return;
     const { atUs, from: machine, what: line, code = 0 } = event;
-    this.#ended.set(machine, this.endedCommands(machine) + 1);
-    this.#halfTyped.delete(machine);
-    if (!this.#overflow) this.#log.addResult({ machine, line, code });
+    this.#terminals.handleCommandEnd(machine);
+    this.#recorder.addResult({ machine, line, code });
     this.#history.addCommand({ atUs, machine, line, code, scene: this.takeScene() });
     this.#controls?.solver?.onCommandEnd();
   }
-}
-
-function isShell(argv: readonly string[]): boolean {
-  return /(^|[-/])(ba)?sh$/.test(argv[0] ?? '');
 }

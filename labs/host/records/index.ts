@@ -10,5 +10,6 @@
  */
 export { findDivergence, findMissingTarget, resultsOf } from './divergence.ts';
 export { InputLog, type PromptId } from './input-log.ts';
+export { Recorder, type Progress } from './recorder.ts';
 export { startingCluster } from './starting-cluster.ts';
 export { ReferenceFinder } from './values/reference-finder.ts';

@@ -1,0 +1,72 @@
+import type { Cluster } from '../topology/cluster.ts';
+import type { Input } from './protocol/protocol.ts';
+import type { PromptId } from './records/index.ts';
+
+type Resize = Extract<Input, { type: 'resize' }>;
+
+/** A session's terminals, one per host: it delivers keys to them and knows what each is doing. */
+export class Terminals {
+  readonly #cluster: Cluster;
+  readonly #ended = new Map<string, number>();
+  readonly #halfTyped = new Set<string>();
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+  }
+
+  type(terminal: string, text: string): void {
+    this.#halfTyped.add(terminal);
+    this.#tty(terminal)?.input(text);
+  }
+
+  resize({ columns, rows, terminal }: Resize): void {
+    this.#tty(terminal)?.resize({ columns, rows });
+  }
+
+  hasSize({ columns, rows, terminal }: Resize): boolean {
+    const size = this.#tty(terminal)?.size;
+    return size?.columns === columns && size.rows === rows;
+  }
+
+  takeOutput(terminal: string): string {
+    return this.#tty(terminal)?.takeOutput() ?? '';
+  }
+
+  handleCommandEnd(machine: string): void {
+    this.#ended.set(machine, this.endedCommands(machine) + 1);
+    this.#halfTyped.delete(machine);
+  }
+
+  endedCommands(machine: string): number {
+    return this.#ended.get(machine) ?? 0;
+  }
+
+  isHalfTyped(terminal: string): boolean {
+    return this.#halfTyped.has(terminal);
+  }
+
+  foreground(terminal: string): string | undefined {
+    const machine = this.#cluster.machines.get(terminal);
+    const group = this.#tty(terminal)?.terminal.foregroundGroup;
+    const all = [...(machine?.processes.values() ?? [])];
+    return all.find((process) => process.group === group && !isShell(process.argv))?.argv.join(' ');
+  }
+
+  hasPrompt(terminal: string): boolean {
+    return this.#tty(terminal)?.prompt !== undefined;
+  }
+
+  promptOf(terminal: string): PromptId | undefined {
+    const number = this.#tty(terminal)?.prompt;
+    if (number === undefined) return undefined;
+    return { number, isLocal: this.foreground(terminal) === undefined };
+  }
+
+  #tty(terminal: string) {
+    return this.#cluster.consoles.get(terminal)?.tty;
+  }
+}
+
+function isShell(argv: readonly string[]): boolean {
+  return /(^|[-/])(ba)?sh$/.test(argv[0] ?? '');
+}
