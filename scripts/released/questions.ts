@@ -1,6 +1,6 @@
 // Records each question of the built site with its options, so that stored answers outlive edits.
 import { format, resolveConfig } from 'prettier';
-import type { ReleasedQuestion } from '../../src/questions/storage-keys.ts';
+import type { ReleasedQuestion } from '../../src/progress/questions/storage-keys.ts';
 import { parseChoices } from '../../src/progress/parse-quiz.ts';
 import { fileOfAddress, listReleased, readText, root, writeText } from './files.ts';
 

@@ -58,7 +58,10 @@ const incidentList = ['src/curriculum/incidents/catalogue.ts', 'labs/host/incide
 /** The programs that start a drill: the `quorate` command, and the designer's workers. */
 const drillEntry = /^labs\/host\/(?:node\/node|worker\/(?:drill|manifests)-worker)\.ts$/;
 /** An allowed import: quizzes are checked against the released questions at build time. */
-const questions = ['src/questions/storage-keys.ts', 'labs/lessons/*/released/questions.json'];
+const questions = [
+  'src/progress/questions/storage-keys.ts',
+  'labs/lessons/*/released/questions.json',
+];
 const interpreter = /^labs\/shell\/(?:bash|editor)\//;
 const wiring = /^labs\/topology\/(?:cluster|profiles\/[\w-]+|kubernetes\/[\w-]+)\.ts$/;
 /**

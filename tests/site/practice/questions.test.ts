@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { readSeed, shuffle } from '../../../src/questions/option-order.ts';
-import { releasedQuestions } from '../../../src/questions/storage-keys.ts';
+import { releasedQuestions } from '../../../src/progress/questions/storage-keys.ts';
 import { drawView } from '../../../src/diagram/index.ts';
 import { FIGURE_SIZES, sceneName } from '../../../content/checkpoint-question.ts';
 import { checkpointQuestions } from '../../../src/practice/pool.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readPages } from '../../../scripts/site/built-site.mjs';
-import { releasedQuestions, storageKeys } from '../../../src/questions/storage-keys.ts';
+import { releasedQuestions, storageKeys } from '../../../src/progress/questions/storage-keys.ts';
 
 const ENTITIES: Readonly<Record<string, string>> = { lt: '<', gt: '>', quot: '"', amp: '&' };
 

@@ -2,7 +2,7 @@
  * Answers are stored under the text of the question and of the option. A question that has been
  * reworded since its release names its original in `id`, and keeps the original's keys.
  */
-import released from '../../content/released-questions.json' with { type: 'json' };
+import released from '../../../content/released-questions.json' with { type: 'json' };
 
 export interface ReleasedQuestion {
   readonly page: string;
@@ -25,14 +25,14 @@ interface StorageKeys {
   readonly options: readonly string[];
 }
 
-const byLesson = import.meta.glob('../../labs/lessons/*/released/questions.json', {
+const byLesson = import.meta.glob('../../../labs/lessons/*/released/questions.json', {
   eager: true,
   import: 'default',
 });
 
 /**
  * Every released question. Most come from the lessons' folders, and those on pages without a lesson
- * come from the JSON file in this folder.
+ * come from content/released-questions.json.
  */
 export const releasedQuestions: Readonly<Record<string, ReleasedQuestion>> = Object.assign(
   {},
