@@ -10,7 +10,7 @@ export interface QuestionFigure {
   readonly shows: readonly string[];
 }
 
-/** A question as it's written beside its chapter, in `N-NAME.questions.ts`. In text, `code` goes in backticks. */
+/** A question in a chapter's `N-NAME.questions.ts`. In text, `code` goes in backticks. */
 export interface CheckpointQuestion {
   /** Permanent, and unique in the course. Answers are stored under it. */
   readonly id: string;

@@ -1,8 +1,8 @@
 /*
  * Builds a runbook's rehearsal, a Markdown lab, from the text that the runbook's page publishes.
  *
- * Each Markdown file in this folder has a cluster, a setup and checks, and takes the procedure from
- * the page with a comment like this:
+ * Each file in content/practice/rehearsals/ has a cluster, a setup and checks, and takes the
+ * procedure from the page with a comment like this:
  *
  *     <!-- include kubeadm-runbooks#remove-a-node steps=0-1 node=worker-2 -->
  *

@@ -24,7 +24,7 @@ export function chooseAttempt(incident: string, causeCount: number): string | un
   return attempt;
 }
 
-/** The on-call check that this attempt is part of: see practice/on-call/check-link.ts. */
+/** The on-call check that this attempt is part of: see progress/practice/check-link.ts. */
 export function checkFromUrl(incident: string, attempt: string): string | undefined {
   const check = new URLSearchParams(location.search).get('check');
   return check?.split(',').includes(`${incident}.${attempt}`) ? check : undefined;

@@ -7,7 +7,7 @@
  * unforeseen damage at worst causes wasted attempts.
  *
  * The reader's own objects, keys and files are left alone. The exceptions are an object that the
- * lesson needs but that has the wrong spec (lessons/specs.ts), and a Secret that can't be decrypted
+ * lesson needs but that has the wrong spec (starts/specs.ts), and a Secret that can't be decrypted
  * (encryption.ts). An original file that the reader edited is restored, and their version is saved
  * in /root.
  *

@@ -14,7 +14,7 @@ export function shownPage(): HTMLElement {
   return pages[frame.at]!;
 }
 
-/** The lab named in the URL, or else the default lab. See lab/session/choose.ts. */
+/** The lab named in the URL, or else the default lab. See site/choose-cluster.ts. */
 export function labIdFromUrl(): string | undefined {
   const asked = new URLSearchParams(location.search).get('lab');
   return pages.map(labOf).find((lab) => lab === asked) ?? root?.dataset['defaultLab'];

@@ -5,7 +5,7 @@ import type { CommandPart } from '../../../labs/host/protocol/lab-file.ts';
 /** A longer command gets the block's whole width, with its buttons below. */
 const SHORT_COMMAND = /^.{0,70}$/;
 
-/** The same element as in a chapter: see components/Run.astro. */
+/** The same element as in a chapter: see document/run/Run.astro. */
 export default function RunCommand({ host, part }: { host: string; part: CommandPart }) {
   const command = part.text;
   const [firstLine] = command.split('\n');

@@ -1,6 +1,6 @@
 /*
  * The Inside tab: one view for each component. The lab works out what each shows
- * (labs/observers/inside/), `StoryPlayer` steps through it, and `diagrams/` draws it.
+ * (labs/observers/inside/), `StoryPlayer` steps through it, and src/diagram/inside/ draws it.
  */
 import './inside-tab.css';
 import { useEffect } from 'preact/hooks';

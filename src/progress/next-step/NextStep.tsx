@@ -21,7 +21,7 @@ export function NextStepCard({ path, reason, title }: Recommendation) {
   );
 }
 
-/** The frame's last button mustn't lead somewhere else: see components/frame/draw-frame.ts. */
+/** The frame's last button mustn't lead somewhere else: see chapter/frame/draw-frame.ts. */
 export function pointFrameAt(href: string, title: string): void {
   const link = document.querySelector('.q-frame-onward');
   if (link === null) return;
