@@ -2,11 +2,14 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
+import { siteLayers } from './site-layers.ts';
 import { readSources } from './source.ts';
 
 const inDocs = readdirSync('docs').filter((file) => file.endsWith('.md'));
 const pages = ['README.md', 'CONTRIBUTING.md', ...inDocs.map((file) => `docs/${file}`)];
 const sources = readSources();
+const sourcePaths = sources.map(({ path }) => path);
+const readmes = sourcePaths.filter((path) => path.endsWith('/README.md'));
 
 /** Every change has to keep the whole manual true, so a longer one makes each change cost more. */
 const WORDS_MAX = 23_000;
@@ -39,18 +42,46 @@ function findBrokenLinks(page: string): string[] {
   return links.filter((link) => !resolves(page, link)).map((link) => `${page}: ${link}`);
 }
 
+const FROM_ROOT = /^(?:command|content|deploy|labs|public|scripts|src|tests)\//;
+
+/** The paths that a page shows as code, apart from those with a placeholder such as NAME. */
+function findPaths(page: string): string[] {
+  const hasPlaceholder = /(?<![A-Za-z])(?!README)[A-Z]{4,}/;
+  return findAll(page, /`([\w./-]+)`|`[^`\n]*`/g).filter((path) => !hasPlaceholder.test(path));
+}
+
+function findMissingPaths(page: string): string[] {
+  const missing = findPaths(page).filter((path) => FROM_ROOT.test(path) && !existsSync(path));
+  return missing.map((path) => `${page}: ${path}`);
+}
+
+/** A README's other folders and source files are relative to it, or to a folder below it. */
+function findMissingNeighbors(readme: string): string[] {
+  const folder = posix.dirname(readme);
+  const below = sourcePaths.filter((path) => path.startsWith(`${folder}/`));
+  return findPaths(readme)
+    .filter((path) => /^[\w.].*(?:\/|\.(?:tsx?|astro|mjs|css))$/.test(path))
+    .filter((path) => !FROM_ROOT.test(path) && path !== 'dist/')
+    .filter((path) => !existsSync(posix.join(folder, path)))
+    .filter((path) => !below.some((one) => one.includes(`/${path}`)))
+    .map((path) => `${readme}: ${path}`);
+}
+
 test.each([...pages, 'CHANGELOG.md'])('the links and source paths in %s exist', (page) => {
   expect(findBrokenLinks(page)).toEqual([]);
-
-  const paths = findAll(page, /`((?:content|labs|scripts|src|tests)\/[\w./-]*)`/g);
-  const hasPlaceholder = /(?<![A-Za-z])(?!README)[A-Z]{4,}/;
-  expect(paths.filter((path) => !hasPlaceholder.test(path) && !existsSync(path))).toEqual([]);
+  expect(findMissingPaths(page)).toEqual([]);
 });
 
-test('the links in the folders’ READMEs resolve', () => {
-  const readmes = sources.map(({ path }) => path).filter((path) => path.endsWith('/README.md'));
+test('the links and source paths in the folders’ READMEs exist', () => {
   expect(readmes).toContain('labs/cluster/README.md');
   expect(readmes.flatMap(findBrokenLinks)).toEqual([]);
+  expect(readmes.flatMap(findMissingPaths)).toEqual([]);
+  expect(readmes.flatMap(findMissingNeighbors)).toEqual([]);
+});
+
+test('src/README.md lists the site’s layers in order', () => {
+  const listed = findAll('src/README.md', /^\| \[?`([\w.-]+)/gm);
+  expect(listed).toEqual(siteLayers.filter((name) => name !== 'env.d.ts'));
 });
 
 test('the pages that comments, messages and templates name exist', () => {
