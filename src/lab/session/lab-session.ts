@@ -17,12 +17,11 @@ import type { FileRequest } from '../../../labs/host/protocol/files.ts';
 import type { LessonText } from '../../../labs/lessons/kit/definition/steps.ts';
 import { saveSteps } from '../../progress/save-steps.ts';
 import { branchesOf } from './records/branches.ts';
-import { codeSpan } from '../../ui/code-span.ts';
 import { saveFastForward } from './fast-forward.ts';
 import { hostsOf } from '../../diagram/scene/fault-hosts.ts';
 import { InputQueue } from './terminal/input-queue.ts';
 import { LabState } from './lab-state.ts';
-import { PromptWatcher } from './terminal/prompt-watcher.ts';
+import { LabTerminals, type ExternalTerminal } from './lab-terminals.ts';
 import {
   crashed,
   versionMismatch,
@@ -35,7 +34,7 @@ import { readLink } from './records/lab-link.ts';
 import type { LabRecord } from './records/record-format.ts';
 import { RecordStore, type UrlOptions } from './records/record-store.ts';
 import { StepNavigator } from './step-navigator.ts';
-import { TerminalFeed } from './terminal/terminal-feed.ts';
+import type { TerminalFeed } from './terminal/terminal-feed.ts';
 import { Watchdog } from './watchdog.ts';
 import { buildOf, workerHost } from './worker-host.ts';
 
@@ -45,13 +44,6 @@ export interface SessionOptions {
   readonly isPersisted?: boolean;
   /** The step, shared lab or problem in the page's URL. See step-url.ts and lab-link.ts. */
   readonly addressed?: UrlOptions;
-}
-
-/** A terminal that isn't on a simulated host, such as the WebContainer's shell. */
-export interface ExternalTerminal {
-  readonly feed: TerminalFeed;
-  readonly type: (text: string) => void;
-  readonly resize: (columns: number, rows: number) => void;
 }
 
 type Question = 'wire' | 'ask-body' | 'ask-logs' | 'trace' | 'inside';
@@ -66,9 +58,7 @@ export class LabSession extends LabState {
     () => this.#connection !== undefined && this.boot.peek() === 'ready' && !this.#isCatchingUp,
   );
   readonly #navigator = new StepNavigator(this, () => this.ask({ type: 'trace', isOn: false }));
-  readonly #feeds = new Map<string, TerminalFeed>();
-  readonly #externalTerminals = new Map<string, ExternalTerminal>();
-  readonly #prompts = new Map<string, PromptWatcher>();
+  readonly #terminals = new LabTerminals(this, (request) => this.#send(request));
   readonly #host: LabHost;
   readonly #watchdog: Watchdog;
   #connection: LabConnection | undefined;
@@ -97,14 +87,13 @@ export class LabSession extends LabState {
 
   /** Whether a command from a button is still waiting for its terminal's prompt. */
   get hasWaitingCommand(): boolean {
-    return [...this.#prompts.values()].some((prompt) => prompt.isWaiting);
+    return this.#terminals.hasWaitingCommand;
   }
 
   /** Starts the lab and restores its saved state. Queued input runs once it's ready. */
   open(): void {
     this.close();
-    this.#feeds.clear();
-    this.#prompts.clear();
+    this.#terminals.reset();
     const request = this.recordStore?.open() ?? { type: 'open', lesson: this.words.id };
     this.reset(request);
     this.#connection = this.#host((reply) => batch(() => this.#receive(reply)));
@@ -147,20 +136,15 @@ export class LabSession extends LabState {
   }
 
   addExternalTerminal(terminal: string, external: ExternalTerminal): void {
-    this.#externalTerminals.set(terminal, external);
-    this.terminals.value = [...this.terminals.value, terminal];
+    this.#terminals.addExternal(terminal, external);
   }
 
   removeExternalTerminal(terminal: string): void {
-    if (!this.#externalTerminals.delete(terminal)) return;
-    this.terminals.value = this.terminals.value.filter((name) => name !== terminal);
-    if (this.shownTerminal.value === terminal) this.shownTerminal.value = this.words.firstTerminal;
+    this.#terminals.removeExternal(terminal);
   }
 
   feed(terminal: string): TerminalFeed {
-    let feed = this.#externalTerminals.get(terminal)?.feed ?? this.#feeds.get(terminal);
-    if (feed === undefined) this.#feeds.set(terminal, (feed = new TerminalFeed()));
-    return feed;
+    return this.#terminals.feed(terminal);
   }
 
   /** Puts a step on the card and opens its view. Undefined shows the completion message. */
@@ -179,23 +163,14 @@ export class LabSession extends LabState {
   }
 
   type(terminal: string, text: string): void {
-    const isExternal = this.#externalTerminals.has(terminal);
+    const isExternal = this.#terminals.isExternal(terminal);
     const isDelayed = !isExternal && !this.input.isOpen;
     const deliver = (): void => {
       if (text.includes('\r')) this.#navigator.handleCommand('keyboard');
-      this.#promptOf(terminal).typeKeys(text, isDelayed);
+      this.#terminals.typeKeys(terminal, text, isDelayed);
     };
     if (isExternal) deliver();
     else this.whenReady(deliver);
-  }
-
-  #type(terminal: string, text: string): void {
-    for (const listener of this.onType) listener(terminal, text);
-    // Entering a new line clears the message about the previous one.
-    if (text.includes('\r') && !this.hasWaitingCommand) this.statusMessage.value = '';
-    const external = this.#externalTerminals.get(terminal);
-    if (external === undefined) this.#send({ type: 'type', terminal, text });
-    else external.type(text);
   }
 
   /** Types a command line as soon as the terminal shows a prompt. */
@@ -211,33 +186,17 @@ export class LabSession extends LabState {
       this.shownTerminal.value = machine;
       this.isFilesShown.value = false;
       this.#navigator.handleCommand('button');
-      const prompt = this.#promptOf(machine);
-      if (prompt.isFull) return onCleared?.();
-      const dequeue = this.queue.add(codeSpan(command), () => {
-        prompt.clear();
-        this.statusMessage.value = '';
-        onCleared?.();
-      });
-      const isTyped = prompt.run(command, () => {
-        dequeue();
-        onTyped?.();
-      });
-      if (!isTyped) {
-        const hint = 'Press Ctrl-C to stop the running command.';
-        this.statusMessage.value = `Waiting for the prompt on ${machine}. ${hint}`;
-      }
+      this.#terminals.runCommand(machine, command, onTyped, onCleared);
     });
   }
 
   /** False if `runCommand` would drop a command for this machine. */
   acceptsCommand(machine: string): boolean {
-    return this.terminals.value.includes(machine) && !this.#promptOf(machine).isFull;
+    return this.terminals.value.includes(machine) && !this.#terminals.isFull(machine);
   }
 
   resize(terminal: string, columns: number, rows: number): void {
-    const external = this.#externalTerminals.get(terminal);
-    if (external === undefined) this.#send({ type: 'resize', terminal, columns, rows });
-    else external.resize(columns, rows);
+    this.#terminals.resize(terminal, columns, rows);
   }
 
   fault(fault: Fault, message: string, onDone?: (isInjected: boolean) => void): void {
@@ -307,15 +266,6 @@ export class LabSession extends LabState {
     this.#send(request);
   }
 
-  #promptOf(terminal: string): PromptWatcher {
-    let prompt = this.#prompts.get(terminal);
-    if (prompt === undefined) {
-      prompt = new PromptWatcher((text) => this.#type(terminal, text));
-      this.#prompts.set(terminal, prompt);
-    }
-    return prompt;
-  }
-
   /** Calls `act` after any boot, replay or rewind, or `onDropped` if the lab fails or is reset. */
   whenReady(act: () => void, onDropped?: () => void): void {
     if (this.failure.peek() === undefined) this.input.add(act, onDropped);
@@ -341,15 +291,9 @@ export class LabSession extends LabState {
         this.#isCatchingUp ||= reply.state === 'replaying' || reply.state === 'preparing';
         return this.input.flush();
       case 'opened':
-        this.terminals.value = [...reply.terminals, ...this.#externalTerminals.keys()];
-        if (this.terminals.value.includes(this.shownTerminal.value)) return;
-        this.shownTerminal.value = reply.firstTerminal;
-        return;
+        return this.#terminals.handleOpened(reply);
       case 'output':
-        this.feed(reply.terminal).push(reply.text);
-        for (const listener of this.onOutput) listener(reply.terminal, reply.text);
-        // Do this last, because seeing a prompt makes the watcher type the next queued command.
-        return this.#promptOf(reply.terminal).handleOutput(reply.text);
+        return this.#terminals.handleOutput(reply);
       case 'steps':
         this.#receiveSteps(reply.steps);
         return;

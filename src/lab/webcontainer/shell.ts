@@ -1,5 +1,5 @@
 import type { WebContainer, WebContainerProcess } from '@webcontainer/api';
-import type { ExternalTerminal } from '../session/lab-session.ts';
+import type { ExternalTerminal } from '../session/lab-terminals.ts';
 import { TerminalFeed } from '../session/terminal/terminal-feed.ts';
 import { readUntilExit } from './process-output.ts';
 
