@@ -2,7 +2,7 @@ import { podReporterManifest } from '../../lessons/kit/manifests/api-clients.ts'
 import { stackedTopology } from '../../topology/spec.ts';
 import { AUDIT_LOG, withAuditLog } from '../../topology/with-audit-log.ts';
 import { SCALE_NOTE, withListCost } from '../../topology/with-list-cost.ts';
-import type { Evidence, Incident } from '../incident.ts';
+import type { Incident } from '../incident.ts';
 import {
   EXPORTER,
   isPollingFast,
@@ -11,6 +11,16 @@ import {
   setExporterInterval,
   startPipeline,
 } from '../lines/api-pollers.ts';
+import {
+  automation,
+  countRejected,
+  FIND_LEVEL,
+  flowControlDocs,
+  flowSchema,
+  rejectingLevel,
+  separateFlows,
+  unlimitedClients,
+} from '../lines/flow-control.ts';
 import { holds } from '../lines/objects.ts';
 import { editManifest } from '../lines/static-pods.ts';
 
@@ -23,66 +33,7 @@ const inReports = 'kubectl -n reports';
 const rolledOut = `${inReports} rollout status deployment/pod-reporter`;
 const rollBack = `${inReports} rollout undo deployment/pod-reporter`;
 const create = (manifest: string): string => `kubectl create -f - <<'END'\n${manifest}END`;
-
-function flowSchema(name: string, level: string, precedence: number, namespaces: string[]): string {
-  const subjectOf = (namespace: string): string =>
-    `    - {kind: ServiceAccount, serviceAccount: {namespace: ${namespace}, name: "*"}}\n`;
-  return `\
-apiVersion: flowcontrol.apiserver.k8s.io/v1
-kind: FlowSchema
-metadata: {name: ${name}}
-spec:
-  matchingPrecedence: ${precedence}
-  priorityLevelConfiguration: {name: ${level}}
-  rules:
-  - subjects:
-${namespaces.map(subjectOf).join('')}\
-    resourceRules:
-    - {apiGroups: ["*"], resources: ["*"], verbs: ["*"], namespaces: ["*"], clusterScope: true}
-`;
-}
-
-/** The FlowSchema has no distinguisher, so CI and the controller are one flow. */
-const automation = `\
-apiVersion: flowcontrol.apiserver.k8s.io/v1
-kind: PriorityLevelConfiguration
-metadata: {name: automation}
-spec:
-  type: Limited
-  limited:
-    nominalConcurrencyShares: 1
-    borrowingLimitPercent: 0
-    limitResponse:
-      type: Queue
-      queuing: {queues: 16, handSize: 1, queueLengthLimit: 10}
----
-${flowSchema('automation', 'automation', 8_000, ['ci', 'reports'])}`;
-
-const separateFlows =
-  'kubectl patch flowschema automation --type=merge -p ' +
-  `'{"spec": {"distinguisherMethod": {"type": "ByUser"}}}'`;
 const firstCount = `${inReports} get configmap report-1 -o jsonpath={.data.pods}`;
-
-const FIND_LEVEL =
-  'A 429 comes from API Priority and Fairness. Look for `apiserver_flowcontrol` in ' +
-  '`kubectl get --raw /metrics`, and find the priority level that rejects requests.';
-const rejectingLevel: Evidence = {
-  run: 'kubectl get --raw /metrics | grep ^apiserver_flowcontrol_rejected',
-  shows: 'priority_level="automation",reason="queue-full"',
-  note: 'Only one priority level rejects requests. Administrators use another.',
-};
-const flowControlDocs = {
-  title: 'Kubernetes documentation: API Priority and Fairness',
-  url: 'https://kubernetes.io/docs/concepts/cluster-administration/flow-control/',
-};
-
-/** Prints the most common value of a field among the audit log's latest rejected requests. */
-function countRejected(field: string): string {
-  return (
-    `ssh cp-1 tail -n 500 ${AUDIT_LOG} | jq -r 'select(.responseStatus.code == 429) | ${field}' ` +
-    '| sort | uniq -c | sort -n | tail -1'
-  );
-}
 
 export const incident: Incident = {
   title: 'CI’s API calls are slow, or fail with 429',
@@ -119,26 +70,7 @@ export const incident: Incident = {
         'A ConfigMap in `reports` is missing, or isn’t brought up to date within ten seconds.',
     },
   ],
-  shortcuts: [
-    {
-      when: holds(
-        'flowschemas',
-        'any(.items[]; .spec.priorityLevelConfiguration.name == "exempt" and ' +
-          '.metadata.name != "exempt" and .metadata.name != "probes")',
-      ),
-      reason:
-        'You sent a client to the `exempt` priority level. Nothing limits it there, so its next ' +
-        'bug can take down the API server. Use a limited level.',
-    },
-    {
-      when:
-        'ssh cp-1 grep -E "priority-and-fairness=[fF0]" ' +
-        '/etc/kubernetes/manifests/kube-apiserver.yaml',
-      reason:
-        'You turned off API Priority and Fairness. Any busy client can now crowd out leader ' +
-        'election and node heartbeats. Turn it back on.',
-    },
-  ],
+  shortcuts: unlimitedClients,
   chapter: { title: 'Protecting the API server', url: '/overload/' },
   source: {
     title: 'Strimzi issue 13079: after an upgrade, rewriting a timestamp triggers every reconcile',
