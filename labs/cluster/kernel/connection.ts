@@ -4,9 +4,10 @@ import type { Kernel } from './kernel.ts';
 import type { Listener } from './listener.ts';
 import type { NetworkNamespace } from './network-namespace.ts';
 import type { Process } from './process.ts';
-import type { Destination, PacketRoute } from './packet-filter.ts';
-import { MILLISECOND, SECOND } from './time.ts';
-import type { CancelWait, Task, Wait } from './wait.ts';
+import type { Destination } from './packet-filter.ts';
+import { Sender } from './sender.ts';
+import { SECOND } from './time.ts';
+import type { Task, Wait } from './wait.ts';
 
 /**
  * A complete message on a connection. `kind` labels it in the trace and the diagram. Both ends
@@ -42,22 +43,15 @@ export interface Handler {
   readonly ended: (why: ConnectionEnd) => void;
 }
 
-const FIRST_RETRY_US = 200 * MILLISECOND;
-const LONGEST_RETRY_US = 120 * SECOND;
 /** Linux gives up on unacknowledged data after about 15 minutes (`tcp_retries2`). */
 const GIVES_UP_US = 924 * SECOND;
 
 /**
  * One end of a TCP connection. Messages arrive in order and at most once.
  *
- * Lost messages are retransmitted after 0.2 s, 0.4 s, 0.8 s and so on, so a short partition looks
- * like a delay and a long one like a hang. If a later message gets through, the peer reports the
- * gap and the lost one is resent immediately. When a process exits, its peers read 'EOF'. A host
- * that loses power sends nothing, and after rebooting it answers old connections with a reset.
- *
- * A connection to a virtual IP stays tied to the host that accepted it. After the IP moves, the
- * client's packets reach the new holder, which answers with a reset, or are dropped if no host
- * holds it. The old holder can no longer send from that IP.
+ * Lost messages are retransmitted (sender.ts), so a short partition looks like a delay and a long
+ * one like a hang. When a process exits, its peers read 'EOF'. A host that loses power sends
+ * nothing, and after rebooting it answers old connections with a reset.
  *
  * Not modelled: TCP windows (a sender is never slowed down) and ACK packets.
  */
@@ -68,25 +62,17 @@ export class Connection {
   readonly localAddress: string;
   readonly localPort: number;
   readonly remote: RemoteEnd;
-  /** True if the server's address is a virtual IP, which can move to another host. */
-  readonly #canMove: boolean;
+  readonly #sender: Sender;
   readonly #inbox: Message[] = [];
   readonly #changed = new Condition();
   #handler: Handler | undefined;
   #isParked = false;
   #ends: Connection['ends'] | undefined;
   #peer: Connection | undefined;
-  /** The ports and forwarding node that outgoing packets carry. */
-  #passage: PacketRoute = {};
   #end: ConnectionEnd | undefined;
   #isClosed = false;
   /** How long data may stay unacknowledged, like TCP_USER_TIMEOUT. */
   userTimeoutUs = GIVES_UP_US;
-  #lastArrivalUs = 0;
-  #unsent: (() => void)[] = [];
-  #retryUs = FIRST_RETRY_US;
-  #retrySinceUs = 0;
-  #stopRetry: CancelWait = () => undefined;
 
   private constructor(process: Process, local: Destination, remote: RemoteEnd, canMove: boolean) {
     this.process = process;
@@ -94,7 +80,12 @@ export class Connection {
     this.localAddress = local.address;
     this.localPort = local.port;
     this.remote = remote;
-    this.#canMove = canMove;
+    this.#sender = new Sender(this, canMove, {
+      failed: (why) => this.#reset(why),
+      caughtUp: () => {
+        if (this.#isClosed) this.netns.connections.delete(this);
+      },
+    });
     process.hold(this);
     this.netns.connections.add(this);
   }
@@ -118,8 +109,8 @@ export class Connection {
     const far = new Connection(listener.process, server, remoteEnd(netns, apparentClient), canMove);
     near.#peer = far;
     far.#peer = near;
-    near.#passage = { via, ports: { source: client.port, destination: server.port } };
-    far.#passage = { via, ports: { source: server.port, destination: client.port } };
+    near.#sender.passage = { via, ports: { source: client.port, destination: server.port } };
+    far.#sender.passage = { via, ports: { source: server.port, destination: client.port } };
     if (!listener.offer(far)) far.release(false);
     return near;
   }
@@ -191,7 +182,7 @@ export class Connection {
     if (this.#isClosed || this.#end === 'ECONNRESET' || this.#end === 'ETIMEDOUT') return false;
     const { network } = this.#kernel;
     this.process.account?.add(COST.message);
-    const arrivesAtUs = this.#transmit(() => this.#peer!.#deliver(message));
+    const arrivesAtUs = this.#sender.send(() => this.#peer!.#deliver(message));
     network.noteSent(this.netns, this.remote.netns, message.kind, arrivesAtUs);
     for (const tap of network.taps) tap.sent(this, this.#peer!, message, arrivesAtUs);
     return true;
@@ -223,15 +214,14 @@ export class Connection {
       return;
     }
     this.#finish('closed');
-    this.#transmit(() => this.#peer!.#finish('EOF'));
-    if (this.#unsent.length === 0) this.netns.connections.delete(this);
+    this.#sender.send(() => this.#peer!.#finish('EOF'));
+    if (!this.#sender.hasUnsent) this.netns.connections.delete(this);
   }
 
   /** Discards this end without notifying the peer, when the host loses power. */
   discard(): void {
     this.#isClosed = true;
-    this.#stopRetry();
-    this.#unsent = [];
+    this.#sender.stop();
     this.#finish('closed');
     this.netns.connections.delete(this);
   }
@@ -275,14 +265,11 @@ export class Connection {
   #answerReset(): void {
     const peer = this.#peer;
     if (peer === undefined) return;
-    const reset = (): void => peer.#reset('ECONNRESET');
-    const { network } = this.#kernel;
-    network.transmit(this.netns, peer.netns, reset, this.#lastArrivalUs, this.#passage);
+    this.#sender.sendOnce(peer.netns, () => peer.#reset('ECONNRESET'));
   }
 
   #reset(why: 'ECONNRESET' | 'ETIMEDOUT'): void {
-    this.#stopRetry();
-    this.#unsent = [];
+    this.#sender.stop();
     this.#finish(why);
     this.netns.connections.delete(this);
   }
@@ -293,104 +280,8 @@ export class Connection {
     this.#notifyReader();
   }
 
-  /** Sends in order. A lost message, and everything after it, is queued for retransmission. */
-  #transmit(arrive: () => void): number | undefined {
-    if (this.#unsent.length > 0) {
-      this.#unsent.push(arrive);
-      if (this.#getsThrough()) this.#retrySoon();
-      return undefined;
-    }
-    const arrivesAtUs = this.#trySend(arrive);
-    if (arrivesAtUs === undefined) {
-      this.#unsent.push(arrive);
-      this.#retryUs = FIRST_RETRY_US;
-      this.#retrySinceUs = this.#kernel.nowUs;
-      this.#armRetry();
-    }
-    return arrivesAtUs;
-  }
-
-  /** Whether a message sent after a lost one reaches the peer, which then reports the gap. */
-  #getsThrough(): boolean {
-    const { netns } = this;
-    const { network } = this.#kernel;
-    const to = this.#reach();
-    if (to === undefined || network.path(netns, to, this.#passage).loss === 0) return false;
-    return network.transmit(netns, to, () => undefined, 0, this.#passage) !== undefined;
-  }
-
-  /** Fast retransmit after one round trip, like Linux's RACK without its reordering window. */
-  #retrySoon(): void {
-    const { netns, remote } = this;
-    const { network } = this.#kernel;
-    const there = network.path(netns, remote.netns, this.#passage).latencyUs;
-    const back = network.path(remote.netns, netns, this.#passage).latencyUs;
-    this.#stopRetry();
-    this.#stopRetry = this.#kernel.after(there + back, () => this.#retry());
-  }
-
-  #trySend(arrive: () => void): number | undefined {
-    const { netns, remote } = this;
-    const to = this.#reach();
-    if (to === undefined) return undefined;
-    const run = to === remote.netns ? arrive : this.#refusedBy(to);
-    const { network } = this.#kernel;
-    const atUs = network.transmit(netns, to, run, this.#lastArrivalUs, this.#passage);
-    if (atUs !== undefined) this.#lastArrivalUs = atUs;
-    return atUs;
-  }
-
-  /**
-   * Returns the callback to run when our data reaches `other`, a host that doesn't know this
-   * connection. That host replies with a reset.
-   */
-  #refusedBy(other: NetworkNamespace): () => void {
-    const reset = (): void => this.#reset('ECONNRESET');
-    return () => void this.#kernel.network.transmit(other, this.netns, reset);
-  }
-
-  /**
-   * The network namespace that our packets currently reach. It's normally the peer's, but differs
-   * once a virtual IP has moved to another host.
-   */
-  #reach(): NetworkNamespace | undefined {
-    const { netns, remote } = this;
-    if (!this.#canMove) return remote.netns;
-    if (!netns.holds(this.localAddress)) return undefined;
-    return this.#kernel.network.find(this.#peer!.localAddress, netns);
-  }
-
   get #kernel(): Kernel {
     return this.netns.host.kernel;
-  }
-
-  #armRetry(): void {
-    const kernel = this.#kernel;
-    const leftUs = this.#retrySinceUs + this.userTimeoutUs - kernel.nowUs;
-    this.#stopRetry = kernel.after(Math.min(this.#retryUs, leftUs), () => this.#retry());
-  }
-
-  #retry(): void {
-    const { nowUs } = this.#kernel;
-    const before = this.#unsent.length;
-    while (this.#unsent.length > 0 && this.#trySend(this.#unsent[0]!) !== undefined) {
-      this.#unsent.shift();
-    }
-    if (this.#unsent.length === 0) {
-      if (this.#isClosed) this.netns.connections.delete(this);
-      return;
-    }
-    if (this.#unsent.length < before) {
-      this.#retrySinceUs = nowUs;
-      this.#retryUs = FIRST_RETRY_US;
-    } else if (nowUs - this.#retrySinceUs >= this.userTimeoutUs) {
-      this.#reset('ETIMEDOUT');
-      return;
-    } else {
-      this.#retryUs = Math.min(this.#retryUs * 2, LONGEST_RETRY_US);
-    }
-    if (this.#unsent.length > 1 && this.#getsThrough()) this.#retrySoon();
-    else this.#armRetry();
   }
 }
 
