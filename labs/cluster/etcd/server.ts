@@ -1,4 +1,3 @@
-import { stringifyShared } from '../api/index.ts';
 import {
   after,
   Condition,
@@ -9,16 +8,17 @@ import {
   type Task,
 } from '../kernel/index.ts';
 import { machineOf } from '../machine/machine.ts';
-import { etcdError, type ResponseHeader } from '../client/etcd/index.ts';
-import { RpcError } from '../net/grpc/grpc.ts';
+import type { ResponseHeader } from '../client/etcd/index.ts';
+import type { RpcError } from '../net/grpc/grpc.ts';
 import { adjustTicks } from './adjust-ticks.ts';
 import { AlarmStore } from './apply/alarm.ts';
 import { Deferred } from './deferred.ts';
 import { applyEntries, type ApplyContext } from './apply/apply.ts';
+import { applyContextOf } from './apply/apply-context.ts';
 import { ApplyQueue } from './apply/apply-queue.ts';
 import { AuthStore, type AuthInfo } from './auth/index.ts';
 import { Counters } from './metrics/counters.ts';
-import { changedMemberId, type ConfChange } from './membership/conf-change.ts';
+import type { ConfChange } from './membership/conf-change.ts';
 import { failDisk } from './storage/disk-failure.ts';
 import { electionHooksOf } from './election-hooks.ts';
 import type { EtcdConfig } from './flags.ts';
@@ -27,19 +27,18 @@ import type { EtcdLog } from './log.ts';
 import type { Membership } from './membership/membership.ts';
 import { Lessor, Store, type HeaderlessBody } from './mvcc/index.ts';
 import { PeerTransport } from './peer/peer-transport.ts';
-import { MEMBER_REMOVED } from './peer/peer-post.ts';
+import { Proposer } from './proposer.ts';
 import { publish } from './membership/publish.ts';
 import { Quota } from './apply/quota.ts';
 import { RaftNode, type RaftNodeHooks } from './raft-node.ts';
-import { Raft, withPeers, type Bug, type Entry, type ProposedEntry } from './raft/index.ts';
+import { Raft, withPeers, type Bug, type Entry } from './raft/index.ts';
 import { ReadIndexLoop } from './read-index.ts';
 import { RequestIds } from './request-id.ts';
-import type { InternalRequest, Proposal } from './apply/requests.ts';
+import type { InternalRequest } from './apply/requests.ts';
 import { applySnapshot, maybeSnapshot, mergeSnapshot } from './storage/snapshot.ts';
 import { LatencyMonitor } from './metrics/latency-monitor.ts';
 import type { RecoveredState, Storage } from './storage/storage.ts';
-import { maybeSetVersion, monitorVersions } from './membership/version-monitor.ts';
-import { timeoutError } from './timeout-error.ts';
+import { monitorVersions } from './membership/version-monitor.ts';
 
 /**
  * A request times out after this long plus two election timeouts.
@@ -53,15 +52,10 @@ const REQUEST_TIMEOUT_US = 5_000_000;
  * @see server/config `PeerDialTimeout`
  */
 const PEER_DIAL_TIMEOUT_US = 1_000_000;
-/** @see etcdserver/server.go `maxGapBetweenApplyAndCommitIndex` */
-const APPLY_GAP_MAX = 5_000;
-
-/** How long a removed member keeps running, so it can respond to the removal request. */
-const REMOVED_DELAY_US = SECOND;
 
 /**
- * The core of a member. It proposes requests to Raft, waits for their results, applies committed
- * entries and tracks the leader.
+ * The core of a member. It connects Raft to the store and the peers, applies committed entries and
+ * tracks the leader. Writes reach Raft through proposer.ts.
  *
  * @see etcd server/etcdserver/server.go, v3_server.go
  */
@@ -92,12 +86,10 @@ export class EtcdServer {
   appliedIndex = 0;
   appliedTerm = 0;
   lastTickAtUs = 0;
-  readonly #waiters = new Map<string, Deferred<HeaderlessBody | RpcError>>();
+  readonly #proposer = new Proposer(this);
   readonly #queue: ApplyQueue;
   readonly #apply: ApplyContext;
   readonly #ids: RequestIds;
-  /** The last index that was applied to the database before the restart. */
-  readonly #consistentIndex: number;
   /** The index of the latest snapshot, or 0 if there is none. */
   snapshotIndex = 0;
   isStopping = false;
@@ -118,7 +110,6 @@ export class EtcdServer {
     this.log = log;
     this.storage = storage;
     this.bugs = bugs;
-    this.#consistentIndex = recovered.consistentIndex;
     const electionUs = config.electionTicks * config.heartbeatUs;
     this.requestTimeoutUs = REQUEST_TIMEOUT_US + 2 * electionUs;
     this.slowness = new LatencyMonitor(log, this.counters, config.heartbeatUs, process);
@@ -168,7 +159,7 @@ export class EtcdServer {
       this.#applyAll(entries, waitedUs),
     );
     this.reads = this.#makeReads();
-    this.#apply = this.#makeApply();
+    this.#apply = applyContextOf(this, this.#proposer, recovered.consistentIndex);
   }
 
   /** @param members - The cluster size known before the log is replayed. */
@@ -206,64 +197,14 @@ export class EtcdServer {
     return this.membership.get(this.membership.localId)?.isLearner ?? false;
   }
 
-  /**
-   * Proposes a request through Raft and waits until this member has applied it.
-   *
-   * If there is no leader, the proposal waits for one. As in etcd, timing out at that stage returns
-   * `context deadline exceeded` rather than an etcd timeout error.
-   */
-  *propose(request: InternalRequest, who?: AuthInfo): Task<HeaderlessBody | RpcError> {
-    if (this.node.committed > this.appliedIndex + APPLY_GAP_MAX) {
-      return etcdError('tooManyRequests');
-    }
-    const id = this.newId();
-    const proposal: Proposal = who ? { id, request, who } : { id, request };
-    const data = stringifyShared(proposal);
-    if (data.length > this.config.maxRequestBytes) return etcdError('requestTooLarge');
-    return yield* this.#proposeAndWait(id, { kind: 'EntryNormal', data });
+  /** Proposes a request through Raft and waits until this member has applied it. */
+  propose(request: InternalRequest, who?: AuthInfo): Task<HeaderlessBody | RpcError> {
+    return this.#proposer.propose(request, who);
   }
 
-  /**
-   * Proposes a membership change and waits until this member has applied it.
-   *
-   * @returns The new member list, or a validation or timeout error.
-   * @see etcdserver/server.go `configure`
-   */
-  *configure(change: ConfChange): Task<HeaderlessBody | RpcError> {
-    const id = this.newId();
-    const data = JSON.stringify({ id, change });
-    const result = yield* this.#proposeAndWait(id, { kind: 'EntryConfChange', data });
-    this.log.info('etcdserver/server.go:2051', 'applied a configuration change through raft', {
-      'local-member-id': this.membership.localId,
-      'raft-conf-change': change.type,
-      'raft-conf-change-node-id': changedMemberId(change),
-    });
-    return result;
-  }
-
-  *#proposeAndWait(id: string, { kind, data }: ProposedEntry): Task<HeaderlessBody | RpcError> {
-    const startUs = this.process.nowUs;
-    const endUs = startUs + this.requestTimeoutUs;
-    this.process.kernel.journal?.noteProposal(this.process, data);
-    if (!(yield* this.waitLeader(endUs))) {
-      return new RpcError('DeadlineExceeded', 'context deadline exceeded');
-    }
-    const answer = new Deferred<HeaderlessBody | RpcError>();
-    this.#waiters.set(id, answer);
-    const outcome = this.node.raft.propose(data, kind);
-    this.node.pump();
-    if (outcome.outcome === 'dropped') {
-      this.#waiters.delete(id);
-      return new RpcError('Unknown', 'raft proposal dropped');
-    }
-    this.counters.proposalsPending++;
-    const timeout = after(endUs - this.process.nowUs);
-    const first = yield* select({ done: answer.given, timeout });
-    this.#waiters.delete(id);
-    this.counters.proposalsPending--;
-    if (first.which === 'done') return first.value;
-    this.counters.proposalsFailed++;
-    return timeoutError(this, startUs);
+  /** Proposes a membership change and waits until this member has applied it. */
+  configure(change: ConfChange): Task<HeaderlessBody | RpcError> {
+    return this.#proposer.configure(change);
   }
 
   /** Waits until there is a leader. Returns false on timeout. */
@@ -294,12 +235,6 @@ export class EtcdServer {
 
   newId(): string {
     return this.#ids.next();
-  }
-
-  /** @see etcdserver/server.go `applyEntries`, `stopWithDelay` */
-  *#leave(): Task<void> {
-    yield* sleep(REMOVED_DELAY_US);
-    this.failed.resolve(MEMBER_REMOVED);
   }
 
   *#tick(): Task<void> {
@@ -372,28 +307,5 @@ export class EtcdServer {
       warn: (line, message, fields) =>
         this.log.warn(`etcdserver/v3_server.go:${line}`, message, fields),
     });
-  }
-
-  #makeApply(): ApplyContext {
-    const { store, alarms, auth, membership, quota, log } = this;
-    return {
-      ...{ store, alarms, auth, membership, quota, log },
-      consistentIndex: this.#consistentIndex,
-      raft: this.node.raft,
-      maxLearners: this.config.maxLearners,
-      done: (id, result) => this.#waiters.get(id)?.resolve(result),
-      applied: (proposal, result, tookUs) =>
-        this.slowness.noteApply(proposal, result, this.header(), tookUs),
-      firstInTerm: () => {
-        this.reads.firstCommit();
-        if (!this.isLeader) return;
-        if (this.bugs.has('lose-leases')) this.store.leases.restore([]);
-        const { electionTicks, heartbeatUs } = this.config;
-        this.store.leases.promote(electionTicks * heartbeatUs);
-        this.process.go(maybeSetVersion(this, this.config.release.name));
-      },
-      transport: this.transport,
-      removed: () => this.process.go(this.#leave()),
-    };
   }
 }
