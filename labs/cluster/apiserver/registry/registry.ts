@@ -13,8 +13,9 @@ import {
   type StageLog,
   type Status,
 } from '../../api/index.ts';
-import { formatRfc3339, type Process, type Random, type Task } from '../../kernel/index.ts';
-import { admit, type Admission, type Phase, type AdmissionContext } from '../admission/index.ts';
+import { formatRfc3339, type Process, type Task } from '../../kernel/index.ts';
+import type { AdmissionContext } from '../admission/index.ts';
+import { admissionFor, type AdmitWrite } from './admit-write.ts';
 import {
   checkPreconditions,
   gracePeriodOf,
@@ -34,6 +35,7 @@ import {
 } from './allocations.ts';
 import type { User } from '../pipeline/request.ts';
 import { GeneratedMetadata } from './generated-metadata.ts';
+import { guaranteedUpdate, UPDATE_ATTEMPTS_MAX } from './guaranteed-update.ts';
 import { storageKey, TIMED_OUT, type Storage, type Stored } from '../storage/storage.ts';
 import type { WatchCache } from '../watch/cache.ts';
 
@@ -58,16 +60,11 @@ interface UpdateAttempt {
   allocations: Allocations | undefined;
 }
 
-const UPDATE_ATTEMPTS_MAX = 20;
-
 /**
  * Implements create, update and delete for one kind. The logic is generic, and kind-specific
  * behaviour comes from the `Kind`.
  *
- * Updates use optimistic concurrency: read, modify, then write only if the object hasn't changed,
- * and retry if it has.
- *
- * Source: apiserver registry/generic/registry/store.go; storage/etcd3 `GuaranteedUpdate`
+ * Source: apiserver registry/generic/registry/store.go
  */
 export class Registry {
   readonly kind: Kind;
@@ -78,7 +75,7 @@ export class Registry {
   /** Set by the extension that acts on the kind, to replace the kind's own validation. */
   validate: Kind['validate'] | undefined;
   readonly #process: Process;
-  readonly #plugins: ReadonlySet<string>;
+  readonly #admit: AdmitWrite;
   readonly admissionContext: AdmissionContext;
 
   constructor(
@@ -92,7 +89,7 @@ export class Registry {
     this.cache = cache;
     this.storage = storage;
     this.#process = process;
-    this.#plugins = plugins;
+    this.#admit = admissionFor(process, this.kind, plugins, admissionContext);
     this.admissionContext = admissionContext;
   }
 
@@ -193,7 +190,7 @@ export class Registry {
     // Not a `function*`: V8 builds a new prototype each time it evaluates one, which is slow.
     const next = (current: KubeObject) => this.#nextVersion(current, attempt, context);
     const guardOf = (): AllocationGuard | undefined => attempt.allocations?.guard;
-    const result = yield* this.#guaranteedUpdate(namespace, name, context, next, guardOf);
+    const result = yield* guaranteedUpdate(this, namespace, name, context, next, guardOf);
     recordStorage(context, this.key(namespace, name), result, 'Updated');
     return result;
   }
@@ -225,7 +222,7 @@ export class Registry {
     change: Change,
     context: CallContext,
   ): Task<KubeObject | Status> {
-    return this.#guaranteedUpdate(namespace, name, context, (current) => done(change(current)));
+    return guaranteedUpdate(this, namespace, name, context, (current) => done(change(current)));
   }
 
   #track(
@@ -289,52 +286,6 @@ export class Registry {
     return stored === undefined || isStatus(stored) ? stored : stored.object;
   }
 
-  #randomFor(key: string): Random {
-    return this.#process.kernel.keyed.of(key, this.#process.random);
-  }
-
-  *#guaranteedUpdate(
-    namespace: string,
-    name: string,
-    context: CallContext,
-    change: (current: KubeObject) => Task<KubeObject | Status>,
-    guardOf?: () => AllocationGuard | undefined,
-  ): Task<KubeObject | Status> {
-    const key = this.key(namespace, name);
-    let known = this.cache.get(key);
-    for (let attempt = 0; attempt < UPDATE_ATTEMPTS_MAX; attempt++) {
-      const current = known ?? (yield* this.storage.get(key, context.deadlineUs));
-      if (current === undefined) return notFound(this.resource, name);
-      if (isStatus(current)) return current;
-      const isFresh = known === undefined;
-      known = undefined;
-      const next = yield* change(current.object);
-      // The cache may be stale, so confirm an error or a no-op by retrying with a read from etcd.
-      if (isStatus(next) || (isSame(next, current.object) && !current.isStale)) {
-        if (!isFresh) continue;
-        if (!isStatus(next)) context.stages?.note('etcd', 'skipped', 'No change to store');
-        return next;
-      }
-      if (context.isDryRun) return next;
-      const isOver =
-        next.metadata.deletionTimestamp !== undefined &&
-        !hasFinalizers(this.kind, next) &&
-        (next.metadata.deletionGracePeriodSeconds ?? 0) === 0;
-      if (isOver) {
-        const gone = yield* this.storage.delete(key, current.revision, context.deadlineUs);
-        if (gone !== undefined) return isStatus(gone) ? gone : next;
-        continue;
-      }
-      const { revision } = current;
-      const { deadlineUs } = context;
-      const { ttlSeconds } = this.kind;
-      const options = { ttlSeconds, guard: guardOf?.() };
-      const stored = yield* this.storage.update(key, next, revision, deadlineUs, options);
-      if (stored !== undefined) return isStatus(stored) ? stored : stored.object;
-    }
-    return timedOut(TIMED_OUT);
-  }
-
   *#prepareUpdate(
     draft: KubeObject,
     current: KubeObject,
@@ -357,37 +308,6 @@ export class Registry {
     recordValidation(context.stages, errors);
     if (errors.length > 0) return rejectionOf(kind, name, errors);
     return yield* this.#admit('update', subresource, draft, current, context, 'afterValidation');
-  }
-
-  #admit(
-    operation: Admission['operation'],
-    subresource: string,
-    object: KubeObject,
-    old: KubeObject | undefined,
-    { deadlineUs, isDryRun, stages, user, warnings = [] }: CallContext,
-    phase: Phase = 'beforeValidation',
-  ): Task<Status | undefined> {
-    const { namespace = '', name = '' } = object.metadata;
-    const random = (): Random => this.#randomFor(`admission/${namespace}/${name}`);
-    const admission: Admission = {
-      kind: this.kind,
-      operation,
-      subresource,
-      user,
-      namespace,
-      name,
-      object,
-      old,
-      deadlineUs,
-      isDryRun,
-      isInstalling: this.#process.kernel.isInstalling,
-      random,
-      admissionContext: this.admissionContext,
-      warnings,
-    };
-    const webhooks = this.admissionContext.extensions.started.get('webhooks');
-    if (webhooks) return webhooks.admit!(phase, admission, stages);
-    return admit(phase, admission, this.#plugins, stages);
   }
 }
 
