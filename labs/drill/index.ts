@@ -6,6 +6,10 @@
  * the commands that would cause it in that lab. The cluster then runs until it has recovered, or
  * clearly won't. placement/ then asks what the scheduler's other choices would have lost.
  *
+ * manifests/ reduces a team's manifests to those workloads, and command/ is `quorate drill`. The
+ * designs and their reports are in ../designer/. A drill needs no session, but it uses the host's
+ * loaders and API client, and the page runs it in ../host/worker/drill-worker.ts.
+ *
  * Left out: repairs, failures of one process or disk, and more than two failures at once.
  */
 import type { HostTask } from '../cluster/kernel/index.ts';
