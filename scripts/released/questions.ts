@@ -1,7 +1,7 @@
 // Records each question of the built site with its options, so that stored answers outlive edits.
 import { format, resolveConfig } from 'prettier';
 import type { ReleasedQuestion } from '../../src/progress/questions/storage-keys.ts';
-import { parseChoices } from '../../src/progress/parse-quiz.ts';
+import { parseHtmlQuestions } from '../../src/progress/questions/from-html.ts';
 import { fileOfAddress, listReleased, readText, root, writeText } from './files.ts';
 
 type Questions = Record<string, ReleasedQuestion>;
@@ -18,7 +18,8 @@ const SKIPPED = /^\/(print|team|incidents\/team)\//;
 export function findNewQuestions(pages: readonly Page[], released: Questions): Questions {
   const found: Questions = {};
   for (const { address, html } of pages.filter((page) => !SKIPPED.test(page.address))) {
-    for (const { name, right, options } of parseChoices(html)) {
+    for (const { stored } of parseHtmlQuestions(html)) {
+      const { name, right, options } = stored;
       const id = name.replace(/^choice-/, '');
       const page = address.slice(1, -1);
       const known = released[id] ?? { page, right, options: [] };

@@ -117,7 +117,10 @@ function inlineStyles(html) {
   return [...html.matchAll(/<style\b[^>]*>(.*?)<\/style>/gs)].map((hit) => hit[1] ?? '');
 }
 
-/** Tags outside comments, scripts and styles. Astro escapes `<` in all text, so this suffices. */
+/**
+ * Tags outside comments, scripts and styles. Astro escapes `<` in all text, so this suffices.
+ * Every test process reads all pages, which takes about 60% longer with node-html-parser.
+ */
 function parseTags(html) {
   const text = html
     .replace(/<!--.*?-->/gs, '')

@@ -69,7 +69,8 @@ test('recording adds a new edition, and reports a changed or missing one', () =>
 
 test('recording adds a question once, and never replaces a released one', () => {
   const choice = (id: string): string =>
-    `<q-choice data-right="0"><label><input name="choice-${id}">Yes</label></fieldset>`;
+    `<q-choice data-right="0"><fieldset><legend><span>Why?</span></legend>
+    <label><input name="choice-${id}">Yes</label></fieldset></q-choice>`;
   const question = { page: 'a', right: 0, options: ['Yes'] };
   const pages = ['/print/', '/team/b/', '/a/'].map((address) => ({
     address,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { dist, listFiles, readPages } from '../../scripts/site/built-site.mjs';
 import { teamFolder } from '../../scripts/team/team.mjs';
 import { slugOf } from '../../src/curriculum/page-slug.ts';
-import { parseChoices } from '../../src/progress/parse-quiz.ts';
+import { parseHtmlQuestions } from '../../src/progress/questions/from-html.ts';
 
 /*
  * A team's folder is added to the site automatically. `npm run check` builds with the one in
@@ -43,7 +43,8 @@ test('each team quiz is in review, with its options in their written order', () 
     JSON.parse(json!),
   );
   for (const { address, html } of pages.filter((page) => page.address.startsWith('/team/'))) {
-    for (const { name, options, right } of parseChoices(html)) {
+    for (const { stored } of parseHtmlQuestions(html)) {
+      const { name, options, right } = stored;
       const question = { key: encodeURI(address) + name, right, order: [...options.keys()] };
       expect(bank).toContainEqual(expect.objectContaining(question));
     }

@@ -3,8 +3,11 @@ import { words as balancer } from '../../../labs/lessons/balancer/steps.ts';
 import { words as pair } from '../../../labs/lessons/balancer-pair/steps.ts';
 import { words as kubelet } from '../../../labs/lessons/kubelet/steps.ts';
 import { readPages } from '../../../scripts/site/built-site.mjs';
+import { toReviewQuestion } from '../../../src/practice/review/to-review-question.ts';
 import type { ChapterOutline } from '../../../src/progress/outline.ts';
-import { parseQuiz } from '../../../src/progress/parse-quiz.ts';
+import { parseHtmlQuestions } from '../../../src/progress/questions/from-html.ts';
+import { quizOf } from '../../../src/progress/questions/page-question.ts';
+import { chapterQuestions } from '../practice/built-course.ts';
 
 const pages = new Map(readPages().map((page) => [page.address, page]));
 const { html } = pages.get('/progress/')!;
@@ -13,6 +16,23 @@ const chapters = [...html.matchAll(/data-chapter="([^"]+)"/g)].map(
     JSON.parse(json!.replace(/&#34;|&quot;/g, '"').replace(/&#38;|&amp;/g, '&')) as ChapterOutline,
 );
 
+/** The course's questions as each page shows them. The build reads them from its source. */
+const shown = new Map(
+  [...pages.values()]
+    .filter(({ address }) => !/^\/(?:print|team|incidents\/team)\//.test(address))
+    .map((page) => [page.address, parseHtmlQuestions(page.html)]),
+);
+
+test('review has every question of the course, as its page shows it', () => {
+  expect(chapterQuestions.length).toBeGreaterThan(100);
+  for (const [address, questions] of shown) {
+    expect(
+      chapterQuestions.filter(({ stored }) => stored!.page === address),
+      address,
+    ).toEqual(questions.map((question) => toReviewQuestion(address.slice(1, -1), question)));
+  }
+});
+
 test('the progress page has the quiz of every chapter', () => {
   const quizzes = [...pages.values()].filter(
     (page) => page.html.includes('<q-quiz') && !page.address.startsWith('/team/'),
@@ -20,7 +40,7 @@ test('the progress page has the quiz of every chapter', () => {
   expect(quizzes.length).toBeGreaterThan(15);
   for (const page of quizzes) {
     const { questions = [] } = chapters.find((one) => one.page === page.address) ?? {};
-    expect(questions, page.address).toEqual(parseQuiz(page.html));
+    expect(questions, page.address).toEqual(quizOf(shown.get(page.address)!));
     expect(page.html).toContain(`data-count="${questions.length}"`);
   }
 });

@@ -1,7 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { findNextChapter, readChapterStatus } from '../../../src/progress/chapter-status.ts';
 import { findDestination } from '../../../src/progress/destination.ts';
-import { parseQuiz } from '../../../src/progress/parse-quiz.ts';
+import { parseHtmlQuestions } from '../../../src/progress/questions/from-html.ts';
+import { quizOf } from '../../../src/progress/questions/page-question.ts';
 import { describeResults } from '../../../src/progress/status.ts';
 import { question, quorum, result, useStorage } from './samples.ts';
 
@@ -74,11 +75,13 @@ test('an incident shows the attempt that needed the least help', () => {
 });
 
 test('quiz options are read as they are stored, and predictions are left out', () => {
-  const choice = `<q-choice data-right="1"><fieldset>
+  const choice = (kind: string): string => `<q-choice class="${kind}" data-right="1"><fieldset>
+    <legend><span>Why?</span></legend>
     <label><input name="q" data-stored="a > &#34;b&#34;"><span>Reworded</span></label>
     <label> <input name="q"> <span><code>&lt;none&gt;</code> &amp;lt;</span></label>
     </fieldset></q-choice>`;
-  expect(parseQuiz(`${choice}<q-quiz>${choice}</q-quiz>`)).toEqual([
+  const html = `${choice('predict')}<q-quiz>${choice('quiz')}</q-quiz>`;
+  expect(quizOf(parseHtmlQuestions(html))).toEqual([
     { name: 'q', options: ['a > "b"', '<none> &lt;'], right: 1 },
   ]);
 });
