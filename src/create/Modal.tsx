@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import Dialog from '../ui/Dialog.tsx';
 
 interface Props {
   title: string;
@@ -9,20 +10,16 @@ interface Props {
   children: ComponentChildren;
 }
 
-/** A dialog that's open while it's rendered. Any button with `value="close"` closes it. */
+/** This page's dialog, which has a Close button and is open while it's rendered. */
 export default function Modal({ children, isLong, onClose, title }: Props) {
   const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => dialog.current!.showModal(), []);
-  const closeOnClick = ({ target }: MouseEvent): void => {
-    if ((target as Element).closest('button[value=close]')) dialog.current!.close();
-  };
   return (
-    <dialog
-      ref={dialog}
+    <Dialog
+      dialogRef={dialog}
       class={isLong ? 'q-create-dialog is-long' : 'q-create-dialog'}
-      aria-label={title}
+      title={title}
       onClose={onClose}
-      onClick={closeOnClick}
     >
       <header>
         <h2>{title}</h2>
@@ -31,6 +28,6 @@ export default function Modal({ children, isLong, onClose, title }: Props) {
         </button>
       </header>
       {children}
-    </dialog>
+    </Dialog>
   );
 }

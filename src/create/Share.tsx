@@ -7,6 +7,7 @@ import { download } from '../ui/download.ts';
 import { formatIframe } from '../ui/iframe-code.ts';
 import { linkToLab } from '../document/markdown/lab-urls.ts';
 import { formatImageLink, formatTextLink, isLocalLink, toEmbedUrl } from './snippets.ts';
+import { copyText } from '../ui/copy-text.ts';
 
 interface Props {
   lab: LabDocument;
@@ -63,10 +64,9 @@ function Snippet({ children, isPrimary, label, text }: SnippetProps) {
   const field = useRef<HTMLInputElement>(null);
   const status = useSignal('');
   const copy = async (): Promise<void> => {
-    try {
-      await navigator.clipboard.writeText(text);
+    if (await copyText(text)) {
       status.value = 'Copied.';
-    } catch {
+    } else {
       field.current!.select();
       status.value = 'Your browser blocked the clipboard. Copy the selected text.';
     }

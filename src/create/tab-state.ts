@@ -5,6 +5,7 @@ import type { LabSource } from '../../labs/host/protocol/lab-file.ts';
 import { isDraft, type Draft } from './drafts.ts';
 import type { EditorSnapshot } from './markdown-editor.ts';
 import { DRAFTS_PREFIX } from '../document/markdown/trials.ts';
+import { readTabText, writeTabText } from '../storage/tab-storage.ts';
 
 const KEY = `${DRAFTS_PREFIX}tab`;
 
@@ -32,19 +33,14 @@ export interface TabState {
 /** Returns false if the browser refuses. */
 export function saveTabState(state: TabState): boolean {
   // The undo history is the only part that can be too large.
-  return [state, { ...state, editor: undefined }].some((attempt) => {
-    try {
-      sessionStorage.setItem(KEY, JSON.stringify(attempt));
-      return true;
-    } catch {
-      return false;
-    }
-  });
+  return [state, { ...state, editor: undefined }].some((attempt) =>
+    writeTabText(KEY, JSON.stringify(attempt)),
+  );
 }
 
 export function readTabState(): TabState | undefined {
   try {
-    const state = JSON.parse(sessionStorage.getItem(KEY) ?? '') as TabState;
+    const state = JSON.parse(readTabText(KEY) ?? '') as TabState;
     const hasDrafts = [state.draft, ...state.unsaved].every(isDraft);
     return hasDrafts && isLabSource(state.running ?? state.draft) ? state : undefined;
   } catch {

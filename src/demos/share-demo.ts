@@ -1,5 +1,6 @@
 /* A demo's link and embed code, and the embedded page's side of public/embed.js. */
 import { formatIframe } from '../ui/iframe-code.ts';
+import { copyText } from '../ui/copy-text.ts';
 
 /** For a page that strips the script: room for a longer sentence, or a narrower column. */
 const SPARE_HEIGHT_PX = 80;
@@ -13,9 +14,7 @@ export async function shareDemo(root: HTMLElement, kind: string): Promise<void> 
   input.value = text;
   panel.hidden = false;
   let message = kind === 'link' ? 'Link copied.' : 'Copied. Paste it into the HTML of your page.';
-  try {
-    await navigator.clipboard.writeText(text);
-  } catch {
+  if (!(await copyText(text))) {
     message = 'Your browser blocked clipboard access. Copy it from here:';
     input.select();
   }

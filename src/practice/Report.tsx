@@ -2,12 +2,14 @@
 import { linkTo } from '../link-to.ts';
 import { isFinished, readAttempts, scoreOf } from '../progress/practice/checkpoint-attempts.ts';
 import type { Course } from '../progress/course.ts';
-import { useLoaded, useProgress } from '../progress/hooks.ts';
+import { useProgress } from '../progress/hooks.ts';
 import PastChecks from './on-call/PastChecks.tsx';
 import { loadQuestions } from './review/load-questions.ts';
 import { describeNextDue, readQueue, type Queue } from './review/queue.ts';
 import LoadFailure from './widgets/LoadFailure.tsx';
 import MissList from './widgets/MissList.tsx';
+import { useLoaded } from '../ui/use-loaded.ts';
+import { plural } from '../ui/plural.ts';
 
 export default function Report({ course }: { course: Course }) {
   const bank = useLoaded(loadQuestions);
@@ -43,9 +45,7 @@ function Due({ course, queue }: { course: Course; queue: Queue }) {
     <>
       {due.length > 0 ? (
         <p class="q-row">
-          <strong>
-            {due.length} {due.length === 1 ? 'question is' : 'questions are'} due for review.
-          </strong>
+          <strong>{plural(due.length, 'question is', 'questions are')} due for review.</strong>
           <a class="button" href={linkTo('/review/')}>
             Review now
           </a>

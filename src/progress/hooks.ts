@@ -1,7 +1,10 @@
 import type { RefObject } from 'preact';
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { onProgress } from './passed-steps.ts';
 import { loadCourse, type Course } from './course.ts';
+import { useLoaded } from '../ui/use-loaded.ts';
+
+export { useLoaded };
 
 const listeners = new Set<() => void>();
 // The build renders some of these components too.
@@ -15,13 +18,6 @@ export function useProgress(): void {
     listeners.add(listener);
     return () => void listeners.delete(listener);
   }, []);
-}
-
-/** Undefined while it loads. */
-export function useLoaded<T extends object>(load: () => Promise<T>): T | 'failed' | undefined {
-  const [value, setValue] = useState<T | 'failed'>();
-  useEffect(() => void load().then(setValue, () => setValue('failed')), []);
-  return value;
 }
 
 /** For extras, which a page can do without if the outline doesn't load. */

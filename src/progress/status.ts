@@ -3,6 +3,7 @@ import type { IncidentResult } from './incident-results.ts';
 import { readProgress } from './passed-steps.ts';
 import { findNewSteps } from './new-steps.ts';
 import type { LabOutline } from './outline.ts';
+import { plural } from '../ui/plural.ts';
 
 export interface ProgressCount {
   readonly done: number;
@@ -40,5 +41,5 @@ export function describeResults(results: readonly IncidentResult[]): string {
   if (unaided.length === 0) return 'Resolved with the solution';
   const hints = unaided.reduce((fewest, result) => Math.min(fewest, result.hints), Infinity);
   if (hints === 0) return 'Resolved without hints';
-  return `Resolved with ${hints} ${hints === 1 ? 'hint' : 'hints'}`;
+  return `Resolved with ${plural(hints, 'hint')}`;
 }

@@ -6,6 +6,7 @@ import { INDEX_FILE } from './documents.ts';
 import workerUrl from './search-worker.ts?worker&url';
 import type { SearchReply, SearchRequest } from './search-worker.ts';
 import type { Answer, Result } from './search.ts';
+import { plural } from '../ui/plural.ts';
 
 export class SearchDialog {
   readonly #dialog: HTMLDialogElement;
@@ -76,7 +77,7 @@ export class SearchDialog {
   #handleAnswer(query: string, { outcome, results }: Answer): void {
     this.#isWaiting = false;
     const statuses = {
-      found: results.length === 1 ? '1 result' : `${results.length} results`,
+      found: plural(results.length, 'result'),
       'no-match': 'No pages match. Try other words, or start with one of these.',
       'no-query': 'Ask a question or paste an error message, or start with one of these.',
     };

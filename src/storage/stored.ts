@@ -19,12 +19,18 @@ export function readStoredText(key: string): string | undefined {
   }
 }
 
-export function listKeys(): string[] {
+/** The keys that the browser has stored, or none if it refuses. */
+export function listSavedKeys(): string[] {
   try {
-    return [...new Set([...Object.keys(localStorage), ...unsavedValues.keys()])];
+    return Object.keys(localStorage);
   } catch {
-    return [...unsavedValues.keys()];
+    return [];
   }
+}
+
+/** Includes the keys of unsaved values. */
+export function listKeys(): string[] {
+  return [...new Set([...listSavedKeys(), ...unsavedValues.keys()])];
 }
 
 /** Removes the key if `text` is undefined. The caller must tell the reader if it returns false. */

@@ -1,4 +1,5 @@
-const REVOKE_MS = 10_000;
+/** Safari reads the file well after the click. */
+const REVOKE_MS = 60_000;
 
 export function download(file: File): void {
   const link = document.createElement('a');

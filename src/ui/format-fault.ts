@@ -1,4 +1,5 @@
 import type { Fault } from '../../labs/host/protocol/protocol.ts';
+import { plural } from './plural.ts';
 
 const signals = {
   SIGKILL: 'Kill',
@@ -35,7 +36,7 @@ export function formatFault(fault: Fault): string {
     case 'zone-on':
       return `Power on all of ${fault.zone}`;
     case 'jump-calendar':
-      return `Jump the calendar ${fault.days} ${fault.days === 1 ? 'day' : 'days'} ahead`;
+      return `Jump the calendar ${plural(fault.days, 'day')} ahead`;
     case 'cut':
       return fault.isOneWay
         ? `Block traffic ${formatLink(fault)}`

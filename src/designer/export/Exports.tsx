@@ -3,7 +3,7 @@ import { formatCluster } from '../../../labs/designer/design.ts';
 import { configurationOf } from '../../../labs/designer/export/index.ts';
 import { formatReport } from '../../../labs/designer/report/index.ts';
 import { download } from '../../ui/download.ts';
-import CopyButton from '../CopyButton.tsx';
+import CopyButton from '../../ui/CopyButton.tsx';
 import type { DesignerState, Side } from '../designer-state.ts';
 import Fold from '../Fold.tsx';
 import { fileNameOf, saveReport } from './save-report.ts';
@@ -15,7 +15,7 @@ export default function Exports({ state }: { state: DesignerState }) {
       <h2 id="q-exports">Share and export</h2>
       <div class="q-designer-row q-designer-link">
         <input readOnly aria-label="Link to this page" value={state.link} />
-        <CopyButton label="Copy link" text={state.link} />
+        <CopyButton class="q-designer-copy" label="Copy link" text={state.link} />
       </div>
       <div class="q-designer-sides">
         {state.sides.value.map((side) => (
@@ -29,7 +29,11 @@ export default function Exports({ state }: { state: DesignerState }) {
             </Fold>
             <Fold title="Cluster description" note="For a Markdown lab’s frontmatter">
               <FileView name="Cluster description" text={formatCluster(side.drill.design)} />
-              <CopyButton label="Copy description" text={formatCluster(side.drill.design)} />
+              <CopyButton
+                class="q-designer-copy"
+                label="Copy description"
+                text={formatCluster(side.drill.design)}
+              />
             </Fold>
           </div>
         ))}
@@ -47,7 +51,7 @@ function Report({ side }: { side: Side }) {
         <button type="button" onClick={() => saveReport(side)}>
           Download report
         </button>
-        <CopyButton label="Copy report" text={text} />
+        <CopyButton class="q-designer-copy" label="Copy report" text={text} />
       </div>
       <FileView name="Report" text={text} />
     </>

@@ -3,7 +3,8 @@ import type { ClusterIndex } from '../cluster-index.ts';
 import { isProblem, type Appearance } from '../shapes/boxes.ts';
 import type { LineStatus } from '../shapes/shapes.ts';
 import type { TextVariants } from '../shapes/text.ts';
-import { plural, versionVariants } from './format.ts';
+import { versionVariants } from './format.ts';
+import { plural } from '../../ui/plural.ts';
 
 type State = Pick<Appearance, 'details' | 'tone' | 'icon'>;
 
@@ -178,7 +179,7 @@ function balancerState(index: ClusterIndex, { host, role }: ComponentState): Sta
   const up = servers.filter(({ isUp }) => isUp).length;
   const count = `${up} of ${servers.length}`;
   const details = [
-    [`${count} API server${servers.length === 1 ? '' : 's'} up`, `${count} up`, `${up} up`],
+    [`${up} of ${plural(servers.length, 'API server')} up`, `${count} up`, `${up} up`],
   ];
   if (servers.length === 0)
     return { tone: 'inactive', details: [['no backends configured', 'no backends']] };

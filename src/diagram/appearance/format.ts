@@ -1,7 +1,3 @@
-export function plural(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
-}
-
 /** As in a manifest: `2` or `500m`. */
 export function formatCpu(millicores: number): string {
   return millicores % 1_000 === 0 ? `${millicores / 1_000}` : `${Math.round(millicores)}m`;

@@ -8,7 +8,7 @@ import type { ClusterIndex } from '../cluster-index.ts';
 import type { Appearance } from '../shapes/boxes.ts';
 import { listVariants, type TextVariants } from '../shapes/text.ts';
 import { componentAppearance } from './components.ts';
-import { plural } from './format.ts';
+import { plural } from '../../ui/plural.ts';
 
 const LINK_FAULTS: Readonly<Record<LinkSnapshot['state'], readonly [string, string]>> = {
   cut: ['cut off from', 'partitioned'],

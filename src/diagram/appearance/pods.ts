@@ -3,8 +3,9 @@ import type { ClusterIndex } from '../cluster-index.ts';
 import type { Appearance } from '../shapes/boxes.ts';
 import type { Tone } from '../shapes/shapes.ts';
 import type { TextVariants } from '../shapes/text.ts';
-import { plural, qualifiedName } from './format.ts';
+import { qualifiedName } from './format.ts';
 import { isOwnedBy } from './workloads.ts';
+import { plural } from '../../ui/plural.ts';
 
 type State = Pick<Appearance, 'details' | 'tone' | 'icon'>;
 

@@ -5,7 +5,8 @@ import type {
   WorkloadState,
 } from '../../../labs/host/protocol/protocol.ts';
 import type { Appearance } from '../shapes/boxes.ts';
-import { plural, qualifiedName } from './format.ts';
+import { qualifiedName } from './format.ts';
+import { plural } from '../../ui/plural.ts';
 
 type State = Pick<Appearance, 'details' | 'tone' | 'icon'>;
 

@@ -1,6 +1,5 @@
 import type { ComponentName, MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import { componentAppearance } from '../appearance/components.ts';
-import { plural } from '../appearance/format.ts';
 import { hostAppearance } from '../appearance/hosts.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { captionHeight, captionOf, drawHostCard } from '../host-card.ts';
@@ -18,6 +17,7 @@ import type { Point, Rect } from '../shapes/geometry.ts';
 import { drawConnection, horizontalPath, path, verticalPath } from '../shapes/lines.ts';
 import { combineShapes, type Shapes } from '../shapes/shapes.ts';
 import type { Spacing } from './spacing.ts';
+import { plural } from '../../ui/plural.ts';
 
 const CLIENTS = ['kube-scheduler', 'kube-controller-manager', 'kubelet'] as const;
 type Client = (typeof CLIENTS)[number];

@@ -1,5 +1,5 @@
 import type { ServiceState } from '../../../labs/host/protocol/protocol.ts';
-import { plural, qualifiedName } from '../appearance/format.ts';
+import { qualifiedName } from '../appearance/format.ts';
 import { apiAppearance } from '../appearance/hosts.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { drawBox, drawCard, type Appearance } from '../shapes/boxes.ts';
@@ -17,6 +17,7 @@ import { drawLine, horizontalPath } from '../shapes/lines.ts';
 import { combineShapes, type Box, type Shapes } from '../shapes/shapes.ts';
 import { textWidth, type TextVariants } from '../shapes/text.ts';
 import { isClusterDns, lacksEndpoints } from './services.ts';
+import { plural } from '../../ui/plural.ts';
 
 const ROW_GAP = 6;
 const TITLE_WIDTH = 84;

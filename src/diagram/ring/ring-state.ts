@@ -3,6 +3,7 @@ import type { Scene, MachineSnapshot } from '../../../labs/host/protocol/protoco
 import type { Target } from '../target.ts';
 import { findComponent, linksBetween, quorumOf, raftStateOf } from '../scene/scene-queries.ts';
 import { WORKSTATION } from './layout.ts';
+import { plural } from '../../ui/plural.ts';
 
 export type Tone = 'leader' | 'healthy' | 'plain' | 'electing' | 'fault';
 
@@ -76,8 +77,8 @@ export function viewQuorum(scene: Scene, hosts: readonly HostView[]): QuorumView
   const isSplit =
     scene.links.some(({ state }) => state === 'cut') &&
     hosts.filter(({ raft }) => raft).length > available;
-  const noun = members === 1 ? 'member' : 'members';
-  const detail = `${available} of ${members} ${isSplit ? 'connected' : `${noun} up`}`;
+  const total = isSplit ? `${members} connected` : `${plural(members, 'member')} up`;
+  const detail = `${available} of ${total}`;
   const needed = `needs ${Math.floor(members / 2) + 1}`;
   if (!hasQuorum) return { tone: 'fault', title: `No quorum: ${needed}`, detail };
   if (!hosts.some(({ tone }) => tone === 'leader'))

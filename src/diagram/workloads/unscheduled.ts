@@ -1,5 +1,4 @@
 import { leaderAppearance } from '../appearance/components.ts';
-import { plural } from '../appearance/format.ts';
 import { programAppearance } from '../appearance/programs.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { drawPods, podSlots } from '../pod-grid.ts';
@@ -17,6 +16,7 @@ import type { Box } from '../shapes/shapes.ts';
 import type { TextVariants } from '../shapes/text.ts';
 import type { DrawnCard } from './node.ts';
 import { drawStorage, STORAGE_HEIGHT, STORAGE_ROW, storageAt } from './storage.ts';
+import { plural } from '../../ui/plural.ts';
 
 const SCHEDULER = 35;
 const REASON = 15;

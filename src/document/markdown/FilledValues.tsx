@@ -1,4 +1,5 @@
 import type { TextNode } from '../../../labs/host/protocol/lab-file.ts';
+import { plural } from '../../ui/plural.ts';
 
 /** A longer list starts closed, so that it doesn't push the runbook off the screen. */
 const OPEN_VALUES_MAX = 6;
@@ -7,9 +8,7 @@ const OPEN_VALUES_MAX = 6;
 export default function FilledValues({ values }: Extract<TextNode, { kind: 'values' }>) {
   return (
     <details class="q-md-note q-md-values not-content" open={values.length <= OPEN_VALUES_MAX}>
-      <summary>
-        {values.length === 1 ? '1 value' : `${values.length} values`} filled in for this lab
-      </summary>
+      <summary>{plural(values.length, 'value')} filled in for this lab</summary>
       <dl>
         {values.map(({ placeholder, value }) => (
           <div key={placeholder}>

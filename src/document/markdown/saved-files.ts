@@ -4,7 +4,7 @@
  */
 import { isLabSource } from '../../../labs/host/protocol/lab-file-link.ts';
 import type { LabSource } from '../../../labs/host/protocol/lab-file.ts';
-import { readStoredJson, writeStoredJson } from '../../storage/stored.ts';
+import { listSavedKeys, readStoredJson, writeStoredJson } from '../../storage/stored.ts';
 
 /** The number is the format's version. A lab's id follows. */
 export const LAB_FILE_PREFIX = 'quorate:lab-file:1:';
@@ -25,7 +25,7 @@ export function saveFile(lab: string, file: SavedFile): void {
 
 /** By lab id, most recently used first. Damaged entries are left out. */
 export function listSavedFiles(): [lab: string, file: SavedFile][] {
-  return storedKeys()
+  return listSavedKeys()
     .filter((key) => key.startsWith(LAB_FILE_PREFIX))
     .flatMap((key): [string, SavedFile][] => {
       const file = readStoredJson(key);
@@ -41,7 +41,7 @@ export function listVersions(published: string | undefined): [lab: string, file:
 
 /** Removes the file with everything stored under its lab's id: records, runs and progress. */
 export function removeSavedLab(lab: string): void {
-  for (const key of storedKeys()) {
+  for (const key of listSavedKeys()) {
     if (key.startsWith('quorate:') && key.includes(`:${lab}`)) writeStoredJson(key, undefined);
   }
 }
@@ -49,12 +49,4 @@ export function removeSavedLab(lab: string): void {
 function isSavedFile(value: unknown): value is SavedFile {
   const { title, usedAt } = Object(value) as Record<string, unknown>;
   return isLabSource(value) && typeof title === 'string' && typeof usedAt === 'number';
-}
-
-function storedKeys(): string[] {
-  try {
-    return Object.keys(localStorage);
-  } catch {
-    return [];
-  }
 }

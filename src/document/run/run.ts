@@ -1,3 +1,5 @@
+import { copyText } from '../../ui/copy-text.ts';
+
 /**
  * A command or fault in a chapter's text. Copy puts the command on the clipboard. Run types it in
  * the page's lab, or injects or removes the fault.
@@ -16,10 +18,9 @@ export class Run extends HTMLElement {
   }
 
   private async copy(): Promise<void> {
-    try {
-      await navigator.clipboard.writeText(this.command);
+    if (await copyText(this.command)) {
       this.flash('Copied');
-    } catch {
+    } else {
       // If clipboard access is blocked, select the command so that the reader can copy it.
       getSelection()?.selectAllChildren(this.querySelector('code') ?? this);
       this.flash('Selected: copy it with your keyboard');

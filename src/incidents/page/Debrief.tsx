@@ -12,7 +12,7 @@ import { isHelpOff, pageCheck } from '../on-call/follow-incident.ts';
 import StaticDiagram from '../../diagram/render/StaticDiagram.tsx';
 import CodeText from '../../ui/CodeText.tsx';
 import { useSize } from '../../ui/use-size.ts';
-import CopyButton from './CopyButton.tsx';
+import CopyButton from '../../ui/CopyButton.tsx';
 import DebriefTimeline from './DebriefTimeline.tsx';
 import type { GuideProps } from './Guide.tsx';
 import Paragraphs from './Paragraphs.tsx';

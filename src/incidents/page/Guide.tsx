@@ -3,7 +3,7 @@ import type { IncidentPlay } from '../incident-play.ts';
 import { pageUrl } from '../../ui/embedding.ts';
 import type { WorkspaceProps } from '../../lab/workspace/Workspace.tsx';
 import { pageCheck } from '../on-call/follow-incident.ts';
-import CopyButton from './CopyButton.tsx';
+import CopyButton from '../../ui/CopyButton.tsx';
 import Debrief from './Debrief.tsx';
 import Hints from './Hints.tsx';
 

@@ -4,6 +4,7 @@ import CodeText from '../../ui/CodeText.tsx';
 import { isHelpOff } from '../on-call/follow-incident.ts';
 import type { GuideProps } from './Guide.tsx';
 import { showGuideSection, showLiveStatus } from './guide-navigation.ts';
+import Dialog from '../../ui/Dialog.tsx';
 
 const GRADES = ['Where to look', 'What to look for', 'What’s wrong'];
 
@@ -49,21 +50,20 @@ export default function Hints({ session, play }: GuideProps) {
         Select <em>Hint</em> for a nudge, and again for more. Your result lists the help you used.
         Live status counts as a hint.
       </p>
-      <dialog class="q-dialog" ref={dialog} aria-labelledby="q-solution-title">
-        <h3 id="q-solution-title">Show the solution?</h3>
+      <Dialog dialogRef={dialog} title="Show the solution?" titleId="q-solution-title">
         <p>
           You’ll see the cause and the commands that fix it. You can still finish the incident, and
           your result will say that you used the solution.
         </p>
         <div class="q-row">
-          <button type="button" onClick={() => dialog.current?.close()}>
+          <button type="button" value="close">
             Keep investigating
           </button>
           <button type="button" class="q-primary" onClick={showSolution}>
             Show it
           </button>
         </div>
-      </dialog>
+      </Dialog>
     </section>
   );
 }

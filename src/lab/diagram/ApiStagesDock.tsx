@@ -1,9 +1,7 @@
-import { useSignal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
 import type { ApiRequestState } from '../../../labs/host/protocol/protocol.ts';
 import type { CoveredDrawing } from '../../diagram/cover-workers.ts';
-import type ApiStages from '../inside/apiserver/ApiStages.tsx';
 import { DRAWING_MARGIN } from '../../ui/use-size.ts';
+import { useLoaded } from '../../ui/use-loaded.ts';
 
 interface Props {
   request: ApiRequestState | undefined;
@@ -14,14 +12,9 @@ interface Props {
 /** Puts the API server's stages in the workers' place, or else below the diagram. */
 export default function ApiStagesDock({ request, covered, frameHeight = 0 }: Props) {
   // Most labs never show the stages, so they aren't in the first download.
-  const loaded = useSignal<{ default: typeof ApiStages } | undefined>(undefined);
-  useEffect(() => {
-    import('../inside/apiserver/ApiStages.tsx')
-      .then((module) => (loaded.value = module))
-      .catch(() => undefined);
-  }, []);
-  const Stages = loaded.value?.default;
-  if (!Stages) return null;
+  const loaded = useLoaded(() => import('../inside/apiserver/ApiStages.tsx'));
+  if (typeof loaded !== 'object') return null;
+  const Stages = loaded.default;
   let style;
   if (covered) {
     const [left, top] = covered.corner;

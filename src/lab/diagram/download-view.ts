@@ -1,7 +1,6 @@
 import { standaloneSvg } from '../../diagram/export/standalone.ts';
 import type { LabSession } from '../session/lab-session.ts';
-
-const REVOKE_MS = 10_000;
+import { download } from '../../ui/download.ts';
 
 /** Saves the lab's diagram as it is now. Returns a message for the reader if there isn't one. */
 export function downloadView({ words }: LabSession): string {
@@ -9,10 +8,7 @@ export function downloadView({ words }: LabSession): string {
   if (svg === null) return 'Nothing to download yet. Open the diagram first.';
   const view = svg.dataset['view'] ?? 'architecture';
   const file = standaloneSvg(svg.outerHTML, `${words.title}: ${view} diagram`);
-  const link = document.createElement('a');
-  link.download = `${words.id.replaceAll('/', '-')}-${view}.svg`;
-  link.href = URL.createObjectURL(new Blob([file], { type: 'image/svg+xml' }));
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), REVOKE_MS);
+  const name = `${words.id.replaceAll('/', '-')}-${view}.svg`;
+  download(new File([file], name, { type: 'image/svg+xml' }));
   return '';
 }

@@ -3,6 +3,7 @@ import type { FileLocation } from '../../../labs/host/protocol/files.ts';
 import { isText, listOf, shape } from '../session/records/record-input.ts';
 import { reportUnsaved } from '../../storage/stored.ts';
 import { fileName } from './paths.ts';
+import { readTabText, writeTabText } from '../../storage/tab-storage.ts';
 
 export interface Draft extends FileLocation {
   readonly text: string;
@@ -33,10 +34,10 @@ export class Drafts {
   constructor(lab: string) {
     this.#key = `quorate:drafts:1:${lab}`;
     try {
-      const stored: unknown = JSON.parse(sessionStorage.getItem(this.#key) ?? '[]');
+      const stored: unknown = JSON.parse(readTabText(this.#key) ?? '[]');
       if (areDrafts(stored)) this.all.value = stored;
     } catch {
-      // Storage is blocked or damaged, so there is nothing to restore.
+      // The stored value is damaged, so there is nothing to restore.
     }
   }
 
@@ -59,10 +60,9 @@ export class Drafts {
 
   #store(drafts: readonly Draft[]): void {
     this.all.value = drafts;
-    try {
-      sessionStorage.setItem(this.#key, JSON.stringify(drafts));
+    if (writeTabText(this.#key, JSON.stringify(drafts))) {
       this.#isStored = true;
-    } catch {
+    } else {
       // Report the failure only once, because every key press triggers another write.
       if (!this.#isStored || drafts.length === 0) return;
       this.#isStored = false;

@@ -1,7 +1,6 @@
-import { useSignal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
 import type { LabSession } from '../session/lab-session.ts';
 import type * as parts from './parts.ts';
+import { useLoaded } from '../../ui/use-loaded.ts';
 
 interface Props {
   session: LabSession;
@@ -10,20 +9,14 @@ interface Props {
 
 /** Only the playground for manifests downloads these parts. */
 export default function LazyManifests({ session, part }: Props) {
-  const loaded = useSignal<typeof parts | 'failed' | undefined>(undefined);
-  useEffect(() => {
-    if (!session.words.takesManifests) return;
-    import('./parts.ts').then(
-      (module) => (loaded.value = module),
-      () => (loaded.value = 'failed'),
-    );
-  }, [session]);
-  if (loaded.value === undefined) return null;
-  if (loaded.value === 'failed') {
+  const isWanted = Boolean(session.words.takesManifests);
+  const loaded = useLoaded(() => import('./parts.ts'), { isWanted });
+  if (loaded === undefined) return null;
+  if (loaded === 'failed') {
     return (
       <p role="alert">Part of the lab couldn’t be loaded. Check your connection and reload.</p>
     );
   }
-  const Part = loaded.value[part];
+  const Part = loaded[part];
   return <Part session={session} />;
 }

@@ -1,4 +1,5 @@
 import type { LabSession } from '../session/lab-session.ts';
+import { plural } from '../../ui/plural.ts';
 
 interface Props {
   session: LabSession;
@@ -18,7 +19,7 @@ export default function PlaceholderNote({ images, onDecline, session }: Props) {
     <div class="q-record">
       <p role="status" title={images.join('\n')}>
         The lab doesn’t have <code>{images[0]!.replace(/^.*\/|@.*/g, '')}</code>
-        {others > 0 && ` or ${others} other ${others === 1 ? 'image' : 'images'}`}.{' '}
+        {others > 0 && ` or ${plural(others, 'other image')}`}.{' '}
         {isChapter
           ? 'Check the image name for a typo, then delete what you created and try again.'
           : 'Placeholders pass probes, but run none of your code.'}

@@ -1,7 +1,6 @@
 import { useComputed, useSignal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
 import type { LabSession } from '../session/lab-session.ts';
-import type PlaceholderNote from './PlaceholderNote.tsx';
+import { useLoaded } from '../../ui/use-loaded.ts';
 
 /** Offers placeholders once an image has failed to pull. Only then is the note downloaded. */
 export default function PlaceholderOffer({ session }: { session: LabSession }) {
@@ -12,19 +11,14 @@ export default function PlaceholderOffer({ session }: { session: LabSession }) {
     const images = hasPlaceholders ? [] : pods.flatMap(({ unknownImages }) => unknownImages ?? []);
     return [...new Set(images)].sort().join(' ');
   }).value;
-  const note = useSignal<typeof PlaceholderNote | undefined>(undefined);
-  useEffect(() => {
-    if (names === '') return;
-    import('./PlaceholderNote.tsx').then(
-      (module) => (note.value = module.default),
-      () => undefined,
-    );
-  }, [names]);
+  const loaded = useLoaded(() => import('./PlaceholderNote.tsx'), {
+    isWanted: names !== '',
+    key: names,
+  });
   const images = names === '' ? [] : names.split(' ');
   const isDeclined = images.every((image) => declined.value.includes(image));
   if (isDeclined || session.words.teachesPullFailure || !session.isReady.value) return null;
-  const Note = note.value;
-  return Note ? (
-    <Note session={session} images={images} onDecline={() => (declined.value = images)} />
+  return typeof loaded === 'object' ? (
+    <loaded.default session={session} images={images} onDecline={() => (declined.value = images)} />
   ) : null;
 }

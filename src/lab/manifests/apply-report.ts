@@ -1,4 +1,5 @@
-import { plural } from '../../diagram/appearance/format.ts';
+import { plural } from '../../ui/plural.ts';
+import { formatList } from '../../ui/format-list.ts';
 
 export interface ApplyReport {
   readonly summary: string;
@@ -28,10 +29,10 @@ export function reportApply(output: string): ApplyReport {
   const rest = [...new Set(lines.filter((line) => !isFine(line)))];
   const warnings = rest.filter((line) => line.startsWith('Warning:'));
   const errors = rest.filter((line) => !warnings.includes(line));
-  const found = [
+  const found = formatList([
     ...(errors.length > 0 ? ['errors'] : []),
     ...(warnings.length > 0 ? [plural(warnings.length, 'warning')] : []),
-  ].join(' and ');
+  ]);
   return {
     summary: `Applied ${plural(applied.size, 'object')}${found && `, with ${found}`}.`,
     messages: [...errors, ...warnings],

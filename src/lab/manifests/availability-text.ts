@@ -1,5 +1,6 @@
 import type { AvailabilityState, MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
-import { formatCountdown, plural } from '../../diagram/appearance/format.ts';
+import { formatCountdown } from '../../diagram/appearance/format.ts';
+import { plural } from '../../ui/plural.ts';
 
 export const STATUS_LABELS = {
   down: 'Down',

@@ -56,10 +56,6 @@ export function nameKey({
   return `${namespace}/${name}`;
 }
 
-export function plural(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
-}
-
 /** `shop` in the default namespace, `kube-system/coredns` in any other. */
 export function qualifiedName(object: {
   readonly namespace: string;

@@ -2,6 +2,7 @@ import type { ClusterState, Scene } from '../../../labs/host/protocol/protocol.t
 import { componentsOf, quorumOf, raftStateOf } from '../../diagram/scene/scene-queries.ts';
 import { qualifiedName } from './change.ts';
 import { componentKey, describeDisk, describeExpiry, describeLink } from './host-changes.ts';
+import { formatList } from '../../ui/format-list.ts';
 
 const FAILING_POD = /BackOff|Err|OOMKilled/;
 
@@ -23,7 +24,7 @@ function* faults(scene: Scene): Generator<string> {
   const expiry = describeExpiry(scene);
   if (expiry !== undefined) yield expiry;
   const off = scene.machines.filter(({ isOn }) => !isOn).map(({ name }) => name);
-  const list = new Intl.ListFormat('en-GB').format(off);
+  const list = formatList(off);
   if (off.length > 0) yield `${list} ${off.length > 1 ? 'are' : 'is'} powered off.`;
   const components = componentsOf(scene);
   for (const one of components)

@@ -5,6 +5,7 @@ import type {
 } from '../../../labs/host/protocol/protocol.ts';
 import { componentsOf, linksBetween } from '../../diagram/scene/scene-queries.ts';
 import { nameKey, pairWithPrevious, CHANGE_RANK, without, type Change } from './change.ts';
+import { formatList } from '../../ui/format-list.ts';
 
 const LEASE_HOLDERS = new Set(['kube-scheduler', 'kube-controller-manager']);
 
@@ -16,7 +17,7 @@ export function* hostChanges(before: Scene, after: Scene): Generator<Change> {
       .filter(([old, now]) => old.isOn !== isOn && now.isOn === isOn)
       .map(([{ name }]) => name);
     if (names.length === 0) continue;
-    const list = new Intl.ListFormat('en-GB').format(names);
+    const list = formatList(names);
     yield cause(`power/${list}`, `${list} powered ${isOn ? 'on' : 'off'}.`);
   }
   yield* linkChanges(before, after);
@@ -53,7 +54,7 @@ export function* hostChanges(before: Scene, after: Scene): Generator<Change> {
 export function describeExpiry(scene: Scene): string | undefined {
   const expired = componentsOf(scene).filter(({ problem }) => problem === 'cert expired');
   if (expired.length === 0) return undefined;
-  const list = new Intl.ListFormat('en-GB').format(expired.map(({ host }) => host));
+  const list = formatList(expired.map(({ host }) => host));
   return `The API server certificate has expired on ${list}.`;
 }
 

@@ -1,11 +1,12 @@
 import { DAY_US } from '../../../labs/host/protocol/calendar.ts';
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
 import { formatLabDate } from '../session/lab-date.ts';
-import { plural, CHANGE_RANK, type Change } from './change.ts';
+import { CHANGE_RANK, type Change } from './change.ts';
 import { controlPlaneChanges } from './control-plane-changes.ts';
 import type { CrashLoops } from './crash-loops.ts';
 import { hostChanges } from './host-changes.ts';
 import { workloadChanges } from './workload-changes.ts';
+import { plural } from '../../ui/plural.ts';
 
 /** Describes what happened between two scenes, most important first. Updates `loops`. */
 export function narrate(before: Scene, after: Scene, loops: CrashLoops): Change[] {

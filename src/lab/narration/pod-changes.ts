@@ -1,6 +1,7 @@
 import type { ClusterState, PodState } from '../../../labs/host/protocol/protocol.ts';
-import { nameKey, plural, qualifiedName, CHANGE_RANK, without, type Change } from './change.ts';
+import { nameKey, qualifiedName, CHANGE_RANK, without, type Change } from './change.ts';
 import { isAwaitingRestart, type CrashLoops } from './crash-loops.ts';
+import { plural } from '../../ui/plural.ts';
 
 const FAILURE = /Err|BackOff|OOMKilled|Evicted|Failed|Invalid/;
 /** The kubelet alternates between these for as long as it retries. */

@@ -3,12 +3,12 @@ import { compareRules } from '../../diagram/network/rule-drift.ts';
 import {
   nameKey,
   pairWithPrevious,
-  plural,
   qualifiedName,
   CHANGE_RANK,
   without,
   type Change,
 } from './change.ts';
+import { plural } from '../../ui/plural.ts';
 
 /** Changes to Services, their endpoints and each node's rules for them. */
 export function* serviceChanges(

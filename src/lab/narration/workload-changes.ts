@@ -3,7 +3,6 @@ import { isOwnedBy } from '../../diagram/appearance/workloads.ts';
 import {
   nameKey,
   pairWithPrevious,
-  plural,
   qualifiedName,
   CHANGE_RANK,
   without,
@@ -12,6 +11,7 @@ import {
 import type { CrashLoops } from './crash-loops.ts';
 import { podChanges } from './pod-changes.ts';
 import { serviceChanges } from './service-changes.ts';
+import { plural } from '../../ui/plural.ts';
 
 const problems: Readonly<Record<string, string>> = {
   ProgressDeadlineExceeded: 'has a stuck rollout',

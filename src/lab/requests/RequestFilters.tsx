@@ -4,6 +4,7 @@ import type { RequestRow } from '../../../labs/host/protocol/protocol.ts';
 import type { RequestFeed } from './request-feed.ts';
 import CodeText from '../../ui/CodeText.tsx';
 import { formatRow } from './row-text.ts';
+import { copyText } from '../../ui/copy-text.ts';
 
 interface Props {
   feed: RequestFeed;
@@ -18,12 +19,8 @@ export default function RequestFilters({ feed, text, rows }: Props) {
   const cause = only === 'latest' ? feed.latest.value : only;
   const name = cause === undefined ? 'a command' : <CodeText text={feed.nameOf(cause)} />;
   const copy = async (): Promise<void> => {
-    try {
-      await navigator.clipboard.writeText(`${rows.map(formatRow).join('\n')}\n`);
-      copied.value = 'Copied';
-    } catch {
-      copied.value = 'Copy failed';
-    }
+    const isCopied = await copyText(`${rows.map(formatRow).join('\n')}\n`);
+    copied.value = isCopied ? 'Copied' : 'Copy failed';
     setTimeout(() => (copied.value = 'Copy'), 2_000);
   };
   return (

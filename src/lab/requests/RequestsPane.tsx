@@ -1,25 +1,16 @@
-import { useSignal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
 import type { LabSession } from '../session/lab-session.ts';
-import type RequestList from './RequestList.tsx';
+import { useLoaded } from '../../ui/use-loaded.ts';
 
 /** The Requests tab. It fills the stage, and its code loads when the tab is first selected. */
 export default function RequestsPane({ session }: { session: LabSession }) {
-  const loaded = useSignal<{ default: typeof RequestList } | 'failed' | undefined>(undefined);
   const isShown = session.diagram.tab.value === 'requests';
-  useEffect(() => {
-    if (!isShown) return;
-    void import('./RequestList.tsx').then(
-      (module) => (loaded.value = module),
-      () => (loaded.value = 'failed'),
-    );
-  }, [isShown]);
-  if (!isShown || loaded.value === undefined) return null;
-  if (loaded.value === 'failed') {
+  const loaded = useLoaded(() => import('./RequestList.tsx'), { isWanted: isShown });
+  if (!isShown || loaded === undefined) return null;
+  if (loaded === 'failed') {
     return (
       <p role="alert">The request list couldn’t be loaded. Check your connection and reload.</p>
     );
   }
-  const List = loaded.value.default;
+  const List = loaded.default;
   return <List key={session.run.value} session={session} />;
 }

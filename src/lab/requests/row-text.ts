@@ -1,6 +1,7 @@
 import type { RequestPeer, RequestRow } from '../../../labs/host/protocol/protocol.ts';
 import { formatMoment } from '../../ui/format-clock.ts';
 import { explainRow } from './row-explanation.ts';
+import { plural } from '../../ui/plural.ts';
 
 /** For example, `cp-1 kube-apiserver`. */
 export function formatPeer({ machine, who }: RequestPeer): string {
@@ -18,7 +19,7 @@ export function formatLatency(tookUs: number | undefined): string {
 export function formatRowStatus({ pieces, status = '', tookUs }: RequestRow): string {
   const isOver = tookUs !== undefined || /^(closed|connection lost|ended by)/.test(status);
   if (pieces === undefined || isOver) return status || 'pending';
-  return `open, ${pieces} ${pieces === 1 ? 'message' : 'messages'}`;
+  return `open, ${plural(pieces, 'message')}`;
 }
 
 /** A row as one line of text, for searching and copying. */

@@ -2,6 +2,7 @@ import { useSignal } from '@preact/signals';
 import type { LabSession } from '../session/lab-session.ts';
 import { listEmbedStarts, type EmbedStart, type EmbedStarts } from './embed-starts.ts';
 import { formatIframe } from '../../ui/iframe-code.ts';
+import { copyText } from '../../ui/copy-text.ts';
 
 /**
  * Copies the `<iframe>` markup that embeds this lab in another site, such as a wiki. It keeps as
@@ -13,12 +14,7 @@ export default function EmbedCode({ session }: { session: LabSession }) {
   const refused = useSignal<string | undefined>(undefined);
   const copy = async (start: EmbedStart): Promise<void> => {
     const code = formatIframe(start.url, `Lab: ${session.words.title}`);
-    try {
-      await navigator.clipboard.writeText(code);
-      refused.value = undefined;
-    } catch {
-      refused.value = code;
-    }
+    refused.value = (await copyText(code)) ? undefined : code;
     chosen.value = start;
   };
   const offer = async (): Promise<void> => {

@@ -1,11 +1,13 @@
-import { render } from 'preact';
+import { createRef, render, type RefObject } from 'preact';
 import type { RecordedInput } from '../../../labs/host/protocol/protocol.ts';
 import CodeText from '../../ui/CodeText.tsx';
 import { findSecrets } from './find-secrets.ts';
+import Dialog from '../../ui/Dialog.tsx';
 
 const PLACES_LISTED = 5;
 
 interface Props {
+  dialogRef: RefObject<HTMLDialogElement>;
   places: readonly string[];
   what: string;
   cancelLabel: string;
@@ -21,33 +23,38 @@ export async function askAboutSecrets(
   const places = findSecrets(inputs);
   if (places.length === 0) return true;
   const opener = document.activeElement as HTMLElement | null;
-  const dialog = document.createElement('dialog');
-  dialog.className = 'q-dialog';
-  dialog.setAttribute('aria-labelledby', 'q-secrets-title');
+  const dialogRef = createRef<HTMLDialogElement>();
   // The More menu closes when the focus leaves it, and it has to stay open to show the result.
   const menu = document.querySelector('#q-more:not([hidden])');
-  (menu ?? document.querySelector('[data-lab=open]') ?? document.body).append(dialog);
+  const parent = menu ?? document.querySelector('[data-lab=open]') ?? document.body;
   const isConfirmed = await new Promise<boolean>((onAnswer) => {
-    dialog.addEventListener('close', () => onAnswer(false));
-    // Otherwise Escape would also close the menu, or the lab's sheet on a phone.
-    dialog.addEventListener('keydown', (event) => {
-      if (event.key !== 'Escape') return;
-      event.preventDefault();
-      event.stopPropagation();
-      onAnswer(false);
-    });
-    render(<SecretsDialog {...{ places, what, cancelLabel, onAnswer }} />, dialog);
-    dialog.showModal();
+    // Rendering straight into the parent would replace its children.
+    const fragment = document.createDocumentFragment();
+    render(<SecretsDialog {...{ dialogRef, places, what, cancelLabel, onAnswer }} />, fragment);
+    parent.append(fragment);
+    dialogRef.current!.showModal();
   });
-  dialog.remove();
+  dialogRef.current!.remove();
   opener?.focus({ preventScroll: true });
   return isConfirmed;
 }
 
-function SecretsDialog({ places, what, cancelLabel, onAnswer }: Props) {
+function SecretsDialog({ dialogRef, places, what, cancelLabel, onAnswer }: Props) {
+  // Otherwise Escape would also close the menu, or the lab's sheet on a phone.
+  const cancelOnEscape = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape') return;
+    event.preventDefault();
+    event.stopPropagation();
+    onAnswer(false);
+  };
   return (
-    <>
-      <h3 id="q-secrets-title">The {what} would include Secrets</h3>
+    <Dialog
+      dialogRef={dialogRef}
+      title={`The ${what} would include Secrets`}
+      titleId="q-secrets-title"
+      onClose={() => onAnswer(false)}
+      onKeyDown={cancelOnEscape}
+    >
       <p>Anyone who gets it can read the values in:</p>
       <ul style={{ overflowWrap: 'anywhere', paddingInlineStart: '1.25rem' }}>
         {places.slice(0, PLACES_LISTED).map((place) => (
@@ -69,6 +76,6 @@ function SecretsDialog({ places, what, cancelLabel, onAnswer }: Props) {
           Include the Secrets
         </button>
       </div>
-    </>
+    </Dialog>
   );
 }

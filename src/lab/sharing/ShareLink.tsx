@@ -5,6 +5,7 @@ import { confirmSharing } from './confirm-sharing.ts';
 import { URL_LENGTH_MAX, writeLink } from '../session/records/lab-link.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { formatOverflow } from '../session/records/record-notes.ts';
+import { copyText } from '../../ui/copy-text.ts';
 
 const messages = {
   nothing: 'You haven’t done anything in this lab yet, so just share this page’s URL.',
@@ -37,13 +38,9 @@ export default function ShareLink({ session }: { session: LabSession }) {
       showStatus(messages.saved);
       return;
     }
-    try {
-      await navigator.clipboard.writeText(text);
-      showStatus(messages.copied);
-    } catch {
-      showStatus(messages.refused);
-      link.value = text;
-    }
+    const isCopied = await copyText(text);
+    showStatus(isCopied ? messages.copied : messages.refused);
+    if (!isCopied) link.value = text;
   };
   const open = async (file: File | undefined): Promise<void> => {
     if (file === undefined) return;

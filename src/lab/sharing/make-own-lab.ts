@@ -5,6 +5,7 @@ import { storedKeys, textKeysOf } from '../session/records/file-texts.ts';
 import { CONFIRMATION } from './own-lab-offer.ts';
 import type { RecordStore } from '../session/records/record-store.ts';
 import { urlWithoutHash } from '../session/page/step-url.ts';
+import { writeTabText } from '../../storage/tab-storage.ts';
 
 const DONE = 'This is now your lab.';
 const REPLACED = `${DONE} The one it replaced is under “Previous runs” in the clock menu.`;
@@ -55,10 +56,7 @@ export function makeOwnLab(linked: RecordStore): void {
     linked.note.value = text;
     return;
   }
-  try {
-    sessionStorage.setItem(CONFIRMATION, text);
-  } catch {
-    // The lab is saved either way.
-  }
+  // The lab is saved even if the confirmation can't be.
+  writeTabText(CONFIRMATION, text);
   location.assign(urlWithoutHash());
 }

@@ -1,6 +1,7 @@
 /* What every lab needs of *Make this my lab*. The rest loads once a reader selects it. */
 import { incidentOfLab } from '../../curriculum/incidents/lab-name.ts';
 import type { LabSession } from '../session/lab-session.ts';
+import { readTabText, writeTabText } from '../../storage/tab-storage.ts';
 
 /** The sessionStorage key that holds the confirmation message across the page load. */
 export const CONFIRMATION = 'quorate:made-own-lab';
@@ -15,12 +16,8 @@ export function canMakeOwnLab({ recordStore, words }: LabSession): boolean {
 
 /** Shows the confirmation that `makeOwnLab` stored before reloading. Call after opening the lab. */
 export function confirmOwnLab(session: LabSession): void {
-  try {
-    const text = sessionStorage.getItem(CONFIRMATION);
-    if (text === null) return;
-    sessionStorage.removeItem(CONFIRMATION);
-    session.statusMessage.value = text;
-  } catch {
-    // Storage is blocked, so no lab was saved.
-  }
+  const text = readTabText(CONFIRMATION);
+  if (text === undefined) return;
+  writeTabText(CONFIRMATION, undefined);
+  session.statusMessage.value = text;
 }

@@ -1,8 +1,8 @@
 import { useComputed } from '@preact/signals';
 import { findJumpProblem } from '../../../labs/host/protocol/calendar.ts';
 import type { LabSession } from '../session/lab-session.ts';
-import { plural } from '../narration/change.ts';
 import { formatLabDate } from '../session/lab-date.ts';
+import { plural } from '../../ui/plural.ts';
 
 /** The jumps on offer. 366 days is enough to expire kubeadm's one-year certificates. */
 const JUMP_DAYS = [1, 30, 366];

@@ -4,6 +4,7 @@ import { isLarge } from '../session/records/file-texts.ts';
 import { branchesOf } from '../session/records/branches.ts';
 import { startOver } from './start-over.ts';
 import type { LabSession } from '../session/lab-session.ts';
+import Dialog from '../../ui/Dialog.tsx';
 
 /** The "Start over" button and its confirmation dialog. */
 export default function ResetDialog({ session }: { session: LabSession }) {
@@ -26,8 +27,7 @@ export default function ResetDialog({ session }: { session: LabSession }) {
       <button type="button" onClick={ask}>
         Start over
       </button>
-      <dialog class="q-dialog" ref={dialog} aria-labelledby="q-reset-title">
-        <h3 id="q-reset-title">Start this lab over?</h3>
+      <Dialog dialogRef={dialog} title="Start this lab over?" titleId="q-reset-title">
         <p>
           This rebuilds the cluster{hasSteps && ' and returns to step 1'}.{' '}
           {dropsLarge.value
@@ -50,11 +50,11 @@ export default function ResetDialog({ session }: { session: LabSession }) {
           <button type="button" class="q-primary" onClick={reset}>
             Start over
           </button>
-          <button type="button" onClick={() => dialog.current?.close()}>
+          <button type="button" value="close">
             Keep going
           </button>
         </div>
-      </dialog>
+      </Dialog>
     </>
   );
 }

@@ -3,6 +3,7 @@ import type { Rewinder } from './rewinder.ts';
 import type { LabRecord } from '../session/records/record-format.ts';
 import { formatClock } from '../../ui/format-clock.ts';
 import type { RewindPoint } from './MomentMenu.tsx';
+import { plural } from '../../ui/plural.ts';
 
 /** Menu entries for the previous runs, each named after its last action. */
 export function branchEntriesOf(rewinder: Rewinder): RewindPoint[] {
@@ -11,7 +12,7 @@ export function branchEntriesOf(rewinder: Rewinder): RewindPoint[] {
     const count = actionsOf(branch.inputs).length;
     return {
       name,
-      note: `${formatClock(branch.head.endUs)}, ${count === 1 ? '1 action' : `${count} actions`}`,
+      note: `${formatClock(branch.head.endUs)}, ${plural(count, 'action')}`,
       go: () => void rewinder.take(branch, name),
     };
   });

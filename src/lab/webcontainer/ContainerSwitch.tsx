@@ -6,6 +6,7 @@ import type { ContainerRun } from './container-run.ts';
 import type { ContainerState } from './container-state.ts';
 import { linkTo } from '../../link-to.ts';
 import { containerAvailability, settings } from './settings.ts';
+import Dialog from '../../ui/Dialog.tsx';
 
 interface Props {
   session: LabSession;
@@ -40,8 +41,11 @@ export default function ContainerSwitch({ session, relay, state }: Props) {
         Run in a WebContainer
         <small>Adds a Node.js shell with HTTP access to the API.</small>
       </button>
-      <dialog class="q-dialog" ref={dialog} aria-labelledby="q-container-title">
-        <h3 id="q-container-title">Run this lab in a WebContainer?</h3>
+      <Dialog
+        dialogRef={dialog}
+        title="Run this lab in a WebContainer?"
+        titleId="q-container-title"
+      >
         <p>
           A WebContainer is a Node.js environment from StackBlitz that runs in your browser. It
           loads from their servers, which see your IP address and this site’s name. Anything you
@@ -54,11 +58,11 @@ export default function ContainerSwitch({ session, relay, state }: Props) {
           <button type="button" class="q-primary" onClick={confirm}>
             Load and run
           </button>
-          <button type="button" onClick={() => dialog.current?.close()}>
+          <button type="button" value="close">
             Stay in the page
           </button>
         </div>
-      </dialog>
+      </Dialog>
     </>
   );
 }

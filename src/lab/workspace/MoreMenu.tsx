@@ -10,7 +10,7 @@ import { ResizeButton } from './Separator.tsx';
 import SolveButton from './SolveButton.tsx';
 import ReaderModeSwitch from '../terminal/ReaderModeSwitch.tsx';
 import WidthSwitch from './WidthSwitch.tsx';
-import type SharingItems from './SharingItems.tsx';
+import { useLoaded } from '../../ui/use-loaded.ts';
 
 interface Props {
   session: LabSession;
@@ -29,20 +29,18 @@ const moreLabel = (
 
 /** The controls that are seldom needed. */
 export default function MoreMenu({ session, relay, state }: Props) {
-  const sharing = useSignal<{ default: typeof SharingItems } | 'failed' | undefined>(undefined);
-  const load = (): void =>
-    void import('./SharingItems.tsx').then(
-      (module) => (sharing.value = module),
-      () => (sharing.value = 'failed'),
-    );
-  const Sharing = typeof sharing.value === 'object' ? sharing.value.default : undefined;
+  const toggles = useSignal(0);
+  const sharing = useLoaded(() => import('./SharingItems.tsx'), {
+    isWanted: toggles.value > 0,
+    key: toggles.value,
+  });
   return (
-    <Dropdown name="q-more" title="More" label={moreLabel} onToggle={load}>
+    <Dropdown name="q-more" title="More" label={moreLabel} onToggle={() => toggles.value++}>
       <SolveButton session={session} />
       <ResetDialog session={session} />
       <hr />
-      {Sharing && <Sharing session={session} />}
-      {sharing.value === 'failed' && (
+      {typeof sharing === 'object' && <sharing.default session={session} />}
+      {sharing === 'failed' && (
         <p role="alert">Sharing couldn’t be loaded. Check your connection.</p>
       )}
       <ContainerSwitch session={session} relay={relay} state={state} />

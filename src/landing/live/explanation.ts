@@ -4,6 +4,8 @@
  */
 import type { ClusterState, Scene, MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import { DEPLOYMENT, etcdLeaderOf, podsOf, replicasOf, type History } from './experiments.ts';
+import { formatList } from '../../ui/format-list.ts';
+import { plural } from '../../ui/plural.ts';
 
 export interface Explanation {
   /** What has happened, in a few words. */
@@ -85,7 +87,7 @@ function explainHealthy(scene: ClusterScene, restore: History['restore']): Expla
       ? `Every replica stays on ${node}: Kubernetes doesn’t move running pods to rebalance them.`
       : `Every node is Ready, and ${DEPLOYMENT} has ${readiness(scene)}.`;
   return {
-    title: `${list(restore.hosts)} ${restore.hosts.length > 1 ? 'are' : 'is'} back`,
+    title: `${formatList(restore.hosts)} ${restore.hosts.length > 1 ? 'are' : 'is'} back`,
     text,
     tone: 'good',
   };
@@ -108,7 +110,7 @@ function explainRecovery(
     );
   if (isSettled || scene.atUs > atUs + WAIT_MAX_US) return undefined;
   return {
-    title: `Powering on ${list(hosts)}`,
+    title: `Powering on ${formatList(hosts)}`,
     text: 'After booting, each kubelet starts its pods and reports to the API server again.',
     ...waiting(SPEEDS.heartbeat, atUs),
   };
@@ -119,7 +121,7 @@ function explainLostQuorum(scene: ClusterScene, lost: MachineSnapshot | undefine
   const running = replicasOf(scene).filter(({ isRunning }) => isRunning).length;
   const pods =
     running > 0
-      ? `, but ${count(running, 'pod')} on the workers still ${running > 1 ? 'run' : 'runs'}`
+      ? `, but ${plural(running, 'pod')} on the workers still ${running > 1 ? 'run' : 'runs'}`
       : '';
   return {
     title: 'etcd has lost quorum',
@@ -185,7 +187,7 @@ function explainWorker(scene: ClusterScene, lost: MachineSnapshot): Explanation 
   const replicas = replicasOf(scene);
   const stranded = replicas.filter(({ node }) => node === name);
   if (isNodeReady(scene, name)) {
-    const pods = stranded.length > 0 ? ` with ${count(stranded.length, 'pod')} Running` : '';
+    const pods = stranded.length > 0 ? ` with ${plural(stranded.length, 'pod')} Running` : '';
     return {
       title: `${name} lost power`,
       text:
@@ -231,7 +233,7 @@ function explainEviction(scene: ClusterScene, name: string): Explanation {
     const text = 'The replacement pods stay Pending: the scheduler has no node to put them on.';
     return { title: 'No worker is left', text, tone: 'bad' };
   }
-  const hosts = list([...new Set(replicas.flatMap(({ node }) => node ?? []))]);
+  const hosts = formatList([...new Set(replicas.flatMap(({ node }) => node ?? []))]);
   const isDone = replicas.length > 0 && replicas.every(({ isReady }) => isReady);
   if (!podsOf(scene).some(({ node }) => node === name))
     return {
@@ -306,7 +308,7 @@ function readiness(scene: ClusterScene): string {
   const desired = scene.cluster.workloads.find(({ name }) => name === DEPLOYMENT)?.desired;
   if (desired === undefined) return 'been deleted';
   const ready = replicasOf(scene).filter(({ isReady, isRunning }) => isReady && isRunning);
-  return `${ready.length} of ${count(desired, 'replica')} running`;
+  return `${ready.length} of ${plural(desired, 'replica')} running`;
 }
 
 function isNodeReady({ cluster }: ClusterScene, host: string): boolean {
@@ -320,12 +322,4 @@ function lostUs({ lostPowerUs = 0 }: MachineSnapshot): number {
 /** Drops the ReplicaSet's hash, as the diagram does. */
 function shortName(pod: string): string {
   return pod.replace(/-[^-]+(?=-[^-]+$)/, '');
-}
-
-function count(amount: number, noun: string): string {
-  return `${amount} ${noun}${amount === 1 ? '' : 's'}`;
-}
-
-function list(names: readonly string[]): string {
-  return names.length > 1 ? `${names.slice(0, -1).join(', ')} and ${names.at(-1)}` : names.join('');
 }

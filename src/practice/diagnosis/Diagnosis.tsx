@@ -1,8 +1,8 @@
-import { useLoaded } from '../../progress/hooks.ts';
 import LoadFailure from '../widgets/LoadFailure.tsx';
 import Options, { type AnswerProps } from '../widgets/Options.tsx';
 import Text from '../widgets/Text.tsx';
 import type { Failure } from './failures.ts';
+import { useLoaded } from '../../ui/use-loaded.ts';
 
 /** A report, a terminal on the broken cluster, and the causes to choose from. */
 export default function Diagnosis({

@@ -12,11 +12,11 @@ import KeyRow from '../../lab/terminal/KeyRow.tsx';
 import QueueBar from '../../lab/terminal/QueueBar.tsx';
 import TerminalTabs from '../../lab/terminal/TerminalTabs.tsx';
 import TerminalView from '../../lab/terminal/TerminalView.tsx';
-import { useLoaded } from '../../progress/hooks.ts';
 import LoadFailure from '../widgets/LoadFailure.tsx';
 import SceneDiagram from '../widgets/SceneDiagram.tsx';
 import type { Failure } from './failures.ts';
 import { formatLab } from '../../../content/practice/symptoms/symptom.ts';
+import { useLoaded } from '../../ui/use-loaded.ts';
 
 interface Props {
   failure: Failure;

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { copyText } from '../../ui/copy-text.ts';
 
 interface Props {
   label: string;
@@ -12,12 +13,8 @@ export default function LinkField({ children, label, url }: Props) {
   const [status, setStatus] = useState('');
   useEffect(() => setStatus(''), [url]);
   const copy = async (): Promise<void> => {
-    try {
-      await navigator.clipboard.writeText(url);
-      setStatus('Copied');
-    } catch {
-      setStatus('Your browser blocked the clipboard. Copy the link from the field.');
-    }
+    if (await copyText(url)) setStatus('Copied');
+    else setStatus('Your browser blocked the clipboard. Copy the link from the field.');
   };
   return (
     <>

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { linkTo } from '../../link-to.ts';
 import type { Course } from '../../progress/course.ts';
-import { useLoaded, useProgress, useScreenFocus } from '../../progress/hooks.ts';
+import { useProgress, useScreenFocus } from '../../progress/hooks.ts';
 import { formatCheck, parseCheck, type Assignment } from '../../progress/practice/check-link.ts';
 import CheckMaker from './CheckMaker.tsx';
 import CheckResult from './CheckResult.tsx';
@@ -9,6 +9,7 @@ import OwnResult from './OwnResult.tsx';
 import { parseResultLink, RESULT_PREFIX } from './result-link.ts';
 import { checkOf, maybeSaveClock, readRuns } from '../../progress/practice/on-call-run.ts';
 import { Briefing, Tickets } from './Tickets.tsx';
+import { useLoaded } from '../../ui/use-loaded.ts';
 
 /** The URL decides: someone's result, a check to take, or the form that makes one. */
 export default function OnCallCheck({ course }: { course: Course }) {

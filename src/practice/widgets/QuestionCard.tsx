@@ -1,11 +1,11 @@
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
 import { sceneName, type QuestionFigure } from '../../../content/checkpoint-question.ts';
 import { fetchFromSite } from '../../progress/course.ts';
-import { useLoaded } from '../../progress/hooks.ts';
 import type { Question } from '../question.ts';
 import LoadFailure from './LoadFailure.tsx';
 import Options, { type AnswerProps } from './Options.tsx';
 import Text from './Text.tsx';
+import { useLoaded } from '../../ui/use-loaded.ts';
 
 export default function QuestionCard({ question, ...rest }: AnswerProps & { question: Question }) {
   const { ask, context, figure, options, order, right } = question;

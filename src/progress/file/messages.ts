@@ -1,5 +1,7 @@
 import { FILE_MAX_BYTES } from './progress-file.ts';
 import type { ExportResult, ImportResult } from './progress-store.ts';
+import { formatList } from '../../ui/format-list.ts';
+import { plural } from '../../ui/plural.ts';
 
 const LISTED_MAX = 5;
 
@@ -11,9 +13,7 @@ export function describeImport(imported: ImportResult): string {
     [results, 'incident result'],
     [practice, 'practice result'],
   ] as const;
-  const added = counts
-    .filter(([count]) => count > 0)
-    .map(([count, noun]) => `${count} ${noun}${count === 1 ? '' : 's'}`);
+  const added = counts.filter(([count]) => count > 0).map(([count, noun]) => plural(count, noun));
   const summary = added.length > 0 ? `Added ${formatList(added)}.` : 'Nothing new was added.';
   if (skipped.length > 0) return `${summary} ${describeSkipped(skipped)} It was left as it is.`;
   return added.length > 0 ? summary : `${summary} This browser already has everything in the file.`;
@@ -33,8 +33,4 @@ function describeSkipped(names: readonly string[]): string {
     `Skipped ${formatList(listed)}: the progress stored in this browser is damaged or from a ` +
     'newer version of the course.'
   );
-}
-
-function formatList(items: readonly string[]): string {
-  return new Intl.ListFormat('en-GB').format(items);
 }

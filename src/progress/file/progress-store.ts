@@ -6,6 +6,7 @@
 import { RESULTS_PREFIX, type IncidentResult } from '../incident-results.ts';
 import { EDITION_PREFIX, STEPS_PREFIX } from '../passed-steps.ts';
 import { unsavedValues } from '../../storage/stored.ts';
+import { listKeysOrThrow, readTextOrThrow, writeAllOrThrow } from '../../storage/strict.ts';
 import { formatOfKey, isPracticeKey, PRACTICE_PREFIX } from '../practice/stored-formats.ts';
 import { mergePage, union } from './merge-page.ts';
 import type { ChapterOutline } from '../outline.ts';
@@ -55,7 +56,7 @@ export function exportProgress(base: string): ExportResult {
   const incidents = new Map<string, readonly IncidentResult[]>();
   const editions = new Map<string, number>();
   const skipped = new Set<string>();
-  for (const key of listKeys()) {
+  for (const key of listKeysToExport()) {
     const [, kind, format, name] = PROGRESS_KEY.exec(key) ?? [];
     if (name === undefined) continue;
     const add = <T>(to: Map<string, T>, id: string, value: T | undefined): void => {
@@ -85,7 +86,7 @@ export function exportProgress(base: string): ExportResult {
 
 function exportPractice(skipped: Set<string>): Map<string, unknown> {
   const practice = new Map<string, unknown>();
-  for (const key of listKeys()) {
+  for (const key of listKeysToExport()) {
     const name = key.slice(PRACTICE_PREFIX.length);
     if (!key.startsWith(PRACTICE_PREFIX) || !isPracticeKey(name)) continue;
     const format = formatOfKey(name);
@@ -138,7 +139,7 @@ export function importProgress(
     }
   }
   const practice = mergePractice(progress, added.skipped);
-  writeAll(new Map([...changes, ...practice]));
+  useStorage(() => writeAllOrThrow(new Map([...changes, ...practice])));
   // The time of an answer isn't a result of its own.
   const count = [...practice.values()].filter((value) => typeof value === 'object').length;
   return { ...added, ...(count > 0 && { practice: count }) };
@@ -202,8 +203,8 @@ function readPage(path: string): PageProgress | undefined {
 function read<T>(key: string, isValid: (value: unknown) => value is T, empty: T): T | undefined {
   const text = unsavedValues.has(key)
     ? unsavedValues.get(key)
-    : readStorage((one) => one.getItem(key));
-  if (text === null || text === undefined) return empty;
+    : readStorage(() => readTextOrThrow(key));
+  if (text === undefined) return empty;
   try {
     const value: unknown = JSON.parse(text);
     return isValid(value) ? value : undefined;
@@ -212,18 +213,16 @@ function read<T>(key: string, isValid: (value: unknown) => value is T, empty: T)
   }
 }
 
-function listKeys(): string[] {
-  const stored = readStorage((storage) =>
-    Array.from({ length: storage.length }, (_, at) => storage.key(at)!),
-  );
-  return union(stored ?? [], [...unsavedValues.keys()]).toSorted();
+/** Fails if the storage is blocked, because the export would look complete. */
+function listKeysToExport(): string[] {
+  return union(readStorage(listKeysOrThrow) ?? [], [...unsavedValues.keys()]).toSorted();
 }
 
 /**
  * Reads the storage. If it's blocked but there are unsaved values in memory, the error is ignored
  * so that those can still be exported.
  */
-function readStorage<T>(action: (storage: Storage) => T): T | undefined {
+function readStorage<T>(action: () => T): T | undefined {
   try {
     return useStorage(action);
   } catch (error) {
@@ -232,31 +231,9 @@ function readStorage<T>(action: (storage: Storage) => T): T | undefined {
   }
 }
 
-function writeAll(changes: ReadonlyMap<string, unknown>): void {
-  useStorage((storage) => {
-    const written: [key: string, before: string | null][] = [];
-    try {
-      for (const [key, value] of changes) {
-        const before = storage.getItem(key);
-        storage.setItem(key, JSON.stringify(value));
-        written.push([key, before]);
-      }
-    } catch (error) {
-      // Roll back in reverse order, so that every intermediate state is known to fit in the
-      // storage.
-      for (const [key, before] of written.toReversed()) {
-        if (before === null) storage.removeItem(key);
-        else storage.setItem(key, before);
-      }
-      throw error;
-    }
-  });
-  for (const key of changes.keys()) unsavedValues.delete(key);
-}
-
-function useStorage<T>(action: (storage: Storage) => T): T {
+function useStorage<T>(action: () => T): T {
   try {
-    return action(localStorage);
+    return action();
   } catch (error) {
     throw new ProgressError(
       Object(error).name === 'QuotaExceededError'

@@ -18,12 +18,7 @@ let storage: Storage;
 
 beforeEach(() => {
   storage = new Storage();
-  // The real storage lists its keys as its own properties.
-  const withKeys = new Proxy(storage, {
-    ownKeys: ({ texts }) => [...texts.keys()],
-    getOwnPropertyDescriptor: () => ({ enumerable: true, configurable: true }),
-  });
-  vi.stubGlobal('localStorage', withKeys);
+  vi.stubGlobal('localStorage', storage);
   vi.useFakeTimers({ now: 1_800_000_000_000 });
 });
 afterEach(() => {

@@ -3,7 +3,7 @@ import type {
   ClusterState,
   WebhookView,
 } from '../../../../labs/host/protocol/protocol.ts';
-import { plural } from '../../../diagram/appearance/format.ts';
+import { plural } from '../../../ui/plural.ts';
 
 /** A webhook or an aggregated API, and what became of the API server's last call to it. */
 export interface CallRow {

@@ -4,9 +4,9 @@ import type {
   ServerHistory,
   TrafficSample,
 } from '../../../../labs/host/protocol/protocol.ts';
-import { plural } from '../../../diagram/appearance/format.ts';
 import type { Size } from '../../../diagram/shapes/geometry.ts';
 import { formatAgo } from './call-rows.ts';
+import { plural } from '../../../ui/plural.ts';
 
 const MINUTE_US = 60e6;
 /** The latency axis is fixed, so that the lines don't move when a slow request arrives. */

@@ -5,6 +5,7 @@ import type {
   PriorityLevelView,
   ServerHistory,
 } from '../../../../labs/host/protocol/protocol.ts';
+import { plural } from '../../../ui/plural.ts';
 
 const LEVELS_SHOWN = 3;
 /** A resource counts as used up from this share. */
@@ -79,10 +80,7 @@ export function pickLevels(levels: readonly PriorityLevelView[]): {
     );
   const shown = levels.filter((level) => ranked.slice(0, LEVELS_SHOWN).includes(level));
   const [active, idle] = [ranked.length - shown.length, levels.length - ranked.length];
-  const counts = [
-    active > 0 && `${active} more active`,
-    idle > 0 && `${idle} idle ${idle === 1 ? 'level' : 'levels'}`,
-  ];
+  const counts = [active > 0 && `${active} more active`, idle > 0 && plural(idle, 'idle level')];
   return { shown, rest: counts.filter(Boolean).join(', ') };
 }
 

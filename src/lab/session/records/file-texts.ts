@@ -6,6 +6,7 @@
 import { EDIT_SIZE_MAX, INLINE_SIZE_MAX } from '../../../../labs/host/protocol/files.ts';
 import type { RecordedInput } from '../../../../labs/host/protocol/protocol.ts';
 import type * as database from './file-database.ts';
+import { listKeysOrThrow, readTextOrThrow } from '../../../storage/strict.ts';
 
 /** The texts that this page has loaded or given a key, by key. */
 export const textsByKey = new Map<string, string>();
@@ -64,9 +65,9 @@ export function withTexts(
 
 /** The text keys in localStorage, for all labs or those with `lab` in their name. May throw. */
 export function findUsedKeys(lab = ''): string[] {
-  return Object.keys(localStorage)
+  return listKeysOrThrow()
     .filter((key) => key.startsWith('quorate:') && key.includes(`:${lab}`))
-    .flatMap((key) => localStorage.getItem(key)?.match(TEXT_KEY) ?? []);
+    .flatMap((key) => readTextOrThrow(key)?.match(TEXT_KEY) ?? []);
 }
 
 /** Runs `act` with the IndexedDB code, which few readers need. Resolves to undefined on failure. */

@@ -2,6 +2,7 @@
 import type { RecordedInput } from '../../../../labs/host/protocol/protocol.ts';
 import { listEnteredCommands } from './entered-commands.ts';
 import { SetupWriter } from './setup-writer.ts';
+import { plural } from '../../../ui/plural.ts';
 
 export interface PlaygroundRun {
   /** The playground's name, such as `stacked-3-2`. */
@@ -45,9 +46,7 @@ export function writeLabFromRecord({ cluster, hosts, inputs, nowUs }: Playground
     'title: Name your lab',
     `cluster: ${cluster}`,
     '# What you did in the playground. Generated names, such as a pod’s, may differ here.',
-    ...(count > 0
-      ? [`# Left out: ${count} read-only ${count === 1 ? 'command' : 'commands'}.`]
-      : []),
+    ...(count > 0 ? [`# Left out: ${plural(count, 'read-only command')}.`] : []),
     hasCommands ? 'setup:' : 'setup: []',
     ...setup.lines.map((line) => `  ${line}`),
   ];

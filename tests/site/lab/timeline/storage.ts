@@ -3,6 +3,16 @@ export class Storage {
   readonly texts = new Map<string, string>();
   room = Number.MAX_SAFE_INTEGER;
 
+  constructor() {
+    // As in a browser, `Object.keys` lists the stored keys.
+    return new Proxy(this, {
+      ownKeys: () => [...this.texts.keys()],
+      getOwnPropertyDescriptor: (target, key) =>
+        Reflect.getOwnPropertyDescriptor(target, key) ??
+        (this.texts.has(String(key)) ? { enumerable: true, configurable: true } : undefined),
+    });
+  }
+
   get length(): number {
     return this.texts.size;
   }
