@@ -5,6 +5,7 @@ import { checkClocks } from './clocks.ts';
 import { checkDeterminism } from './determinism.ts';
 import { checkOverviews } from './overviews.ts';
 import { checkNames } from './names.ts';
+import { checkSingleCopies } from './single-copies.ts';
 import { checkFileLength, checkFunctionLength, checkLineLength } from './sizes.ts';
 import { readSources, root } from './source.ts';
 import type { Rule } from './source.ts';
@@ -68,6 +69,30 @@ const examples: Example[] = [
       [lab, 'const y = Math.sin(x);'],
       [lab, 'const y = Math.pow(x, 2);'],
       [lab, 'const y = x ** 2;'],
+    ],
+  },
+  {
+    rule: checkSingleCopies,
+    about: 'the site has one of each small thing',
+    good: [
+      ['src/ui/copy-text.ts', 'await navigator.clipboard.writeText(text);'],
+      ['src/ui/Dialog.tsx', 'const dialog = <dialog />;'],
+      ['src/storage/stored.ts', 'localStorage.getItem(key);'],
+      ['src/a.ts', "// localStorage is only mentioned\nevent.clipboardData.getData('text');"],
+      ['src/a.ts', "const verb = count > 1 ? 'run' : 'runs';"],
+      ['src/A.astro', '<script is:inline>localStorage.getItem(key);</script>'],
+      ['tests/a.test.ts', 'localStorage.clear();'],
+    ],
+    bad: [
+      ['src/a.ts', 'await navigator.clipboard.writeText(text);'],
+      ['src/A.tsx', 'const dialog = <dialog>Sure?</dialog>;'],
+      ['src/a.ts', "document.createElement('dialog');"],
+      ['src/a.ts', 'URL.createObjectURL(file);'],
+      ['src/a.ts', "new Intl.ListFormat('en');"],
+      ['src/a.ts', "const suffix = count === 1 ? '' : 's';"],
+      ['src/a.ts', "const noun = count > 1 ? 'pods' : 'pod';"],
+      ['src/a.ts', 'window.sessionStorage.clear();'],
+      ['src/A.astro', '<script is:inline src="a.js" /><script>localStorage.clear();</script>'],
     ],
   },
   {
