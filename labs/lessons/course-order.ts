@@ -1,4 +1,4 @@
-/* The labs in the order of their pages in content/. `npm run curriculum` writes this file. */
+/* The labs in the order of their pages. `npm run curriculum` writes this file. */
 
 export const courseOrder: readonly string[] = [
   'essentials-control-plane',

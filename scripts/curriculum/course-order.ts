@@ -9,7 +9,7 @@ export function formatCourseOrder(): string {
   const labs = parts
     .flatMap(({ pages }) => pages.flatMap(labsOf))
     .filter((lab) => existsSync(`labs/lessons/${lab}/lesson.ts`));
-  return `/* The labs in the order of their pages in content/. \`npm run curriculum\` writes this file. */
+  return `/* The labs in the order of their pages. \`npm run curriculum\` writes this file. */
 
 export const courseOrder: readonly string[] = [
 ${labs.map((lab) => `  '${lab}',`).join('\n')}

@@ -4,8 +4,6 @@ import { onProgress } from './passed-steps.ts';
 import { loadCourse, type Course } from './course.ts';
 import { useLoaded } from '../ui/use-loaded.ts';
 
-export { useLoaded };
-
 const listeners = new Set<() => void>();
 // The build renders some of these components too.
 if (!import.meta.env.SSR) onProgress(() => listeners.forEach((listener) => listener()));

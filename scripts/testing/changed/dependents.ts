@@ -19,7 +19,7 @@ const STRING = /(?<!from |import |import\()['"`]([\w.][\w./-]*)/g;
 const READS_FILES = /^(?:tests|scripts|command)\/|\.test\.ts$|^astro\./;
 /** The test tooling names many files without using them. */
 const ONLY_NAMES_FILES =
-  /^scripts\/testing\/|^tests\/(?:sequencer|scripts\/(?!build-steps|diagram-files|glossary-links|page-documents))/;
+  /^scripts\/testing\/|^tests\/(?:sequencer|scripts\/(?!build-|diagram-|glossary-|page-))/;
 
 const isInSrc = (file: string): boolean => file.startsWith('src/');
 

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { findChapter, slugOfStep, type Course } from '../../progress/course.ts';
-import { useLoaded, useProgress, useScreenFocus } from '../../progress/hooks.ts';
+import { useProgress, useScreenFocus } from '../../progress/hooks.ts';
 import NextStep from '../../progress/next-step/NextStep.tsx';
 import type { Question } from '../question.ts';
 import LoadFailure from '../widgets/LoadFailure.tsx';
@@ -9,6 +9,8 @@ import Position from '../widgets/Position.tsx';
 import QuestionCard from '../widgets/QuestionCard.tsx';
 import { loadQuestions } from './load-questions.ts';
 import { describeNextDue, readQueue, saveReview, type Queue } from './queue.ts';
+import { useLoaded } from '../../ui/use-loaded.ts';
+import { plural } from '../../ui/plural.ts';
 
 /** About five minutes. */
 const ROUND_QUESTIONS_MAX = 8;
@@ -117,7 +119,7 @@ function RoundEnd(props: { course: Course; queue: Queue; round: Round; onMore: (
       )}
       {left > 0 ? (
         <p class="q-row">
-          {left} {left === 1 ? 'question is' : 'questions are'} still due.
+          {plural(left, 'question is', 'questions are')} still due.
           <button type="button" class="button" onClick={onMore}>
             Review {Math.min(left, ROUND_QUESTIONS_MAX)} more
           </button>

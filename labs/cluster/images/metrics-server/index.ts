@@ -5,7 +5,7 @@
  * scraper.ts collects the usage, access.ts checks who is asking, and api.ts answers. The figures
  * are partly nominal: see kubelet/server/resource-metrics.ts.
  *
- * To install it in a lab, use `metricsServerManifest` from labs/lessons/kit/manifests/metrics-server.ts: put it
+ * To install it in a lab, use `metricsServerManifest` from the lessons' kit. Put it
  * in a file on the workstation, or pipe it to `kubectl apply -f -`. The pod is Ready after about 30
  * seconds. kubeadm's kubelets have self-signed certificates, so without `--kubelet-insecure-tls`
  * every scrape fails and it never becomes Ready. `metricsServerManifestWith([])` leaves that out.
