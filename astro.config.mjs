@@ -16,6 +16,7 @@ import { glossaryLinks } from './scripts/site/glossary-links.mjs';
 import { isolation } from './scripts/site/isolation.mjs';
 import { labChunks } from './scripts/site/lab-chunks.ts';
 import { labProgram } from './scripts/site/lab-program.mjs';
+import { lessonText } from './scripts/site/lesson-text.ts';
 import { useOwnSettings } from './scripts/site/own-settings.mjs';
 import { pageFaults } from './scripts/site/page-faults.mjs';
 import { scrolledCode } from './scripts/site/scrolled-code.mjs';
@@ -170,7 +171,7 @@ export default defineConfig({
         `${quickJs}/ffi`,
       ],
     },
-    plugins: [labProgram([bundled.plugin()]), labChunks(), clientTarget()],
+    plugins: [labProgram([bundled.plugin()]), labChunks(), lessonText(), clientTarget()],
     worker: {
       format: 'es',
       rolldownOptions: {

@@ -41,7 +41,10 @@ if (process.argv.slice(2).some(isMarkdownPath)) {
   process.exitCode = 1;
 } else {
   const ofSteps = findLesson(name).words.steps.length > 0 ? ['any-state.full'] : [];
-  const files = ['lessons', ...ofSteps, 'chapters.full'].map(
+  const ofTasks = findLesson(name).declared
+    ? ['checklists.full', 'tasks/variants.full', 'tasks/cases.full']
+    : [];
+  const files = ['lessons', ...ofSteps, ...ofTasks, 'chapters.full'].map(
     (file) => `tests/lessons/${file}.test.ts`,
   );
   const own = [...listNodeTests('quick'), ...listNodeTests('full')].filter((file) =>

@@ -24,9 +24,11 @@ export function dispatchInput(input: Input, targets: InputTargets): void {
       controls().apply(input.fault);
       break;
     case 'type':
+      if (/[\r\n]/.test(input.text)) history.addInput(takeScene(cluster), true);
       terminals.type(input.terminal, input.text);
       break;
     case 'write-file':
+      history.addInput(takeScene(cluster));
       writeFile(cluster.machines.get(input.machine), input);
       break;
     case 'resize':

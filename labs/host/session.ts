@@ -147,7 +147,11 @@ export class Session {
     const { startIncident, startMarkdown, words } = this.lesson;
     const { kernel, topology } = this.cluster;
     placeholdersOf(kernel).coversBuiltIn = runsRealInstalls(topology) && !startMarkdown;
-    if (words.steps[0] && !startMarkdown) this.#history.log = new ProgramLog(this.cluster);
+    if (words.steps[0] && !startMarkdown) {
+      this.#history.follow(new ProgramLog(this.cluster), (scene, program) =>
+        this.lesson.observe?.(viewLab(this.cluster, this.#history, scene), program),
+      );
+    }
     if (startIncident) this.incident = yield* startIncident(this.cluster, between);
     if (startMarkdown) this.markdown = yield* startMarkdown(this, between);
   }

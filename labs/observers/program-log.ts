@@ -17,6 +17,7 @@ import type { Cluster } from '../topology/cluster.ts';
 import { isStreamMessage } from './requests/stream-message.ts';
 import type { Scene } from './scene-shape.ts';
 import { takeScene } from './scene.ts';
+import { ScreenLog } from './screen-log.ts';
 
 export interface StartedProgram {
   /**
@@ -27,6 +28,8 @@ export interface StartedProgram {
   /** The host that it ran on. For a shell inside a pod, that's the pod's node. */
   readonly machine: string;
   readonly isInPod?: boolean;
+  /** That pod's IP address. */
+  readonly podAddress?: string | undefined;
   readonly startedUs: number;
 }
 
@@ -45,6 +48,8 @@ interface Activity {
   output: string;
   /** The IP addresses that it tried to connect to. */
   readonly addresses: string[];
+  /** The same, with their ports. */
+  readonly destinations?: Destination[];
   /** Its first HTTP requests. */
   readonly requests: SentRequest[];
 }
@@ -55,6 +60,8 @@ export interface ProgramRun extends StartedProgram, Readonly<Activity> {
   readonly code: number;
   /** The cluster when it exited. */
   readonly scene: Scene;
+  /** What the reader saw of its output, after any pipes. Only the latest programs keep it. */
+  readonly shown?: () => string;
 }
 
 export const PROGRAMS_KEPT = 1_000;
@@ -67,6 +74,9 @@ const TRAFFIC_MAX_ENTRIES = 12;
 
 export class ProgramLog implements ProgramTap, Tap {
   readonly finished: ProgramRun[] = [];
+  readonly screen: ScreenLog;
+  /** Called for each program that exits, apart from the later turns of a tight loop. */
+  onExit: ((run: ProgramRun) => void) | undefined;
   readonly #cluster: Cluster;
   readonly #activities = new WeakMap<Process, Activity>();
   readonly #open = new WeakMap<Connection, Map<number, SentRequest>>();
@@ -76,6 +86,7 @@ export class ProgramLog implements ProgramTap, Tap {
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
+    this.screen = new ScreenLog(cluster);
     cluster.kernel.programTap = this;
     cluster.kernel.network.taps.push(this);
   }
@@ -119,20 +130,24 @@ export class ProgramLog implements ProgramTap, Tap {
     }
     if (!scene || atUs - scene.atUs > SECOND) unmetered(() => (scene = takeScene(this.#cluster)));
     const activity = this.#activityOf(process);
-    const run = { ...describe(process), ...activity, atUs, code: exit!.code, scene: scene! };
+    const ending = { atUs, code: exit!.code, scene: scene!, shown: this.screen.exited(process) };
+    const run = { ...describe(process), ...activity, ...ending };
     this.#inputs.set(run, input);
     this.#add(run);
   }
 
   wrote(process: Process, text: string): void {
     const activity = this.#activityOf(process);
+    if (isReaders(process)) this.screen.wrote(process);
     activity.output += startOf(text, TEXT_MAX_CHARS - activity.output.length);
   }
 
-  dialling(process: Process, { address }: Destination): void {
+  dialling(process: Process, { address, port }: Destination): void {
     if (!process.isTyped) return;
-    const { addresses } = this.#activityOf(process);
-    if (addresses.length < TRAFFIC_MAX_ENTRIES) addresses.push(address);
+    const { addresses, destinations } = this.#activityOf(process);
+    if (addresses.length >= TRAFFIC_MAX_ENTRIES) return;
+    addresses.push(address);
+    destinations?.push({ address, port });
   }
 
   sent(from: Connection, to: Connection, { body }: Message): void {
@@ -159,6 +174,7 @@ export class ProgramLog implements ProgramTap, Tap {
 
   #add(run: ProgramRun): void {
     if (this.finished.push(run) > PROGRAMS_KEPT) this.finished.shift();
+    if (run.scene.atUs === run.atUs) unmetered(() => this.onExit?.(run));
   }
 
   #activityOf(process: Process): Activity {
@@ -168,7 +184,7 @@ export class ProgramLog implements ProgramTap, Tap {
 }
 
 function noActivity(): Activity {
-  return { output: '', addresses: [], requests: [] };
+  return { output: '', addresses: [], destinations: [], requests: [] };
 }
 
 function isReaders({ cause, command, isTyped }: Process): boolean {
@@ -180,6 +196,7 @@ function describe({ command, host, isolation, startedAtUs }: Process): StartedPr
     command: startOf([baseName(command[0]!), ...command.slice(1)].join(' ')),
     machine: host.name,
     isInPod: isolation !== undefined,
+    podAddress: isolation?.netns.addresses[0],
     startedUs: startedAtUs,
   };
 }

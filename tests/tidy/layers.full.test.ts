@@ -63,7 +63,7 @@ const refused: [path: string, text: string, why: RegExp][] = [
   ['labs/host/worker/worker.ts', "import { readFileSync } from 'node:fs';", /list of packages/],
   ['labs/host/protocol/protocol.ts', "import { a } from '../../topology/scene.ts';", /only types/],
   ['labs/lessons/playground/cluster-name.ts', "import { a } from './lesson.ts';", /only types/],
-  ['labs/lessons/quorum/steps.ts', "import { check } from './lesson.ts';", /only types/],
+  ['labs/lessons/landing/steps.ts', "import { check } from './lesson.ts';", /only types/],
   ['labs/lessons/quorum/lesson.ts', "import '../../../src/chapters.ts';", /lower layers/],
   ['labs/lessons/a/lesson.ts', "import './lesson.test.ts';", /only a test/],
   ['src/a.ts', "import '../tests/lessons/your-turn.ts';", /only a test/],

@@ -46,6 +46,9 @@ const protocol = /^labs\/host\/protocol\//;
 /** A lesson's text, and the playgrounds' names. Like the protocol, they import only types. */
 const lessonSteps =
   /^labs\/lessons\/(?:[\w*-]+\/steps|kit\/\w+\/(?:steps|task-text)|playground\/cluster-name)\.ts$/;
+/** Of the other lessons' steps.ts, a page gets only the text: see scripts/site/lesson-text.ts. */
+const loadedWhole =
+  /^labs\/lessons\/(?:(?:landing|playground)\/(?:steps|cluster-name)|kit\/(?:definition|checklists)\/(?:steps|task-text))\.ts$/;
 /** Designs and their reports, which the designer's page and `quorate drill` share. */
 const designer = /^labs\/designer\//;
 /** src/figures/ may import this module, since the build draws figures by running a lab. */
@@ -121,7 +124,7 @@ function checkImport(path: string, from: Location, found: Import): string | unde
   if (!found.typeOnly && protocol.test(path) && !protocol.test(target)) {
     return 'pages load the protocol, so it may import only types from other modules';
   }
-  if (!found.typeOnly && lessonSteps.test(path) && !lessonSteps.test(target)) {
+  if (!found.typeOnly && loadedWhole.test(path) && !lessonSteps.test(target)) {
     return "pages load a lesson's steps.ts, so it may import only types from other modules";
   }
   const isLight = designer.test(target) || lessonSteps.test(target);

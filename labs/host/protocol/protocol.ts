@@ -272,6 +272,8 @@ export interface StepResult {
   readonly tasksDone?: number;
   /** Set if the checklist's current task only needs time to pass. */
   readonly isWaiting?: true;
+  /** Set if the cluster isn't in the state that the step needs. */
+  readonly needsSetup?: true;
 }
 
 /** The stages of opening a lab, as shown to the reader. */

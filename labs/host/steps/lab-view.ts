@@ -7,10 +7,14 @@ import { reachability } from '../../observers/state/reachability.ts';
 import type { ReaderHistory } from './reader-history.ts';
 
 /** Builds the read-only view of the current cluster that is passed to a step's check. */
-export function viewLab(cluster: Cluster, history: ReaderHistory): LabView {
+export function viewLab(
+  cluster: Cluster,
+  history: ReaderHistory,
+  scene = takeScene(cluster),
+): LabView {
   return {
     ...history.view,
-    scene: takeScene(cluster),
+    scene,
     versions: cluster.kernel.settings.kubernetes,
     needsEveryTask: cluster.kernel.settings.needsEveryTask === true,
     object: (key) => objectAt(cluster, key),
@@ -20,6 +24,7 @@ export function viewLab(cluster: Cluster, history: ReaderHistory): LabView {
     history: (key) => newestMember(cluster)?.history(key) ?? [],
     members: () => newestMember(cluster)?.members() ?? [],
     file: (host, path) => cluster.machine(host).files.read(path),
+    list: (host, path) => cluster.machine(host).files.list(path) ?? [],
     modifiedAt(host, path) {
       const status = cluster.machine(host).files.stat(path);
       return status && EPOCH_SECONDS + status.modifiedAtUs / SECOND;

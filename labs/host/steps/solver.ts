@@ -8,6 +8,7 @@ import {
   type RepairAction,
 } from '../repair/index.ts';
 import { exitKeysOf } from './exit-keys.ts';
+import { solutionOf } from '../../lessons/kit/checklists/steps.ts';
 
 /** The polling interval while waiting for a prompt, in virtual time. */
 const POLL_US = 250 * MILLISECOND;
@@ -162,13 +163,30 @@ export class Solver {
     const lastLine = lines.pop();
     const isDone = this.#session.isDone(step);
     if (lastLine !== undefined && !isDone && this.#count(step) <= RETRIES_MAX)
-      this.#lines = [WAIT_COMMAND, ...lines.filter((line) => this.#hasFailed(line)), lastLine];
+      this.#lines = [
+        WAIT_COMMAND,
+        ...(this.#findOpenLines(step) ?? [
+          ...lines.filter((line) => this.#hasFailed(line)),
+          lastLine,
+        ]),
+      ];
     else {
       this.#unsolved = isDone ? undefined : step;
       this.#step = undefined;
       if (this.#next !== undefined) this.solve(this.#next);
     }
     return true;
+  }
+
+  /** For a step with declared tasks, which count only in order: the lines that are still needed. */
+  #findOpenLines(step: string): (string | Fault)[] | undefined {
+    const { declared, isWaiting, tasksDone, words } = this.#session.lesson;
+    if (declared === undefined) return undefined;
+    const { view } = this.#session.repairContextOf(step);
+    const open = words.steps.find(({ id }) => id === step)!.tasks!.slice(tasksDone![step]!(view));
+    const lines = open.flatMap(solutionOf);
+    const startsWithWait = typeof lines[0] === 'string' && lines[0].startsWith('sleep ');
+    return isWaiting![step]!(view) && !startsWithWait ? [] : lines;
   }
 
   /** True if the line failed the last time it was run. */

@@ -27,7 +27,7 @@ export class StepList {
    * solver has just given up on.
    */
   check(view: LabView, unsolved?: string): StepResult[] {
-    const { isWaiting, needs, optionalSteps, tasksDone, words } = this.#lesson;
+    const { isWaiting, needs, needsSetup, optionalSteps, tasksDone, words } = this.#lesson;
     const unfinished: string[] = [];
     return words.steps.map(({ id }): StepResult => {
       if (this.#passed.has(id)) return { id, state: 'passed' };
@@ -48,6 +48,7 @@ export class StepList {
         why: id === unsolved ? `${UNSOLVED} ${why}` : why!,
         ...(count !== undefined && { tasksDone: count }),
         ...(isWaiting?.[id]?.(view) && { isWaiting: true }),
+        ...(needsSetup?.[id]?.(view) && { needsSetup: true }),
       };
     });
   }

@@ -13,5 +13,7 @@ export function onTeamPage<T extends Lesson>(lesson: T, marked: readonly string[
     (view) => check({ ...view, needsEveryTask: false }),
   ]);
   const optionalSteps = ids.filter((id) => !marked.includes(id));
-  return { ...lesson, checks: Object.fromEntries(checks), optionalSteps };
+  const observe: Lesson['observe'] = (view, program) =>
+    lesson.observe?.({ ...view, needsEveryTask: false }, program);
+  return { ...lesson, checks: Object.fromEntries(checks), observe, optionalSteps };
 }

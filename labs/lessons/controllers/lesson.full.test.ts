@@ -63,7 +63,7 @@ test('deleting with a selector that matches no pod doesn’t pass the replacemen
   const deleteAndList = (app: string): string =>
     `kubectl delete pods -l app=${app}; kubectl get po`;
   expect(run('replaced', DEPLOY_SHOP, deleteAndList('shpo'))).toContain(
-    'No `shop` pod has been deleted',
+    'That matched none of the `shop` pods',
   );
   expect(run('replaced', deleteAndList('shop'))).toBe('passed');
   const manifest = `${MANIFESTS}/kube-controller-manager.yaml`;

@@ -1,11 +1,40 @@
-import { checklistStep, powerTask } from '../kit/checklists/steps.ts';
-import { deploymentTask, manifestTask, shown, waitTask } from '../kit/checklists/task-text.ts';
-import type { LessonText } from '../kit/definition/steps.ts';
+import { desiredReplicas } from '../kit/checks/checks.ts';
+import { isReady, livePods } from '../kit/checks/api-objects.ts';
+import { asSpecified, deploymentSpec, keptIfWorking } from '../kit/starts/specs.ts';
+import { ensure, keyExists, manifestMoved, off } from '../kit/starts/starts.ts';
+import {
+  declareLab,
+  deploymentTask,
+  facts,
+  goal,
+  look,
+  manifestTask,
+  powerTask,
+  replicas,
+  secondsDown,
+  sent,
+  shown,
+  waitTask,
+  waitUntil,
+} from '../kit/tasks/index.ts';
+import { findNoticed, hasEvicted, isNotReady, LONG_SECONDS, tolerance } from './node-failure.ts';
+import { checkYourTurn } from './your-turn.ts';
 
 const MANAGER = 'kube-controller-manager';
-const scale = (replicas: number): string => `kubectl scale deployment shop --replicas=${replicas}`;
+const scale = (count: number): string => `kubectl scale deployment shop --replicas=${count}`;
 
-export const words: LessonText = {
+const spec = deploymentSpec('shop', 'nginx', 3);
+const shop = [
+  keptIfWorking(spec),
+  keyExists(spec.key, 'kubectl create deployment shop --image=nginx --replicas=3'),
+];
+const threeReplicas = ensure(
+  (view) =>
+    desiredReplicas(view, 'shop') === 3 && livePods(view, 'shop-').filter(isReady).length >= 3,
+  `${scale(3)}; sleep 10`,
+);
+
+export const lab = declareLab({
   id: 'controllers',
   title: 'Test the reconciliation loops',
   summary:
@@ -15,145 +44,213 @@ export const words: LessonText = {
   profile: 'kubernetes',
   firstTerminal: 'workstation',
   steps: [
-    checklistStep({
+    {
       id: 'replaced',
       title: 'Delete a Deployment’s pods',
       view: 'controllers',
       highlight: [MANAGER],
+      starts: [asSpecified(spec)],
       tasks: [
-        deploymentTask(
-          'Create a Deployment `shop` with three nginx replicas.',
-          'shop --image=nginx --replicas=3',
-        ),
         {
-          ...shown('Delete all three by their label', 'kubectl delete pods -l app=shop', 5),
-          hint: '`kubectl create deployment` gave them that label.',
+          id: 'create',
+          ...deploymentTask(
+            'shop',
+            'nginx',
+            3,
+            'Create a Deployment `shop` with three nginx replicas.',
+          ),
         },
         {
+          id: 'delete',
+          ...shown('Delete all three by their label', 'kubectl delete pods -l app=shop', 5),
+          hint: '`kubectl create deployment` gave them that label.',
+          check: sent('delete', 'pods/shop-*', { count: 3 }),
+        },
+        {
+          id: 'list',
           text: 'List the pods, and look at their names and ages.',
           hint: 'Use `kubectl get`.',
           command: 'kubectl get pods -l app=shop',
           prints: 'Running',
+          check: look('pods/shop-*', facts.age),
         },
       ],
       done: 'every deleted pod was replaced.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'contradict',
       title: 'Scale the ReplicaSet directly',
       view: 'controllers',
       highlight: [MANAGER],
+      starts: shop,
       tasks: [
         {
+          id: 'scale',
           ...shown('Scale the ReplicaSet', 'kubectl scale rs -l app=shop --replicas=5', 5),
           hint: 'The ReplicaSet has the same label as its pods.',
+          // The Deployment controller reverts it before any check could see the state.
+          check: sent('update', 'replicasets/shop-*', {
+            body: [/"(replicas|value)": ?5\b/, 'Ask for five replicas.'],
+          }),
         },
         {
+          id: 'desired',
           text: 'Check how many replicas the ReplicaSet wants now.',
           hint: 'List the ReplicaSets, and read `DESIRED`.',
           command: 'kubectl get rs',
           prints: 'shop',
+          check: look('replicasets/shop-*', facts.desiredReplicas, { isAnyEnough: true }),
         },
         {
+          id: 'owner',
           text: 'Describe it, and find what it’s controlled by.',
           isSpoiler: true,
           hint: 'Use `kubectl describe`. The line is near the top.',
           command: 'kubectl describe rs | grep Controlled',
           prints: 'Deployment/shop',
+          check: look('replicasets/shop-*', facts.owner, { isAnyEnough: true }),
+          isAdded: true,
         },
       ],
       done: 'the Deployment controller reverted your change.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'missed',
       edition: 3,
       title: 'Make changes while it’s stopped',
       view: 'controllers',
       highlight: [MANAGER],
+      starts: shop,
       tasks: [
-        manifestTask('stop', MANAGER, 'Stop `kube-controller-manager`, by moving its manifest.'),
         {
+          id: 'stop',
+          ...manifestTask(
+            'stop',
+            MANAGER,
+            'Stop `kube-controller-manager`, by moving its manifest.',
+          ),
+        },
+        {
+          id: 'scale',
           text: 'Scale the Deployment to ten replicas, and then back to three.',
           hint: 'Run `kubectl scale deployment` twice.',
           command: `${scale(10)}; ${scale(3)}`,
+          check: [replicas('deployments/shop', 10), replicas('deployments/shop', 3)],
         },
-        manifestTask('start', MANAGER, 'Start the controller manager again.'),
+        { id: 'start', ...manifestTask('start', MANAGER, 'Start the controller manager again.') },
         {
+          id: 'list',
           text: 'Check whether any pod is new.',
           hint: 'List the pods, and read `AGE`.',
           command: 'kubectl get pods -l app=shop',
           prints: 'Running',
+          check: look('pods/shop-*', facts.age),
         },
       ],
       done: 'the controllers only compared the final state with the pods.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'unnoticed',
       title: 'Lose a worker without the controller manager',
       view: 'workloads',
       highlight: [MANAGER, 'worker-1'],
+      starts: shop,
       tasks: [
-        manifestTask('stop', MANAGER, 'Stop the controller manager again.'),
-        powerTask('off', ['worker-1'], 'Power off `worker-1` in the diagram.'),
-        waitTask('Wait until it’s been off for five minutes.', 300, 'You can skip ahead.'),
+        { id: 'stop', ...manifestTask('stop', MANAGER, 'Stop the controller manager again.') },
+        { id: 'off', ...powerTask('off', ['worker-1'], 'Power off `worker-1` in the diagram.') },
         {
+          id: 'wait',
+          ...waitTask(
+            'Wait until it’s been off for five minutes.',
+            300,
+            'You can skip ahead.',
+            waitUntil(({ scene }) => secondsDown(scene, 'worker-1') >= LONG_SECONDS, findNoticed),
+          ),
+        },
+        {
+          id: 'status',
           text: 'Ask the API for the node’s status.',
           hint: 'List the nodes.',
           command: 'kubectl get nodes',
           prints: 'worker-1',
+          check: look('nodes/worker-1', facts.nodeStatus),
         },
       ],
       done: 'the node is off, but the API still says `Ready`.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'not-ready',
       edition: 3,
       title: 'Restart the controller manager',
       view: 'workloads',
       inside: 'controllers',
       highlight: [MANAGER, 'worker-1'],
+      starts: [
+        ...shop,
+        manifestMoved('cp-1', MANAGER),
+        off('worker-1'),
+        ensure(({ scene }) => secondsDown(scene, 'worker-1') >= LONG_SECONDS, 'sleep 300'),
+      ],
       tasks: [
-        manifestTask('start', MANAGER, 'Start the controller manager.'),
-        waitTask(
-          'Watch `worker-1` in the diagram for a minute.',
-          60,
-          'The controller gives each node a full grace period from its own start.',
-        ),
+        { id: 'start', ...manifestTask('start', MANAGER, 'Start the controller manager.') },
         {
+          id: 'wait',
+          ...waitTask(
+            'Watch `worker-1` in the diagram for a minute.',
+            60,
+            'The controller gives each node a full grace period from its own start.',
+            waitUntil(isNotReady),
+          ),
+        },
+        {
+          id: 'taints',
           text: 'Find the taints that the node has now.',
-          hint:
-            '`kubectl describe node` lists them near the top. `grep -A 1 Taints` cuts ' +
-            'out the rest.',
+          hint: '`kubectl describe node` lists them near the top. `grep -A 1 Taints` cuts out the rest.',
           command: 'kubectl describe node worker-1 | grep -A 1 Taints',
           prints: 'unreachable',
+          check: look('nodes/worker-1', facts.taints),
         },
       ],
       done: 'the node is `NotReady` and tainted.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'noticed',
       title: 'Wait for the eviction',
       view: 'workloads',
       inside: 'controllers',
       highlight: ['Deployment/shop', 'worker-1'],
+      starts: [...shop, off('worker-1'), ensure(isNotReady, 'sleep 60')],
       tasks: [
         {
+          id: 'toleration',
           text: 'Find out how long `web-1`, a pod on that node, tolerates the taint.',
           hint: 'Describe the pod, and look for `NoExecute`.',
           command: 'kubectl describe pod web-1 | grep NoExecute',
           prints: 'for 300s',
+          check: look('pods/web-1', tolerance),
+          isAdded: true,
         },
-        waitTask('Wait for that time to run out.', 300, 'You can skip ahead.'),
         {
+          id: 'wait',
+          ...waitTask(
+            'Wait for that time to run out.',
+            300,
+            'You can skip ahead.',
+            waitUntil(hasEvicted),
+          ),
+        },
+        {
+          id: 'list',
           text: 'List the pods with their nodes.',
           hint: 'Add `-o wide`.',
           command: 'kubectl get pods -o wide',
           prints: 'Terminating',
+          check: look('pods', facts.podNodes),
         },
       ],
       done: 'the failed node’s pods were evicted and replaced.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'your-turn',
       edition: 2,
       title: 'Quarantine a pod',
@@ -161,14 +258,13 @@ export const words: LessonText = {
       view: 'workloads',
       inside: 'controllers',
       highlight: ['Deployment/shop'],
+      starts: [...shop, threeReplicas],
+      breaks: /worker-1/,
       tasks: [
         {
-          text:
-            'Keep that pod running with no owner. `shop`, unchanged, must have three ' +
-            'other replicas.',
-          hint:
-            'How does a ReplicaSet decide which pods to count? Look at `kubectl get ' +
-            'rs -o wide`.',
+          id: 'quarantine',
+          text: 'Keep that pod running with no owner. `shop`, unchanged, must have three other replicas.',
+          hint: 'How does a ReplicaSet decide which pods to count? Look at `kubectl get rs -o wide`.',
           moreHints: [
             'A pod that stops matching the selector is no longer a replica, and `kubectl ' +
               'label` works on pods.',
@@ -178,9 +274,12 @@ export const words: LessonText = {
             'kubectl label pod $pod app=quarantine --overwrite',
             'sleep 5; kubectl get pods --show-labels',
           ],
+          check: goal(checkYourTurn),
         },
       ],
       done: 'the ReplicaSet released the pod and created a replacement.',
-    }),
+    },
   ],
-};
+});
+
+export const { words } = lab;

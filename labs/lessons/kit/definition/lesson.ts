@@ -12,6 +12,8 @@ import type { Fault } from '../../../topology/fault.ts';
 import type { TopologySpec } from '../../../topology/spec.ts';
 import type { Scene, ObjectSnapshot } from '../../../observers/scene-shape.ts';
 import type { ProgramRun, StartedProgram } from '../../../observers/program-log.ts';
+import type { ShownLine } from '../../../observers/screen-log.ts';
+import type { Step } from '../tasks/declare.ts';
 import type { Start } from '../starts/starts.ts';
 import type { LessonText } from './steps.ts';
 
@@ -46,6 +48,12 @@ export interface LabView {
   readonly lastFault?: Fault | undefined;
   /** The cluster just before each of the latest `COMMANDS_KEPT` faults, oldest first. */
   readonly scenesBeforeFaults?: readonly Scene[];
+  /** The cluster just before each of the latest faults, command lines and saved files. */
+  readonly scenesBeforeInputs?: readonly Scene[];
+  /** The latest command line in any terminal, even one that's still running. */
+  readonly latestLine?: ShownLine | undefined;
+  /** Where kit/tasks/progress.ts keeps each step's progress in this run, by step id. */
+  readonly progress?: Map<string, unknown>;
   /** Looks up an API object by its etcd key. Absent in past views, so call it via `findObject`. */
   readonly object?: (key: string) => ObjectSnapshot | undefined;
   /** Lists the objects under an etcd key prefix. Each is parsed, so keep the prefix narrow. */
@@ -58,6 +66,8 @@ export interface LabView {
   readonly members?: () => readonly ListedMember[];
   /** The contents of a file on a host, or undefined if there's no such file. */
   readonly file?: (host: string, path: string) => string | undefined;
+  /** The names in a directory of a host. */
+  readonly list?: (host: string, path: string) => readonly string[];
   /** When a file was last written, in seconds, comparable to the timestamps in API objects. */
   readonly modifiedAt?: (host: string, path: string) => number | undefined;
   /** The Kubernetes releases of the lab's generation, oldest first. */
@@ -108,6 +118,12 @@ export interface Lesson {
   readonly tasksDone?: Readonly<Record<string, (view: LabView) => number>>;
   /** By step id, for a step with a checklist: whether its current task only needs time to pass. */
   readonly isWaiting?: Readonly<Record<string, (view: LabView) => boolean>>;
+  /** By step id: whether the cluster has to be set up before the step can be done. */
+  readonly needsSetup?: Readonly<Record<string, (view: LabView) => boolean>>;
+  /** Called before each input that can change the cluster, and when a program has exited. */
+  readonly observe?: (view: LabView, program?: ProgramRun) => void;
+  /** The steps with their tasks' checks, if the lab was made with `declareLab`. */
+  readonly declared?: readonly Step[];
   /** By step id: how the step's starting state differs from a healthy cluster. */
   readonly starts: Readonly<Record<string, readonly Start[]>>;
 }

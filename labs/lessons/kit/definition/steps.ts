@@ -8,6 +8,8 @@ export type InsideName = 'apiserver' | 'etcd' | 'scheduler' | 'controllers' | 'k
 
 /** One item of a step's checklist. */
 export interface ChecklistTask {
+  /** Unique in its step. */
+  readonly id?: string;
   /** Plain text, with `code` in backticks. Spell out a command only the first time it's needed. */
   readonly text: string;
   readonly hint: string;

@@ -1,0 +1,78 @@
+/*
+ * Chooses the one line that a reader sees under an open task. In order: the step isn't set up, the
+ * wrong host was broken, a beginner's slip, something else is down, the task's own near miss, and
+ * work that belongs to a later task.
+ */
+import { matches } from '../../checks/programs.ts';
+import type { Check, LabView } from '../../definition/lesson.ts';
+import { isRunCheck, type Miss } from '../check.ts';
+import { findUnmetNeeds, judgeStage, type Plan, type Progress } from '../progress.ts';
+import { findObstacle } from './obstacles.ts';
+import { findSlip } from './slips.ts';
+
+export interface Advice extends Miss {
+  /** The cluster isn't in the state that the step needs, so the page offers to set it up. */
+  readonly needsSetup?: true;
+}
+
+interface Situation {
+  readonly plan: Plan;
+  readonly progress: Progress;
+  readonly view: LabView;
+  readonly breaks: readonly RegExp[];
+  readonly findLoss: Check | undefined;
+}
+
+const WATCH = /kubectl (get .*--watch=true|logs .*--follow=true)|watch /;
+/** Programs that end by themselves, but may take minutes. */
+const SLOW = /(kubeadm|etcdctl|sleep) |kubectl (?!edit|exec|attach|debug|proxy|port-forward)/;
+const KEPT = 'That counts for a later task, but this one is still open.';
+const SLOW_AFTER_US = 8_000_000;
+
+export function advise({ breaks, findLoss, plan, progress, view }: Situation): Advice {
+  if (progress.at === -1) {
+    const needs = findUnmetNeeds(plan, view).map(({ what }) => what);
+    return { why: `This step starts with ${needs.join(', and with ')}.`, needsSetup: true };
+  }
+  const { check } = plan.stages[progress.at]!;
+  const own = judgeStage(check, progress, view).verdict as Miss | undefined;
+  const isAboutHosts = check.target?.kind === 'power' || check.target?.kind === 'component';
+  if (isAboutHosts && own?.why && !own.isWaiting) return own;
+  const isNewLine = (view.latestLine?.atUs ?? -1) >= progress.before.atUs;
+  const slip = isNewLine && progress.programs.length > 0 ? findSlip(view) : undefined;
+  if (slip) return { why: slip };
+  const obstacle = findObstacle(view, breaks) ?? findLoss?.(view);
+  if (obstacle) return { why: obstacle, needsSetup: true };
+  const running = view.running?.() ?? [];
+  const isWatching = running.some((one) => matches(one, WATCH));
+  if (check.target?.kind === 'look' && isWatching && isNewLine) {
+    return { ...own, why: 'Once you’ve seen it, press Ctrl+C to end the watch.' };
+  }
+  const isBusy = running.some(
+    (one) =>
+      matches(one, SLOW) && !matches(one, WATCH) && view.scene.atUs - one.startedUs > SLOW_AFTER_US,
+  );
+  const later = isNewLine ? findLaterWork(plan, progress, view) : undefined;
+  const why = (later === KEPT && later) || own?.why || later || undoneOf(progress);
+  return { why, ...((isBusy || own?.isWaiting) && { isWaiting: true }) };
+}
+
+function undoneOf({ isUndone }: Progress): string {
+  return isUndone ? 'The next tasks need this, so do it again and leave it that way for now.' : '';
+}
+
+/** Explains a command that would have done one of the step's later tasks. */
+function findLaterWork({ stages }: Plan, progress: Progress, view: LabView): string | undefined {
+  const programs = progress.programs.filter(({ atUs }) => atUs >= view.latestLine!.atUs);
+  const rest = stages.slice(progress.at);
+  const open = rest[0]!;
+  const at = rest.findIndex(
+    ({ check, task }) =>
+      task > open.task &&
+      isRunCheck(check) &&
+      judgeStage(check, { ...progress, programs }, view).verdict === 'done',
+  );
+  if (at === -1) return undefined;
+  const isKept = rest.slice(0, at + 1).every(({ check }) => isRunCheck(check) && check.isReadOnly);
+  return isKept ? KEPT : 'That command is for a later task, so do this one first.';
+}

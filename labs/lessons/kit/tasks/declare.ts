@@ -1,0 +1,105 @@
+/* Turns a lab's declaration into its text, which pages load, and the checks that a host runs. */
+import { checklistStep } from '../checklists/steps.ts';
+import type { Check, LabView, Lesson } from '../definition/lesson.ts';
+import type { ChecklistTask, LessonText, StepText } from '../definition/steps.ts';
+import type { Start } from '../starts/starts.ts';
+import { advise, type Advice } from './advice/index.ts';
+import { isRunCheck, type StateCheck, type TaskCheck } from './check.ts';
+import { needOf } from './kinds/needs.ts';
+import { observe, type Plan, type Progress } from './progress.ts';
+
+export interface Task extends ChecklistTask {
+  /** Unique in its step. */
+  readonly id: string;
+  /** Several checks have to be met one after the other. */
+  readonly check: TaskCheck | readonly TaskCheck[];
+  /** Counts as done once the next task is, for a reader who didn't need it. */
+  readonly isOptional?: true;
+  /** Set if the step was released without this task, which a team's page then doesn't need. */
+  readonly isAdded?: true;
+}
+
+export interface Step extends Omit<StepText, 'text' | 'hints' | 'solution' | 'tasks'> {
+  readonly tasks: readonly Task[];
+  /** How the step's starting state differs from a healthy cluster. *Solve* restores it. */
+  readonly starts?: readonly Start[];
+  /**
+   * What must be true before any task counts. Until it is, the page offers to set the step up.
+   * Default: the failures and the objects in `starts`
+   */
+  readonly needs?: readonly StateCheck[];
+  /** Earlier steps that have to pass first. Prefer `needs`, which lets a reader skip ahead. */
+  readonly after?: readonly string[];
+  /** Hosts and `HOST/COMPONENT`s that may be down, besides those that its checks name. */
+  readonly breaks?: RegExp;
+  /** Also passes the step on a team's page, which may have an earlier release's commands. */
+  readonly formerGoal?: (view: LabView) => boolean;
+}
+
+export interface LabDeclaration extends Omit<LessonText, 'steps'> {
+  readonly steps: readonly Step[];
+  /** Reports something that every step needs, and that the reader has removed. */
+  readonly findLoss?: Check;
+}
+
+export type DeclaredLab = Omit<Lesson, 'seed' | 'topology'>;
+
+export function declareLab({ findLoss, steps, ...text }: LabDeclaration): DeclaredLab {
+  const plans = steps.map(planOf);
+  const byStep = <T>(make: (step: Step, at: number) => T): Record<string, T> =>
+    Object.fromEntries(steps.map((step, at) => [step.id, make(step, at)]));
+  let observed: LabView['scene'] | undefined;
+  const progressOf = (at: number, view: LabView): Progress => {
+    const progress = view.progress ?? new Map<string, Progress>();
+    // A host asks several questions about each step, all with the same scene.
+    if (observed !== view.scene || !view.progress) observe(plans, { ...view, progress });
+    observed = view.scene;
+    return progress.get(plans[at]!.id) as Progress;
+  };
+  const adviceOf = (step: Step, at: number, view: LabView): Advice | undefined => {
+    const [plan, progress] = [plans[at]!, progressOf(at, view)];
+    if (progress.at === plan.stages.length) return undefined;
+    if (view.needsEveryTask === false && step.formerGoal?.(view)) return undefined;
+    return advise({ plan, progress, view, breaks: breaksOf(step, plan), findLoss });
+  };
+  const countDone = (step: Step, at: number, view: LabView): number =>
+    plans[at]!.stages[Math.max(0, progressOf(at, view).at)]?.task ?? step.tasks.length;
+  return {
+    words: { ...text, steps: steps.map(textOf) },
+    declared: steps,
+    observe: (view, program) => observe(plans, view, program),
+    starts: byStep(({ starts = [] }) => starts),
+    needs: byStep(({ after = [] }) => after),
+    tasksDone: byStep((step, at) => (view: LabView) => countDone(step, at, view)),
+    checks: byStep((step, at) => (view: LabView) => {
+      const advice = adviceOf(step, at, view);
+      return advice && (advice.why || step.tasks[countDone(step, at, view)]!.text);
+    }),
+    isWaiting: byStep((step, at) => (view: LabView) => !!adviceOf(step, at, view)?.isWaiting),
+    needsSetup: byStep((step, at) => (view: LabView) => !!adviceOf(step, at, view)?.needsSetup),
+  };
+}
+
+function planOf({ id, needs, starts = [], tasks }: Step): Plan {
+  const stages = tasks.flatMap(({ check, isAdded, isOptional }, task) =>
+    [check]
+      .flat()
+      .map((one) => ({ task, check: one, isAdded: !!isAdded, isOptional: !!isOptional })),
+  );
+  return { id, stages, needs: needs ?? starts.flatMap((start) => needOf(start) ?? []) };
+}
+
+function breaksOf({ breaks, starts = [] }: Step, { needs, stages }: Plan): RegExp[] {
+  const checks = [...starts.map(needOf), ...needs, ...stages.map(({ check }) => check)];
+  const own = checks.flatMap((check) => (check && !isRunCheck(check) && check.breaks) || []);
+  return breaks ? [breaks, ...own] : own;
+}
+
+const CHECK_FIELDS = 'check isOptional isAdded starts needs after breaks formerGoal'.split(' ');
+
+/** Plain data, which can be built into a page without the checks. */
+function textOf(step: Step): StepText {
+  const strip = <T extends object>(value: T): T =>
+    Object.fromEntries(Object.entries(value).filter(([key]) => !CHECK_FIELDS.includes(key))) as T;
+  return checklistStep({ ...strip(step), tasks: step.tasks.map(strip) });
+}

@@ -1,0 +1,193 @@
+/*
+ * Follows a reader through each step's tasks. It runs before every input, when a program exits,
+ * and when the page asks. A replay goes through the same inputs, so nothing has to be stored.
+ *
+ * The lab doesn't know which step is on the screen, so it follows all of them at once. When one is
+ * complete the next starts afresh, so that work for an earlier step doesn't count twice.
+ */
+import type { Scene } from '../../../observers/scene-shape.ts';
+import type { LabView, ProgramRun } from '../definition/lesson.ts';
+import {
+  isRunCheck,
+  miss,
+  shownBy,
+  type Miss,
+  type RunCheck,
+  type StateCheck,
+  type TaskCheck,
+  type Verdict,
+} from './check.ts';
+
+/** One check of a task. Most tasks have one. */
+export interface Stage {
+  /** The task's index in its step. */
+  readonly task: number;
+  readonly check: TaskCheck;
+  readonly isOptional: boolean;
+  readonly isAdded: boolean;
+}
+
+export interface Plan {
+  readonly id: string;
+  readonly needs: readonly StateCheck[];
+  readonly stages: readonly Stage[];
+}
+
+export interface Progress {
+  /** The index of the first open stage, or -1 until the step's `needs` are met. */
+  readonly at: number;
+  readonly before: Scene;
+  readonly programs: readonly ProgramRun[];
+  /** Set if the open stage was done, and then undone too soon. */
+  readonly isUndone?: boolean;
+}
+
+/** How many programs may still complete a task. A pipeline takes several. */
+const PROGRAMS_JUDGED = 24;
+
+/** A program is judged again only if more of its output has reached the screen. */
+const verdicts = new WeakMap<ProgramRun, Map<RunCheck, [shown: number, verdict: Verdict]>>();
+
+/** Brings every step's progress up to date. `program` has just exited. */
+export function observe(plans: readonly Plan[], view: LabView, program?: ProgramRun): void {
+  const ledger = view.progress as Map<string, Progress>;
+  const fresh: Progress = { at: -1, before: view.scene, programs: [] };
+  let isAfterCompleted = false;
+  for (const plan of plans) {
+    const old: Progress = (isAfterCompleted ? undefined : ledger.get(plan.id)) ?? fresh;
+    const wasComplete = old.at === plan.stages.length;
+    const next: Progress = wasComplete
+      ? old
+      : advance(plan, old, view, isAfterCompleted ? undefined : program);
+    ledger.set(plan.id, next);
+    isAfterCompleted = !wasComplete && next.at === plan.stages.length;
+  }
+}
+
+function advance(plan: Plan, old: Progress, view: LabView, exited?: ProgramRun): Progress {
+  const restart = (at: number): Progress => ({ at, before: view.scene, programs: [] });
+  let progress = exited
+    ? { ...old, programs: [...old.programs, exited].slice(-PROGRAMS_JUDGED) }
+    : old;
+  if (old.at === -1) {
+    if (findUnmetNeeds(plan, view).length > 0) return restart(-1);
+    progress = { ...restart(0), programs: exited && plan.needs.length === 0 ? [exited] : [] };
+  }
+  const { at: open } = progress;
+  const isBroken = (check: TaskCheck, after: number): boolean =>
+    !isRunCheck(check) &&
+    check.holds !== undefined &&
+    !isReleased(check, plan.stages.slice(after + 1, open + 1)) &&
+    !counts(check.holds(view), view);
+  if (plan.needs.some((need) => isBroken(need, -1))) return restart(-1);
+  const undone = plan.stages.slice(0, open).findIndex(({ check }, at) => isBroken(check, at));
+  if (undone !== -1) return { ...restart(undone), isUndone: true };
+  for (;;) {
+    const next = completeStage(plan, progress, view, exited);
+    if (next === undefined) return progress;
+    progress = next;
+  }
+}
+
+function isReleased({ topic }: StateCheck, later: readonly Stage[]): boolean {
+  return later.some(({ check }) => check.topic === '*' || (topic && check.topic === topic));
+}
+
+export function findUnmetNeeds({ needs }: Plan, view: LabView): StateCheck[] {
+  const since = { before: view.scene, programs: [] };
+  return needs.filter(
+    (need) => !counts(need.holds ? need.holds(view) : need.judge(view, since), view),
+  );
+}
+
+/** The progress after the open stage, or after a later one if those before it are optional. */
+function completeStage(
+  { stages }: Plan,
+  progress: Progress,
+  view: LabView,
+  exited: ProgramRun | undefined,
+): Progress | undefined {
+  const isLenient = view.needsEveryTask === false;
+  const rest = stages.slice(progress.at);
+  if (isLenient && rest.length > 0 && progress.at > 0 && rest.every(({ isAdded }) => isAdded)) {
+    return { ...progress, at: stages.length };
+  }
+  for (const [skipped, { check, isAdded, isOptional }] of rest.entries()) {
+    const { used, verdict } = judgeStage(check, progress, view);
+    if (verdict === 'done') {
+      const at = progress.at + skipped + 1;
+      const programs = carryOver(check, stages[at]?.check, progress.programs, used, exited);
+      return { at, before: view.scene, programs };
+    }
+    if (!isOptional && !(isLenient && isAdded)) return undefined;
+  }
+  return undefined;
+}
+
+/** The programs that may still complete the next stage. */
+function carryOver(
+  done: TaskCheck,
+  next: TaskCheck | undefined,
+  programs: readonly ProgramRun[],
+  used: readonly ProgramRun[],
+  exited: ProgramRun | undefined,
+): ProgramRun[] {
+  const unused = programs.filter((program) => !used.includes(program));
+  const isLook = (check?: TaskCheck): boolean => !!check && isRunCheck(check) && !!check.isReadOnly;
+  if (isRunCheck(done)) {
+    const last = programs.indexOf(used.at(-1)!);
+    return isLook(done) && isLook(next) ? unused : programs.slice(last + 1);
+  }
+  // A state is only noticed when a program exits, and may have been reached while that one ran.
+  const isHostState = done.target?.kind === 'power' || done.target?.kind === 'component';
+  return unused.filter((program) => program === exited && (isLook(next) || isHostState));
+}
+
+/** On a team's page, and in a lab saved before checklists, another target is good enough. */
+function counts(verdict: Verdict, view: LabView): boolean {
+  return verdict === 'done' || (view.needsEveryTask === false && verdict?.isOtherTarget === true);
+}
+
+export interface Judgement {
+  readonly verdict: Verdict;
+  /** The programs that did the task. */
+  readonly used: readonly ProgramRun[];
+}
+
+export function judgeStage(check: TaskCheck, progress: Progress, view: LabView): Judgement {
+  try {
+    if (isRunCheck(check)) return judgeRuns(check, progress.programs, view);
+    const verdict = check.judge(view, progress);
+    return { verdict: counts(verdict, view) ? 'done' : verdict, used: [] };
+  } catch (error) {
+    // This runs inside the simulation, which a check must never crash.
+    return { verdict: miss(`This task’s check has a bug: ${(error as Error).message}.`), used: [] };
+  }
+}
+
+function judgeRuns(check: RunCheck, programs: readonly ProgramRun[], view: LabView): Judgement {
+  const { count = 1, countIn } = check;
+  const used: ProgramRun[] = [];
+  let total = 0;
+  let latest: Miss | undefined;
+  for (const program of programs) {
+    const verdict = judgeRun(check, program, view);
+    if (verdict === undefined) continue;
+    if (counts(verdict, view)) {
+      used.push(program);
+      total += countIn?.(program, view) ?? 1;
+      if (total >= count) return { verdict: 'done', used };
+      latest = miss(`That’s ${total} of ${count}.`);
+    } else if (program.atUs >= (view.latestLine?.atUs ?? 0)) latest = verdict as Miss;
+  }
+  const advice = check.advise?.(view);
+  return { verdict: latest ? { ...advice, ...latest } : advice, used: [] };
+}
+
+function judgeRun(check: RunCheck, program: ProgramRun, view: LabView): Verdict {
+  const known = verdicts.get(program) ?? new Map<RunCheck, [number, Verdict]>();
+  verdicts.set(program, known);
+  const { length } = shownBy(program);
+  if (known.get(check)?.[0] !== length) known.set(check, [length, check.judgeRun(program, view)]);
+  return known.get(check)![1];
+}

@@ -1,0 +1,25 @@
+// Answers that readers give, right and wrong. Each needs its own cluster, so CI plays only the
+// cases whose name ends in `(CI)`, one for each kind of mistake.
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { askedFor, sample } from '../../depth.ts';
+import { inShard } from '../../shard.ts';
+import { isSelected } from '../selected-lessons.ts';
+import { checkResult, parseCases, playCase } from './task-cases.ts';
+
+const FOLDER = 'tests/lessons/tasks/cases';
+
+const cases = readdirSync(FOLDER)
+  .flatMap((file) => parseCases(readFileSync(`${FOLDER}/${file}`, 'utf8')))
+  .filter(({ lab }) => isSelected(lab));
+const selected = sample(
+  'cases for tasks',
+  cases,
+  ({ lab, name }) => name.endsWith('(CI)') || askedFor.includes(lab),
+);
+
+test.each(inShard(selected))('$lab: $name', async (one) => {
+  const result = await playCase(one);
+  expect(checkResult(one, result)).toBeUndefined();
+  if (!one.ticks) expect(result.advice, 'a near miss is explained').not.toBe('');
+});
