@@ -4,7 +4,7 @@ import { withFiles, withKubeadm, withSetup, type TopologySpec } from '../../../t
 import { checklists } from '../checklists/index.ts';
 import { findObject } from '../checks/checks.ts';
 import { fileReader } from '../loading/file-reader.ts';
-import type { LabView } from '../definition/lesson.ts';
+import type { Check, LabView } from '../definition/lesson.ts';
 import { ensure, type Start } from '../starts/starts.ts';
 
 const readFiles = fileReader(import.meta.url, () =>
@@ -41,9 +41,11 @@ export const hasShop: Start = ensure(
   'kubectl apply -f shop.yaml; sleep 10',
 );
 
+/** The `findLoss` of every Essentials lab. */
+export const findShopLoss: Check = (view) =>
+  isShopMissing(view)
+    ? 'The shop is gone. Bring it back with `kubectl apply -f shop.yaml`.'
+    : undefined;
+
 export const shopChecklists: typeof checklists = (words, lists) =>
-  checklists(words, lists, (view) =>
-    isShopMissing(view)
-      ? 'The shop is gone. Bring it back with `kubectl apply -f shop.yaml`.'
-      : undefined,
-  );
+  checklists(words, lists, findShopLoss);
