@@ -1,4 +1,4 @@
-/* The outline of the course that outline-course.ts builds, including a team's additions. */
+/* The outline of the course that build-course.ts builds, including a team's additions. */
 import type { IncidentSummary } from '../../labs/host/protocol/incident.ts';
 import { linkTo } from '../link-to.ts';
 import type { LabOutline } from './outline.ts';

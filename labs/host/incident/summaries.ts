@@ -3,6 +3,7 @@ import { allIncidents } from '../../incidents/index.ts';
 import { topologyOf } from '../../incidents/shop.ts';
 import { machinesOf } from '../../topology/spec.ts';
 import type { IncidentSummary } from '../protocol/incident.ts';
+import { courseOrder } from '../../lessons/course-order.ts';
 
 /** Every incident, including a team's, from easy to hard. */
 export function listIncidents(): IncidentSummary[] {
@@ -21,7 +22,10 @@ function summarize(incident: NamedIncident): IncidentSummary {
     ticket,
     difficulty,
     components,
-    assumes,
+    // A team lists its own pages too, in the order that it chooses.
+    assumes: id.startsWith('team/')
+      ? assumes
+      : assumes.toSorted((a, b) => courseOrder.indexOf(a) - courseOrder.indexOf(b)),
     profile: topology.profile,
     controlPlaneNodes: machinesOf(topology, 'control-plane').length,
     workers: machinesOf(topology, 'worker').length,

@@ -11,7 +11,7 @@ export function readWorkloads(): Workloads | undefined {
   return isWorkloads(stored) ? stored : undefined;
 }
 
-/** Returns false if the browser refused. Earlier workloads are removed even then. */
+/** If the browser refuses, this removes the outdated copy and returns false. */
 export function storeWorkloads(workloads: Workloads | undefined): boolean {
   if (writeText(KEY, workloads && JSON.stringify(workloads))) return true;
   writeText(KEY, undefined);

@@ -1,4 +1,4 @@
-/* One row for each failure. One design gets a column for each verdict, and two get one each. */
+/* A row for each failure. The columns are a design's verdicts, or two designs to compare. */
 import { useSignal } from '@preact/signals';
 import { differsForApi } from '../../../labs/designer/comparison.ts';
 import { hostsOf } from '../../../labs/designer/design.ts';

@@ -9,7 +9,7 @@ interface Props {
   frameHeight?: number;
 }
 
-/** Puts the API server's stages in the workers' place, or else below the diagram. */
+/** Puts the API server's stages over the worker nodes, or else below the diagram. */
 export default function ApiStagesDock({ request, covered, frameHeight = 0 }: Props) {
   // Most labs never show the stages, so they aren't in the first download.
   const loaded = useLoaded(() => import('../inside/apiserver/ApiStages.tsx'));

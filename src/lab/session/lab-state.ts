@@ -75,7 +75,7 @@ export class LabState {
   readonly run = signal(0);
   /** What this run was asked to start with, if anything. */
   preparation: (typeof PREPARATIONS)[number] | undefined;
-  /** The preparation's progress from 0 to 1. Undefined without one, and once the lab is ready. */
+  /** How much of a replay or a setup is done, from 0 to 1. Undefined if neither is running. */
   readonly replayed = signal<number | undefined>(undefined);
   /** The step that the URL asked to start at, if any. */
   readonly firstStep: string | undefined;
