@@ -36,7 +36,8 @@ test('tasks are judged by what ran, and near misses get advice', async () => {
     'kubectl get nodes --help; kubectl get pods --no-headers; kubectl get lease -n kube-node-lease',
   ];
   expect(after('nodes', ...pretend).tasksDone).toBe(0);
-  expect(after('nodes', 'k --request-timeout 5s get no | head -1').tasksDone).toBe(1);
+  expect(after('nodes', 'k --request-timeout 5s get no | head -1').tasksDone).toBe(0);
+  expect(after('nodes', 'k --request-timeout 5s get no | head -4').tasksDone).toBe(1);
   expect(after('nodes', 'kubectl get pods').why).toContain('Add `-o wide`');
   expect(after('nodes', 'list() { $1 -owide get "$2"; }; list kubectl po').state).toBe('passed');
 

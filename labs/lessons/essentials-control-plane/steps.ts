@@ -1,7 +1,28 @@
-import { checklistStep } from '../kit/checklists/steps.ts';
-import { serviceTask } from '../kit/checklists/task-text.ts';
+import { GET_PODS } from '../kit/checks/programs.ts';
+import { findShopLoss, hasShop } from '../kit/essentials/shop.ts';
 import { CURL_SHOP } from '../kit/essentials/steps.ts';
-import type { LessonText } from '../kit/definition/steps.ts';
+import { keyExists } from '../kit/starts/starts.ts';
+import {
+  apiFails,
+  declareLab,
+  exists,
+  gone,
+  look,
+  pod,
+  request,
+  sent,
+  serviceTask,
+  toNodePort,
+} from '../kit/tasks/index.ts';
+import {
+  deleteWhileManaged,
+  listKeys,
+  seePending,
+  seePodNodes,
+  unscheduledPod,
+  withoutPod,
+} from './checks.ts';
+import { fewerThanFour, repaired, scaleUp, seeProgress } from './your-turn.ts';
 
 const LIST_KEYS = 'ssh cp-1 etcdctl get /registry/pods/default --prefix --keys-only';
 /** The components, in the order in which the chapter introduces them. */
@@ -24,106 +45,135 @@ const deleteShopPod = {
   solution: ['kubectl delete pods -l app=shop', 'sleep 5'],
 };
 
-export const words: LessonText = {
+export const lab = declareLab({
   id: 'essentials-control-plane',
   title: 'Control plane components',
   summary: 'Meet the four control plane components, and see what stops working without each one.',
   minutes: 20,
   profile: 'kubernetes',
   firstTerminal: 'workstation',
+  findLoss: findShopLoss,
   steps: [
-    checklistStep({
+    {
       id: 'nodes',
       title: 'Look around the cluster',
       highlight: ['cp-1'],
       hides: after(undefined),
       tasks: [
         {
+          id: 'nodes',
           text: 'In the terminal, list the nodes: `kubectl get nodes`.',
           hint: 'Select the terminal, type the command and press Enter.',
           command: 'kubectl get nodes',
+          check: look('nodes'),
         },
         {
+          id: 'pods',
           text: 'See which node each pod runs on: `kubectl get pods -o wide`.',
           hint: '`-o wide` adds more columns, including `NODE`.',
           command: 'kubectl get pods -o wide',
+          check: seePodNodes,
         },
       ],
       done: 'the shop’s pods run on the workers.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'api-server',
       title: 'Send requests to the API server',
       highlight: ['kube-apiserver'],
       hides: after('haproxy'),
       showsApiStages: true,
+      starts: [withoutPod('hello')],
       tasks: [
         {
+          id: 'create',
           text: 'Create a pod: `kubectl run hello --image=nginx`.',
           hint: '`hello` is the pod’s name, and `nginx` is the container image to run.',
           command: 'kubectl run hello --image=nginx',
+          check: pod('hello', { image: 'nginx' }),
         },
         {
+          id: 'forbidden',
           text: 'Try to delete it as a guest: `kubectl delete pod hello --as=guest`.',
           hint: '`--as` sends the request as another user. This one is meant to fail.',
           command: 'kubectl delete pod hello --as=guest',
+          check: sent('delete', 'pods/hello', { status: 403 }),
         },
         {
+          id: 'invalid',
           text: 'Try to create a pod named `Hello`, with a capital H.',
           hint: 'Use `kubectl run` again. The Up arrow brings back earlier commands.',
           command: 'kubectl run Hello --image=nginx',
+          check: sent('create', 'pods/Hello', { status: 422 }),
         },
       ],
       done: 'one request was accepted, and two were refused.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'etcd',
       title: 'Find the pod in etcd',
       highlight: ['etcd'],
       hides: after('etcd'),
+      starts: [keyExists('/registry/pods/default/hello', 'kubectl run hello --image=nginx')],
+      needs: [exists('pods/hello')],
       tasks: [
         {
+          id: 'keys',
           text: `List etcd’s keys for your pods: \`${LIST_KEYS}\`.`,
           hint: '`ssh cp-1` runs the rest of the line on that node. `etcdctl` is etcd’s client.',
           command: LIST_KEYS,
+          check: listKeys,
         },
         {
+          id: 'delete',
           text: 'Delete the pod `hello`, as yourself this time.',
           hint: 'Use `kubectl delete pod`, without `--as`.',
           command: 'kubectl delete pod hello',
+          check: gone('pods/hello'),
         },
         {
+          id: 'keys-again',
           text: 'List the keys again. The Up arrow brings back earlier commands.',
           hint: 'It’s the same command as in the first task.',
           command: LIST_KEYS,
+          check: listKeys,
         },
       ],
       done: 'the pod’s key disappeared from etcd along with the pod.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'scheduler',
       title: 'Stop the scheduler',
       inside: 'scheduler',
       highlight: ['kube-scheduler'],
       hides: after('kube-scheduler'),
+      starts: [withoutPod('test')],
       tasks: [
-        serviceTask(
-          'stop',
-          'cp-1',
-          'kube-scheduler',
-          'Select `kube-scheduler` in the diagram, and stop it.',
-        ),
         {
+          id: 'stop',
+          ...serviceTask(
+            'stop',
+            'cp-1',
+            'kube-scheduler',
+            'Select `kube-scheduler` in the diagram, and stop it.',
+          ),
+        },
+        {
+          id: 'create',
           text: 'Create a pod named `test`.',
           hint: 'Use `kubectl run`, with the image `nginx`.',
           command: 'kubectl run test --image=nginx',
+          check: unscheduledPod,
         },
         {
+          id: 'status',
           text: 'Use `kubectl` to check its status and its node.',
           hint: 'List the pods with `-o wide`, and read the `STATUS` and `NODE` columns.',
           command: 'kubectl get pods -o wide',
+          check: seePending,
         },
         {
+          id: 'start',
           ...serviceTask(
             'start',
             'cp-1',
@@ -131,21 +181,42 @@ export const words: LessonText = {
             'Get it running without creating it again.',
           ),
           isSpoiler: true,
+          waitSeconds: 20,
         },
       ],
       done: 'the pod stayed `Pending` until the scheduler was back.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'controllers',
       title: 'Delete a pod, with and without the controller manager',
       inside: 'controllers',
       highlight: ['kube-controller-manager'],
       hides: after('kube-controller-manager'),
+      starts: [hasShop],
       tasks: [
-        { text: 'Delete one of the `shop` pods, and watch the diagram.', ...deleteShopPod },
-        serviceTask('stop', 'cp-1', 'kube-controller-manager', 'Stop `kube-controller-manager`.'),
-        { text: 'Delete a `shop` pod again, and see if it’s replaced.', ...deleteShopPod },
         {
+          id: 'delete',
+          text: 'Delete one of the `shop` pods, and watch the diagram.',
+          ...deleteShopPod,
+          check: deleteWhileManaged,
+        },
+        {
+          id: 'stop',
+          ...serviceTask(
+            'stop',
+            'cp-1',
+            'kube-controller-manager',
+            'Stop `kube-controller-manager`.',
+          ),
+        },
+        {
+          id: 'delete-again',
+          text: 'Delete a `shop` pod again, and see if it’s replaced.',
+          ...deleteShopPod,
+          check: sent('delete', 'pods/shop-*'),
+        },
+        {
+          id: 'start',
           ...serviceTask(
             'start',
             'cp-1',
@@ -156,29 +227,38 @@ export const words: LessonText = {
         },
       ],
       done: 'deleted pods are replaced only while the controller manager runs.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'outage',
       title: 'Stop the API server',
       highlight: ['kube-apiserver'],
       hides: after('kube-controller-manager'),
+      starts: [hasShop],
       tasks: [
-        serviceTask('stop', 'cp-1', 'kube-apiserver', 'Stop `kube-apiserver`.'),
+        { id: 'stop', ...serviceTask('stop', 'cp-1', 'kube-apiserver', 'Stop `kube-apiserver`.') },
         {
+          id: 'list',
           text: 'Try to list the pods.',
           hint: 'Use `kubectl get`. It retries for a few seconds before it gives up.',
           command: 'kubectl get pods',
+          check: apiFails({ command: [GET_PODS, 'That failed too. Now try to list the pods.'] }),
         },
         {
-          text: `Send the shop a request, as a customer would: \`${CURL_SHOP}\`.`,
+          id: 'request',
+          text: `Send the shop a request through any node, as a customer would: \`${CURL_SHOP}\`.`,
           hint: '`curl` sends an HTTP request. The shop is on port 30080 of each node.',
           command: CURL_SHOP,
+          check: request({ to: toNodePort('shop') }),
         },
-        serviceTask('start', 'cp-1', 'kube-apiserver', 'Start the API server again.'),
+        {
+          id: 'start',
+          ...serviceTask('start', 'cp-1', 'kube-apiserver', 'Start the API server again.'),
+          waitSeconds: 20,
+        },
       ],
       done: '`kubectl` failed, but the shop kept serving.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'your-turn',
       isUnguided: true,
       title: 'Find out which component is down',
@@ -200,8 +280,11 @@ export const words: LessonText = {
       ],
       highlight: ['cp-1'],
       hides: after('kube-controller-manager'),
+      starts: [hasShop, fewerThanFour],
+      breaks: /kube-scheduler|kube-controller-manager/,
       tasks: [
         {
+          id: 'scale',
           text: 'Ask for four replicas: `kubectl scale deployment shop --replicas=4`.',
           hint: 'This changes the Deployment’s desired state from two pods to four.',
           command: 'kubectl scale deployment shop --replicas=4',
@@ -210,19 +293,26 @@ export const words: LessonText = {
             'sleep 5',
             'kubectl scale deployment shop --replicas=4',
           ],
+          check: scaleUp,
         },
         {
+          id: 'look',
           text: 'Find out how far your request got.',
           hint: 'List the pods. Were the new ones created? Did they get a node?',
           command: 'kubectl get pods -o wide',
+          check: seeProgress,
         },
         {
+          id: 'name',
           text: 'Name the component that’s down.',
           hint: 'Which component creates pods? Which one assigns them to nodes?',
           solution: [{ kind: 'start', machine: 'cp-1', unit: 'kube-scheduler' }, 'sleep 30'],
+          check: repaired,
         },
       ],
       done: 'you found the failed component from its symptom.',
-    }),
+    },
   ],
-};
+});
+
+export const { words } = lab;

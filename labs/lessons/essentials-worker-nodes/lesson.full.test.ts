@@ -12,7 +12,7 @@ test('a task stays done when the next one undoes it, with no command in between'
     session.runTo(session.nowUs + waitS * SECOND);
   };
   perform(session, ['k get svc', `${CURL_SHOP} worker-2:30080`]);
-  expect(resultOf(session, 'service').why).toContain('That’s 2 of 3');
+  expect(resultOf(session, 'service').why).toContain('That’s 1 of 3');
   perform(session, [`for i in 1 2 3 4; do ${CURL_SHOP}; done`]);
   expect(resultOf(session, 'service').state).toBe('passed');
 

@@ -1,165 +1,277 @@
-import { checklistStep, powerTask } from '../kit/checklists/steps.ts';
-import { serviceTask } from '../kit/checklists/task-text.ts';
+import { findShopLoss, hasShop } from '../kit/essentials/shop.ts';
 import { CURL_SHOP } from '../kit/essentials/steps.ts';
-import type { LessonText, ChecklistTask } from '../kit/definition/steps.ts';
+import { off, stopped } from '../kit/starts/starts.ts';
+import {
+  component,
+  declareLab,
+  facts,
+  look,
+  pod,
+  power,
+  powerTask,
+  request,
+  serviceTask,
+  toNodePort,
+  undoing,
+  waitTask,
+  waitUntil,
+  type Task,
+} from '../kit/tasks/index.ts';
+import {
+  containerExited,
+  failToReadLogs,
+  isNotReady,
+  isReplaced,
+  podOnWorker1,
+  readLogs,
+  spread,
+  withoutHello,
+} from './checks.ts';
+import {
+  allOnWorker2,
+  getResponse,
+  isOutOfService,
+  moveToWorker2,
+  podOnEachWorker,
+} from './your-turn.ts';
 
 const LOGS = 'kubectl logs -l app=shop';
+const SKIP = 'The lab has its own clock, so you can skip ahead instead of waiting.';
 
-const listNodes = { hint: 'Use `kubectl get`, and read `STATUS`.', command: 'kubectl get nodes' };
+const listNodes = {
+  hint: 'Use `kubectl get`, and read `STATUS`.',
+  command: 'kubectl get nodes',
+  check: look('nodes/worker-1', facts.nodeStatus),
+};
 const listPods = {
   hint: 'List the pods with `-o wide`, and read the `STATUS` and `NODE` columns.',
   command: 'kubectl get pods -o wide',
+  check: look('pods/shop-*', facts.podNodes),
 };
+const throughWorker1 = toNodePort('shop', 'worker-1');
 const curl = { hint: 'The Up arrow brings back earlier commands.', command: CURL_SHOP };
 
-function proxyTask(verb: 'Freeze' | 'Unfreeze', text: string): ChecklistTask {
+function proxyTask(verb: 'Freeze' | 'Unfreeze', text: string): Task {
   const signal = verb === 'Freeze' ? 'SIGSTOP' : 'SIGCONT';
   return {
+    id: verb.toLowerCase(),
     text,
     hint: `Select \`kube-proxy\` on \`worker-1\` in the diagram, then choose “${verb} kube-proxy”.`,
     select: 'worker-1/kube-proxy',
     solution: [{ kind: 'kill', machine: 'worker-1', unit: 'kube-proxy', signal }, 'sleep 1'],
+    check: component('kube-proxy', verb === 'Freeze' ? 'frozen' : 'running', 'worker-1'),
   };
 }
 
-function waitTask(waitSeconds: number, text: string): ChecklistTask {
-  const hint = 'The lab has its own clock, so you can skip ahead instead of waiting.';
-  return { text, hint, waitSeconds, solution: [`sleep ${waitSeconds}`] };
-}
-
-export const words: LessonText = {
+export const lab = declareLab({
   id: 'essentials-worker-nodes',
   title: 'Worker node components',
   summary: 'See what the kubelet, the container runtime and kube-proxy do, then lose a node.',
   minutes: 20,
   profile: 'kubernetes',
   firstTerminal: 'workstation',
+  findLoss: findShopLoss,
   steps: [
-    checklistStep({
+    {
       id: 'kubelet',
       title: 'Make a container exit',
       inside: 'kubelet',
       highlight: ['kubelet', 'containerd'],
       hides: ['kube-proxy', 'tunnel'],
+      starts: [withoutHello],
       tasks: [
         {
+          id: 'create',
           text: 'Create a pod named `hello` from the image `nginx`.',
           hint: 'Use `kubectl run`, as in the first chapter.',
           command: 'kubectl run hello --image=nginx',
           solution: ['kubectl run hello --image=nginx', 'sleep 10'],
+          check: pod('hello', { image: 'nginx' }),
         },
         {
+          id: 'exit',
           text: 'Once it runs, make its container exit: `kubectl exec hello -- nginx -s stop`.',
           hint: '`kubectl exec` runs a command inside the container, once the pod is running.',
           command: 'kubectl exec hello -- nginx -s stop',
           solution: ['kubectl exec hello -- nginx -s stop', 'sleep 5'],
+          check: containerExited,
         },
         {
+          id: 'restarts',
           text: 'List the pods, and read the `RESTARTS` column.',
           hint: 'Use `kubectl get`.',
           command: 'kubectl get pods',
+          check: look('pods/hello', facts.restarts),
         },
       ],
       done: 'the kubelet restarted the container in the same pod.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'service',
       title: 'Reach the pods through a Service',
       view: 'network',
       highlight: ['Service/shop'],
       hides: ['coredns'],
+      starts: [hasShop],
       tasks: [
         {
+          id: 'ports',
           text: 'Find the shop’s address and ports: `kubectl get services`.',
           hint: 'In `PORT(S)`, the number after the colon is the node port.',
           command: 'kubectl get services',
+          check: look('services/shop', facts.nodePort),
         },
         {
+          id: 'requests',
           text: `Run \`${CURL_SHOP}\` at least three times, and see which pod responds.`,
           ...curl,
           solution: [CURL_SHOP, CURL_SHOP, CURL_SHOP],
+          check: request({ to: throughWorker1, count: 3 }),
         },
       ],
       done: 'one address leads to any of the shop’s pods.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'kube-proxy',
       title: 'Freeze kube-proxy',
       inside: 'rules',
       view: 'network',
       highlight: ['worker-1/kube-proxy'],
       hides: ['coredns'],
+      starts: [hasShop],
       tasks: [
         proxyTask('Freeze', 'Select `kube-proxy` on `worker-1`, and freeze it.'),
-        { text: 'Send the shop another request through `worker-1`.', ...curl },
+        {
+          id: 'request',
+          text: 'Send the shop another request through `worker-1`.',
+          ...curl,
+          check: request({ to: throughWorker1 }),
+        },
         proxyTask('Unfreeze', 'Unfreeze `kube-proxy`.'),
       ],
       done: 'the Service kept working while kube-proxy was frozen.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'logs',
       title: 'Read logs, with and without the kubelet',
       highlight: ['worker-1/kubelet'],
+      starts: [hasShop, spread],
+      needs: [podOnWorker1],
       tasks: [
         {
+          id: 'read',
           text: `Read the logs of the shop’s pods: \`${LOGS}\`.`,
           hint: '`-l` selects pods by label, just as the Service does.',
           command: LOGS,
+          check: readLogs,
         },
-        serviceTask('stop', 'worker-1', 'kubelet', 'Stop the `kubelet` on `worker-1`.'),
-        { text: 'Try to read the logs again.', hint: curl.hint, command: LOGS },
+        {
+          id: 'stop',
+          ...serviceTask('stop', 'worker-1', 'kubelet', 'Stop the `kubelet` on `worker-1`.'),
+        },
+        {
+          id: 'read-again',
+          text: 'Try to read the logs again.',
+          hint: curl.hint,
+          command: LOGS,
+          check: failToReadLogs,
+        },
       ],
       done: 'without its kubelet, you can’t read the logs of a node’s pods.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'not-ready',
       title: 'Compare a stopped kubelet with a dead node',
       inside: 'kubelet',
       highlight: ['worker-1'],
+      starts: [stopped('worker-1', 'kubelet')],
       tasks: [
-        waitTask(60, 'Leave the kubelet stopped for a minute.'),
-        { text: 'Use `kubectl` to check the status of `worker-1`.', ...listNodes },
-        powerTask('off', ['worker-1'], 'Select `worker-1` by its name, and power it off.'),
-        { text: 'List the nodes again.', ...listNodes },
+        {
+          id: 'wait',
+          ...waitTask(
+            'Leave the kubelet stopped for a minute.',
+            60,
+            SKIP,
+            waitUntil((view) => isNotReady(view, 'worker-1')),
+          ),
+        },
+        { id: 'status', text: 'Use `kubectl` to check the status of `worker-1`.', ...listNodes },
+        {
+          id: 'off',
+          ...powerTask('off', ['worker-1'], 'Select `worker-1` by its name, and power it off.'),
+          check: undoing(power('off', 'worker-1'), 'kubelet'),
+        },
+        { id: 'status-again', text: 'List the nodes again.', ...listNodes },
       ],
       done: 'a stopped kubelet and a dead node both show as `NotReady`.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'eviction',
       title: 'Watch the pods get replaced',
       highlight: ['worker-2'],
+      starts: [hasShop, off('worker-1')],
       tasks: [
-        waitTask(360, 'Leave `worker-1` off until its `shop` pod is replaced.'),
-        { text: 'List the pods with their nodes.', ...listPods },
-        powerTask('on', ['worker-1'], 'Power `worker-1` back on.'),
-        { text: 'List the pods again, to see if any moved back.', ...listPods },
+        {
+          id: 'wait',
+          ...waitTask(
+            'Leave `worker-1` off until its `shop` pod is replaced.',
+            360,
+            SKIP,
+            waitUntil(isReplaced),
+          ),
+        },
+        {
+          id: 'list',
+          text: 'List the pods with their nodes.',
+          ...listPods,
+          // The eviction can't be undone, so powering the node on early costs nothing.
+          check: undoing(listPods.check, 'power'),
+        },
+        { id: 'on', ...powerTask('on', ['worker-1'], 'Power `worker-1` back on.') },
+        { id: 'list-again', text: 'List the pods again, to see if any moved back.', ...listPods },
       ],
       done: 'the lost pod was replaced on the other worker, and stayed there.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'your-turn',
       isUnguided: true,
       title: 'Make the shop survive the next failure',
       highlight: ['worker-2'],
+      starts: [hasShop, moveToWorker2],
+      needs: [allOnWorker2],
       tasks: [
         {
+          id: 'spread',
           text: 'Get a `shop` pod running on each worker.',
           hint: 'Only new pods are scheduled. Delete one, or scale up, and a new one is created.',
           command: 'kubectl delete pod POD',
           solution: ['kubectl delete pods -l app=shop', 'sleep 10'],
+          check: podOnEachWorker,
         },
-        powerTask('off', ['worker-2'], 'Put it to the test: power off `worker-2`.'),
-        waitTask(
-          60,
-          'Wait until it’s `NotReady`. Until then, some requests still go to it and hang.',
-        ),
         {
+          id: 'off',
+          ...powerTask('off', ['worker-2'], 'Put it to the test: power off `worker-2`.'),
+        },
+        {
+          id: 'wait',
+          ...waitTask(
+            'Wait until it’s `NotReady`. Until then, some requests still go to it and hang.',
+            60,
+            SKIP,
+            waitUntil(isOutOfService),
+          ),
+        },
+        {
+          id: 'request',
           text: 'Get a response from the shop.',
           hint: 'Use `curl` with the node port, on the worker that’s still on.',
           command: CURL_SHOP,
+          check: getResponse,
         },
       ],
       done: 'the shop survived the loss of a worker.',
-    }),
+    },
   ],
-};
+});
+
+export const { words } = lab;
