@@ -24,7 +24,10 @@ export function isReplaced(view: LabView): boolean {
   return shopPodsOn(view, 'worker-1').length === 0 && isAllOnWorker2(view, isReady);
 }
 
-export function isAllOnWorker2(view: LabView, isWanted = (_: Pod): boolean => true): boolean {
+export function isAllOnWorker2(
+  view: LabView,
+  isWanted: (pod: Pod) => boolean = () => true,
+): boolean {
   const wanted = desiredReplicas(view, 'shop') ?? 0;
   return wanted > 0 && shopPodsOn(view, 'worker-2').filter(isWanted).length >= wanted;
 }
