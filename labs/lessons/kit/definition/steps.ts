@@ -31,6 +31,8 @@ export interface ChecklistTask {
   readonly isTraced?: true;
   /** What the hint offers to select: `cp-1/etcd`, `leader/etcd`, `stopped/etcd`, or host names. */
   readonly select?: string;
+  /** Replaces the step's `highlight` while this is the current task. */
+  readonly highlight?: readonly string[];
   /** For a task that takes time: how far its button skips ahead, once only waiting is left. */
   readonly waitSeconds?: number;
   /** For a task that's done in another lab. *Solve* can't finish a step that has one. */
