@@ -1,34 +1,67 @@
-import { checklistStep, powerTask } from '../kit/checklists/steps.ts';
-import { scaleTask } from '../kit/essentials/steps.ts';
-import type { LessonText } from '../kit/definition/steps.ts';
+import {
+  powerOffTask,
+  scaledDuringFailure,
+  scaleFails,
+  scaleText,
+  withFailover,
+} from '../essentials-stacked/host-failures.ts';
+import { findShopLoss, hasShop } from '../kit/essentials/shop.ts';
+import { declareLab } from '../kit/tasks/index.ts';
 
-export const words: LessonText = {
+const NODES = ['cp-3', 'cp-2'];
+const ETCD_HOSTS = ['etcd-3', 'etcd-2'];
+
+export const lab = declareLab({
   id: 'essentials-external',
   title: 'External etcd',
   summary: 'Lose two control-plane nodes and keep the API, then lose two etcd hosts.',
   minutes: 3,
   profile: 'kubernetes',
   firstTerminal: 'workstation',
+  findLoss: findShopLoss,
   steps: [
-    checklistStep({
+    {
       id: 'external',
       title: 'Lose two control-plane nodes, then two etcd hosts',
-      highlight: ['cp-3', 'etcd-3'],
+      highlight: NODES,
       hides: ['tunnel'],
+      starts: [hasShop],
       tasks: [
-        powerTask('off', ['cp-3', 'cp-2'], 'Power off two control-plane nodes, as before.'),
-        scaleTask(3, 'Try to scale the shop to 3 replicas.'),
         {
-          ...powerTask('off', ['etcd-3', 'etcd-2'], 'Now power off two etcd hosts.'),
+          id: 'nodes-off',
+          ...withFailover(
+            powerOffTask(
+              'control-plane',
+              2,
+              NODES,
+              'Power off two control-plane nodes, as before.',
+            ),
+          ),
+        },
+        {
+          id: 'scale',
+          ...scaleText(3, 'Try to scale the shop to 3 replicas.'),
+          check: scaledDuringFailure(3),
+        },
+        {
+          id: 'etcd-off',
+          ...powerOffTask('etcd', 2, ETCD_HOSTS, 'Now power off two etcd hosts.'),
+          highlight: ETCD_HOSTS,
           isSpoiler: true,
         },
         {
-          ...scaleTask(4, 'Try to scale the shop to 4.'),
+          id: 'scale-fails',
+          ...scaleText(4, 'Try to scale the shop to 4.'),
           hint: 'This one is meant to fail.',
+          highlight: ETCD_HOSTS,
           isSpoiler: true,
+          waitSeconds: 30,
+          check: scaleFails(4),
         },
       ],
       done: 'one control-plane node was enough, but one etcd member of three wasn’t.',
-    }),
+    },
   ],
-};
+});
+
+export const { words } = lab;

@@ -4,26 +4,12 @@
  * that is what needs a quorum of etcd's members.
  */
 import { stackedTopology } from '../../topology/spec.ts';
-import {
-  shopChecklists,
-  hasShop,
-  stateTask,
-  whileOff,
-  withShop,
-  writeWhileOff,
-} from '../kit/essentials/index.ts';
 import type { Lesson } from '../kit/definition/lesson.ts';
-import { words } from './steps.ts';
+import { withShop } from '../kit/essentials/shop.ts';
+import { lab } from './steps.ts';
 
 export const lesson: Lesson = {
-  words,
+  ...lab,
   seed: 'essentials-five-nodes-1',
   topology: withShop(stackedTopology(5, 2)),
-  ...shopChecklists(words, {
-    'your-turn': {
-      breaks: /cp-\d$/,
-      tasks: [stateTask(whileOff(2, 'control-plane')), writeWhileOff(2)],
-    },
-  }),
-  starts: { 'your-turn': [hasShop] },
 };

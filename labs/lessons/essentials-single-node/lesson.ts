@@ -4,33 +4,12 @@
  * page needs three nodes, and a lab can't change its topology.
  */
 import { stackedTopology } from '../../topology/spec.ts';
-import { countPoweredOff } from '../kit/checks/checks.ts';
-import {
-  shopChecklists,
-  stateTask,
-  seeKubectlFail,
-  when,
-  whileOff,
-  withShop,
-} from '../kit/essentials/index.ts';
 import type { Lesson } from '../kit/definition/lesson.ts';
-import { words } from './steps.ts';
-
-const nodeIsOff = whileOff(1, 'control-plane');
+import { withShop } from '../kit/essentials/shop.ts';
+import { lab } from './steps.ts';
 
 export const lesson: Lesson = {
-  words,
+  ...lab,
   seed: 'essentials-single-node-1',
   topology: withShop(stackedTopology(1, 2)),
-  ...shopChecklists(words, {
-    'single-node': {
-      breaks: /cp-1$/,
-      tasks: [
-        stateTask(nodeIsOff),
-        seeKubectlFail(nodeIsOff),
-        stateTask(when((scene) => countPoweredOff(scene) === 0)),
-      ],
-    },
-  }),
-  starts: {},
 };

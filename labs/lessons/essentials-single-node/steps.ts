@@ -1,29 +1,40 @@
-import { checklistStep, powerTask } from '../kit/checklists/steps.ts';
-import type { LessonText } from '../kit/definition/steps.ts';
+import { writeFails } from '../essentials-stacked/host-failures.ts';
+import { findShopLoss, hasShop } from '../kit/essentials/shop.ts';
+import { declareLab, powerTask } from '../kit/tasks/index.ts';
 
-export const words: LessonText = {
+export const lab = declareLab({
   id: 'essentials-single-node',
   title: 'One control-plane node',
   summary: 'Lose the only control-plane node.',
   minutes: 2,
   profile: 'kubernetes',
   firstTerminal: 'workstation',
+  findLoss: findShopLoss,
   steps: [
-    checklistStep({
+    {
       id: 'single-node',
       title: 'Lose the only control-plane node',
       highlight: ['cp-1'],
       hides: ['tunnel'],
+      starts: [hasShop],
       tasks: [
-        powerTask('off', ['cp-1'], 'Select `cp-1` by its name, and power it off.'),
         {
+          id: 'off',
+          ...powerTask('off', ['cp-1'], 'Select `cp-1` by its name, and power it off.'),
+        },
+        {
+          id: 'change',
           text: 'Try to change something: `kubectl scale deployment shop --replicas=3`.',
           hint: '`kubectl` retries for a few seconds before it gives up.',
           command: 'kubectl scale deployment shop --replicas=3',
+          waitSeconds: 30,
+          check: writeFails,
         },
-        powerTask('on', ['cp-1'], 'Power `cp-1` back on.'),
+        { id: 'on', ...powerTask('on', ['cp-1'], 'Power `cp-1` back on.') },
       ],
       done: 'one failed host took the whole control plane down.',
-    }),
+    },
   ],
-};
+});
+
+export const { words } = lab;

@@ -1,94 +1,191 @@
-import { checklistStep, powerTask } from '../kit/checklists/steps.ts';
-import { serviceTask } from '../kit/checklists/task-text.ts';
-import { scaleTask } from '../kit/essentials/steps.ts';
-import type { LessonText } from '../kit/definition/steps.ts';
+import { findShopLoss, hasShop } from '../kit/essentials/shop.ts';
+import { leads as startsAsLeader } from '../kit/starts/starts.ts';
+import {
+  anyAnswer,
+  component,
+  declareLab,
+  facts,
+  leads,
+  look,
+  once,
+  output,
+  provided,
+  serviceTask,
+} from '../kit/tasks/index.ts';
+import {
+  powerOffTask,
+  scaledDuringFailure,
+  scaleFails,
+  scaleText,
+  withFailover,
+} from './host-failures.ts';
 
+const API_SERVER = 'kube-apiserver';
 const MANAGER = 'kube-controller-manager';
 const GET_LEASE = `kubectl get lease ${MANAGER} -n kube-system`;
 
-export const words: LessonText = {
+const anyNode = { role: 'control-plane' } as const;
+const leaseHolder = look(`kube-system:leases/${MANAGER}`, facts.leaseHolder);
+
+const members = provided(
+  ({ code }) => (code === 0 ? undefined : 'That failed. Read the error.'),
+  output({
+    by: /etcdctl (member list|endpoint (status|health))\b/,
+    what: 'all the members',
+    // A bare number is the list, piped to `wc -l`.
+    shows: (text, { scene }) =>
+      text.trim() === '3' ||
+      scene.machines
+        .filter(({ role }) => role === 'control-plane')
+        .every(({ address, name }) => text.includes(name) || text.includes(address)),
+  }),
+);
+
+export const lab = declareLab({
   id: 'essentials-stacked',
   title: 'Stacked etcd',
   summary: 'See how three control-plane nodes survive one failure, and why not two.',
   minutes: 9,
   profile: 'kubernetes',
   firstTerminal: 'workstation',
+  findLoss: findShopLoss,
   steps: [
-    checklistStep({
+    {
       id: 'api-servers',
       title: 'Stop one of three API servers',
-      highlight: ['kube-apiserver'],
+      highlight: [API_SERVER],
       hides: ['tunnel'],
+      starts: [hasShop],
       tasks: [
-        serviceTask('stop', 'cp-1', 'kube-apiserver', 'Stop `kube-apiserver` on any one node.'),
         {
+          id: 'stop',
+          ...serviceTask('stop', 'cp-1', API_SERVER, 'Stop `kube-apiserver` on any one node.'),
+          waitSeconds: 10,
+          check: component(API_SERVER, 'stopped', anyNode),
+        },
+        {
+          id: 'request',
           text: 'Check whether `kubectl` still works.',
           hint: 'List the pods, for example.',
           command: 'kubectl get pods',
+          waitSeconds: 10,
+          check: anyAnswer,
         },
-        serviceTask('start', 'cp-1', 'kube-apiserver', 'Start that API server again.'),
+        {
+          id: 'start',
+          ...serviceTask('start', 'cp-1', API_SERVER, 'Start that API server again.'),
+          waitSeconds: 30,
+          check: component(API_SERVER, 'running', anyNode),
+        },
       ],
       done: 'the load balancer sent your request to another API server.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'quorum',
       title: 'List the etcd members',
       highlight: ['etcd'],
       hides: ['tunnel'],
+      starts: [hasShop],
       tasks: [
         {
-          text: 'Count this cluster’s members: `ssh cp-1 etcdctl member list`.',
+          id: 'members',
+          text: 'Count the members, from any control-plane node: `ssh cp-1 etcdctl member list`.',
           hint: 'It prints one line for each member.',
           command: 'ssh cp-1 etcdctl member list',
+          check: members,
         },
       ],
       done: 'this etcd cluster has three members, so its quorum is two.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'leader-election',
       title: 'Stop the active controller manager',
       inside: 'controllers',
       highlight: [MANAGER],
       hides: ['tunnel'],
+      starts: [startsAsLeader('cp-1', MANAGER), hasShop],
       tasks: [
         {
+          id: 'holder',
           text: `See who holds the Lease, in the namespace \`kube-system\`: \`${GET_LEASE}\`.`,
           hint: '`HOLDER` starts with the node’s name. `-n` gives the Lease’s namespace.',
           command: GET_LEASE,
+          check: leaseHolder,
         },
         {
+          id: 'stop',
           ...serviceTask('stop', 'cp-1', MANAGER, 'Stop the controller manager that has the star.'),
           hint: `Select the \`${MANAGER}\` marked as leader, then choose “Stop ${MANAGER}”.`,
           select: `leader/${MANAGER}`,
+          waitSeconds: 10,
+          check: component(MANAGER, 'stopped', {
+            ...anyNode,
+            was: {
+              isSo: leads(MANAGER),
+              otherwise: 'That one was a standby. Start it again, then stop the one with the star.',
+            },
+          }),
         },
         {
+          id: 'new-holder',
           text: 'When the star has moved, check the Lease again.',
           hint: 'It takes about 15 seconds. The Up arrow brings back earlier commands.',
           command: GET_LEASE,
           waitSeconds: 20,
           solution: ['sleep 20', GET_LEASE],
+          check: once(
+            ({ scene }) => scene.machines.some(leads(MANAGER)),
+            'The Lease hadn’t expired yet. Check it again once the star has moved.',
+            leaseHolder,
+          ),
         },
         {
+          id: 'start',
           ...serviceTask('start', 'cp-1', MANAGER, 'Start the stopped one again.'),
           hint: `Select the red \`${MANAGER}\`, then choose “Start ${MANAGER}”.`,
           select: `stopped/${MANAGER}`,
+          waitSeconds: 20,
+          check: component(MANAGER, 'running', anyNode),
         },
       ],
       done: 'a standby took over, and the old leader came back as a standby.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'stacked',
       title: 'Lose one node, then two',
       inside: 'etcd',
-      highlight: ['cp-2', 'cp-3'],
+      highlight: ['cp-3'],
       hides: ['tunnel'],
+      starts: [hasShop],
       tasks: [
-        powerTask('off', ['cp-3'], 'Power off one control-plane node.'),
-        scaleTask(3, 'Try to scale the shop to 3 replicas.'),
-        powerTask('off', ['cp-2'], 'Power off a second control-plane node.'),
-        { ...scaleTask(4, 'Try to scale the shop to 4.'), hint: 'This one is meant to fail.' },
+        {
+          id: 'one-off',
+          ...withFailover(
+            powerOffTask('control-plane', 1, ['cp-3'], 'Power off one control-plane node.'),
+          ),
+        },
+        {
+          id: 'scale',
+          ...scaleText(3, 'Try to scale the shop to 3 replicas.'),
+          check: scaledDuringFailure(3),
+        },
+        {
+          id: 'two-off',
+          ...powerOffTask('control-plane', 2, ['cp-2'], 'Power off a second control-plane node.'),
+          highlight: ['cp-2', 'cp-3'],
+        },
+        {
+          id: 'scale-fails',
+          ...scaleText(4, 'Try to scale the shop to 4.'),
+          hint: 'This one is meant to fail.',
+          highlight: ['cp-2', 'cp-3'],
+          waitSeconds: 30,
+          check: scaleFails(4),
+        },
       ],
       done: 'the API survived the loss of one node, but not two.',
-    }),
+    },
   ],
-};
+});
+
+export const { words } = lab;
