@@ -1,7 +1,6 @@
 /* The application in every Essentials lab: two replicas behind a NodePort Service. */
 import type { Scene, MachineSnapshot } from '../../../observers/scene-shape.ts';
 import { withFiles, withKubeadm, withSetup, type TopologySpec } from '../../../topology/spec.ts';
-import { checklists } from '../checklists/index.ts';
 import { findObject } from '../checks/checks.ts';
 import { fileReader } from '../loading/file-reader.ts';
 import type { Check, LabView } from '../definition/lesson.ts';
@@ -46,6 +45,3 @@ export const findShopLoss: Check = (view) =>
   isShopMissing(view)
     ? 'The shop is gone. Bring it back with `kubectl apply -f shop.yaml`.'
     : undefined;
-
-export const shopChecklists: typeof checklists = (words, lists) =>
-  checklists(words, lists, findShopLoss);
