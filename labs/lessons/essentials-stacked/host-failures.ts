@@ -93,8 +93,7 @@ export function scaledDuringFailure(count: number): StateCheck {
     if (verdict === 'done' && view.programs.some(isProof)) return verdict;
     const failure = since.programs.findLast(({ command }) => command.startsWith('kubectl '));
     const explained = failure && (explainFailure(failure) ?? update.judgeRun(failure, view));
-    if (verdict !== 'done' && verdict?.why) return verdict;
-    if (explained && explained !== 'done') return miss(explained.why);
+    if (explained && explained !== 'done' && !explained.isOtherTarget) return explained;
     if (verdict !== 'done') return verdict;
     return miss(`The shop asked for ${count} before the failure. Scale it again, to test the API.`);
   };
