@@ -66,6 +66,7 @@ export async function playCase({ lab, lines, step, task }: TaskCase): Promise<Ca
   const session = await openSession({ lesson });
   playUpTo(session, step, () => undefined);
   const reader = new TaskReader(session, step);
+  reader.moveLeader();
   for (const [index, earlier] of tasks.slice(0, at).entries()) {
     reader.perform(solutionOf(earlier));
     reader.settle(index + 1, EARLIER_SETTLE_SECONDS);

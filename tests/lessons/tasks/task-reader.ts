@@ -38,6 +38,14 @@ export class TaskReader {
     return this.#session.lesson.words.steps.find(({ id }) => id === this.#step)!.tasks!;
   }
 
+  /** A printed solution names a host where a reader would look for the leader, so make it that. */
+  moveLeader(): void {
+    const session = this.#session;
+    if (!session.lesson.starts[this.#step]?.some(({ kind }) => kind === 'leads')) return;
+    session.setUp(this.#step);
+    while (session.isSolving) this.wait(1);
+  }
+
   wait(seconds: number): void {
     this.#session.runTo(this.#session.nowUs + seconds * SECOND);
   }

@@ -19,6 +19,7 @@ export async function tryVariants(lesson: Lesson): Promise<Tally> {
   const tally: Tally = { problems: [], wrong: 0, equivalent: 0 };
   for (const { id, tasks } of lesson.declared!) {
     const reader = new TaskReader(session, id);
+    reader.moveLeader();
     for (const [at, task] of tasks.entries()) {
       const report = (problem: string): void =>
         void tally.problems.push(`${id}/${task.id}: ${problem}`);
