@@ -10,6 +10,7 @@ import {
   look,
   manifestTask,
   powerTask,
+  provided,
   replicas,
   secondsDown,
   sent,
@@ -89,9 +90,15 @@ export const lab = declareLab({
           ...shown('Scale the ReplicaSet', 'kubectl scale rs -l app=shop --replicas=5', 5),
           hint: 'The ReplicaSet has the same label as its pods.',
           // The Deployment controller reverts it before any check could see the state.
-          check: sent('update', 'replicasets/shop-*', {
-            body: [/"(replicas|value)": ?5\b/, 'Ask for five replicas.'],
-          }),
+          check: provided(
+            (_, view) =>
+              desiredReplicas(view, 'shop') === 5
+                ? `The Deployment asks for five too, so there’s no conflict. Run \`${scale(3)}\` first.`
+                : undefined,
+            sent('update', 'replicasets/shop-*', {
+              body: [/"(replicas|value)": ?5\b/, 'Ask for five replicas.'],
+            }),
+          ),
         },
         {
           id: 'desired',

@@ -5,7 +5,7 @@
  */
 import { matches } from '../../checks/programs.ts';
 import type { Check, LabView } from '../../definition/lesson.ts';
-import { isRunCheck, type Miss } from '../check.ts';
+import { isRunCheck, type Miss, type TaskCheck } from '../check.ts';
 import { findUnmetNeeds, judgeStage, type Plan, type Progress } from '../progress.ts';
 import { findObstacle } from './obstacles.ts';
 import { findSlip } from './slips.ts';
@@ -26,6 +26,11 @@ interface Situation {
 const WATCH = /kubectl (get .*--watch=true|logs .*--follow=true)|watch /;
 /** Programs that end by themselves, but may take minutes. */
 const SLOW = /(kubeadm|etcdctl|sleep) |kubectl (?!edit|exec|attach|debug|proxy|port-forward)/;
+/** A reader runs these on the way to any task. */
+const NO_ATTEMPT =
+  /(ssh|bash|sudo|sleep|clear|ls|pwd|man|vim?|nano|e?grep|head|tail|less|jq|awk|cut|wc|sort|tr)\b/;
+const READS =
+  /(cat|curl|wget|ps|journalctl) |\S+ (get|describe|logs|explain|status|ps|member list)\b/;
 const KEPT = 'That counts for a later task, but this one is still open.';
 const SLOW_AFTER_US = 8_000_000;
 
@@ -53,12 +58,25 @@ export function advise({ breaks, findLoss, plan, progress, view }: Situation): A
       matches(one, SLOW) && !matches(one, WATCH) && view.scene.atUs - one.startedUs > SLOW_AFTER_US,
   );
   const later = isNewLine ? findLaterWork(plan, progress, view) : undefined;
-  const why = (later === KEPT && later) || own?.why || later || undoneOf(progress);
+  const why =
+    (later === KEPT && later) || own?.why || later || explainNoEffect(check, progress, view);
   return { why, ...((isBusy || own?.isWaiting) && { isWaiting: true }) };
 }
 
-function undoneOf({ isUndone }: Progress): string {
-  return isUndone ? 'The next tasks need this, so do it again and leave it that way for now.' : '';
+/** For a task that has opened again, or an attempt that its check knows nothing about. */
+function explainNoEffect(
+  check: TaskCheck,
+  { isUndone, programs }: Progress,
+  view: LabView,
+): string {
+  const what = isRunCheck(check) ? undefined : check.what;
+  if (isUndone && what) return `The next tasks need ${what}, so this one has opened again.`;
+  const attempts = programs.filter(
+    (one) => one.atUs >= (view.latestLine?.atUs ?? 0) && !matches(one, NO_ATTEMPT),
+  );
+  if (isRunCheck(check)) return attempts.length > 0 ? 'That isn’t what this task asks for.' : '';
+  const hasChanged = attempts.some((one) => one.code !== 0 || !matches(one, READS));
+  return what && hasChanged ? `That didn’t do it. This task needs ${what}.` : '';
 }
 
 /** Explains a command that would have done one of the step's later tasks. */

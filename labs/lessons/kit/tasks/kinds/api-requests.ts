@@ -4,6 +4,7 @@ import type { ProgramRun } from '../../definition/lesson.ts';
 import { miss, otherTarget, type Miss, type RunCheck } from '../check.ts';
 import {
   apiCallsOf,
+  describeKind,
   describeTarget,
   hasSucceeded,
   isNamed,
@@ -95,10 +96,15 @@ function explainOtherCall(
 ): Miss | undefined {
   const wanted = describeTarget(target);
   if (call === undefined) {
+    const [other] = apiCallsOf(program).filter(({ resource }) => resource === target.resource);
+    if (other && !isVerbOf(program, verb)) {
+      return miss(`That request was to ${verbOf(other)} it, and this task is to ${verb} it.`);
+    }
     const isEmpty = isVerbOf(program, verb) && /No resources found|no objects/.test(program.output);
     return isEmpty ? miss(`That matched none of ${wanted}. Check the selector.`) : undefined;
   }
-  if (call.resource !== target.resource) return miss(`That wasn’t about ${wanted}.`);
+  if (call.resource !== target.resource)
+    return miss(`That was about ${describeKind(call.resource)}, not ${wanted}.`);
   const blame = hasSucceeded(call) ? otherTarget : miss;
   if (call.namespace !== target.namespace) {
     return blame(`That was the namespace \`${call.namespace}\`, not \`${target.namespace}\`.`);

@@ -73,7 +73,8 @@ function judgeHosts(hosts: Hosts, change: Change, view: LabView, before?: Scene)
     before?.machines.some((host) => host.name === name && change.isMade(host)) === true;
   const wrong = changed.filter((host) => !isAmong(host, hosts) && !wasMade(host));
   if (wrong.length > 0) {
-    const why = `You ${change.did} ${names(wrong)}, not ${describeHosts(hosts)}. Undo that first.`;
+    const one = isChoice(hosts) ? `a ${ROLES[hosts.role]?.[0]}` : describeHosts(hosts);
+    const why = `You ${change.did} ${names(wrong)}, not ${one.replace(/^a e/, 'an e')}. Undo that first.`;
     return wrong.length + right.length >= wanted ? otherTarget(why) : miss(why);
   }
   return right.some((host) => !wasMade(host))
@@ -179,6 +180,15 @@ function explainAttempt(
   if (state === 'frozen' && own.some((host) => statusOf(host, name).startsWith('stop'))) {
     return miss(`That stopped \`${name}\`. Start it again, then freeze it.`);
   }
+  const other = findOtherComponent(name, state, view.scene, before);
+  if (other) return miss(`That was \`${other}\`, not \`${name}\`. Undo it first.`);
+  if (
+    programs
+      .at(-1)
+      ?.requests.some((one) => one.method === 'DELETE' && one.path.includes(`/pods/${name}-cp-`))
+  ) {
+    return miss(`That only deleted a mirror pod. The kubelet runs \`${name}\` from a file.`);
+  }
   const { lastFault, scenesBeforeFaults } = view;
   const isNewFault = (scenesBeforeFaults?.at(-1)?.atUs ?? -1) >= before.atUs;
   // Linux truncates process names to 15 characters.
@@ -193,6 +203,25 @@ function explainAttempt(
   if (frozen || !wasKilled) return frozen;
   const verb = state === 'stopped' ? 'Stop' : 'Freeze';
   return miss(`A killed \`${name}\` is restarted automatically. Choose “${verb} ${name}” instead.`);
+}
+
+/** A component that has reached this state since `before`, on any host. */
+function findOtherComponent(
+  name: string,
+  state: ComponentState,
+  now: Scene,
+  before: Scene,
+): string | undefined {
+  return now.machines.flatMap((host, at) =>
+    [...host.pods, ...host.units, { name: 'containerd' }, { name: 'kube-proxy' }]
+      .map((one) => one.name)
+      .filter(
+        (one) =>
+          one !== name &&
+          statusOf(host, one) === state &&
+          statusOf(before.machines[at]!, one) === 'running',
+      ),
+  )[0];
 }
 
 function explainRename(name: string, hosts: Hosts, view: LabView): Miss | undefined {

@@ -5,6 +5,7 @@ import { formatNames, miss, otherTarget, shownBy } from '../check.ts';
 import type { Miss, RunCheck, Verdict } from '../check.ts';
 import {
   apiCallsOf,
+  describeKind,
   describeTarget,
   findObjects,
   hasSucceeded,
@@ -66,7 +67,9 @@ function mayInclude({ name, namespace, resource }: ApiCall, target: ObjectTarget
 function explainOtherRead(call: ApiCall, target: ObjectTarget): Miss | undefined {
   const wanted = describeTarget(target);
   if (call.resource !== target.resource) {
-    return hasSucceeded(call) ? miss(`That doesn’t show ${wanted}.`) : undefined;
+    return hasSucceeded(call)
+      ? miss(`That was about ${describeKind(call.resource)}. Ask about ${wanted}.`)
+      : undefined;
   }
   const blame = hasSucceeded(call) ? otherTarget : miss;
   if (call.namespace === target.namespace || call.namespace === undefined) {

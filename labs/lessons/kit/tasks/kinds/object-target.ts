@@ -41,6 +41,8 @@ export function kindOf(resource: string): string {
   return [...CLUSTER_KINDS, ...NAMESPACED_KINDS].find(isKindOf(resource)) ?? resource.slice(0, -1);
 }
 
+export const describeKind = (resource: string): string => pluralOf(kindOf(resource));
+
 export function parseTarget(text: string): ObjectTarget {
   const [, namespace = 'default', resource = '', name = '', star] =
     /^(?:([\w-]+):)?([a-z]+)(?:\/([^*]+)(\*)?)?$/.exec(text) ?? [];
