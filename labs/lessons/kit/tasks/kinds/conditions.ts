@@ -34,6 +34,26 @@ export function goal(
   };
 }
 
+/**
+ * A result that's written by hand, such as a file on a host. Unlike a `goal`, it undoes nothing.
+ *
+ * @param findMissing returns undefined once it's done, and `''` if the task's text says enough
+ * @param attempt the usual command, which only explains a try that failed or was on another host
+ */
+export function reached(
+  findMissing: (view: LabView, since: Since) => string | Miss | undefined,
+  attempt?: RunCheck,
+): StateCheck {
+  return {
+    judge(view, since) {
+      const missing = findMissing(view, since);
+      if (missing !== '') return typeof missing === 'string' ? miss(missing) : (missing ?? 'done');
+      const last = since.programs.map((one) => attempt?.judgeRun(one, view)).findLast(Boolean);
+      return miss(typeof last === 'object' ? last.why : '');
+    },
+  };
+}
+
 /** A state that's written by hand, and that later tasks depend on. It suits `needs` too. */
 export function condition(
   what: string,
