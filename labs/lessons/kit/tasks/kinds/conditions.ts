@@ -105,6 +105,8 @@ export function provided(
 export function anyOf(first: RunCheck, ...others: readonly RunCheck[]): RunCheck {
   return {
     ...first,
+    // The first check counts nothing in a program that only another one accepts.
+    countIn: (program, view) => Math.max(1, first.countIn?.(program, view) ?? 1),
     judgeRun(program, view) {
       const verdicts = [first, ...others].map((check) => check.judgeRun(program, view));
       return verdicts.includes('done') ? 'done' : verdicts.find((one) => one !== undefined);

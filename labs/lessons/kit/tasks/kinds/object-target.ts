@@ -31,7 +31,6 @@ const FOLDERS: Readonly<Record<string, string>> = {
   nodes: 'minions',
   services: 'services/specs',
   customresourcedefinitions: 'apiextensions.k8s.io/customresourcedefinitions',
-  apiservices: 'apiregistration.k8s.io/apiservices',
 };
 
 const pluralOf = (kind: string): string => kind + (kind.endsWith('s') ? 'es' : 's');
