@@ -14,6 +14,8 @@ export interface HelpUsed {
   readonly hints: number;
   readonly isDiagramLive: boolean;
   readonly isSolutionShown: boolean;
+  /** The check refused a fix, and said what to do instead. */
+  readonly wasRefused?: true;
 }
 
 interface Attempts {
@@ -28,11 +30,12 @@ function readAttempts(incident: string): Attempts {
 
 export function readHelp(incident: string, attempt: string): HelpUsed {
   const stored = readAttempts(incident).help[attempt];
-  const { hints, isDiagramLive, isSolutionShown } = Object(stored);
+  const { hints, isDiagramLive, isSolutionShown, wasRefused } = Object(stored);
   return {
     hints: Number.isInteger(hints) ? Math.max(0, Math.min(HINT_COUNT, hints)) : 0,
     isDiagramLive: isDiagramLive === true,
     isSolutionShown: isSolutionShown === true,
+    ...(wasRefused === true && { wasRefused }),
   };
 }
 
@@ -41,6 +44,7 @@ export function mergeHelp(known: HelpUsed, more: Partial<HelpUsed>): HelpUsed {
     hints: Math.min(HINT_COUNT, Math.max(known.hints, more.hints ?? 0)),
     isDiagramLive: known.isDiagramLive || more.isDiagramLive === true,
     isSolutionShown: known.isSolutionShown || more.isSolutionShown === true,
+    ...((known.wasRefused || more.wasRefused) && { wasRefused: true }),
   };
 }
 
@@ -54,9 +58,9 @@ export function addHelp(incident: string, attempt: string, more: HelpUsed): Help
   return help;
 }
 
-/** The number of hints in a result. The live diagram counts as one. */
-export function countHints({ hints, isDiagramLive }: HelpUsed): number {
-  return Math.min(HINT_COUNT, hints + Number(isDiagramLive));
+/** The number of hints in a result. The live diagram counts as one, and so do refusals. */
+export function countHints({ hints, isDiagramLive, wasRefused }: HelpUsed): number {
+  return Math.min(HINT_COUNT, hints + Number(isDiagramLive) + (wasRefused ? 1 : 0));
 }
 
 export function setCurrentAttempt(incident: string, attempt: string): void {

@@ -33,11 +33,13 @@ export class IncidentPlay {
     () => this.result.value !== undefined || this.help.value.isSolutionShown,
   );
   readonly isDiagramLive = computed(() => this.isAnswered.value || this.help.value.isDiagramLive);
+  /** How long the fix took by an on-call check's clock, which replaces the cluster's time. */
+  readonly timing = signal<string | undefined>(undefined);
   /** The result as text. Its setbacks aren't stored, so they come from the run that's open. */
   readonly resultText = computed(() => {
     const result = this.result.value;
     const setbacks = this.status.value?.setbacks;
-    return result && formatResult({ ...result, setbacks });
+    return result && formatResult({ ...result, setbacks }, '', this.timing.value);
   });
   readonly #isOwn: boolean;
 
@@ -57,7 +59,8 @@ export class IncidentPlay {
     } else if (reply.type === 'incident-timeline') {
       this.timeline.value = reply.timeline;
     } else {
-      const { hintsShown, isSolutionShown, resolvedUs } = reply.status;
+      const { check, hintsShown, isSolutionShown, resolvedUs } = reply.status;
+      if (check.state === 'refused') this.recordHelp({ wasRefused: true });
       this.recordHelp({ hints: hintsShown, isSolutionShown });
       if (resolvedUs !== undefined) this.#resolve(resolvedUs);
       this.status.value = reply.status;

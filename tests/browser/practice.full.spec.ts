@@ -144,6 +144,10 @@ test('an on-call check has no hints, survives a reload, and its result can be se
   await page.reload();
   await expect(page.locator('.q-check-clock')).toContainText(/4[2-4]:\d\d left/);
   await button(page, 'Check my fix').click(SLOW);
+  const result = page.locator('.q-debrief .q-result');
+  await expect(result).toContainText('after opening the ticket, with no hints', SLOW);
+  const [timing] = (await result.innerText()).split(',');
+  await expect(lab.screen).not.toContainText('cluster time');
   await nextStep(page).click(SLOW);
   page.once('dialog', (dialog) => void dialog.accept());
   await button(page, 'End the check now').click();
@@ -156,6 +160,7 @@ test('an on-call check has no hints, survives a reload, and its result can be se
   await expect(other.getByText('Self-reported:')).toBeVisible();
   const outcome = other.locator('.q-outcome').first();
   await expect(outcome).toContainText(/Fixed \d.*was disabled.*0 s for customers/s);
+  await expect(outcome).toContainText(timing!);
   await expect(outcome.locator('kbd')).toHaveText([
     'incident solution # <b>x</b>',
     'hostname',

@@ -179,6 +179,7 @@ describe('an incident’s check', () => {
       attempt.apply([undo]);
     }
     expect(attempt.check()).toMatch(/^passed: /);
+    expect(attempt.run.score!.hints, 'the refusals').toBe(1);
   });
 });
 

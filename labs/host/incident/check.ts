@@ -68,6 +68,8 @@ export class Check {
   isRestarting = false;
   /** The number of checks that didn't pass. */
   failures = 0;
+  /** A refusal says what to do instead, so it counts as a hint. */
+  hasRefused = false;
   /** The simulated time that all finished checks took. */
   spentUs = 0;
   /**
@@ -105,6 +107,7 @@ export class Check {
     this.spentUs += kernel.nowUs - startUs;
     this.process = undefined;
     this.#hasRelapsed ||= verdict.state === 'relapsed';
+    this.hasRefused ||= verdict.state === 'refused';
     if (verdict.state !== 'passed') this.failures++;
     this.#set(verdict);
     this.#onVerdict(verdict);

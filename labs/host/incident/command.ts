@@ -127,7 +127,9 @@ function* showDebrief(process: Process, run: IncidentRun): Task<number> {
 }
 
 /** The lab isn't told about hints that the reader opened on the web page. */
-function describeResult({ score }: IncidentRun): string | undefined {
+function describeResult({ scenario, score }: IncidentRun): string | undefined {
+  // An on-call check times the fix by its own clock, which only the page has.
+  if (scenario.isHelpOff) return undefined;
   return score && formatResult(score, ' in the terminal');
 }
 

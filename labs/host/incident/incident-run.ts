@@ -22,7 +22,7 @@ import type {
   Setbacks,
   TimelineEntry,
 } from '../protocol/incident.ts';
-import type { Score } from '../protocol/incident-result.ts';
+import { HINT_COUNT, type Score } from '../protocol/incident-result.ts';
 import { BackOffs } from './back-offs.ts';
 import { Check, type CheckContext } from './check.ts';
 import { incidentCommand } from './command.ts';
@@ -223,7 +223,7 @@ export class IncidentRun {
     this.#resolvedUs = omitsChecks ? atUs - spentUs : atUs;
     this.score = {
       seconds: Math.round((this.#resolvedUs - this.brief.pagedUs) / SECOND),
-      hints: this.hintsShown,
+      hints: Math.min(HINT_COUNT, this.hintsShown + Number(this.check.hasRefused)),
       isSolutionShown: this.isSolutionShown,
       setbacks: this.setbacks,
     };

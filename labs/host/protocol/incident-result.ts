@@ -12,11 +12,18 @@ export interface Score {
   readonly setbacks?: Setbacks | undefined;
 }
 
-/** `helpScope` qualifies the number of hints, for a caller that doesn't know of all of them. */
-export function formatResult(score: Score, helpScope = ''): string {
-  const { hints, isSolutionShown, seconds, setbacks } = score;
+/**
+ * @param helpScope Qualifies the number of hints, for a caller that doesn't know of all of them.
+ * @param timing For an on-call check, which has its own clock.
+ */
+export function formatResult(
+  score: Score,
+  helpScope = '',
+  timing = `Resolved in ${formatSeconds(score.seconds)} of cluster time`,
+): string {
+  const { hints, isSolutionShown, setbacks } = score;
   const help = isSolutionShown ? 'the solution' : formatCount(hints, 'hint') + helpScope;
-  const sentences = [`Resolved in ${formatSeconds(seconds)} of cluster time, with ${help}.`];
+  const sentences = [`${timing}, with ${help}.`];
   if (setbacks) sentences.push(formatSetbacks(setbacks));
   if (setbacks?.loneFailures) sentences.push('A single failed request doesn’t count as downtime.');
   return sentences.join(' ');
@@ -35,6 +42,6 @@ function formatCount(count: number, noun: string): string {
   return `${count || 'no'} ${noun}${count === 1 ? '' : 's'}`;
 }
 
-function formatSeconds(seconds: number): string {
+export function formatSeconds(seconds: number): string {
   return seconds < 60 ? `${seconds} s` : `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
 }

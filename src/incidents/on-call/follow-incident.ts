@@ -9,7 +9,13 @@ import { linkTo } from '../../link-to.ts';
 import { pointFrameAt } from '../../progress/next-step/NextStep.tsx';
 import { pathOfCheck } from '../../progress/practice/check-link.ts';
 import { recordOutcome, type Observation } from '../../progress/practice/record-outcome.ts';
-import { checkOf, maybeSaveClock, readRun, type Run } from '../../progress/practice/on-call-run.ts';
+import {
+  checkOf,
+  formatFix,
+  maybeSaveClock,
+  readRun,
+  type Run,
+} from '../../progress/practice/on-call-run.ts';
 
 /** Undefined outside a check. */
 export const pageRun = signal<Run | undefined>(undefined);
@@ -26,6 +32,8 @@ export function followIncident(check: string, session: LabSession, play: Inciden
   const tick = (): void => {
     maybeSaveClock(Date.now());
     pageRun.value = readRun(check, Date.now());
+    const outcome = pageRun.peek()?.outcomes.find((one) => one.id === id);
+    play.timing.value = outcome && formatFix(outcome);
   };
   tick();
   // Someone was sent the incident's URL instead of the check's.
@@ -41,7 +49,7 @@ export function followIncident(check: string, session: LabSession, play: Inciden
     const [brief, status, timeline] = [play.brief.value, play.status.value, play.timeline.value];
     // While the lab replays its commands, they'd look undone.
     if (!session.isReady.value || !brief || !status?.setbacksSoFar) return;
-    const help = readHelp(id, attempt);
+    const { wasRefused, ...help } = readHelp(id, attempt);
     const observation = {
       cause: brief.causeTitle,
       isResolved: status.resolvedUs !== undefined,
@@ -50,10 +58,12 @@ export function followIncident(check: string, session: LabSession, play: Inciden
       isDown: status.customers.slice(-play.incident.workers).every(({ error }) => error),
       previous,
       hadHelp: help.isSolutionShown || countHints(help) > 0,
+      wasRefused: wasRefused === true,
       setbacks: status.setbacks ?? status.setbacksSoFar,
       timeline,
     };
     recordOutcome(check, id, observation, Date.now());
     previous = timeline;
+    if (observation.isResolved) tick();
   });
 }

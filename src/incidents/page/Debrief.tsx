@@ -1,6 +1,7 @@
 import { useRef } from 'preact/hooks';
 import { formatDebrief } from '../../../labs/host/protocol/debrief.ts';
 import type { IncidentBrief, Link } from '../../../labs/host/protocol/incident.ts';
+import { formatSeconds } from '../../../labs/host/protocol/incident-result.ts';
 import { startNewAttempt } from '../attempt-url.ts';
 import type { IncidentPlay } from '../incident-play.ts';
 import { readResults } from '../../progress/incident-results.ts';
@@ -24,9 +25,7 @@ type Props = GuideProps & { brief: IncidentBrief };
 /** Explains an incident's cause and lessons. If it isn't resolved yet, the fix is shown first. */
 export default function Debrief({ session, play, brief }: Props) {
   const result = play.result.value;
-  // On early generations, the result's time includes the checks and matches the timeline.
-  const omitsChecks =
-    (play.status.value?.resolvedUs ?? Infinity) < (play.timeline.value.at(-1)?.atUs ?? 0);
+  const timeNote = explainTimes(play);
   const fix = (
     <>
       <h3>Fix</h3>
@@ -56,7 +55,7 @@ export default function Debrief({ session, play, brief }: Props) {
       )}
       <h3>Timeline</h3>
       <DebriefTimeline timeline={play.timeline.value} pagedUs={brief.pagedUs} />
-      {omitsChecks && <p class="q-notes">Your result leaves out the time that the checks took.</p>}
+      {timeNote && <p class="q-notes">{timeNote}</p>}
       <h3>Shortest path to the evidence</h3>
       <ol class="q-evidence">
         {brief.evidence.map(({ run, note }, at) => (
@@ -75,6 +74,18 @@ export default function Debrief({ session, play, brief }: Props) {
       {result && <Onward id={play.incident.id} />}
     </section>
   );
+}
+
+/** Why the timeline doesn't end at the time in the result. */
+function explainTimes(play: IncidentPlay): string | undefined {
+  if (play.timing.value) {
+    return 'These times are the cluster’s, which skip ahead. Your result is in real time.';
+  }
+  const endUs = play.timeline.value.at(-1)?.atUs ?? 0;
+  const seconds = play.secondsAt(endUs) - play.secondsAt(play.status.value?.resolvedUs ?? endUs);
+  // On early generations, the result's time includes the checks and matches the timeline.
+  if (seconds <= 0) return undefined;
+  return `Checking your fix took ${formatSeconds(seconds)} of this, which your result leaves out.`;
 }
 
 function Onward({ id }: { id: string }) {

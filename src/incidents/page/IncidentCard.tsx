@@ -75,6 +75,7 @@ export default function IncidentCard({ session, relay, play }: Props) {
           <>
             <strong>{VERDICTS[check.state]}</strong> <CodeText text={check.message} />
             {check.state === 'refused' && ' You can also rewind to before the change.'}
+            {check.state === 'refused' && !play.isAnswered.value && ' This counts as a hint.'}
           </>
         )}
       </p>

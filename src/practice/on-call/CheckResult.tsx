@@ -5,6 +5,8 @@ import {
   countFixed,
   formatClock,
   formatDay,
+  formatFix,
+  formatTime,
   isFixed,
   LIMIT_MINUTES,
   LIMIT_MS,
@@ -18,11 +20,9 @@ interface Props {
   children?: ComponentChildren;
 }
 
-const formatTime = (ms: number): string => `${formatClock(ms).replace(/:0?/, ' min ')} s`;
-
 export default function CheckResult({ children, isOwn = false, run }: Props) {
   const { elapsedMs, name, outcomes, startedMs } = run;
-  const helped = outcomes.filter((outcome) => outcome.hadHelp && isFixed(outcome)).length;
+  const helped = outcomes.filter((outcome) => describeHelp(outcome) && isFixed(outcome)).length;
   return (
     <>
       <h2>
@@ -43,28 +43,30 @@ export default function CheckResult({ children, isOwn = false, run }: Props) {
         <IncidentOutcome key={outcome.id} outcome={outcome} isOwn={isOwn} />
       ))}
       <p class="q-aside">
-        A command’s time counts from the start of the check. Downtime counts only outages that the
-        participant caused, in simulated seconds. After a rewind, the highest downtime and number of
-        failed fix checks are shown.
+        A command’s time counts from the opening of its ticket. Downtime counts only outages that
+        the participant caused, in simulated seconds. After a rewind, the highest downtime and
+        number of failed fix checks are shown.
       </p>
     </>
   );
 }
 
-function describeResult({ cause, fixedAtMs, isLeftDown, openedAtMs = 0 }: Outcome): string {
-  if (fixedAtMs !== undefined)
-    return `Fixed ${formatTime(fixedAtMs - openedAtMs)} after opening the ticket`;
+function describeHelp({ hadHelp, wasRefused }: Outcome): string | undefined {
+  if (hadHelp) return 'Opened this attempt outside the check, and viewed hints or the solution';
+  return wasRefused && 'Had a fix refused, with a hint about what to do instead';
+}
+
+function describeUnfixed({ cause, isLeftDown }: Outcome): string {
   if (cause === undefined) return 'Not opened';
   return isLeftDown ? 'Not fixed, and the shop was left down' : 'Not fixed';
 }
 
 function listFacts(outcome: Outcome, isOwn: boolean): Record<string, string> {
-  const { attempt, cause, downtime, failedChecks, hadHelp, id, wasSeen } = outcome;
+  const { attempt, cause, downtime, failedChecks, id, wasSeen } = outcome;
+  const help = describeHelp(outcome);
   return {
-    Result: describeResult(outcome),
-    ...(hadHelp && {
-      Help: 'Opened this attempt outside the check, and viewed hints or the solution',
-    }),
+    Result: formatFix(outcome) ?? describeUnfixed(outcome),
+    ...(help && { Help: help }),
     ...(wasSeen && { Practice: 'Had resolved this cause before' }),
     ...(cause && (isFixed(outcome) || !isOwn) && { Cause: cause }),
     ...(cause && {
@@ -76,12 +78,12 @@ function listFacts(outcome: Outcome, isOwn: boolean): Record<string, string> {
 }
 
 function IncidentOutcome({ isOwn, outcome }: { outcome: Outcome; isOwn: boolean }) {
-  const { commands, title } = outcome;
+  const { commands, openedAtMs = 0, title } = outcome;
   return (
     <section
       class="q-outcome"
       data-fixed={isFixed(outcome) || undefined}
-      data-helped={outcome.hadHelp}
+      data-helped={outcome.hadHelp ?? outcome.wasRefused}
     >
       <h3>{title}</h3>
       <dl>
@@ -99,7 +101,7 @@ function IncidentOutcome({ isOwn, outcome }: { outcome: Outcome; isOwn: boolean 
           {commands.map(({ elapsedMs, exitCode, host, isUndone, text }, at) => (
             <li key={at}>
               <small>
-                {formatClock(elapsedMs)} {host}
+                {formatClock(Math.max(0, elapsedMs - openedAtMs))} {host}
               </small>{' '}
               <kbd>{text}</kbd>
               {exitCode !== 0 && <small> (exit code {exitCode})</small>}

@@ -36,8 +36,8 @@ export function Briefing({
           paused.
         </li>
         <li>
-          There are no hints and no live diagram. You can reload, but work on a ticket in only one
-          tab.
+          There are no hints and no live diagram. If a fix is refused, you’re told why, and the
+          result counts that as help. You can reload, but work on a ticket in only one tab.
         </li>
         <li>
           The result lists what you fixed, when, any downtime that you caused, and every command,

@@ -38,6 +38,8 @@ export interface Outcome extends Assignment {
   readonly wasSeen?: true;
   /** Set if the reader opened this attempt outside the check, and got help there. */
   readonly hadHelp?: true;
+  /** Set if the check refused a fix, and said what to do instead. */
+  readonly wasRefused?: true;
 }
 
 export interface Run {
@@ -170,6 +172,14 @@ export function maybeSaveClock(nowMs: number): void {
 export function formatClock(ms: number): string {
   const seconds = Math.round(ms / 1_000);
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+}
+
+export const formatTime = (ms: number): string => `${formatClock(ms).replace(/:0?/, ' min ')} s`;
+
+/** How long a fix took, for both the debrief and the result. */
+export function formatFix({ fixedAtMs, openedAtMs = 0 }: Outcome): string | undefined {
+  if (fixedAtMs === undefined) return undefined;
+  return `Fixed ${formatTime(fixedAtMs - openedAtMs)} after opening the ticket`;
 }
 
 export function formatDay(ms: number): string {

@@ -10,6 +10,7 @@ export interface Observation {
   readonly isResolved: boolean;
   readonly wasSeen: boolean;
   readonly hadHelp: boolean;
+  readonly wasRefused?: boolean;
   readonly isDown: boolean;
   readonly setbacks: Setbacks;
   readonly timeline: readonly TimelineEntry[];
@@ -39,6 +40,7 @@ export function recordOutcome(check: string, id: string, seen: Observation, nowM
     commands: mergeCommands(known.commands, seen, run.elapsedMs),
     ...(seen.wasSeen && { wasSeen: true }),
     ...(seen.hadHelp && { hadHelp: true }),
+    ...(seen.wasRefused && { wasRefused: true }),
     ...(seen.isResolved && { fixedAtMs: run.elapsedMs }),
   };
   if (JSON.stringify(outcome) === JSON.stringify(known)) return;

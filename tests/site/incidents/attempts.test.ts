@@ -111,6 +111,17 @@ describe('an attempt', () => {
     );
   });
 
+  test('counts refusals as one hint, even after a rewind, and can use a check’s clock', () => {
+    const check = { state: 'refused', message: 'Restore the budget.' } as const;
+    report(openAttempt('3aaaaa'), { check });
+    report(openAttempt('3aaaaa'), { check });
+    const play = openAttempt('3aaaaa');
+    report(play, { resolvedUs: 190e6 });
+    expect(play.resultText.value).toBe('Resolved in 1 min 30 s of cluster time, with 1 hint.');
+    play.timing.value = 'Fixed 4 min 0 s after opening the ticket';
+    expect(play.resultText.value).toBe('Fixed 4 min 0 s after opening the ticket, with 1 hint.');
+  });
+
   test('keeps a stored result that counted a failed check as a hint', () => {
     loadSample('incidents-1.json');
     storeCheckHint('1aaaaa');

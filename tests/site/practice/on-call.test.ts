@@ -10,6 +10,7 @@ import {
 import { recordOutcome, type Observation } from '../../../src/progress/practice/record-outcome.ts';
 import { formatResultLink, parseResultLink } from '../../../src/practice/on-call/result-link.ts';
 import {
+  formatFix,
   maybeSaveClock,
   onCallFormat,
   readRun,
@@ -93,6 +94,15 @@ test('the third fix stops the clock, and an import of it completes an earlier ex
   expect(run).toMatchObject({ isEnded: true, elapsedMs: 3 * MINUTE_MS });
   expect(onCallFormat.merge([early], [run])).toEqual([run]);
   expect(onCallFormat.merge([run], [early])).toEqual([run]);
+});
+
+test('a fix is timed from its ticket’s opening, and a refusal stays on the record', async () => {
+  observe('a', 10, [], { wasRefused: true });
+  expect(formatFix(runAt(11).outcomes[0]!)).toBeUndefined();
+  observe('a', 14, [], { isResolved: true });
+  const sent = await parseResultLink(await formatResultLink(runAt(45)));
+  expect(sent).toHaveProperty('outcomes.0.wasRefused', true);
+  expect(formatFix(runAt(45).outcomes[0]!)).toBe('Fixed 4 min 0 s after opening the ticket');
 });
 
 test('setting the clock back returns no time', () => {
