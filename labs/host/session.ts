@@ -225,6 +225,11 @@ export class Session {
     (this.markdown ?? this.#requiredControls.solver!).solve(step);
   }
 
+  /** Only repairs the cluster to the step's starting state. */
+  setUp(step: string): void {
+    this.#requiredControls.solver!.solve(step, true);
+  }
+
   get isSolving(): boolean {
     return (this.markdown ?? this.#requiredControls.solver)?.isActive === true;
   }
@@ -271,7 +276,11 @@ export class Session {
   }
 
   checkSteps(): StepResult[] {
-    return this.#steps.check(this.#view, this.#controls?.solver?.unsolved);
+    const solver = this.#controls?.solver;
+    return this.#steps.check(this.#view, solver?.unsolved).map((result) => {
+      const setup = solver?.setupOf(result.id);
+      return setup ? { ...result, setup } : result;
+    });
   }
 
   /** The command line of a terminal's foreground program, or undefined at a prompt. */

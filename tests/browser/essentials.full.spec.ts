@@ -98,6 +98,10 @@ test('steps can be skipped, and the last step hides the diagram', async ({ page 
 test('the HA chapter switches to the cluster that each page needs', async ({ page }) => {
   const lab = await openLab(page, HA);
   await expect(lab.machine('cp-2')).toHaveCount(0);
+  await lab.expectPrompt();
+  await run(lab, 'echo one; echo two');
+  await run(lab, 'hostname');
+  await lab.expectLastLine(/workstation\s+root@workstation:~#$/);
   const download = Promise.withResolvers<void>();
   await page.route(/-worker[^/]*\.js$/, (route) => download.promise.then(() => route.continue()));
   await button(page, 'Next').click();
@@ -106,6 +110,13 @@ test('the HA chapter switches to the cluster that each page needs', async ({ pag
   await expect(lab.machine('cp-3')).toBeVisible({ timeout: 60_000 });
   await expect(lab.stage.locator('.q-stand-in')).toHaveCount(0);
   await page.unrouteAll();
+  await lab.expectPrompt();
+  await run(lab, 'pwd');
+  await lab.expectLastLine(/root\s+root@workstation:~#$/);
+  for (const line of ['pwd', 'hostname', 'echo one; echo two']) {
+    await page.keyboard.press('ArrowUp');
+    await lab.expectLastLine(new RegExp(`~# ${line}$`));
+  }
   await expect(shown(page).locator('.q-why')).toBeHidden();
 
   await button(page, 'Next').click();
@@ -131,12 +142,17 @@ test('the HA chapter switches to the cluster that each page needs', async ({ pag
 test('the reader’s own design is the one that runs, and a wrong one leads on', async ({ page }) => {
   await page.goto(`${HA}#your-turn-choose-a-topology`);
   await page.getByRole('radio', { name: 'Four stacked nodes' }).check();
-  await shown(page).locator('form button').click();
+  await expect(page.locator('#step-your-turn')).toContainText('this design: Five stacked nodes.');
+  // The first click checks the answer.
+  await button(page, 'Next').click();
+  await expect(shown(page).locator('.verdict')).toContainText('Four members');
   await button(page, 'Next').click();
   const lab = new LabPage(page);
   await expect(lab.machine('cp-4')).toBeVisible({ timeout: 60_000 });
   await expect(lab.machine('cp-5')).toHaveCount(0);
   await expect(shown(page)).toContainText('your design: Four stacked nodes');
+  await expect((await lab.openStepMenu()).nth(7)).toHaveAccessibleName(/done/);
+  await page.keyboard.press('Escape');
   await run(lab, 'for n in 3 4; do ssh cp-$n poweroff; done; sleep 30');
   await expectTicks(page, 1);
   await run(lab, 'kubectl scale deployment shop --replicas=3');
@@ -238,4 +254,26 @@ test('a chapter prints whole, and the summary prints on one page', async ({ page
     const pdf = (await page.pdf({ format, margin })).toString('latin1');
     expect(pdf.match(/\/Type \/Page\b/g), format).toHaveLength(1);
   }
+});
+
+test('a step that’s skipped to is set up, even across a reload', async ({ page }) => {
+  const lab = new LabPage(page);
+  await lab.open('/controllers/');
+  await lab.expectPrompt();
+  await (await lab.openStepMenu()).nth(1).click();
+  await expect(shown(page).getByText('1 more task follows.')).toBeVisible();
+  await (await lab.openStepMenu()).nth(4).click();
+  const note = shown(page).locator('.q-setup-note');
+  await expect(note).toContainText(/This step starts with.*worker-1/);
+
+  // Someone who only reads the chapter as one page isn't asked to set up each step.
+  await button(page, 'Read as one page').click();
+  await expect(button(page, 'Set up this step')).toHaveCount(0);
+  await button(page, 'Read step by step').click();
+
+  await button(page, 'Set up this step').click();
+  await expect(lab.screen).toContainText('kubectl create deployment shop');
+  await page.reload();
+  await expect(note).toHaveText('The cluster is ready for this step.', { timeout: 100_000 });
+  await expectTicks(page, 0);
 });

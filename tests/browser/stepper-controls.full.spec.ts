@@ -86,6 +86,9 @@ async function usePrediction(lab: LabPage): Promise<void> {
   await text.getByRole('radio').first().check();
   await expect(text.locator('.verdict')).toHaveText('Now find out.');
   await button(text, 'Hint').click();
+  await button(text.locator('.q-task-hint'), 'Set up this step').click();
+  await expect(text).toContainText('The cluster is ready for this step.', { timeout: 60_000 });
+  await expectTicks(lab, 0);
   await button(text, 'Run').click();
   await expectTicks(lab, 1);
   await button(text, /^Skip ahead/).click();
@@ -96,6 +99,9 @@ async function usePrediction(lab: LabPage): Promise<void> {
   await expect(text.locator('.predict')).toHaveAttribute('data-verdict', /./);
   await lab.turn('Back');
   await expect(lab.foot).toContainText('1 of');
+  await button(text, 'Set up this step again').click();
+  await expect(text).toContainText('The cluster is ready for this step.', { timeout: 60_000 });
+  await lab.expectDone(1);
 }
 
 async function startOver(lab: LabPage): Promise<void> {
@@ -113,6 +119,7 @@ async function startOver(lab: LabPage): Promise<void> {
   await expectTicks(lab, 0);
   await expect(lab.screen).not.toContainText('kubectl');
   await lab.expectPrompt();
+  await expect(lab.progress).toHaveAccessibleName(/^0 of/);
 }
 
 async function useYourTurn(lab: LabPage): Promise<void> {
@@ -168,7 +175,16 @@ async function useClosingPages(lab: LabPage): Promise<void> {
   await question.locator(`input[value="${await question.getAttribute('data-right')}"]`).check();
   await button(question, 'Check').click();
   await expect(question.locator('.verdict')).not.toBeEmpty();
+  // Next checks an option that's only selected, and stays to show the verdict.
+  const second = shown(lab).locator('q-choice').nth(1);
+  await second.getByRole('radio').first().check();
   await lab.turn('Next');
+  await expect(second.locator('.verdict')).toBeInViewport();
+  await expect(second).toHaveAttribute('data-verdict', /./);
+  await lab.turn('Next');
+  const quiz = (await lab.openStepMenu()).filter({ hasText: 'Quiz' });
+  await expect(quiz, 'with unanswered questions').not.toHaveAccessibleName(/done/);
+  await lab.page.keyboard.press('Escape');
   const onward = lab.foot.getByRole('link', { name: 'Next page' });
   const address = new URL((await onward.getAttribute('href'))!, lab.page.url());
   expect(address.pathname).not.toBe('/kubelet/');

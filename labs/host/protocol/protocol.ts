@@ -64,7 +64,7 @@ export type {
 } from '../../observers/requests/request-shape.ts';
 
 /** Increment this for any change that an older page or lab would misread. */
-export const PROTOCOL_VERSION = 8;
+export const PROTOCOL_VERSION = 9;
 
 /** The limit on recorded inputs, enough for hours of typing. Later inputs work but aren't saved. */
 export const INPUTS_KEPT = 10_000;
@@ -150,6 +150,8 @@ export interface ReplayReport {
 export interface SolverProgress {
   /** Absent if no step is being solved. */
   readonly step?: string;
+  /** Set if the solver stops at the step's starting state. */
+  readonly isSetup?: true;
   /** The cluster has reached the step's starting state. */
   readonly isStarted: boolean;
   /** The lines of the solution that have yet to be run. */
@@ -226,8 +228,8 @@ export type LabRequest =
   | { readonly type: 'fast-forward'; readonly isOn: boolean }
   /** Runs the simulation ahead by this much virtual time, as fast as possible. */
   | { readonly type: 'skip'; readonly byUs: number }
-  /** Types a step's solution into the terminal, as a reader would. */
-  | { readonly type: 'solve'; readonly step: string }
+  /** Restores a step's starting state and, unless `isSetup`, types its solution. */
+  | { readonly type: 'solve'; readonly step: string; readonly isSetup?: true }
   /** Whether the diagram is visible. No scenes are sent while it isn't. */
   | { readonly type: 'watch'; readonly isWatching: boolean }
   /** The clock stops while the page is hidden, once any wait has finished. */
@@ -274,6 +276,8 @@ export interface StepResult {
   readonly isWaiting?: true;
   /** Set if the cluster isn't in the state that the step needs. */
   readonly needsSetup?: true;
+  /** The setup that the reader asked for. It's 'done' until their next input or task. */
+  readonly setup?: 'running' | 'done';
 }
 
 /** The stages of opening a lab, as shown to the reader. */

@@ -13,6 +13,20 @@ import {
  */
 const CLOSING = /[\r\n\t\u0003\u0004]/;
 
+/** Ctrl-E and plain text, which is how a page brings back a command from another cluster. */
+// oxlint-disable-next-line no-control-regex
+const RECALLED = /\x05([ -~]+)$/;
+
+/**
+ * Leaves out a recalled command that the next keys erase, because a shared link mustn't carry what
+ * the reader only scrolled past. The line editor ends up in the same state without it.
+ */
+function joinKeys(before: string, keys: string): string {
+  const length = keys.startsWith('\x7f') ? (RECALLED.exec(before)?.[1]!.length ?? 0) : 0;
+  const isErased = length > 0 && keys.startsWith(`${'\x7f'.repeat(length)}\x05`);
+  return isErased ? before.slice(0, -length) + keys.slice(length) : before + keys;
+}
+
 /** Recorded command lines are cut to this many characters, which is enough to recognize them. */
 const LINE_LENGTH_MAX = 120;
 /** One input can run many commands: a pasted script, or a program that feeds a shell. */
@@ -51,7 +65,7 @@ export class InputLog {
       prompt !== undefined &&
       prompt.number === this.#openPrompt
     ) {
-      const text = last.input.text + input.text;
+      const text = joinKeys(last.input.text, input.text);
       this.inputs[this.inputs.length - 1] = { ...last, ...recorded, input: { ...input, text } };
       this.#reportedCount = Math.min(this.#reportedCount, this.inputs.length - 1);
     } else if (this.inputs.length < INPUTS_KEPT) {

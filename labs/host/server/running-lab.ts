@@ -105,7 +105,8 @@ export class RunningLab {
         break;
       case 'solve':
         yield* loadSolver();
-        session.solve(request.step);
+        if (request.isSetup) session.setUp(request.step);
+        else session.solve(request.step);
         pacer.hurry();
         break;
       case 'watch':

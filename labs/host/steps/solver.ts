@@ -1,5 +1,5 @@
 import { MILLISECOND } from '../../cluster/kernel/index.ts';
-import type { Fault, SolverProgress } from '../protocol/protocol.ts';
+import type { Fault, SolverProgress, StepResult } from '../protocol/protocol.ts';
 import type { Session } from '../session.ts';
 import {
   findRepairActions,
@@ -18,10 +18,12 @@ const TRIES = 3;
 const WAITS = 24;
 /** The most retries if the step still fails its check after the solution has run. */
 const RETRIES_MAX = 12;
+/** The most waits if the step still lacks something after the repair. */
+const SETUP_WAITS_MAX = 6;
 
 /**
  * Solves a step: repairs the cluster to the step's starting state, then types the solution into the
- * lesson's first terminal, one line per prompt.
+ * lesson's first terminal, one line per prompt. A setup is the repair alone.
  *
  * Its actions are ordinary inputs, so they're recorded and replayed. It acts only when a command
  * ends or at fixed virtual times, so the run doesn't depend on the host's speed.
@@ -30,7 +32,10 @@ export class Solver {
   readonly #session: Session;
   #step: string | undefined;
   /** A step that was requested while another was still being solved. */
-  #next: string | undefined;
+  #next: [step: string, isSetup: boolean] | undefined;
+  #isSetup = false;
+  /** The step that was last set up, and how things stood then: see `#markOf`. */
+  #prepared: { step: string; mark: string } | undefined;
   /** The cluster has reached the step's starting state. */
   #isStarted = false;
   #lines: (string | Fault)[] = [];
@@ -55,18 +60,33 @@ export class Solver {
     return this.#unsolved;
   }
 
+  setupOf(step: string): StepResult['setup'] {
+    if (this.#isSetup && step === this.#step) return 'running';
+    const isFresh = step === this.#prepared?.step && this.#prepared.mark === this.#markOf(step);
+    return isFresh ? 'done' : undefined;
+  }
+
+  /** Changes when the reader acts, and when a wait completes one of the step's tasks. */
+  #markOf(step: string): string {
+    const { lesson, record } = this.#session;
+    const lastAction = record.findLastIndex(({ input }) => input.type !== 'resize');
+    return `${lastAction} ${lesson.tasksDone?.[step]?.(this.#session.repairContextOf(step).view)}`;
+  }
+
   get solving(): SolverProgress {
     return {
       lines: [...this.#lines],
       tries: [...this.#tries],
       isStarted: this.#isStarted,
       ...(this.#step !== undefined && { step: this.#step }),
+      ...(this.isActive && this.#isSetup && { isSetup: true }),
       ...(this.#busy !== undefined && { busy: this.#busy }),
     };
   }
 
   /** Continues from the solver state of another host. */
-  resume({ lines, tries, isStarted, step, busy }: SolverProgress): void {
+  resume({ lines, tries, isSetup, isStarted, step, busy }: SolverProgress): void {
+    this.#isSetup = isSetup === true;
     this.#isStarted = isStarted;
     this.#lines = [...lines];
     this.#tries = new Map(tries);
@@ -75,17 +95,19 @@ export class Solver {
     this.#arm();
   }
 
-  solve(step: string): void {
+  solve(step: string, isSetup = false): void {
     const words = this.#session.lesson.words.steps.find(({ id }) => id === step);
-    if (words === undefined || step === this.#step) return;
+    if (words === undefined || (step === this.#step && isSetup === this.#isSetup)) return;
     if (this.isActive) {
-      this.#next = step;
+      this.#next = [step, isSetup];
       return;
     }
     this.#next = undefined;
     this.#step = step;
+    this.#isSetup = isSetup;
     this.#isStarted = false;
-    this.#lines = withRemainingJumps(this.#session.repairContextOf(step), words.solution);
+    const solution = isSetup ? [] : words.solution;
+    this.#lines = withRemainingJumps(this.#session.repairContextOf(step), solution);
     this.#tries = new Map();
     this.#poll();
   }
@@ -143,7 +165,9 @@ export class Solver {
       return true;
     }
     const line = this.#lines[0];
-    if (line === undefined) return this.#end(this.#step!);
+    if (line === undefined) {
+      return this.#isSetup ? this.#endSetup(this.#step!) : this.#end(this.#step!);
+    }
     const action: RepairAction =
       typeof line === 'string'
         ? { kind: 'type', terminal: firstTerminal, line }
@@ -170,12 +194,24 @@ export class Solver {
           lastLine,
         ]),
       ];
-    else {
-      this.#unsolved = isDone ? undefined : step;
-      this.#step = undefined;
-      if (this.#next !== undefined) this.solve(this.#next);
-    }
+    else this.#stop(isDone);
     return true;
+  }
+
+  /** The repair's last action, such as moving a manifest, may take a while to have its effect. */
+  #endSetup(step: string): boolean {
+    const { view } = this.#session.repairContextOf(step);
+    const isReady = this.#session.lesson.needsSetup?.[step]?.(view) !== true;
+    if (isReady) this.#prepared = { step, mark: this.#markOf(step) };
+    if (!isReady && this.#count(step) <= SETUP_WAITS_MAX) this.#lines = [WAIT_COMMAND];
+    else this.#stop(isReady);
+    return true;
+  }
+
+  #stop(hasSucceeded: boolean): void {
+    this.#unsolved = hasSucceeded ? undefined : this.#step;
+    this.#step = undefined;
+    if (this.#next !== undefined) this.solve(...this.#next);
   }
 
   /** For a step with declared tasks, which count only in order: the lines that are still needed. */

@@ -2,6 +2,7 @@ import type { LabView, Lesson } from '../../lessons/kit/definition/lesson.ts';
 import type { StepResult } from '../protocol/protocol.ts';
 
 const UNSOLVED = 'The solution didn’t work on this cluster, so you may need to start over.';
+const NOT_SET_UP = 'The setup didn’t work on this cluster, so you may need to start over.';
 
 /** Tracks the reader's progress through a lesson's steps. A passed step stays passed. */
 export class StepList {
@@ -43,12 +44,13 @@ export class StepList {
       if (!isOptional) unfinished.push(id);
       if (waitsFor !== undefined) return { ...result, waitsFor };
       const count = tasksDone?.[id]?.(view);
+      const isUnready = needsSetup?.[id]?.(view) === true;
       return {
         ...result,
-        why: id === unsolved ? `${UNSOLVED} ${why}` : why!,
+        why: id === unsolved ? `${isUnready ? NOT_SET_UP : UNSOLVED} ${why}` : why!,
         ...(count !== undefined && { tasksDone: count }),
         ...(isWaiting?.[id]?.(view) && { isWaiting: true }),
-        ...(needsSetup?.[id]?.(view) && { needsSetup: true }),
+        ...(isUnready && { needsSetup: true }),
       };
     });
   }

@@ -1,5 +1,6 @@
 /* Keeps the markup of FrameHead.astro and FrameFoot.astro in step with frame.ts. */
 import { findUnreadClosing, frame, isPassed } from './frame.ts';
+import { isQuizAnswered } from './open-questions.ts';
 
 /** How long a phone names a step that has just passed. */
 const NEWS_MS = 6_000;
@@ -10,6 +11,10 @@ let newsTimer: ReturnType<typeof setTimeout> | undefined;
 
 export function findPart(name: string): HTMLElement {
   return document.querySelector(`.q-frame-${name}`)!;
+}
+
+export function forgetVisits(): void {
+  visited.clear();
 }
 
 export function drawSteps(): void {
@@ -35,7 +40,9 @@ export function drawProgress(): void {
   visited.add(at);
   const isRead = (index: number): boolean =>
     index < passed.lastIndexOf(true) || (visited.has(index) && index < Math.max(...visited));
-  const done = steps.map(({ id }, index) => (id === undefined ? isRead(index) : passed[index]!));
+  const done = steps.map((one, index) =>
+    one.id === undefined ? (isQuizAnswered(one) ?? isRead(index)) : passed[index]!,
+  );
   const bar = findPart('bar');
   for (const [index, button] of findPart('steps').querySelectorAll('button').entries()) {
     for (const element of [button, bar.children[index]!]) {

@@ -4,6 +4,7 @@ import { isNarrow } from '../../ui/sheet.ts';
 import { drawProgress } from './draw-frame.ts';
 import { findAnchor, findUnreadClosing, frame, goForward, selectStep } from './frame.ts';
 import { onSelect, onStepsChange, type TextScroll } from './frame.ts';
+import { checkSelectedOptions, findStepPage } from './open-questions.ts';
 
 /** A step counts as being read once it begins above this fraction of the window's height. */
 const READING_LINE = 0.4;
@@ -49,6 +50,7 @@ export function followScroll(): void {
 
 /** What Next does. After the last step, it leads through the rest of the chapter. */
 export function readOn(): void {
+  if (checkSelectedOptions(findStepPage(frame.steps[frame.at]))) return;
   const closing = findUnreadClosing();
   if (closing) scrollText(closing, 'instant');
   else goForward();

@@ -30,6 +30,8 @@ interface Frame {
   isChosen?: boolean;
   /** The open lab's passed steps, which replace the stored ones. */
   passed?: readonly string[];
+  /** In a stepper, the open lab's unfinished steps as `LAB/ID`, whatever is stored for them. */
+  unfinished?: readonly string[];
   /** The step that the reader passed most recently. */
   justPassed?: string;
   /** Returns true if the step is in another document, which it then opens. */
@@ -64,7 +66,8 @@ export function goForward(): void {
 }
 
 export function isPassed({ id, lab = '' }: FrameStep): boolean {
-  return id !== undefined && (frame.passed ?? readProgress(lab)).includes(id);
+  if (id === undefined || frame.unfinished?.includes(`${lab}/${id}`)) return false;
+  return (frame.passed ?? readProgress(lab)).includes(id);
 }
 
 /** Where a step begins in the text. A team's chapter may mark only some of its steps, or none. */

@@ -2,7 +2,8 @@
 import { onProgress } from '../../progress/passed-steps.ts';
 import { drawProgress, drawSteps, findPart } from './draw-frame.ts';
 import { followScroll, readOn } from './follow-scroll.ts';
-import { goBack, onSelect, onStepsChange, selectStep, setSteps } from './frame.ts';
+import { frame, goBack, onSelect, onStepsChange, selectStep, setSteps } from './frame.ts';
+import { checkSelectedOptions, findStepPage } from './open-questions.ts';
 import { focusText, listenForShortcuts } from './shortcuts.ts';
 
 /** A stepper, a Markdown lab and a chapter's second lab call `setSteps` themselves, later. */
@@ -10,10 +11,16 @@ export function startFrame(): void {
   onStepsChange.add(drawSteps);
   onSelect.add(drawProgress);
   onProgress(drawProgress);
+  addEventListener('q-answered', drawProgress);
   followScroll();
   listenForShortcuts();
   findPart('back').addEventListener('click', goBack);
   findPart('next').addEventListener('click', readOn);
+  findPart('onward').addEventListener('click', (event) => {
+    if (checkSelectedOptions(findStepPage(frame.steps[frame.at]) ?? document)) {
+      event.preventDefault();
+    }
+  });
   for (const list of [findPart('bar'), findPart('steps')]) {
     list.addEventListener('click', ({ target }) => {
       const at = [...list.children].findIndex((item) => item.contains(target as Node));

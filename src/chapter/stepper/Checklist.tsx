@@ -3,9 +3,11 @@ import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { useSceneUpdates } from '../../lab/session/use-scene-updates.ts';
 import BreakButton from './BreakButton.tsx';
+import { formatHiddenTasks } from './hidden-tasks.ts';
 import { isWaitingToBreak } from './mystery.ts';
 import { progressOf } from './step-progress.ts';
 import { revealExplanation, scrollToTask } from './stepper.ts';
+import StepSetup from './StepSetup.tsx';
 import TaskAnswer from './TaskAnswer.tsx';
 import TaskHelp from './TaskHelp.tsx';
 import TaskText from './TaskText.tsx';
@@ -37,10 +39,12 @@ export default function Checklist({ outputs, session, step }: Props) {
     if (item && (tasksDone > 0 || news)) scrollToTask(item);
   }, [tasksDone, news]);
   const current = isWaitingToBreak(session, step) ? -1 : tasksDone;
+  const hidden = formatHiddenTasks(step.tasks?.slice(tasksDone + 1) ?? []);
   const announcement = isPassed ? `Done: ${step.done}` : `Next task: ${task?.text}`;
   return (
     <>
       <p class="q-checklist-title">{step.isUnguided ? 'Your turn' : 'Try it'}</p>
+      {!isPassed && <StepSetup session={session} step={step} />}
       {current === -1 && <BreakButton session={session} step={step} />}
       <ol ref={list}>
         {step.tasks?.map((one, at) => (
@@ -57,7 +61,13 @@ export default function Checklist({ outputs, session, step }: Props) {
           </li>
         ))}
       </ol>
-      {isPassed && <InsideButton session={session} step={step} />}
+      {hidden && <p class="q-more-tasks">{hidden}</p>}
+      {isPassed && (
+        <div class="q-after-tasks">
+          <InsideButton session={session} step={step} />
+          <StepSetup session={session} step={step} canRetry />
+        </div>
+      )}
       <p class="q-hidden" role="status">
         {tasksDone > 0 && announcement.replaceAll('`', '')}
       </p>

@@ -10,12 +10,16 @@ import { isWaitingToBreak } from './mystery.ts';
 import { pages, shownPage, stepOf } from './pages.ts';
 import { progressOf } from './step-progress.ts';
 import { goToPage } from './stepper.ts';
+import StepSetup from './StepSetup.tsx';
 import TaskHelp from './TaskHelp.tsx';
 import TaskText from './TaskText.tsx';
 import InsideButton from './InsideButton.tsx';
 
 /** Matches commands whose output is too wide for a phone to show the column that matters. */
 const WIDE = /-o wide|-w table|get services/;
+
+/** Whether the reader can close the lab, to get to the text and its checklist. */
+const hasText = (): boolean => isNarrow() && embedding() !== 'lab';
 
 /** The current task alone, for when the lab covers the text: on a phone, or in an embed. */
 export default function TaskCard({ session }: { session: LabSession }) {
@@ -34,6 +38,7 @@ export default function TaskCard({ session }: { session: LabSession }) {
       ) : (
         <CurrentTask session={session} step={step} />
       )}
+      <StepSetup session={session} step={step} canRetry={!hasText()} />
       {hasWideTable && <p class="q-swipe-note">Swipe the terminal sideways for more columns.</p>}
       {hasStages && <ApiStagesDock request={session.scene.value?.cluster?.apiRequest} />}
     </section>
@@ -45,7 +50,6 @@ function CurrentTask({ session, step }: { session: LabSession; step: StepText })
   const command = task?.command;
   const later = pages.slice(pages.indexOf(shownPage()) + 1);
   const next = later.find((page) => stepOf(page) !== undefined);
-  const hasText = isNarrow() && embedding() !== 'lab';
   return (
     <>
       <p role="status" class={task ? undefined : 'is-done'}>
@@ -59,12 +63,12 @@ function CurrentTask({ session, step }: { session: LabSession; step: StepText })
       )}
       <TaskHelp key={`${step.id} ${tasksDone}`} session={session} step={step} />
       {!task && <InsideButton session={session} step={step} />}
-      {!task && hasText && (
+      {!task && hasText() && (
         <button type="button" class="q-primary" onClick={closeSheet}>
           Read why
         </button>
       )}
-      {!hasText && next && (
+      {!hasText() && next && (
         <button type="button" class={task ? undefined : 'q-primary'} onClick={() => goToPage(next)}>
           Next
         </button>

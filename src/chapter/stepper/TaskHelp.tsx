@@ -3,6 +3,7 @@ import type { StepText, ChecklistTask } from '../../../labs/lessons/kit/definiti
 import { isDiagramView } from '../../diagram/diagram-state.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { isSheetOpen, openSheet } from '../../ui/sheet.ts';
+import { SetupButton } from './StepSetup.tsx';
 import Suspects from './Suspects.tsx';
 import { progressOf } from './step-progress.ts';
 import { fillInCommand, findTarget } from './task-subjects.ts';
@@ -20,7 +21,7 @@ export default function TaskHelp({ session, step }: Props) {
   const isOpen = useSignal(false);
   /** The advice that the reader asked for. */
   const asked = useSignal<string | undefined>(undefined);
-  const { advice, task, waitSeconds, waitsFor } = progressOf(session, step);
+  const { advice, needsSetup, task, waitSeconds, waitsFor } = progressOf(session, step);
   if (task === undefined) return null;
   const solve = (id: string): void => {
     openSheet();
@@ -75,6 +76,7 @@ export default function TaskHelp({ session, step }: Props) {
       {isOpen.value && (
         <div class="q-task-hint" ref={bringIntoView}>
           <Hint session={session} step={step} task={task} />
+          {!needsSetup && <SetupButton session={session} step={step} />}
           {!step.tasks?.some(({ link }) => link) && (
             <button type="button" onClick={() => solve(step.id)}>
               Solve this step

@@ -17,8 +17,9 @@ export function followDesign(): void {
   if (!name || !page) return;
   const designs = JSON.parse(name.dataset['designs']!) as Design[];
   const right = designs[0]!;
-  const choose = (design = right): void => {
+  const choose = (answer: Design | undefined, design = answer ?? right): void => {
     [page.dataset['labChoice'], name.textContent] = design;
+    page.querySelector('[data-whose-design]')!.textContent = design === answer ? 'your' : 'this';
   };
   const answered = (text?: string): Design | undefined =>
     designs.find(([, title]) => title === text);
@@ -26,8 +27,8 @@ export function followDesign(): void {
   const asked = new URLSearchParams(location.search).get('lab');
   const isProved = readProgress(right[0]).length > 0;
   choose(
-    designs.find(([lab]) => lab === asked) ??
-      (isProved ? right : answered(readAnswers(QUESTION).at(-1))),
+    answered(readAnswers(QUESTION).at(-1)),
+    designs.find(([lab]) => lab === asked) ?? (isProved ? right : undefined),
   );
   document.addEventListener('submit', ({ target }) => {
     const option = (target as Element).querySelector<HTMLInputElement>('input:checked');

@@ -7,9 +7,12 @@ import type { LabSession } from '../../lab/session/lab-session.ts';
 import { openSheet } from '../../ui/sheet.ts';
 import { CLEAR_LINE_KEYS } from '../../lab/session/terminal/prompt-watcher.ts';
 import Workspace, { type WorkspaceProps } from '../../lab/workspace/Workspace.tsx';
-import { onSelect } from '../frame/frame.ts';
+import { hasActed } from '../../lab/session/has-acted.ts';
+import { drawProgress, forgetVisits } from '../frame/draw-frame.ts';
+import { frame, onSelect } from '../frame/frame.ts';
 import { focusTerminal } from '../frame/shortcuts.ts';
 import Checklist from './Checklist.tsx';
+import { recallEarlierCommands } from './earlier-commands.ts';
 import { isUnsolved } from './mystery.ts';
 import { labOf, pages, shownPage, stepOf } from './pages.ts';
 import { progressOf } from './step-progress.ts';
@@ -52,9 +55,27 @@ export function createStepperWorkspace(props: WorkspaceProps): ComponentChild {
     if (isInDiagram && terminalSize.outputHeight.value > 0) terminalSize.shrink();
   });
   followTask(session);
+  followResults(session);
+  const labs = [...new Set(pages.flatMap((one) => labOf(one) ?? []))];
+  const position = labs.indexOf(session.words.id);
+  if (position > 0) recallEarlierCommands(session, labs.slice(0, position));
+  highlightTask(session);
   // The workspace is rendered once this returns.
   queueMicrotask(() => showStandIn(session));
   return h(Workspace, { ...props, card: withTerminal(h(TaskCard, { session })) });
+}
+
+/** Stored progress outlasts Start over and a rewind, but the bar has to match the checklists. */
+function followResults(session: LabSession): void {
+  session.run.subscribe((run) => {
+    if (run > 1 && !hasActed(session)) forgetVisits();
+  });
+  session.steps.subscribe((results) => {
+    if (results.length === 0) return;
+    const open = results.filter(({ state }) => state !== 'passed');
+    frame.unfinished = open.map(({ id }) => `${session.words.id}/${id}`);
+    drawProgress();
+  });
 }
 
 function followTask(session: LabSession): void {
@@ -69,6 +90,19 @@ function followTask(session: LabSession): void {
   });
   session.onType.add((_, text) => {
     if (task.peek()?.isTraced && text.endsWith('\r')) session.ask({ type: 'trace', isOn: true });
+  });
+}
+
+/** Moves the diagram's rings along, in a step whose tasks are about different hosts. */
+function highlightTask(session: LabSession): void {
+  const { highlight } = session.diagram;
+  effect(() => {
+    const step = session.words.steps.find(({ id }) => id === session.shownStep.value);
+    if (!step?.tasks?.some((task) => task.highlight)) return;
+    const { task = step.tasks.at(-1) } = progressOf(session, step);
+    const wanted = task?.highlight ?? step.highlight;
+    // Reading the signal also restores the rings after the step's view has been opened again.
+    if (wanted && highlight.value !== wanted) highlight.value = wanted;
   });
 }
 

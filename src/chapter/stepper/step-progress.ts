@@ -2,6 +2,14 @@ import type { StepText, ChecklistTask } from '../../../labs/lessons/kit/definiti
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { hasActed } from '../../lab/session/has-acted.ts';
 
+/** How far to skip if the task doesn't say how long it takes. */
+const WAIT_SECONDS = 30;
+
+const SETUP_NOTES = {
+  running: 'Setting up this step…',
+  done: 'The cluster is ready for this step.',
+};
+
 export interface StepProgress {
   readonly isPassed: boolean;
   readonly tasksDone: number;
@@ -13,16 +21,34 @@ export interface StepProgress {
   readonly waitSeconds: number | undefined;
   /** An earlier step that has to be done first. */
   readonly waitsFor: string | undefined;
+  /** The cluster isn't in the state that the step needs, and no setup is running. */
+  readonly needsSetup: boolean;
+  /** What the cluster lacks, or how the setup is going. It takes the place of `advice`. */
+  readonly setupNote: string | undefined;
+  /** The reader hasn't used the lab, and an earlier step is open. */
+  readonly isReadingAhead: boolean;
 }
 
 export function progressOf(session: LabSession, { id, tasks = [] }: StepText): StepProgress {
   const result = session.steps.value.find((one) => one.id === id);
   const isPassed = result?.state === 'passed';
   // Checks also fail while the lab is starting, and have nothing to say to someone who only reads.
-  const judged = session.isReady.value && hasActed(session) ? result : undefined;
+  const live = session.isReady.value ? result : undefined;
+  const judged = hasActed(session) ? live : undefined;
   const tasksDone = isPassed ? tasks.length : (judged?.tasksDone ?? 0);
   const task = tasks[tasksDone];
-  const advice = judged?.why === task?.text ? undefined : judged?.why;
-  const waitSeconds = judged?.isWaiting && task?.waitSeconds;
-  return { isPassed, tasksDone, task, advice, waitSeconds, waitsFor: result?.waitsFor };
+  const needsSetup = live?.needsSetup === true && live.setup !== 'running';
+  const setupNote = needsSetup ? live.why : live?.setup && SETUP_NOTES[live.setup];
+  const isSilent = needsSetup || live?.setup === 'running' || judged?.why === task?.text;
+  return {
+    isPassed,
+    tasksDone,
+    task,
+    advice: isSilent ? undefined : judged?.why,
+    waitSeconds: judged?.isWaiting && (task?.waitSeconds ?? WAIT_SECONDS),
+    waitsFor: result?.waitsFor,
+    needsSetup,
+    setupNote,
+    isReadingAhead: judged === undefined && result?.state === 'later',
+  };
 }

@@ -238,14 +238,15 @@ export class LabSession extends LabState {
     this.whenReady(() => this.#send({ type: 'skip', byUs: seconds * 1_000_000 }));
   }
 
-  solve(step: string): void {
+  /** With `isSetup`, it only restores the step's starting state. */
+  solve(step: string, isSetup = false): void {
     this.isFilesShown.value = false;
     this.shownPart.value = 'terminal';
     this.whenReady(() => {
       this.shownTerminal.value = this.words.firstTerminal;
       this.statusMessage.value = '';
       this.#navigator.handleSolve();
-      this.#send({ type: 'solve', step });
+      this.#send({ type: 'solve', step, ...(isSetup && { isSetup }) });
     });
   }
 

@@ -21,6 +21,7 @@ import { readFastForward } from './fast-forward.ts';
 import type { Failure } from './lab-failure.ts';
 import type { LabRecord } from './records/record-format.ts';
 import type { UrlOptions } from './records/record-store.ts';
+import type { Prompt } from './terminal/prompt-watcher.ts';
 import { TerminalSize } from './terminal/terminal-size.ts';
 
 /** The pane to show when the window only has room for one. */
@@ -97,6 +98,8 @@ export class LabState {
   readonly onOutput = new Set<(terminal: string, text: string) => void>();
   /** Called for all terminal input, whether from the keyboard or a button. */
   readonly onType = new Set<(terminal: string, text: string) => void>();
+  /** May replace the keys that are typed at a shell's prompt. */
+  mapKeys: ((terminal: string, keys: string, prompt: Prompt) => string) | undefined;
   readonly onCommand = new Set<(line: string, code: number) => void>();
   readonly onFault = new Set<(fault: Fault) => void>();
   /** Called when a rewind puts a step on the card, so that the text can follow. */

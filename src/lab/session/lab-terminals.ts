@@ -103,7 +103,9 @@ export class LabTerminals {
     this.#promptOf(reply.terminal).handleOutput(reply.text);
   }
 
-  #type(terminal: string, text: string): void {
+  #type(terminal: string, keys: string): void {
+    const { prompt } = this.#promptOf(terminal);
+    const text = (prompt && this.#state.mapKeys?.(terminal, keys, prompt)) ?? keys;
     for (const listener of this.#state.onType) listener(terminal, text);
     // Entering a new line clears the message about the previous one.
     if (text.includes('\r') && !this.hasWaitingCommand) this.#state.statusMessage.value = '';

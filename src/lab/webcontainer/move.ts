@@ -78,7 +78,7 @@ async function waitForSolution(relay: Relay): Promise<void> {
   relay.resumeClock();
   for (let polls = 0; polls < POLLS_MAX; polls++) {
     const { solving } = await relay.record(Number.MAX_SAFE_INTEGER);
-    if (solving.lines.length === 0) return;
+    if (solving.lines.length === 0 && !solving.isSetup) return;
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
 }

@@ -4,16 +4,37 @@ import { openSession } from '../../../labs/host/open-session.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
 import type { LabView } from '../../../labs/lessons/kit/definition/lesson.ts';
 
-test('solving a step waits for the previous step’s solution to finish', async () => {
+test('solutions run in turn, and a passed step can be set up without its solution', async () => {
   const lesson = findLesson('quorum')!;
   const session = await openSession({ lesson });
   const ids = lesson.words.steps.slice(0, 2).map(({ id }) => id);
   for (const id of ids) session.solve(id);
-  for (let second = 0; session.isSolving && second < 60; second++) {
-    session.advance(session.nowUs + SECOND, Number.MAX_SAFE_INTEGER);
-  }
+  const finish = (): void => {
+    for (let second = 0; session.isSolving && second < 60; second++) {
+      session.advance(session.nowUs + SECOND, Number.MAX_SAFE_INTEGER);
+    }
+  };
+  finish();
   const passed = session.checkSteps().filter(({ state }) => state === 'passed');
   expect(passed.map(({ id }) => id)).toEqual(ids);
+
+  const member = session.takeScene().machines.find(({ name }) => name.startsWith('etcd'))!.name;
+  session.input({ type: 'fault', fault: { kind: 'power-off', machine: member } });
+  const before = session.commands.length;
+  session.setUp(ids[0]!);
+  expect(session.checkSteps()[0]).toEqual({ id: ids[0], state: 'passed', setup: 'running' });
+  // This is all that a reload or another host gets.
+  const recording = structuredClone(session.recording(0));
+  expect(recording.solving).toMatchObject({ step: ids[0], isSetup: true, lines: [] });
+  session.resumeProgress(recording);
+  finish();
+  expect(session.cluster.machine(member).isOn).toBe(true);
+  const typed = session.commands.slice(before).map(({ line }) => line);
+  expect(typed.filter((line) => !line.startsWith('sleep '))).toEqual([]);
+  expect(session.checkSteps()[0]!.setup).toBe('done');
+  expect(session.recording(0).solving.isSetup).toBeUndefined();
+  session.input({ type: 'type', terminal: 'workstation', text: 'l' });
+  expect(session.checkSteps()[0]!.setup).toBeUndefined();
 });
 
 test('a failed line of a solution is retried before the final line runs', async () => {

@@ -336,7 +336,7 @@ export class RecordStore {
   ): boolean {
     this.#writtenMs = performance.now();
     const { solving, ...head } = this.#head!;
-    const isSolving = solving !== undefined && solving.lines.length > 0;
+    const isSolving = solving !== undefined && (solving.lines.length > 0 || solving.isSetup);
     const text = JSON.stringify({
       format: RECORD_FORMAT,
       ...head,

@@ -7,7 +7,7 @@ const PASTE_MODE_OFF = '\x1b[?2004l';
  * Matches the primary prompt, but not a continuation prompt. It isn't anchored, because output from
  * commands such as `curl` often lacks a final newline.
  */
-const PROMPT = /[\w.-]+@[\w.-]+:.*[#$] /;
+const PROMPT = /[\w.-]+@([\w.-]+):.*[#$] /;
 /** How many lines of output to search for the prompt. */
 const LINES_MAX = 100;
 /** The most commands that can be queued for a busy terminal. Any more are dropped. */
@@ -15,6 +15,11 @@ const WAITING_MAX = 20;
 /** Ctrl-E and Ctrl-U, which clear any half-typed text before a command is inserted. */
 export const CLEAR_LINE_KEYS = '\x05\x15';
 const CTRL_C = '\x03';
+
+/** Each prompt that a shell prints is a new object. */
+export interface Prompt {
+  readonly host: string;
+}
 
 interface QueuedCommand {
   readonly command: string;
@@ -32,13 +37,17 @@ export class PromptWatcher {
   readonly #waiting: QueuedCommand[] = [];
   /** The output since bash started reading a line, or undefined if it isn't reading one. */
   #asked: PlainScreen | undefined;
-  /** Stays true if a background job prints below the prompt. */
-  #hasPrompt = false;
+  /** Stays set if a background job prints below the prompt. */
+  #prompt: Prompt | undefined;
   /** The last queued command that was typed, until the next prompt. */
   #running: QueuedCommand | undefined;
 
   constructor(type: (text: string) => void) {
     this.#type = type;
+  }
+
+  get prompt(): Prompt | undefined {
+    return this.#prompt;
   }
 
   get isWaiting(): boolean {
@@ -92,8 +101,9 @@ export class PromptWatcher {
     if (pasteOffAt !== -1) this.#takePrompt();
     if (asked > pasteOffAt) this.#asked = new PlainScreen(LINES_MAX);
     this.#asked?.write(output.slice(Math.max(0, asked)));
-    if (this.#asked?.lines.some((line) => PROMPT.test(line))) this.#hasPrompt = true;
-    if (this.#hasPrompt) {
+    const host = PROMPT.exec(this.#asked?.lines.join('\n') ?? '')?.[1];
+    if (host !== undefined) this.#prompt ??= { host };
+    if (this.#prompt) {
       const ended = this.#running;
       this.#running = undefined;
       this.#typeKeysAfter(ended);
@@ -102,7 +112,7 @@ export class PromptWatcher {
   }
 
   #maybeType(): void {
-    if (this.#waiting.length === 0 || !this.#hasPrompt) return;
+    if (this.#waiting.length === 0 || !this.#prompt) return;
     this.#running = this.#waiting.shift()!;
     const { command, onTyped } = this.#running;
     // Mark the prompt as used, so that the command's echo isn't mistaken for a new one.
@@ -122,6 +132,6 @@ export class PromptWatcher {
 
   #takePrompt(): void {
     this.#asked = undefined;
-    this.#hasPrompt = false;
+    this.#prompt = undefined;
   }
 }

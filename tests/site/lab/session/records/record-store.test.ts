@@ -144,6 +144,13 @@ describe('a lab saved in the browser', () => {
     expect(storage.texts).toEqual(before);
   });
 
+  it('resumes a step’s setup, but only on the build that began it', () => {
+    const solving = { step: 'a', isSetup: true, isStarted: false, lines: [], tries: [] };
+    open().keeper.handleReply({ ...recorded(0, typed(1, 'sleep 10\r')), solving } as LabReply);
+    expect(open().request.replay?.solving).toEqual(solving);
+    expect(open('two').request.replay).not.toHaveProperty('solving');
+  });
+
   it('returns to the first step on Start over, but keeps the chapter’s progress', () => {
     storage.setItem('quorate:progress:1:quorum', '["a"]');
     const { keeper, request } = open();

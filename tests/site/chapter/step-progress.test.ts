@@ -1,0 +1,66 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import type { StepResult } from '../../../labs/host/protocol/protocol.ts';
+import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
+import { frame, isPassed } from '../../../src/chapter/frame/frame.ts';
+import { formatHiddenTasks } from '../../../src/chapter/stepper/hidden-tasks.ts';
+import { progressOf } from '../../../src/chapter/stepper/step-progress.ts';
+import type { LabSession } from '../../../src/lab/session/lab-session.ts';
+import { useStorage } from '../progress/samples.ts';
+
+const plain = { text: 'Upgrade.', hint: '' };
+const step = { id: 'a', tasks: [plain, { ...plain, waitSeconds: 300 }] } as unknown as StepText;
+const lacking = { why: 'This step starts with `worker-1` off.', needsSetup: true } as const;
+
+function progress(result: Partial<StepResult>, { hasActed = true, isReady = true } = {}) {
+  const session = {
+    steps: { value: [{ id: 'a', state: 'later', ...result }] },
+    isReady: { value: isReady },
+    recordStore: { inputs: { value: hasActed ? [{ input: { type: 'type' } }] : [] } },
+  };
+  return progressOf(session as unknown as LabSession, step);
+}
+
+afterEach(() => void vi.unstubAllGlobals());
+
+test('what a step lacks is shown before the reader acts, but not while the lab starts', () => {
+  const shown = { needsSetup: true, setupNote: lacking.why, advice: undefined };
+  expect(progress(lacking)).toMatchObject({ ...shown, isReadingAhead: false });
+  expect(progress(lacking, { hasActed: false })).toMatchObject({ ...shown, isReadingAhead: true });
+  const current = progress({ ...lacking, state: 'current' }, { hasActed: false });
+  expect(current.isReadingAhead).toBe(false);
+  const hidden = { needsSetup: false, setupNote: undefined, advice: undefined };
+  expect(progress(lacking, { isReady: false })).toMatchObject(hidden);
+  expect(progress({ why: 'Not yet.' }, { hasActed: false })).toMatchObject(hidden);
+});
+
+test('a setup reports its progress, and isn’t offered while it runs', () => {
+  expect(progress({ ...lacking, setup: 'running' })).toMatchObject({
+    needsSetup: false,
+    setupNote: 'Setting up this step…',
+    advice: undefined,
+  });
+  expect(progress({ state: 'passed', setup: 'done' }).setupNote).toContain('is ready');
+});
+
+test('every wait can be skipped', () => {
+  expect(progress({ isWaiting: true }).waitSeconds).toBe(30);
+  expect(progress({ isWaiting: true, tasksDone: 1 }).waitSeconds).toBe(300);
+  expect(progress({ tasksDone: 1 }).waitSeconds).toBeUndefined();
+});
+
+test('hidden tasks are counted', () => {
+  const hidden = { ...plain, isSpoiler: true } as const;
+  expect([[plain], [plain, hidden], [hidden, plain, hidden]].map(formatHiddenTasks)).toEqual([
+    '',
+    '1 more task follows.',
+    '2 more tasks follow.',
+  ]);
+});
+
+test('Start over clears a lab’s ticks, but not those of the chapter’s other labs', () => {
+  useStorage({ 'quorate:progress:1:one': ['a'], 'quorate:progress:1:two': ['a'] });
+  frame.unfinished = ['one/a'];
+  const ticks = ['one', 'two'].map((lab) => isPassed({ title: '', anchor: '', id: 'a', lab }));
+  delete frame.unfinished;
+  expect(ticks).toEqual([false, true]);
+});
