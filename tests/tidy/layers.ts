@@ -48,7 +48,7 @@ const lessonSteps =
   /^labs\/lessons\/(?:[\w*-]+\/steps|kit\/\w+\/(?:steps|task-text)|playground\/cluster-name)\.ts$/;
 /** Of the other lessons' steps.ts, a page gets only the text: see scripts/site/lesson-text.ts. */
 const loadedWhole =
-  /^labs\/lessons\/(?:(?:landing|playground)\/(?:steps|cluster-name)|kit\/(?:definition|checklists)\/(?:steps|task-text))\.ts$/;
+  /^labs\/lessons\/(?:landing|playground|kit\/\w+)\/(?:steps|cluster-name|task-text)\.ts$/;
 /** Designs and their reports, which the designer's page and `quorate drill` share. */
 const designer = /^labs\/designer\//;
 /** src/figures/ may import this module, since the build draws figures by running a lab. */

@@ -67,10 +67,7 @@ describe('the quick set', () => {
     expect(quick).toContain('labs/lessons/playground/lesson.test.ts');
     expect(quick).toContain('labs/lessons/landing/lesson.test.ts');
     const tested = ['playground', 'landing', ...lessons.map(({ words }) => words.id)];
-    // These two hold code that lessons share.
-    expect(foldersOf('labs/lessons').filter((id) => !tested.includes(id))).toEqual([
-      'checklists',
-      'essentials',
-    ]);
+    // The kit holds code that lessons share.
+    expect(foldersOf('labs/lessons').filter((id) => !tested.includes(id))).toEqual(['kit']);
   });
 });

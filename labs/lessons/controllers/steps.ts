@@ -93,7 +93,7 @@ export const lab = declareLab({
           check: provided(
             (_, view) =>
               desiredReplicas(view, 'shop') === 5
-                ? `The Deployment asks for five too, so there’s no conflict. Run \`${scale(3)}\` first.`
+                ? 'The Deployment asks for five too, so there’s no conflict. Scale it to three.'
                 : undefined,
             sent('update', 'replicasets/shop-*', {
               body: [/"(replicas|value)": ?5\b/, 'Ask for five replicas.'],
@@ -212,7 +212,9 @@ export const lab = declareLab({
         {
           id: 'taints',
           text: 'Find the taints that the node has now.',
-          hint: '`kubectl describe node` lists them near the top. `grep -A 1 Taints` cuts out the rest.',
+          hint:
+            '`kubectl describe node` lists them near the top. `grep -A 1 Taints` ' +
+            'cuts out the rest.',
           command: 'kubectl describe node worker-1 | grep -A 1 Taints',
           prints: 'unreachable',
           check: look('nodes/worker-1', facts.taints),
@@ -270,8 +272,12 @@ export const lab = declareLab({
       tasks: [
         {
           id: 'quarantine',
-          text: 'Keep that pod running with no owner. `shop`, unchanged, must have three other replicas.',
-          hint: 'How does a ReplicaSet decide which pods to count? Look at `kubectl get rs -o wide`.',
+          text:
+            'Keep that pod running with no owner. `shop`, unchanged, ' +
+            'must have three other replicas.',
+          hint:
+            'How does a ReplicaSet decide which pods to count? ' +
+            'Look at `kubectl get rs -o wide`.',
           moreHints: [
             'A pod that stops matching the selector is no longer a replica, and `kubectl ' +
               'label` works on pods.',

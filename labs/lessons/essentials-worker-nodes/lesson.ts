@@ -1,6 +1,7 @@
 /**
  * The second Essentials lab. The reader sees the kubelet restart a container, uses a Service, and
- * then loses `worker-1` in stages: first its kubelet, then its power.
+ * then loses `worker-1` in stages: first its kubelet, then its power. In *Your turn*, they spread
+ * the shop's pods over both workers again, so that it survives the next failure.
  */
 import { stackedTopology } from '../../topology/spec.ts';
 import type { Lesson } from '../kit/definition/lesson.ts';

@@ -109,7 +109,7 @@ function findKubectlUsage({ programs, view }: Line): string | undefined {
   if (/doesn't have a resource type/.test(output)) {
     return type
       ? `Put the type before the name: \`kubectl ${verb} ${type} ${first}\`.`
-      : `\`${first}\` isn’t a type of object. Check its spelling, and put the type before the name.`;
+      : `\`${first}\` isn’t a type of object. Check its spelling, and put the type first.`;
   }
   const unknown = /unknown (command|flag|shorthand flag):? ("?[^\s"]+"?)/.exec(output);
   if (unknown === null) return undefined;

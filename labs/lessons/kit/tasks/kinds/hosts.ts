@@ -73,8 +73,8 @@ function judgeHosts(hosts: Hosts, change: Change, view: LabView, before?: Scene)
     before?.machines.some((host) => host.name === name && change.isMade(host)) === true;
   const wrong = changed.filter((host) => !isAmong(host, hosts) && !wasMade(host));
   if (wrong.length > 0) {
-    const one = isChoice(hosts) ? `a ${ROLES[hosts.role]?.[0]}` : describeHosts(hosts);
-    const why = `You ${change.did} ${names(wrong)}, not ${one.replace(/^a e/, 'an e')}. Undo that first.`;
+    const one = isChoice(hosts) ? `one of the ${ROLES[hosts.role]?.[0]}s` : describeHosts(hosts);
+    const why = `You ${change.did} ${names(wrong)}, not ${one}. Undo that first.`;
     return wrong.length + right.length >= wanted ? otherTarget(why) : miss(why);
   }
   return right.some((host) => !wasMade(host))

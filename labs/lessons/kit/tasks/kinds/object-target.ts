@@ -103,8 +103,9 @@ export interface ApiCall {
   readonly status: number | undefined;
 }
 
-const API_PATH =
-  /^\/(?:api|apis\/[^/]+)\/[^/]+(?:\/namespaces\/([^/?]+))?\/([a-z]+)(?:\/([^/?]+))?(?:\/([^?]+))?(\?.*)?$/;
+const API_ROOT = /^\/(?:api|apis\/[^/]+)\/[^/]+/;
+const OBJECT_PATH = /(?:\/namespaces\/([^/?]+))?\/([a-z]+)(?:\/([^/?]+))?(?:\/([^?]+))?(\?.*)?$/;
+const API_PATH = new RegExp(API_ROOT.source + OBJECT_PATH.source);
 
 /** A program's requests to the Kubernetes API, whether it's kubectl, curl or anything else. */
 export function apiCallsOf({ requests }: ProgramRun): ApiCall[] {
