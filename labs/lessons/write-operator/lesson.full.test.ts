@@ -5,8 +5,9 @@ import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
 import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
 import { openSession } from '../../host/open-session.ts';
 import type { Session } from '../../host/session.ts';
+import { fillIn } from '../write-scheduler/reader-program.ts';
 import { lesson } from './lesson.ts';
-import { SCALE } from './steps.ts';
+import { REWORD, SCALE } from './steps.ts';
 
 let session: Session;
 
@@ -17,6 +18,20 @@ beforeAll(async () => {
   attempt(session, 'define', solutionOf('define'));
 });
 
+test('solving a step fills in the file, until the reader has edited it', () => {
+  // The line is run by hand, because the other tests need these steps unsolved.
+  const fill = (file: string) => attempt(session, 'create', [fillIn('operator.ts', file)]);
+  const read = (file: string) => session.cluster.machine('workstation').files.read(`/root/${file}`);
+  attempt(session, 'create', ['cp operator.ts skeleton.ts']);
+  for (const file of ['operator-create.ts', 'operator-own.ts']) {
+    fill(file);
+    expect(read('operator.ts')).toBe(read(`solutions/${file}`));
+  }
+  attempt(session, 'create', ['cp skeleton.ts operator.ts']);
+  fill('operator.ts');
+  expect(read('operator.ts')).toBe(read('skeleton.ts'));
+});
+
 const STOP = 'pkill node; sleep 1';
 
 test('the create step rejects the unedited skeleton and a handmade Deployment', () => {
@@ -24,7 +39,10 @@ test('the create step rejects the unedited skeleton and a handmade Deployment', 
   const byHand = 'kubectl create deployment hello --image=nginx';
   expect(attempt(session, 'create', [byHand])).toContain('made with kubectl');
   const lines = ['kubectl delete deployment hello', `${STOP}; node event-operator.ts &`];
-  expect(attempt(session, 'create', lines)).toBeUndefined();
+  expect(attempt(session, 'create', lines)).toContain('Test the patch');
+  expect(attempt(session, 'create', [STOP, REWORD])).toContain('does it patch');
+  const restart = 'node solutions/operator-create.ts &';
+  expect(attempt(session, 'create', [restart])).toBeUndefined();
 });
 
 /** Runs a solution after editing it with a sed script. */
@@ -42,6 +60,7 @@ test('a missing or mistyped owner reference is reported', () => {
 });
 
 const WATCH_DEPLOYMENTS = '/kube.watch(Deployment/d';
+const DELETE_PODS = 'kubectl delete pods -l app=hello';
 const TIMESTAMP = 's/observedGeneration:/lastUpdateTime: new Date().toISOString(), &/';
 
 test('a missing status, a missing watch and a hot loop each get their own advice', () => {
@@ -52,8 +71,10 @@ test('a missing status, a missing watch and a hot loop each get their own advice
   expect(attempt(session, 'status', [runEdited(WATCH_DEPLOYMENTS), SCALE])).toContain(
     'Does a change to the Deployment trigger a reconcile?',
   );
+  const restarted = [runEdited(WATCH_DEPLOYMENTS), DELETE_PODS];
+  expect(attempt(session, 'status', restarted)).toContain('isn’t watching Deployments');
   expect(attempt(session, 'status', [runEdited(TIMESTAMP)])).toContain('hot loop');
-  expect(attempt(session, 'status', [runEdited('')])).toBeUndefined();
+  expect(attempt(session, 'status', [runEdited(''), DELETE_PODS])).toBeUndefined();
 });
 
 const DRILL = 'bash drill.sh';
@@ -141,6 +162,7 @@ test('your turn: catching up works in a new lab, and a save can’t replace the 
   const run = (...lines: string[]) => attempt(session, 'your-turn', lines) ?? 'passed';
   const catchUp = readCatchUp('write-operator');
   expect(run(catchUp)).toBe('There is no Service `hello` yet.');
+  run(REWORD);
   expect(session.isDone('create')).toBe(true);
 
   const save = (script: string) => `sed '${script}' solutions/operator-service.ts > operator.ts`;

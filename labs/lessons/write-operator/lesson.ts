@@ -4,35 +4,16 @@
  * files/drill.sh injects the failures, and leaves its verdict in a ConfigMap.
  */
 import { stackedTopology, withFiles, withSetup } from '../../topology/spec.ts';
-import { checklists } from '../kit/checklists/index.ts';
 import type { Lesson } from '../kit/definition/lesson.ts';
 import { exerciseFiles } from './exercise.ts';
-import { create, define, drill, own, status } from './stages.ts';
-import { words } from './steps.ts';
-import { withHello } from './websites.ts';
-import { checkYourTurn } from './your-turn.ts';
+import { lab } from './steps.ts';
 
 export const lesson: Lesson = {
-  words,
+  ...lab,
   seed: 'write-operator-1',
   // Delete the default `web` pods, which the reader could mistake for a Website's pods.
   topology: withSetup(
     withFiles(stackedTopology(1, 2), exerciseFiles),
     'kubectl delete -f web.yaml',
   ),
-  ...checklists(words, {
-    define,
-    create,
-    own,
-    status,
-    drill,
-    'your-turn': { tasks: [{ check: checkYourTurn }] },
-  }),
-  starts: {
-    create: withHello,
-    own: withHello,
-    status: withHello,
-    drill: withHello,
-    'your-turn': withHello,
-  },
 };

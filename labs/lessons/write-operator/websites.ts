@@ -6,7 +6,9 @@ import {
   type Deployment,
   type KubeObject,
 } from '../../cluster/api/index.ts';
+import { SECOND } from '../../cluster/kernel/index.ts';
 import { readObject, wallSecondsOf } from '../kit/checks/api-objects.ts';
+import { findStarts } from '../kit/checks/programs.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import { keyExists, ensure, type Start } from '../kit/starts/starts.ts';
 
@@ -15,6 +17,7 @@ export interface Website extends KubeObject {
   status?: { readyReplicas?: number; observedGeneration?: number };
 }
 
+export const START_OPERATOR = /node (-\S+ )*\S+\.ts\b/;
 const DEFINITION = '/registry/apiextensions.k8s.io/customresourcedefinitions/websites.example.com';
 
 export const siteKey = (name: string): string => `/registry/example.com/websites/default/${name}`;
@@ -50,6 +53,13 @@ export function versionsOf<T = KubeObject>(view: LabView, key: string, count: nu
 export function secondsSinceWrite({ scene }: LabView, { metadata }: KubeObject): number {
   const times = (metadata.managedFields ?? []).map(({ time }) => parseTimestamp(time) ?? 0);
   return wallSecondsOf(scene) - Math.max(0, ...times);
+}
+
+/** The time since the operator was last started, or restarted by a save. */
+export function secondsSinceStart(view: LabView): number {
+  const savedAt = view.modifiedAt?.('workstation', '/root/operator.ts') ?? 0;
+  const startedUs = findStarts(view, START_OPERATOR).at(-1)?.startedUs ?? 0;
+  return Math.min(wallSecondsOf(view.scene) - savedAt, (view.scene.atUs - startedUs) / SECOND);
 }
 
 /** True if the reader has saved `operator.ts` since the object was created. */

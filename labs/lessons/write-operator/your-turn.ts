@@ -3,7 +3,14 @@ import { parseTimestamp, type Endpoints, type Service } from '../../cluster/api/
 import { readObject, wallSecondsOf } from '../kit/checks/api-objects.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import { findRuns, findStarts, kubectlOn, matches } from '../kit/checks/programs.ts';
-import { checkOwner, findHello, isFromProgram, predatesEdit, versionsOf } from './websites.ts';
+import {
+  checkOwner,
+  findHello,
+  isFromProgram,
+  predatesEdit,
+  START_OPERATOR,
+  versionsOf,
+} from './websites.ts';
 
 const SERVICE = '/registry/services/specs/default/hello';
 const ECHO_PORT = 5678;
@@ -17,7 +24,6 @@ const SOURCES = ['operator.ts', 'kube.ts', 'queue.ts', 'website.ts'];
 const DELETE = kubectlOn('delete', 'svc|services?');
 const DELETE_IT = 'The Service works. Now delete it, and leave the operator running.';
 const RESTART = '`pkill node; node --watch operator.ts &`';
-export const START_OPERATOR = /node (-\S+ )*\S+\.ts\b/;
 /** Changing a Website reconciles it, which also recreates the Service without a watch. */
 const EDIT = kubectlOn('annotate|edit|label|patch|scale', '(web)?sites?');
 

@@ -12,7 +12,7 @@ import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { exerciseFiles } from './exercise.ts';
 import { lesson } from './lesson.ts';
-import { START_JOB } from './steps.ts';
+import { START_JOB } from './your-turn.ts';
 
 type Edit = readonly [from: string, to: string];
 

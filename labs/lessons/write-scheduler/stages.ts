@@ -2,10 +2,9 @@
 import type { Node, Pod } from '../../cluster/api/index.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
 import { findPod, listObjects, livePods } from '../kit/checks/api-objects.ts';
-import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
-import { exists, holds, optional } from '../kit/checklists/tasks.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
-import { findStarts, ran, wasRun } from '../kit/checks/programs.ts';
+import { wasRun } from '../kit/checks/programs.ts';
+import { miss, waiting, type Miss, type StateCheck, type Verdict } from '../kit/tasks/index.ts';
 import { explain } from './leftovers.ts';
 import {
   findMisplaced,
@@ -17,62 +16,19 @@ import {
 } from './placement.ts';
 
 export const TAINT = 'node-role.kubernetes.io/control-plane';
-const breaks = /^worker-\d\/kubelet/;
 
-const isUnfit = (view: LabView, name: string): boolean =>
+export const isUnfit = (view: LabView, name: string): boolean =>
   whyUnfit(listNodes(view).find(({ metadata }) => metadata.name === name)) !== undefined;
 const isKubeletStopped = ({ machines }: Scene): boolean =>
   machines.some(({ units }) =>
     units.some(({ name, stoppedUs }) => name === 'kubelet' && stoppedUs !== undefined),
   );
 
-export const byHand: Checklist = {
-  tasks: [
-    optional(holds((view) => findPod(view, 'hello') !== undefined)),
-    optional(
-      ranOnce(
-        (one) =>
-          ran(one, /kubectl (get|describe|events)\b/) && /hello/.test(one.command + one.output),
-      ),
-    ),
-    { check: checkByHand },
-  ],
-};
-
-export const bind: Checklist = {
-  tasks: [
-    optional(holds((view) => findStarts(view, /node .*\.ts\b/).length > 0)),
-    optional(exists('/registry/deployments/default/theirs')),
-    { check: checkBind },
-  ],
-};
-
-export const filter: Checklist = {
-  breaks,
-  tasks: [
-    optional(holds((view) => isUnfit(view, 'worker-1'))),
-    { ...optional(holds((view) => isUnfit(view, 'worker-2'))), isWaiting: isKubeletStopped },
-    { check: checkFilter },
-  ],
-};
-
-export const score: Checklist = {
-  breaks,
-  tasks: [
-    {
-      check: checkWorkers,
-      isWaiting: (scene, view) =>
-        !isKubeletStopped(scene) && !listNodes(view).some(({ spec }) => spec?.unschedulable),
-    },
-    { check: checkScore },
-  ],
-};
-
 function retry(app: string): string {
   return `kubectl delete pods -l app=${app} --wait=false`;
 }
 
-function checkByHand(view: LabView): string | undefined {
+export function checkByHand(view: LabView): string | undefined {
   const pod = findPod(view, 'hello');
   if (pod === undefined) return 'Apply `scheduler-tests/hello.yaml`.';
   const { nodeName, schedulerName } = pod.spec;
@@ -83,7 +39,7 @@ function checkByHand(view: LabView): string | undefined {
   return isNode ? undefined : `There is no node named \`${nodeName}\`. ${again}`;
 }
 
-function checkBind(view: LabView): string | undefined {
+export function checkBind(view: LabView): string | Miss | undefined {
   const theirs = livePods(view, 'theirs-');
   if (theirs.some(({ spec }) => spec.nodeName)) {
     const problem = 'A `theirs` pod was bound, but its `schedulerName` is `other-scheduler`.';
@@ -99,10 +55,13 @@ function checkBind(view: LabView): string | undefined {
   }
   // Waiting until the pods run also gives a faulty scheduler time to bind the pod it should ignore.
   const isRunning = mine.every(({ status }) => status?.phase === 'Running');
-  return findUnscheduled(view, mine) ?? (isRunning ? undefined : 'The `mine` pods are starting.');
+  return (
+    findUnscheduled(view, mine) ??
+    (isRunning ? undefined : waiting('The `mine` pods are starting.'))
+  );
 }
 
-function checkFilter(view: LabView): string | undefined {
+export function checkFilter(view: LabView): string | undefined {
   const pods = livePods(view, 'careful-');
   const isOnFeasible = pods.length > 0 && pods.every(({ spec }) => spec.nodeName === 'worker-3');
   const missing = findMissingFault(view);
@@ -127,14 +86,17 @@ function findMissingFault(view: LabView): string | undefined {
   return undefined;
 }
 
-function checkWorkers(view: LabView): string | undefined {
+function judgeWorkers(view: LabView): Verdict {
   const unfit = findUnfitWorker(view);
-  return (
-    unfit && `\`${unfit.metadata.name}\` ${whyUnfit(unfit)}. This step needs all three workers.`
-  );
+  if (unfit === undefined) return 'done';
+  const why = `\`${unfit.metadata.name}\` ${whyUnfit(unfit)}. This step needs all three workers.`;
+  const isCordoned = listNodes(view).some(({ spec }) => spec?.unschedulable);
+  return isCordoned || isKubeletStopped(view.scene) ? miss(why) : waiting(why);
 }
 
-function checkScore(view: LabView): string | undefined {
+export const workersFeasible: StateCheck = { judge: judgeWorkers, holds: judgeWorkers };
+
+export function checkScore(view: LabView): string | undefined {
   const pods = livePods(view, 'spread-');
   if (pods.length === 0) return '';
   if (pods.length < 9) return 'Apply `scheduler-tests/score.yaml`, which has nine replicas.';

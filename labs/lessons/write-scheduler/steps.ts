@@ -1,6 +1,55 @@
-import { checklistStep, typed } from '../kit/checklists/steps.ts';
-import { shown } from '../kit/checklists/task-text.ts';
-import type { LessonText } from '../kit/definition/steps.ts';
+import type { Node } from '../../cluster/api/index.ts';
+import { findPod } from '../kit/checks/api-objects.ts';
+import { ensure, type Start } from '../kit/starts/starts.ts';
+import {
+  anyOf,
+  component,
+  declareLab,
+  exists,
+  facts,
+  goal,
+  look,
+  provided,
+  sent,
+  shown,
+  typed,
+  undoing,
+  waitUntil,
+} from '../kit/tasks/index.ts';
+import { listNodes } from './placement.ts';
+import { fillIn, isRunning } from './reader-program.ts';
+import {
+  checkBind,
+  checkByHand,
+  checkFilter,
+  checkScore,
+  findUnfitWorker,
+  isUnfit,
+  TAINT,
+  workersFeasible,
+} from './stages.ts';
+import { checkYourTurn, START_JOB } from './your-turn.ts';
+
+const usualNodes: readonly Start[] = [
+  ensure(
+    (view) => !listNodes(view).some(({ spec }) => spec?.unschedulable),
+    'kubectl uncordon cp-1 worker-1 worker-2 worker-3',
+  ),
+  ensure(
+    (view) => listNodes(view).some(({ spec }) => spec?.taints?.some(({ key }) => key === TAINT)),
+    `kubectl taint node cp-1 ${TAINT}:NoSchedule`,
+  ),
+  // A kubelet rejects even bound pods for five minutes after its disk was full, so wait for that.
+  ensure(
+    (view) => !listNodes(view).some(hasDiskPressure),
+    'kubectl wait --for=condition=DiskPressure=False nodes --all --timeout=6m',
+  ),
+  ensure((view) => findUnfitWorker(view) === undefined, 'sleep 20'),
+];
+
+function hasDiskPressure({ status }: Node): boolean {
+  return status?.conditions?.find(({ type }) => type === 'DiskPressure')?.status === 'True';
+}
 
 /**
  * The commands that run a reference solution. Two schedulers would compete, so they stop the
@@ -10,15 +59,21 @@ function solveWith(solution: string, manifest: string, seconds = 10): string[] {
   const file = `scheduler-tests/${manifest}.yaml`;
   return [
     `pkill node; kubectl delete -f ${file} --ignore-not-found; kubectl apply -f ${file}`,
+    fillIn('scheduler.ts', `${solution}.ts`),
     `timeout ${seconds} node solutions/${solution}.ts & sleep ${seconds + 1}`,
   ];
 }
 
-export const START_JOB = 'kubectl replace --force -f scheduler-tests/batch.yaml';
+/** Describing any pod lists events too. */
+const listedEvents = provided(
+  ({ command }) => (command.startsWith('kubectl describe') ? '' : undefined),
+  sent('get', 'events'),
+);
+
 const APPLY_HINT = 'Use `kubectl apply -f`.';
 const apply = (manifest: string): string => `kubectl apply -f scheduler-tests/${manifest}.yaml`;
 
-export const words: LessonText = {
+export const lab = declareLab({
   id: 'write-scheduler',
   title: 'Write a scheduler',
   summary: 'Complete `scheduler.ts` so that it watches for pods, then filters, scores and binds.',
@@ -26,55 +81,70 @@ export const words: LessonText = {
   profile: 'kubernetes',
   firstTerminal: 'workstation',
   steps: [
-    checklistStep({
+    {
       id: 'by-hand',
       title: 'Bind a pod by hand',
       view: 'workloads',
       highlight: ['Pod/hello'],
+      starts: [ensure((view) => !findPod(view, 'hello'), 'kubectl delete pod hello --now')],
       tasks: [
         {
+          id: 'apply',
           text: 'Apply `scheduler-tests/hello.yaml`, a pod that asks for `my-scheduler`.',
           hint: APPLY_HINT,
           command: apply('hello'),
           solution: [`pkill node; ${apply('hello')}`],
+          check: exists('pods/hello'),
         },
         {
+          id: 'status',
           text: 'Check its status and its events.',
           hint: 'Describe the pod `hello`.',
           command: 'kubectl describe pod hello',
           prints: 'Pending',
+          check: anyOf(look('pods/hello', facts.podStatus), listedEvents),
+          isOptional: true,
         },
         {
+          id: 'bind',
           ...shown(
             'Send it a Binding',
             'kubectl create --raw /api/v1/namespaces/default/pods/hello/binding -f ' +
               'scheduler-tests/binding.json',
           ),
           hint: 'The file names the pod and a node, and nothing else.',
+          check: goal(checkByHand),
         },
       ],
       done: 'you scheduled a pod with one API request.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'bind',
       title: 'Watch and bind',
       view: 'workloads',
       highlight: ['Deployment/mine'],
+      starts: usualNodes,
       tasks: [
         {
+          id: 'start',
           ...shown(
             'Start your scheduler, which restarts when you save',
             'node --watch scheduler.ts &',
             1,
           ),
           hint: 'It runs in the background, so you can keep typing.',
+          check: goal((view) => (isRunning(view, /node .*scheduler\S*\.ts\b/) ? undefined : '')),
+          isOptional: true,
         },
         {
+          id: 'apply',
           text: 'Apply `scheduler-tests/bind.yaml`. It has pods for two schedulers.',
           hint: APPLY_HINT,
           command: apply('bind'),
+          check: exists('deployments/theirs'),
         },
         {
+          id: 'code',
           text:
             'At the two comments marked `1. Bind`, bind your own pods to the first node, ' +
             'and no others.',
@@ -84,22 +154,29 @@ export const words: LessonText = {
               '`await kube.bind(pod, nodes[0].metadata.name);` to `schedule`.',
           ],
           solution: solveWith('scheduler-bind', 'bind'),
+          check: goal(checkBind),
         },
       ],
       done: 'the `mine` pods have a node, and `theirs` is still waiting for its own scheduler.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'filter',
       title: 'Filter the nodes',
       view: 'workloads',
       highlight: ['Deployment/careful'],
+      starts: usualNodes,
       tasks: [
         {
+          id: 'cordon',
           text: 'Cordon `worker-1`.',
           hint: 'Use `kubectl cordon`.',
           command: 'kubectl cordon worker-1',
+          check: exists<Node>('nodes/worker-1', ({ spec }) =>
+            spec?.unschedulable ? undefined : '',
+          ),
         },
         {
+          id: 'stop',
           text: 'Stop the kubelet on `worker-2`, and wait until it’s `NotReady`.',
           hint: 'Use `systemctl stop`, over `ssh`.',
           command: 'ssh worker-2 systemctl stop kubelet',
@@ -108,10 +185,15 @@ export const words: LessonText = {
             'ssh worker-2 systemctl stop kubelet',
             'kubectl wait --for=condition=Ready=Unknown node/worker-2 --timeout=2m',
           ],
+          check: [
+            component('kubelet', 'stopped', 'worker-2'),
+            waitUntil((view) => isUnfit(view, 'worker-2')),
+          ],
         },
         {
+          id: 'code',
           text:
-            'At `2. Filter`, keep only the feasible nodes. Test it by applying ' +
+            'In `schedule`, keep only the feasible nodes. Test it by applying ' +
             '`scheduler-tests/filter.yaml`.',
           hint:
             'Use `nodes.filter`, and return if none is left. A node without taints has no ' +
@@ -121,27 +203,33 @@ export const words: LessonText = {
               '`kubectl delete pods -l app=careful --wait=false`.',
           ],
           solution: solveWith('scheduler-filter', 'filter'),
+          check: goal(checkFilter),
         },
       ],
       done: 'the `careful` pods avoided the tainted, cordoned and `NotReady` nodes.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'score',
       title: 'Score the nodes',
       view: 'workloads',
       highlight: ['Deployment/spread'],
+      starts: usualNodes,
+      breaks: /^worker-\d\/kubelet/,
       tasks: [
         {
+          id: 'restore',
           text: 'Make both workers feasible again.',
           hint:
             'Uncordon one, and start the other’s kubelet. Its taint takes a few more ' +
             'seconds to go.',
           ...typed('kubectl uncordon worker-1; ssh worker-2 systemctl start kubelet', 20),
           waitSeconds: 10,
+          check: workersFeasible,
         },
         {
+          id: 'code',
           text:
-            'At `3. Score`, pick the node with the fewest pods. Test it by applying ' +
+            'After the filter, pick the node with the fewest pods. Test it by applying ' +
             '`scheduler-tests/score.yaml`.',
           hint:
             'Count pods by `spec.nodeName`, but skip those with a ' +
@@ -151,22 +239,27 @@ export const words: LessonText = {
               '`kubectl delete pods -l app=spread --wait=false`.',
           ],
           solution: solveWith('scheduler-score', 'score'),
+          check: undoing(goal(checkScore), 'placement'),
         },
       ],
       done: 'the `spread` pods evened out the workers.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'your-turn',
       title: 'Run a batch Job',
       isUnguided: true,
       view: 'workloads',
       highlight: ['Job/batch'],
+      starts: usualNodes,
       tasks: [
         {
+          id: 'start',
           ...shown('Start each attempt with', START_JOB),
           hint: 'This replaces the Job, if there is one.',
+          check: exists('jobs/batch'),
         },
         {
+          id: 'code',
           text: 'Extend your scheduler so that all 12 pods complete, with the manifest unchanged.',
           hint:
             'A pod fits if its CPU request, plus those of the node’s other pods, is within ' +
@@ -177,9 +270,12 @@ export const words: LessonText = {
             'Compare your code with `solutions/scheduler.ts`. Save, then start the Job again.',
           ],
           solution: solveWith('scheduler', 'batch', 25),
+          check: goal(checkYourTurn),
         },
       ],
       done: 'all 12 pods ran, and no node was asked for more CPU than it has.',
-    }),
+    },
   ],
-};
+});
+
+export const { words } = lab;

@@ -7,8 +7,8 @@ import { livePods, readObject } from '../kit/checks/api-objects.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import { explain, wasEditedSince, wasRestartedDuring } from './leftovers.ts';
 import { findMisplaced, findUnscheduled, type Finding } from './placement.ts';
-import { START_JOB } from './steps.ts';
 
+export const START_JOB = 'kubectl replace --force -f scheduler-tests/batch.yaml';
 const PODS = 12;
 
 export function checkYourTurn(view: LabView): string | undefined {
