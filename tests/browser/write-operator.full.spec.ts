@@ -31,6 +31,11 @@ test('an operator saved in the editor passes, and survives a reload and a rewind
   const solution = 'labs/lessons/write-operator/files/solutions/operator.ts';
   await page.keyboard.insertText(readFileSync(solution, 'utf8'));
   await editor.press('ControlOrMeta+s');
+  await lab.terminal('workstation').focus();
+  await lab.type(
+    'kubectl wait --for=create deploy/hello; ' +
+      `kubectl patch site hello --type=merge -p '{"spec":{"message":"Hi"}}'`,
+  );
   await lab.expectDone(2, 60_000);
   await lab.terminal('workstation').focus();
   await lab.type(

@@ -1,7 +1,7 @@
 // The reference solutions pass their labs' checks under real Node.js. They run in real time and
 // mostly wait, so the tests run concurrently.
 import { describe, expect, test } from 'vitest';
-import { words as operator } from '../../labs/lessons/write-operator/steps.ts';
+import { REWORD, words as operator } from '../../labs/lessons/write-operator/steps.ts';
 import { words as scheduler } from '../../labs/lessons/write-scheduler/steps.ts';
 import { ContainerExercise, ServedExercise } from './real-node-lab.ts';
 
@@ -47,6 +47,7 @@ describe.concurrent.each([
     await lab.expectDone(1);
 
     lab.startProgram('solutions/operator.ts');
+    await lab.run(`kubectl wait --for=create deployment/hello; ${REWORD}`);
     await lab.expectDone(2);
 
     await lab.run('sed s/hello/temp/ website.yaml | kubectl apply -f -');
