@@ -24,7 +24,7 @@ testNearMisses(lesson, [
   {
     step: 'snapshot',
     command: 'kubectl delete pod web-2; ssh cp-1 etcdctl snapshot save backup.db',
-    advice: 'Create a ConfigMap `customers`',
+    advice: 'for a later task',
   },
   {
     step: 'snapshot',

@@ -1,166 +1,114 @@
-/* The steps that restore the snapshot. A restored member is recognized by its new ID. */
-import type { Scene, StaticPodSnapshot } from '../../observers/scene-shape.ts';
-import { ranOnce, setUp, type Checklist, type Task } from '../kit/checklists/index.ts';
-import { added, holds, optional } from '../kit/checklists/tasks.ts';
+/* Checks for stopping, restoring and starting etcd. A restored member has a new ID. */
+import type { Scene } from '../../observers/scene-shape.ts';
+import { controlPlane, countInRotation, podsNamed } from '../kit/checks/checks.ts';
+import { matches } from '../kit/checks/programs.ts';
+import type { History, LabView, ProgramRun } from '../kit/definition/lesson.ts';
 import {
-  controlPlane,
-  countInRotation,
-  countServing,
-  findLostSite,
-  inspectedThenReached,
-  podsNamed,
-  staticPods,
-  viewAt,
-} from '../kit/checks/checks.ts';
-import type { Check, History, LabView, ProgramRun } from '../kit/definition/lesson.ts';
-import { GET, GET_PODS, matches, ran, wasRun } from '../kit/checks/programs.ts';
-import { isVisit } from './snapshot.ts';
+  anyOf,
+  component,
+  goal,
+  miss,
+  otherTarget,
+  sent,
+  statusOf,
+  type Miss,
+  type RunCheck,
+  type StateCheck,
+} from '../kit/tasks/index.ts';
 import { RESTORE } from './your-turn.ts';
 
-const breaks = /^cp-\d\/(etcd|kube-)/;
-const NODES = ['cp-1', 'cp-2', 'cp-3'];
+export const NODES = ['cp-1', 'cp-2', 'cp-3'];
+export const SNAPSHOT = '/root/backup.db';
+const COMPONENTS = ['etcd', 'kube-apiserver'];
 /** Only `--bump-revision` gets the revision this high. Ordinary writes never do. */
 const BUMPED = 100_000_000;
 
-const isBumped = (scene: Scene): boolean => revisionOf(scene) > BUMPED;
-const isStarted = (scene: Scene): boolean =>
-  staticPods(scene, 'etcd').every(({ hasManifest }) => hasManifest);
+const list = (nodes: readonly string[]): string => `\`${nodes.join('`, `')}\``;
 const hasFile = (view: LabView, host: string, path: string): boolean =>
   view.modifiedAt?.(host, path) !== undefined;
-const requires: Check = (view) =>
-  wasRun(view, /etcdctl snapshot save /) || hasFile(view, 'cp-1', '/root/backup.db')
-    ? undefined
-    : 'This step needs the snapshot from the first step.';
 
-export const oneAlone: Checklist = {
-  breaks,
-  requires,
-  tasks: [
-    stopControlPlane(['cp-1']),
-    optional(holds((view) => !hasFile(view, 'cp-1', '/var/lib/etcd/member/snap/db'))),
-    optional(ranOnce((one) => ran(one, RESTORE), explainFailedRestore)),
-    { check: checkOneAlone, isWaiting: (scene) => isStarted(scene) && !hasIsolatedMember(scene) },
-  ],
-};
+export const isBumped = (scene: Scene): boolean => revisionOf(scene) > BUMPED;
+export const hasSnapshot = (view: LabView): boolean => hasFile(view, 'cp-1', SNAPSHOT);
 
-export const all: Checklist = {
-  breaks,
-  requires,
-  tasks: [
-    optional(holds((view) => NODES.every((node) => hasFile(view, node, '/root/backup.db')))),
-    stopControlPlane(NODES),
-    restoreEach(RESTORE),
-    { check: checkAll, isWaiting: (scene) => isStarted(scene) && countInRotation(scene) === 0 },
-  ],
-};
+/** The API answers as soon as two of the members are up. */
+export const isApiBack = (view: LabView): boolean =>
+  countRestored(view) >= 2 && countInRotation(view.scene) > 0;
 
-export const forgotten: Checklist = {
-  requires: (view) => (isRestored(view) ? undefined : 'Restore all three members first.'),
-  tasks: [
-    added(
-      sinceRestore((one) => ran(one, GET_PODS) || matches(one, /kubectl (get|describe) .*web-2/)),
-    ),
-    sinceRestore((one) => one.code === 0 && isVisit(one), explainLostPod),
-  ],
-};
-
-export const noticed: Checklist = {
-  breaks,
-  tasks: [
-    stopControlPlane(NODES),
-    restoreEach(
-      /etcdutl .*--bump-revision/,
-      'That restore had no `--bump-revision`. Run it again with both flags.',
-    ),
-    setUp(({ scene }) => (isBumped(scene) ? undefined : ''), isStarted),
-    {
-      ...ranOnce(
-        (one) => isVisit(one) && one.code !== 0 && isBumped(one.scene),
-        ({ programs }) =>
-          programs.some((one) => isVisit(one) && isBumped(one.scene))
-            ? 'That was too soon. Its kubelet can take two minutes to reconnect.'
-            : '',
-      ),
-      isWaiting: (scene) => findLostSite(scene) === undefined,
-    },
-  ],
-};
-
-/** It's done once etcd and the API server have exited on these nodes. */
-function stopControlPlane(nodes: readonly string[]): Task {
-  const podsOf = (scene: Scene): StaticPodSnapshot[] =>
-    controlPlane(scene)
-      .flatMap(({ name, pods }) => (nodes.includes(name) ? pods : []))
-      .filter(({ name }) => name === 'etcd' || name === 'kube-apiserver');
-  const isMoved = (scene: Scene): boolean => podsOf(scene).every(({ hasManifest }) => !hasManifest);
-  return setUp(({ scene }) => {
-    if (!isMoved(scene)) return '';
-    return podsOf(scene).some(({ state }) => state === 'running')
-      ? 'Wait for the processes to exit.'
-      : undefined;
-  }, isMoved);
+/** The reader asked the API whether the object exists. An error or an empty list is an answer. */
+export function lookFor(object: string): RunCheck {
+  return anyOf(sent('get', object), sent('get', object, { status: 404 }));
 }
 
-/** It's done once `pattern` has run on every node while no member was running. */
-function restoreEach(pattern: RegExp, otherwise?: string): Task {
-  return setUp((view) => {
-    const offline = view.programs.filter((one) => podsNamed(one.scene, 'etcd').length === 0);
-    const done = offline.filter((one) => ran(one, pattern)).map(({ machine }) => machine);
-    const left = NODES.filter((node) => !done.includes(node));
+export const copied: StateCheck = {
+  judge(view) {
+    const others = NODES.slice(1);
+    if (!others.some((node) => hasFile(view, node, SNAPSHOT))) return undefined;
+    const original = view.file?.('cp-1', SNAPSHOT);
+    const left = others.filter((node) => view.file?.(node, SNAPSHOT) !== original);
+    return left.length === 0 ? 'done' : miss(`Still without that snapshot: ${list(left)}.`);
+  },
+};
+
+export const dataMoved: StateCheck = {
+  judge: (view) => (hasFile(view, 'cp-1', '/var/lib/etcd/member/snap/db') ? undefined : 'done'),
+};
+
+export function stoppedOn(nodes: readonly string[]): StateCheck[] {
+  return COMPONENTS.map((name) => component(name, 'stopped', nodes));
+}
+
+/** The manifests are back, although their pods may not be running yet. */
+export function startedOn(nodes: readonly string[]): StateCheck {
+  return goal(({ scene }) => {
+    const left = controlPlane(scene)
+      .filter(({ name, pods }) => nodes.includes(name) && pods.some((pod) => !pod.hasManifest))
+      .map(({ name }) => name);
     if (left.length === 0) return undefined;
-    const lastServed = view.programs.findLastIndex((one) => countServing(one.scene, 'etcd') > 0);
-    const since = { ...view, programs: view.programs.slice(lastServed + 1) };
-    if (done.length > 0)
-      return explainFailedRestore(since) ?? `Still to restore: \`${left.join('`, `')}\`.`;
-    return explainFailedRestore(since) ?? (wasRun(since, RESTORE) ? otherwise : undefined) ?? '';
+    return left.length === nodes.length ? '' : `Manifests are still missing on ${list(left)}.`;
   });
 }
 
-function explainFailedRestore({ programs }: LabView): string | undefined {
-  const last = programs.findLast((one) => matches(one, RESTORE));
-  return last && last.code !== 0
-    ? `The restore failed on \`${last.machine}\`. Read its error.`
-    : undefined;
+/** Each of the nodes has been restored since its member last ran. */
+export function restoredOn(nodes: readonly string[], { needsBump = false } = {}): StateCheck {
+  return {
+    judge({ programs }) {
+      const attempts = nodes.map((node) => findRestores(programs, node));
+      const problems = attempts.flatMap((runs) => {
+        const last = runs.findLast(({ code }) => code === 0) ?? runs.at(-1);
+        return (last && explainRestore(last, needsBump)) ?? [];
+      });
+      const failure = problems.find(({ isOtherTarget }) => !isOtherTarget);
+      const left = nodes.filter((_, at) => attempts[at]!.length === 0);
+      if (left.length === nodes.length) return undefined;
+      if (left.length > 0) return failure ?? miss(`Still to restore: ${list(left)}.`);
+      return failure ?? problems[0] ?? 'done';
+    },
+  };
 }
 
-function explainLostPod({ scene }: LabView): string | undefined {
-  return (
-    findLostSite(scene) &&
-    '`web-2` has stopped, or was never recreated. “Solve this step” repeats the restore ' +
-      'with it running.'
+function findRestores(programs: readonly ProgramRun[], node: string): ProgramRun[] {
+  const lastRan = programs.findLastIndex(({ scene }) =>
+    scene.machines.some((host) => host.name === node && statusOf(host, 'etcd') === 'running'),
   );
+  return programs.slice(lastRan + 1).filter((one) => one.machine === node && matches(one, RESTORE));
 }
 
-function sinceRestore(isMatch: (program: ProgramRun) => boolean, advise?: Check): Task {
-  return holds(({ programs }) => {
-    const back = programs.findIndex((_, at) => isRestored(viewAt(programs, at)));
-    return back !== -1 && programs.slice(back).some(isMatch);
-  }, advise);
-}
-
-function checkOneAlone(view: LabView): string | undefined {
-  const { programs, scene } = view;
-  const restoredAt = programs.findIndex((one) => matches(one, RESTORE));
-  const isLook = (one: ProgramRun, at: number): boolean =>
-    at >= restoredAt && matches(one, GET) && isStarted(one.scene);
-  if (restoredAt !== -1 && inspectedThenReached(view, isLook, hasIsolatedMember)) return undefined;
-  return hasIsolatedMember(scene) ? 'The restored member is running. Look for `customers`.' : '';
-}
-
-function checkAll(view: LabView): string | undefined {
-  const { programs } = view;
-  // The API answers as soon as two of the members are up.
-  const isLook = (one: ProgramRun): boolean =>
-    ran(one, GET) && countRestored({ scene: one.scene, programs }) >= 2;
-  if (inspectedThenReached(view, isLook, (scene) => isRestored({ scene, programs })))
-    return undefined;
-  return isRestored(view) && countInRotation(view.scene) > 0
-    ? 'The API is back. Look for `customers`.'
-    : '';
+function explainRestore(program: ProgramRun, needsBump: boolean): Miss | undefined {
+  const { code, command, machine } = program;
+  if (code !== 0) return miss(`The restore failed on \`${machine}\`. Read its error.`);
+  if (needsBump && !command.includes('--bump-revision')) {
+    return miss('That restore had no `--bump-revision`. Run it again with both flags.');
+  }
+  const flags = command.replaceAll('=', ' ');
+  const flag = ['--data-dir /var/lib/etcd', `--name ${machine}`].find(
+    (one) => !flags.includes(one),
+  );
+  if (flag === undefined) return undefined;
+  return otherTarget(`The restore on \`${machine}\` needs \`${flag}\`. Run it again with that.`);
 }
 
 /** Whether one running member has no leader while the other two have one. */
-function hasIsolatedMember(scene: Scene): boolean {
+export function hasIsolatedMember(scene: Scene): boolean {
   const members = podsNamed(scene, 'etcd').map(({ etcd }) => etcd?.leaderId !== undefined);
   return members.length === 3 && members.filter((hasLeader) => hasLeader).length === 2;
 }

@@ -1,6 +1,49 @@
-import { checklistStep, powerTask, typed } from '../kit/checklists/steps.ts';
-import { shown } from '../kit/checklists/task-text.ts';
-import type { ChecklistTask, LessonText } from '../kit/definition/steps.ts';
+import { withoutConfigMap } from '../kit/checks/api-objects.ts';
+import { findLostSite } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { ensure, off } from '../kit/starts/starts.ts';
+import {
+  briefly,
+  condition,
+  declareLab,
+  exists,
+  goal,
+  gone,
+  look,
+  once,
+  powerTask,
+  shown,
+  typed,
+  waitUntil,
+  type Step,
+  type Task,
+} from '../kit/tasks/index.ts';
+import {
+  copied,
+  dataMoved,
+  hasIsolatedMember,
+  isApiBack,
+  isBumped,
+  isRestored,
+  lookFor,
+  NODES,
+  restoredOn,
+  startedOn,
+  stoppedOn,
+} from './restore.ts';
+import {
+  accident,
+  CONFIG_MAP,
+  hasCustomers,
+  linesOf,
+  needsSnapshot,
+  POD,
+  saved,
+  snapshot,
+  toWeb2,
+  VISIT,
+} from './snapshot.ts';
+import { checkYourTurn } from './your-turn.ts';
 
 const PEERS = 'cp-1=https://10.0.0.21:2380,cp-2=https://10.0.0.22:2380,cp-3=https://10.0.0.23:2380';
 const STOP = "'mkdir -p off; mv /etc/kubernetes/manifests/*.yaml off/'";
@@ -13,7 +56,7 @@ const STOP_IN_OUTAGE =
   'systemctl start kubelet';
 const BUMP = '--bump-revision 1000000000 --mark-compacted ';
 const CUSTOMERS = 'kubectl get configmap customers';
-const VISIT = 'curl worker-2';
+const breaks = /^cp-\d\/(etcd|kube-)/;
 
 const onAll = (command: string): string => `for n in 1 2 3; do ssh cp-$n ${command}; done`;
 
@@ -29,15 +72,123 @@ function restore(n: string, flags = ''): string {
 const restoreAll = (flags?: string): string =>
   onAll(`"mv /var/lib/etcd etcd-$(date +%s); ${restore('$n', flags)}"`);
 
-const stopAll: ChecklistTask = {
+const stopAll: Task = {
+  id: 'stop',
   text: 'Stop the control plane on all three nodes, and wait until it has exited.',
   hint: 'Move the manifests to `off/` on each. A `for` loop saves typing.',
   command: onAll(STOP),
   waitSeconds: 30,
   solution: [onAll(STOP), onAll(AWAIT_EXIT)],
+  check: stoppedOn(NODES),
 };
 
-export const words: LessonText = {
+const afterAccident = {
+  starts: [saved, withoutConfigMap('customers')],
+  needs: [needsSnapshot, briefly(gone(CONFIG_MAP))],
+};
+
+const oneAlone: Step = {
+  id: 'one-alone',
+  title: 'Restore one member',
+  highlight: ['cp-1/etcd'],
+  ...afterAccident,
+  breaks: /^cp-1\/(etcd|kube-)/,
+  tasks: [
+    {
+      id: 'stop',
+      ...shown('Stop the control plane on `cp-1`, and let it exit', `ssh cp-1 ${STOP}`),
+      hint: 'The API server takes about 30 seconds to exit.',
+      waitSeconds: 30,
+      solution: [`ssh cp-1 ${STOP}`, `ssh cp-1 ${AWAIT_EXIT}`],
+      check: stoppedOn(['cp-1']),
+    },
+    {
+      id: 'move',
+      text: 'Move its data directory, `/var/lib/etcd`, out of the way.',
+      hint: 'Rename it, so that you have a way back.',
+      command: 'ssh cp-1 mv /var/lib/etcd etcd-$(date +%s)',
+      check: dataMoved,
+      isOptional: true,
+    },
+    {
+      id: 'restore',
+      ...shown('Restore', `ssh cp-1 ${restore('1')}`),
+      hint: 'Select the command to put it in the terminal.',
+      check: restoredOn(['cp-1']),
+    },
+    {
+      id: 'start',
+      text: 'Move the manifests back, then look for `customers`.',
+      hint: 'They’re in `off/` on `cp-1`. Once etcd has started, use `kubectl get configmap`.',
+      command: `ssh cp-1 ${START}; ${CUSTOMERS}`,
+      fails: 'not found',
+      waitSeconds: 30,
+      solution: [`ssh cp-1 ${START}`, 'sleep 30', CUSTOMERS],
+      check: [
+        startedOn(['cp-1']),
+        lookFor(CONFIG_MAP),
+        waitUntil(({ scene }) => hasIsolatedMember(scene)),
+      ],
+    },
+  ],
+  done: 'the other two members kept their own data, so `customers` is still missing.',
+};
+
+const all: Step = {
+  id: 'all',
+  title: 'Restore all members',
+  highlight: ['etcd'],
+  ...afterAccident,
+  breaks,
+  tasks: [
+    {
+      id: 'copy',
+      ...shown(
+        'Copy the snapshot',
+        "for n in 2 3; do ssh cp-1 cat backup.db | ssh cp-$n 'cat > backup.db'; done",
+      ),
+      hint: 'Every member must start from the same file.',
+      check: copied,
+      isOptional: true,
+    },
+    stopAll,
+    {
+      id: 'restore',
+      ...shown('Restore each member', restoreAll()),
+      hint: 'It’s the same restore, with each node’s own name and peer URL.',
+      check: restoredOn(NODES),
+    },
+    {
+      id: 'start',
+      text: 'Start all three, and look for `customers` once the API is back.',
+      hint: 'Move the manifests back from `off/` on each node.',
+      command: onAll(START),
+      waitSeconds: 30,
+      solution: [onAll(START), `sleep 60; ${CUSTOMERS}`],
+      check: [
+        startedOn(NODES),
+        once(
+          isApiBack,
+          'The API isn’t back yet.',
+          look(CONFIG_MAP, { what: '`customers`', shows: /customers/ }),
+        ),
+        waitUntil(isRestored),
+      ],
+    },
+  ],
+  done: '`customers` is back.',
+};
+
+const RECOVERY = `${linesOf(accident)}; ${linesOf(all)}`;
+const isWeb2Running = ({ scene }: LabView): boolean => findLostSite(scene) === undefined;
+const needsRestore = briefly(condition('all three members restored', isRestored));
+/**
+ * Requires the pod that the restored etcd doesn't know about to be running still. If a kubelet
+ * restart has stopped that pod, the accident and the restore are repeated.
+ */
+const outlived = ensure((view) => isRestored(view) && isWeb2Running(view), RECOVERY);
+
+export const lab = declareLab({
   id: 'backup',
   title: 'Restore a cluster',
   summary:
@@ -47,173 +198,94 @@ export const words: LessonText = {
   profile: 'kubernetes',
   firstTerminal: 'workstation',
   steps: [
-    checklistStep({
-      id: 'snapshot',
-      title: 'Take a snapshot',
-      highlight: ['cp-1/etcd'],
-      tasks: [
-        {
-          text: 'Create a ConfigMap `customers`, to lose later.',
-          hint: 'Use `kubectl create configmap`. It needs no data.',
-          command: 'kubectl create configmap customers',
-        },
-        {
-          text: 'Delete the pod `web-2`, so that it won’t be in the snapshot.',
-          hint: 'Use `kubectl delete pod`.',
-          command: 'kubectl delete pod web-2',
-        },
-        {
-          ...shown('Save a snapshot', 'ssh cp-1 etcdctl snapshot save backup.db'),
-          hint: 'The file is written on the host where `etcdctl` runs.',
-          prints: 'Snapshot saved',
-        },
-        {
-          ...shown('Inspect it', 'ssh cp-1 etcdutl snapshot status backup.db -w table'),
-          hint: 'That’s `etcdutl`, with a “u”.',
-          prints: 'TOTAL KEYS',
-        },
-      ],
-      done: 'the snapshot has every API object.',
-    }),
-    checklistStep({
-      id: 'accident',
-      title: 'Delete an object by accident',
-      highlight: ['Pod/web-2'],
-      tasks: [
-        {
-          text: 'Recreate `web-2` by applying `web.yaml`, which has both pods.',
-          hint: '`kubectl apply -f` creates the objects in a manifest.',
-          ...typed('kubectl apply -f web.yaml', 15),
-        },
-        {
-          text: 'Check that it serves requests, on `worker-2`.',
-          hint: 'Use `curl` with the node’s name.',
-          command: VISIT,
-          prints: 'Hello from worker-2',
-        },
-        {
-          text: 'Now the accident: delete `customers`.',
-          hint: 'Use `kubectl delete configmap`.',
-          command: 'kubectl delete configmap customers',
-        },
-      ],
-      done: '`customers` is gone, and `web-2` is newer than the snapshot.',
-    }),
-    checklistStep({
-      id: 'one-alone',
-      title: 'Restore one member',
-      highlight: ['cp-1/etcd'],
-      tasks: [
-        {
-          ...shown('Stop the control plane on `cp-1`, and let it exit', `ssh cp-1 ${STOP}`),
-          hint: 'The API server takes about 30 seconds to exit.',
-          waitSeconds: 30,
-          solution: [`ssh cp-1 ${STOP}`, `ssh cp-1 ${AWAIT_EXIT}`],
-        },
-        {
-          text: 'Move its data directory, `/var/lib/etcd`, out of the way.',
-          hint: 'Rename it, so that you have a way back.',
-          command: 'ssh cp-1 mv /var/lib/etcd etcd-$(date +%s)',
-        },
-        {
-          ...shown('Restore', `ssh cp-1 ${restore('1')}`),
-          hint: 'Select the command to put it in the terminal.',
-        },
-        {
-          text: 'Move the manifests back, then look for `customers`.',
-          hint: 'They’re in `off/` on `cp-1`. Once etcd has started, use `kubectl get configmap`.',
-          command: `ssh cp-1 ${START}; ${CUSTOMERS}`,
-          fails: 'not found',
-          waitSeconds: 30,
-          solution: [`ssh cp-1 ${START}`, 'sleep 30', CUSTOMERS],
-        },
-      ],
-      done: 'the other two members kept their own data, so `customers` is still missing.',
-    }),
-    checklistStep({
-      id: 'all',
-      title: 'Restore all members',
-      highlight: ['etcd'],
-      tasks: [
-        {
-          ...shown(
-            'Copy the snapshot',
-            "for n in 2 3; do ssh cp-1 cat backup.db | ssh cp-$n 'cat > backup.db'; done",
-          ),
-          hint: 'Every member must start from the same file.',
-        },
-        stopAll,
-        {
-          ...shown('Restore each member', restoreAll()),
-          hint: 'It’s the same restore, with each node’s own name and peer URL.',
-        },
-        {
-          text: 'Start all three, and look for `customers` once the API is back.',
-          hint: 'Move the manifests back from `off/` on each node.',
-          command: onAll(START),
-          waitSeconds: 30,
-          solution: [onAll(START), `sleep 60; ${CUSTOMERS}`],
-        },
-      ],
-      done: '`customers` is back.',
-    }),
-    checklistStep({
+    snapshot,
+    accident,
+    oneAlone,
+    all,
+    {
       id: 'forgotten',
       title: 'Check on web-2',
       highlight: ['worker-2'],
+      starts: [saved, outlived],
+      needs: [needsRestore, condition('`web-2` still running', isWeb2Running)],
       tasks: [
         {
+          id: 'list',
           text: 'Check whether the API lists `web-2`.',
           hint: 'List the pods.',
           command: 'kubectl get pods',
           prints: 'web-1',
+          check: lookFor(POD),
+          isAdded: true,
         },
         {
+          id: 'request',
           text: 'Check whether it serves requests.',
           hint: 'Use `curl` with its node’s name.',
           command: VISIT,
           prints: 'Hello from worker-2',
+          check: toWeb2('answered'),
         },
       ],
       done: '`web-2` isn’t in the API, but it still serves requests.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'noticed',
       title: 'Restore with a revision bump',
       highlight: ['worker-2'],
+      starts: [saved, ensure(isRestored, RECOVERY)],
+      needs: [needsSnapshot, needsRestore],
+      breaks,
       tasks: [
         stopAll,
         {
+          id: 'restore',
           text: 'Restore each member again, with both flags.',
           hint: 'The up arrow brings back your loop. Add the flags after `backup.db`.',
           command: restoreAll(BUMP),
+          check: restoredOn(NODES, { needsBump: true }),
         },
         {
+          id: 'start',
           text: 'Start all three.',
           hint: 'Move the manifests back from `off/` on each node.',
           ...typed(onAll(START), 60),
           waitSeconds: 30,
+          check: [startedOn(NODES), waitUntil(({ scene }) => isBumped(scene))],
         },
         {
+          id: 'request',
           text: 'Give the kubelets time to reconnect, then check on `web-2`.',
           hint: 'Use `curl` with its node’s name.',
           command: VISIT,
           fails: 'Failed to connect',
           waitSeconds: 60,
           solution: ['sleep 60', VISIT],
+          check: once(
+            (view) => !isWeb2Running(view),
+            'That was too soon. Its kubelet can take two minutes to reconnect.',
+            toWeb2('fails'),
+          ),
         },
       ],
       done: 'the kubelet listed its pods again and stopped the one that isn’t in the API.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'your-turn',
       edition: 2,
       title: 'Recover from losing two nodes',
       isUnguided: true,
       highlight: ['cp-1/etcd'],
+      starts: [saved, hasCustomers, off('cp-2'), off('cp-3')],
+      needs: [exists(CONFIG_MAP)],
+      breaks: /^cp-\d/,
       tasks: [
-        powerTask('off', ['cp-2', 'cp-3'], 'Power off `cp-2` and `cp-3`, and leave them off.'),
         {
+          id: 'off',
+          ...powerTask('off', ['cp-2', 'cp-3'], 'Power off `cp-2` and `cp-3`, and leave them off.'),
+        },
+        {
+          id: 'recover',
           text:
             'Get the API working on `cp-1` alone, with its latest data, and with no kubelet ' +
             'missing changes.',
@@ -238,9 +310,12 @@ export const words: LessonText = {
             "ssh cp-1 'mv off/*.yaml /etc/kubernetes/manifests/'",
             'sleep 60; kubectl get configmap customers',
           ],
+          check: goal(checkYourTurn),
         },
       ],
       done: '`cp-1` is a one-member cluster with your data, ready for new nodes to join.',
-    }),
+    },
   ],
-};
+});
+
+export const { words } = lab;

@@ -11,6 +11,7 @@ import {
 } from '../kit/checks/checks.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import { matches } from '../kit/checks/programs.ts';
+import { waiting, type Miss } from '../kit/tasks/index.ts';
 
 /** Captures the name of the snapshot file. */
 export const RESTORE = /etcd[cu]tl .*\bsnapshot restore\b(?:.*?([\w.-]*db)(?![\w/.-]))?/;
@@ -18,7 +19,7 @@ const COPY_DATA = /etcdctl snapshot save |(cp|mv|scp|etcdutl) .*\bmember\/snap\/
 /** A kubelet renews its Lease every 10 seconds. */
 const RENEWAL_SLACK_SECONDS = 20;
 
-export function checkSurvivor(view: LabView): string | undefined {
+export function checkYourTurn(view: LabView): string | Miss | undefined {
   const { scene } = view;
   if (controlPlane(scene).some(({ name, isOn }) => isOn && name !== 'cp-1')) {
     return '`cp-2` and `cp-3` are gone for good in this task. Power them off, and leave them off.';
@@ -36,13 +37,13 @@ export function checkSurvivor(view: LabView): string | undefined {
     );
   }
   if (countServing(scene, 'kube-apiserver') === 0 || countInRotation(scene) === 0) {
-    return 'etcd has a quorum, but the API isn’t available yet.';
+    return waiting('etcd has a quorum, but the API isn’t available yet.');
   }
   if (findObject(view, '/registry/configmaps/default/customers') === undefined) {
     return 'The API is back, but `customers` is missing.';
   }
   const stopped = podsOfSurvivor(scene).find(({ state }) => state !== 'running');
-  if (stopped) return `The API is back, but \`${stopped.name}\` isn’t running yet.`;
+  if (stopped) return waiting(`The API is back, but \`${stopped.name}\` isn’t running yet.`);
   return findStaleWatchers(view, member.revision);
 }
 
