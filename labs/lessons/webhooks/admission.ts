@@ -1,15 +1,26 @@
-/* Part 1: the steps about admission webhooks. */
-import type { Event } from '../../cluster/api/index.ts';
-import type { WebhookSpec } from '../../cluster/apiserver/admission/webhooks/configurations.ts';
-import { listObjects } from '../kit/checks/api-objects.ts';
-import { ranOnce, setUp, type Checklist, type Task } from '../kit/checklists/index.ts';
-import { added, holds, optional } from '../kit/checklists/tasks.ts';
-import type { Check, LabView, ProgramRun } from '../kit/definition/lesson.ts';
-import { failed, ran, requested } from '../kit/checks/programs.ts';
+/* Checks for the steps about admission webhooks. */
+import type { Pod } from '../../cluster/api/index.ts';
+import { findStarts, matches } from '../kit/checks/programs.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 import {
-  callsTo,
+  anyOf,
+  condition,
+  exists,
+  look,
+  otherTarget,
+  output,
+  provided,
+  replicas,
+  sent,
+  shownBy,
+  waitUntil,
+  type Fact,
+  type RunCheck,
+  type StateCheck,
+} from '../kit/tasks/index.ts';
+import {
   covers,
-  DEFAULTS,
+  failsClosed,
   findWebhook,
   isServing,
   LABELS,
@@ -18,147 +29,139 @@ import {
 } from './queries.ts';
 import { checkSafe } from './safety.ts';
 
-const VALIDATOR = 'labels.example.com';
-const NOT_REGISTERED = 'The validating webhook isn’t registered. Apply `policy/validating.yaml`.';
-const CREATE_POD = /kubectl (run|create|apply) /;
+export const VALIDATING = 'validatingwebhookconfigurations/policy';
+/** The status with which the policy server denies a pod. */
+export const DENIED = 403;
 
-const isRegistered = (key: string): Task =>
-  optional(holds((view) => findWebhook(view, key) !== undefined));
-const policyOf = (view: LabView): string | undefined => findWebhook(view, LABELS)?.failurePolicy;
-const requires: Check = (view) => (findWebhook(view, LABELS) ? undefined : NOT_REGISTERED);
-const printed = (pattern: RegExp): Task => added(ranOnce(({ output }) => pattern.test(output)));
+const FAILED_CALL = /failed\s+calling\s+webhook/;
+const READER = '(grep|cat|less|more|head|tail|sed|awk|yq) ';
+const AGAIN = 'Delete it, and create it again.';
 
-export const validate: Checklist = {
-  tasks: [isRegistered(LABELS), { check: checkValidate }, printed(/failurePolicy|Failure Policy/)],
-};
-
-export const mutate: Checklist = {
-  tasks: [isRegistered(DEFAULTS), { check: checkMutate }, printed(/team(=|: )unassigned/)],
-};
-
-export const failClosed: Checklist = {
-  requires,
-  tasks: [
-    setUp(
-      (view) => (podsIn(view, 'policy').length === 0 ? undefined : ''),
-      (_, view) => replicasOf(view, 'policy', 'policy-webhook') === 0,
-    ),
-    { check: checkFailClosed },
-    added(ranOnce((one) => requested(one, /^GET \/(ready|live|health)z/))),
-  ],
-};
-
-export const failOpen: Checklist = {
-  requires,
-  tasks: [
-    optional(holds((view) => policyOf(view) === 'Ignore')),
-    holds(hasSlippedIn, (view) =>
-      isServing(view, 'policy') ? 'The webhook is running. Scale `policy-webhook` to zero.' : '',
-    ),
-    holds((view) => hasSlippedIn(view) && policyOf(view) === 'Fail'),
-  ],
-};
-
-export const deadlock: Checklist = {
-  tasks: [
-    { check: checkDeadlock },
-    added(
-      optional(
-        ranOnce(
-          (one) =>
-            ran(one, /kubectl get /) &&
-            /No resources found in policy|policy-webhook\S* +(0\/2|2 +0)/.test(one.output),
-        ),
-      ),
-    ),
-    printed(/Error creating:.*failed calling webhook|ReplicaFailure/),
-  ],
-};
-
-export const recover: Checklist = {
-  requires,
-  tasks: [
-    optional(ranOnce((one) => ran(one, /kubectl get validatingwebhook.*--output=(yaml|json)\b/))),
-    setUp((view) => {
-      const webhook = findWebhook(view, LABELS);
-      return webhook && !covers(view, webhook, 'policy') ? undefined : '';
-    }),
-    { check: checkRecover },
-    added(holds(hasListedLabels)),
-  ],
-};
-
-/** An earlier step also looks at labels, which mustn't tick off the repair. */
-function hasListedLabels(view: LabView): boolean {
-  const changed = view.programs.findLastIndex((one) =>
-    requested(one, /^(POST|PUT|PATCH) .*validatingwebhook/),
-  );
-  const isListed = (one: ProgramRun): boolean =>
-    ran(one, /kubectl get .*--(selector=.*team|show-labels|label-columns)/) &&
-    one.output.includes('web-1');
-  return checkRecover(view) === undefined && view.programs.slice(changed + 1).some(isListed);
-}
-
-function hasSlippedIn(view: LabView): boolean {
-  const hasUnlabeled = podsIn(view, 'default').some(
-    ({ metadata: { labels, name = '' } }) => !name.startsWith('web-') && !labels?.['team'],
-  );
-  return hasUnlabeled && hasFailedUnder(view, 'Ignore');
-}
-
-function checkValidate(view: LabView): string | undefined {
-  const calls = callsTo(view, VALIDATOR);
-  if (calls.some(({ lastOutcome }) => lastOutcome === 'denied')) return undefined;
-  if (!findWebhook(view, LABELS)) return NOT_REGISTERED;
-  return findWebhook(view, DEFAULTS)
-    ? 'The mutating webhook adds the label, so nothing is denied. Delete its configuration for now.'
-    : '';
-}
-
-function checkMutate(view: LabView): string | undefined {
-  const calls = callsTo(view, 'defaults.example.com');
-  if (calls.some(({ lastOutcome }) => lastOutcome === 'patched')) return undefined;
-  return findWebhook(view, DEFAULTS)
-    ? ''
-    : 'The mutating webhook isn’t registered. Apply `policy/mutating.yaml`.';
-}
-
-function hasFailedUnder(view: LabView, policy: WebhookSpec['failurePolicy']): boolean {
-  return callsTo(view, VALIDATOR).some(
-    ({ failurePolicy, lastOutcome }) => lastOutcome === 'failed' && failurePolicy === policy,
+export function admitsPodsIn(namespace: string): StateCheck {
+  return condition(
+    'no webhook blocking new pods',
+    (view) => !failsClosed(view, namespace) || isServing(view, 'policy'),
   );
 }
 
-function checkFailClosed(view: LabView): string | undefined {
-  const isRejected = view.programs.some(
-    (program) =>
-      failed(program, CREATE_POD) &&
-      hasFailedUnder({ scene: program.scene, commands: [], programs: [] }, 'Fail'),
-  );
-  if (isRejected) return undefined;
+export function refusedPod(
+  name: string,
+  status: number,
+  body: RegExp,
+  otherwise: string,
+): RunCheck {
+  return sent('create', `pods/${name}`, { status, body: [body, otherwise] });
+}
+
+/** A pod that the reader gave no `team` label, and that got this one, or none. */
+export function podWithTeam(name: string, team: string | undefined): StateCheck {
+  return exists<Pod>(`pods/${name}`, ({ metadata }) => {
+    const actual = metadata.labels?.['team'];
+    if (actual === team) return undefined;
+    return actual === undefined
+      ? `\`${name}\` didn’t go through the mutating webhook. ${AGAIN}`
+      : otherTarget(`\`${name}\` has a \`team\` label. Delete it, and create it without one.`);
+  });
+}
+
+/** A Deployment is scaled to zero, that has had its effect, and it stays that way. */
+export function scaledToZero(
+  namespace: string,
+  name: string,
+  isDown: (view: LabView) => boolean,
+): StateCheck[] {
+  const holds = (view: LabView) => (replicasOf(view, namespace, name) ? undefined : 'done');
+  return [{ ...replicas(`${namespace}:deployments/${name}`, 0), holds }, waitUntil(isDown)];
+}
+
+export function failurePolicy(policy: 'Fail' | 'Ignore'): StateCheck {
+  const isSet = (view: LabView): boolean => findWebhook(view, LABELS)?.failurePolicy === policy;
+  return {
+    ...exists(VALIDATING, (_, view) => (isSet(view) ? undefined : '')),
+    holds: (view) => (isSet(view) ? 'done' : undefined),
+  };
+}
+
+export const readConfiguration = output({
+  by: new RegExp(`${READER}.*\\.yaml|kubectl (get|describe) .*(webhookconf|ing\\.yaml)`, 'i'),
+  about: [/validating/i, 'That isn’t the validating webhook’s configuration.'],
+  what: 'the webhook’s settings',
+  shows: /failurePolicy|Failure Policy/,
+});
+
+export const teamLabel: Fact = {
+  what: 'its `team` label',
+  shows: /\bunassigned\b/,
+  tip: 'Add `--show-labels`.',
+};
+
+export const askedForHealth = output({
+  by: /kubectl get .*--raw|(curl|wget) .*:6443/,
+  about: [/\/(ready|live|health)z/, 'That isn’t a health check. Ask for `/readyz`.'],
+  what: 'the API server’s health',
+  shows: /ok\b|check passed/,
+});
+
+export const foundCause = output({
+  by: /kubectl (get|describe|events)\b/,
+  what: 'why the pods are missing',
+  shows: FAILED_CALL,
+  tip: 'Look at the events in `policy`.',
+});
+
+/** A look that also shows the cause is left to the next task, which then completes both. */
+export const lookedAtPods = provided(
+  (program) => (FAILED_CALL.test(program.output + shownBy(program)) ? '' : undefined),
+  anyOf(
+    sent('get', 'policy:pods'),
+    look('policy:deployments/policy-webhook'),
+    look('policy:replicasets/policy-webhook-*', undefined, { isAnyEnough: true }),
+  ),
+);
+
+export const savedCopy = provided(
+  (program, view) => {
+    if (!matches(program, /kubectl get .*--output=(yaml|json)\b/)) {
+      return 'That output can’t be applied again. Add `-o yaml`.';
+    }
+    const isSaved = !shownBy(program).includes('webhooks') || findStarts(view, /tee /).length > 0;
+    return isSaved ? undefined : 'That only printed it. Redirect the output to a file.';
+  },
+  sent('get', VALIDATING),
+);
+
+export const excluded = exists(VALIDATING, (_, view) => {
   const webhook = findWebhook(view, LABELS);
-  if (!webhook) return NOT_REGISTERED;
-  if (webhook.failurePolicy !== 'Fail') return 'Set the failure policy back to `Fail`.';
-  return isServing(view, 'policy')
-    ? 'The webhook is still running. Scale `policy-webhook` to zero.'
-    : '';
+  const left = ['policy', 'kube-system'].filter((one) => !webhook || covers(view, webhook, one));
+  if (left.length === 0) return undefined;
+  return left.length === 2 ? '' : `The webhook must skip \`${left[0]}\` too.`;
+});
+
+export function checkRecover(view: LabView): string | undefined {
+  const webhook = findWebhook(view, LABELS);
+  if (webhook) return checkSafe(view, webhook, 'policy');
+  return 'The validating webhook isn’t registered. Apply `policy/validating.yaml`.';
 }
 
-function checkDeadlock(view: LabView): string | undefined {
-  const events = listObjects<Event>(view, '/registry/events/policy/');
-  if (events.some(({ message }) => message?.includes('failed calling webhook'))) return undefined;
-  const webhook = findWebhook(view, LABELS);
-  if (!webhook) return NOT_REGISTERED;
-  if (webhook.failurePolicy !== 'Fail') return 'Set the failure policy back to `Fail` first.';
-  if (!covers(view, webhook, 'policy')) {
-    return 'The webhook skips `policy`. Run `kubectl replace -f policy/validating.yaml`.';
-  }
-  return isServing(view, 'policy')
-    ? 'The webhook is running. Scale it to zero, wait for its pods to go, then scale it up.'
-    : '';
-}
+const labels: Fact = {
+  what: 'which pods have that label',
+  shows: /LABELS|TEAM|Labels:|labels"?:/,
+  field: /labels/,
+  tip: "Select them with `-l '!team'`.",
+};
 
-function checkRecover(view: LabView): string | undefined {
-  const webhook = findWebhook(view, LABELS);
-  return webhook ? checkSafe(view, webhook, 'policy') : NOT_REGISTERED;
-}
+export const foundUnlabeled = provided(
+  (program, view) => {
+    const unlabeled = podsIn(view, 'default').filter(({ metadata }) => !metadata.labels?.['team']);
+    const text = program.output + shownBy(program);
+    const hasOne = unlabeled.some(({ metadata }) => text.includes(metadata.name!));
+    return hasOne || unlabeled.length === 0 ? undefined : 'That leaves out the unlabeled pods.';
+  },
+  anyOf(
+    look('pods', labels),
+    provided(
+      ({ command }) => (/--selector=!\s*team\b/.test(command) ? undefined : ''),
+      look('pods'),
+    ),
+  ),
+);

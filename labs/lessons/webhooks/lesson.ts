@@ -5,17 +5,12 @@
  */
 import { policyWebhookFiles } from '../../topology/policy-webhook.ts';
 import { stackedTopology, withFiles, withSetup } from '../../topology/spec.ts';
-import { checklists } from '../kit/checklists/index.ts';
 import { fileReader } from '../kit/loading/file-reader.ts';
 import type { Lesson } from '../kit/definition/lesson.ts';
 import { metricsServerManifest } from '../kit/manifests/metrics-server.ts';
-import { anyOrder } from '../kit/definition/needs.ts';
-import { deadlock, failClosed, failOpen, mutate, recover, validate } from './admission.ts';
-import { aggregate, available, discovery } from './aggregation.ts';
 import { billingManifest } from './billing.ts';
-import { starts } from './starts.ts';
-import { POLICY_SERVER, words } from './steps.ts';
-import { yourTurn } from './your-turn.ts';
+import { POLICY_SERVER } from './commands.ts';
+import { lab } from './steps.ts';
 
 const readFiles = fileReader(import.meta.url, () =>
   import.meta.glob('./files/**', { query: '?raw', eager: true }),
@@ -24,7 +19,7 @@ const readFiles = fileReader(import.meta.url, () =>
 const policy = policyWebhookFiles();
 
 export const lesson: Lesson = {
-  words,
+  ...lab,
   seed: 'webhooks-1',
   topology: withSetup(
     withFiles(stackedTopology(3, 2), {
@@ -39,18 +34,4 @@ export const lesson: Lesson = {
     `kubectl rollout status ${POLICY_SERVER}`,
     'kubectl create namespace staging',
   ),
-  ...checklists(words, {
-    validate,
-    mutate,
-    'fail-closed': failClosed,
-    'fail-open': failOpen,
-    deadlock,
-    recover,
-    aggregate,
-    discovery,
-    available,
-    'your-turn': yourTurn,
-  }),
-  needs: anyOrder(words, { recover: ['deadlock'], available: ['discovery'] }),
-  starts,
 };

@@ -65,3 +65,24 @@ export function stuckNamespaces(view: LabView): string[] {
     .filter((namespace) => hasCondition(namespace, 'NamespaceDeletionDiscoveryFailure'))
     .map(({ metadata }) => metadata.name ?? '');
 }
+
+export const hasNoPods = (view: LabView): boolean => podsIn(view, 'policy').length === 0;
+
+export function failsClosed(view: LabView, namespace = 'default'): boolean {
+  const webhook = findWebhook(view, LABELS);
+  return webhook?.failurePolicy === 'Fail' && covers(view, webhook, namespace);
+}
+
+/** The validating webhook is as its manifest has it: it fails closed, in every namespace. */
+export const isUnrestricted = (view: LabView): boolean =>
+  failsClosed(view) && failsClosed(view, 'policy');
+
+export function isDeadlocked(view: LabView): boolean {
+  const wantsPods = Boolean(replicasOf(view, 'policy', 'policy-webhook'));
+  return wantsPods && hasNoPods(view) && failsClosed(view, 'policy');
+}
+
+export function isStuck(view: LabView): boolean {
+  const isDown = findObject(view, METRICS_API) !== undefined && !isMetricsApiAvailable(view);
+  return isDown && stuckNamespaces(view).length > 0;
+}

@@ -3,18 +3,28 @@ import { findObject } from '../kit/checks/checks.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import { ensure, keyExists, type Start } from '../kit/starts/starts.ts';
 import {
+  API_SERVICE,
+  EXCLUDE,
+  POLICY_SERVER,
+  SCALE_METRICS,
+  STOP_WEBHOOK,
+  WAIT,
+  WAIT_FOR_METRICS,
+} from './commands.ts';
+import {
   BILLING,
   covers,
   DEFAULTS,
   findWebhook,
   isMetricsApiAvailable,
   isServing,
+  isStuck,
+  isUnrestricted,
   LABELS,
   podsIn,
   replicasOf,
   stuckNamespaces,
 } from './queries.ts';
-import { EXCLUDE, POLICY_SERVER, SCALE_METRICS, STOP_WEBHOOK, WAIT_FOR_METRICS } from './steps.ts';
 
 const DELETE_LABELS = 'kubectl delete validatingwebhookconfiguration policy --ignore-not-found';
 const DELETE_BILLING = 'kubectl delete mutatingwebhookconfiguration billing --ignore-not-found';
@@ -34,12 +44,7 @@ const serving = ensure(
     `kubectl rollout status ${POLICY_SERVER} --timeout=2m`,
 );
 
-/** The validating webhook is as its manifest has it: it fails closed, in every namespace. */
-const unrestricted = ensure((view) => {
-  const webhook = findWebhook(view, LABELS);
-  if (webhook?.failurePolicy !== 'Fail') return false;
-  return ['default', 'policy'].every((namespace) => covers(view, webhook, namespace));
-}, RESET_LABELS);
+const unrestricted = ensure(isUnrestricted, RESET_LABELS);
 
 const defaulting = keyExists(DEFAULTS, 'kubectl apply -f policy/mutating.yaml');
 
@@ -77,7 +82,7 @@ function isBillingDeadlocked(view: LabView): boolean {
   );
 }
 
-export const starts: Readonly<Record<string, readonly Start[]>> = {
+export const starts = {
   validate: [
     withoutBilling,
     serving,
@@ -104,8 +109,11 @@ export const starts: Readonly<Record<string, readonly Start[]>> = {
   available: [
     ...recovered,
     ensure(
-      (view) => replicasOf(view, 'kube-system', 'metrics-server') !== undefined,
-      `kubectl apply -f metrics-server.yaml; ${SCALE_METRICS}=0`,
+      isStuck,
+      `kubectl apply -f metrics-server.yaml; ${SCALE_METRICS}=0; ` +
+        `${WAIT}=condition=Available=false ${API_SERVICE}; ` +
+        'kubectl get namespace staging || kubectl create namespace staging; ' +
+        'kubectl delete namespace staging --wait=false; sleep 10',
     ),
   ],
   'your-turn': [

@@ -1,17 +1,8 @@
-import type { Checklist } from '../kit/checklists/index.ts';
-import { holds, optional } from '../kit/checklists/tasks.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import { BILLING, callsTo, covers, findWebhook, podsIn } from './queries.ts';
 import { checkSafe } from './safety.ts';
 
-export const yourTurn: Checklist = {
-  tasks: [
-    optional(holds((view) => (view.history?.(BILLING).length ?? 0) > 0)),
-    { check: checkYourTurn },
-  ],
-};
-
-function checkYourTurn(view: LabView): string | undefined {
+export function checkYourTurn(view: LabView): string | undefined {
   const webhook = findWebhook(view, BILLING);
   if (!webhook) return 'The add-on’s webhook isn’t registered. Apply `billing.yaml`.';
   const problem = checkSafe(view, webhook, 'billing');
