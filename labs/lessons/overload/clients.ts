@@ -11,6 +11,7 @@ import { findObject } from '../kit/checks/checks.ts';
 import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
 import { serviceAccount } from './containment.ts';
 
+export const DAEMON_SET = 'monitoring:daemonsets/node-agent';
 export const AGENT = serviceAccount('monitoring', 'node-agent');
 export const REPORTER = serviceAccount('kube-system', 'pod-reporter');
 
@@ -27,11 +28,14 @@ function readyPods(view: LabView, prefix: string): Pod[] {
   return listObjects<Pod>(view, `/registry/pods/${prefix}`).filter(isReady);
 }
 
+export function listsOwnNode({ spec }: Pod): boolean {
+  return OWN_NODE.test(spec.containers[0]?.args?.join(' ') ?? '');
+}
+
 /** Counts the ready agents, and those of them that list only their own node's pods. */
 export function countAgents(view: LabView): { all: number; fixed: number } {
   const pods = readyPods(view, 'monitoring/node-agent-');
-  const fixed = pods.filter(({ spec }) => OWN_NODE.test(spec.containers[0]?.args?.join(' ') ?? ''));
-  return { all: pods.length, fixed: fixed.length };
+  return { all: pods.length, fixed: pods.filter(listsOwnNode).length };
 }
 
 export function mayListPods(view: LabView, name: 'node-agent' | 'pod-reporter'): boolean {
@@ -69,8 +73,4 @@ export function ageSeconds(
 export function programsSince(view: LabView, object: KubeObject | undefined): ProgramRun[] {
   const createdSeconds = parseTimestamp(object?.metadata.creationTimestamp) ?? Infinity;
   return view.programs.filter(({ scene }) => wallSecondsOf(scene) >= createdSeconds);
-}
-
-export function needAgent(view: LabView): string | undefined {
-  return findAgent(view) ? undefined : 'Start by applying `node-agent.yaml`.';
 }

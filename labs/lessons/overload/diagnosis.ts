@@ -1,16 +1,21 @@
-/* The steps that cause the overload, and trace it to its client. */
-import type { Pod } from '../../cluster/api/index.ts';
+/* Checks for the steps that cause the overload, and trace it to its client. */
+import type { KubeObject, Pod } from '../../cluster/api/index.ts';
 import { listObjects } from '../kit/checks/api-objects.ts';
-import { ranOnce, type Checklist, type Task } from '../kit/checklists/index.ts';
-import { holds, optional } from '../kit/checklists/tasks.ts';
-import type { Check, LabView, ProgramRun } from '../kit/definition/lesson.ts';
-import { GET_NODES, kubectlOn, ran, requested, wasRun } from '../kit/checks/programs.ts';
-import { AGENT, countAgents, findAgent, needAgent, programsSince } from './clients.ts';
+import { ran, requested } from '../kit/checks/programs.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import {
+  anyOf,
+  miss,
+  once,
+  output,
+  type Fact,
+  type RunCheck,
+  type StateCheck,
+} from '../kit/tasks/index.ts';
+import { AGENT, countAgents, findAgent, programsSince } from './clients.ts';
 import { isUnrestricted } from './containment.ts';
 
-const LIST_ALL = /^GET \/api\/v1\/pods(?!.*fieldSelector)/;
-const LIST_ONE_NODE = /^GET .*\/pods\?.*fieldSelector=.*spec\.nodeName/;
-const READ_METRICS = /^GET \/metrics\b/;
+export const SCRAPE = /(kubectl|curl) .*\/metrics/;
 const READ_STATUS = /kubectl (describe|get .*(yaml|json|apiserver))|crictl .*\binspect\b/;
 /** The filter by time in audit.sh isn't the reader's own search. */
 const SEARCH = /(jq|grep|awk) (?!-c --arg since )/;
@@ -20,73 +25,77 @@ const AUDIT_ENTRY = /auditID|system:serviceaccount:/;
 const hasCrash = (view: LabView): boolean =>
   listObjects<Pod>(view, '/registry/pods/kube-system/kube-apiserver-').some(wasOomKilled);
 
-export const listCost: Checklist = {
-  tasks: [
-    ranOnce((one) => requested(one, LIST_ALL)),
-    ranOnce((one) => requested(one, LIST_ONE_NODE)),
-  ],
-};
-
-export const flood: Checklist = {
-  tasks: [
-    holds((view) => findAgent(view) !== undefined),
-    optional(inFlood((one) => ran(one, GET_NODES))),
-    inFlood((one) => requested(one, READ_METRICS)),
-  ],
-};
-
-export const crash: Checklist = {
-  requires: needAgent,
-  tasks: [
-    {
-      ...inFlood(({ output }) => output.includes('OOMKilled'), explainCalm),
-      isWaiting: (_, view) => !needAgent(view) && !hasCrash(view),
+export function listedPods(request: RegExp, otherwise: string): RunCheck {
+  return {
+    isReadOnly: true,
+    judgeRun(program) {
+      if (requested(program, request)) return 'done';
+      return requested(program, /^GET .*\/pods\b/) ? miss(otherwise) : undefined;
     },
-  ],
-  formerGoal: (view) =>
-    hasCrash(view) && inFlood((one) => ran(one, READ_STATUS)).check!(view) === undefined,
-};
-
-export const audit: Checklist = {
-  requires: needAgent,
-  tasks: [
-    optional(inFlood(({ command }) => AUDIT_FILE.test(command))),
-    optional(
-      inFlood(
-        (one) =>
-          ran(one, /(jq|head|tail|cat|less)\b(?! -c --arg| -n 500)/) &&
-          one.output.includes('auditID'),
-      ),
-    ),
-    holds(
-      (view) =>
-        findSearches(view).length > 0 && programsSince(view, findAgent(view)).some(namesAgent),
-    ),
-  ],
-  formerGoal: (view) => findSearches(view).length > 0,
-};
-
-export const levels: Checklist = {
-  tasks: [
-    ranOnce((one) => ran(one, kubectlOn('get|describe', 'flowschemas?'))),
-    ranOnce((one) => ran(one, kubectlOn('get|describe', 'prioritylevelconfigurations?'))),
-  ],
-};
-
-/** A task to run a program once the agent has been installed. */
-function inFlood(isMatch: (program: ProgramRun) => boolean, advise?: Check): Task {
-  return holds((view) => programsSince(view, findAgent(view)).some(isMatch), advise);
+  };
 }
 
-/** The entry that the reader is told to look at may happen to be the agent's. */
-function namesAgent(program: ProgramRun): boolean {
-  const isSearch = ran(program, /(jq|grep|awk|sort|uniq) (?!-c --arg since )/);
+/** The reads of `/metrics` since the object was created. */
+export function findScrapes(view: LabView, object: KubeObject | undefined): ProgramRun[] {
+  return programsSince(view, object).filter((one) => requested(one, /^GET \/metrics\b/));
+}
+
+export function canCrash(view: LabView): boolean {
+  if (hasCrash(view)) return true;
+  return !!findAgent(view) && countAgents(view).fixed === 0 && isUnrestricted(view, AGENT);
+}
+
+const showsOomKill = output({
+  by: /kubectl (get|describe) |crictl /,
+  what: 'why an API server exited',
+  shows: /OOMKilled/,
+  tip: 'Describe their pods, in `kube-system`, and read `Last State`.',
+});
+
+/** `crictl` can show a crash before the kubelet has reported it. */
+export const foundOomKill = anyOf(
+  once(hasCrash, 'None has reported a crash yet. Wait, then look again.', showsOomKill),
+  showsOomKill,
+);
+
+export function hasReadStatus(view: LabView): boolean {
   return (
-    isSearch &&
-    !/^jq( -\w+)* \.$/.test(program.command) &&
-    program.output.includes('monitoring:node-agent')
+    hasCrash(view) && programsSince(view, findAgent(view)).some((one) => ran(one, READ_STATUS))
   );
 }
+
+export const collected: StateCheck = {
+  judge(view) {
+    const log = view.file?.('workstation', '/root/audit.log');
+    if (log?.includes('auditID')) return 'done';
+    const last = view.programs.at(-1)?.command ?? '';
+    const isPrinted = log === undefined && AUDIT_FILE.test(last);
+    return isPrinted ? miss('Redirect the script’s output to `audit.log`.') : undefined;
+  },
+};
+
+export const readEntry = output({
+  by: /(jq|head|tail|cat|less|sed|grep)\b(?! -c --arg| -n 500)/,
+  what: 'an audit entry',
+  shows: /auditID/,
+});
+
+/** A whole entry may happen to be the agent's, so it has to come with a count. */
+export const countedByUser = output({
+  by: /(jq|grep|awk|sort|uniq)\b(?! -c --arg since )/,
+  what: 'a count of the lists for each user',
+  shows: (text) =>
+    text.includes('monitoring:node-agent') &&
+    !text.includes('auditID') &&
+    /^\s*\d+,?\s|[\s:]\d+[,}]?$|"count"/m.test(text),
+  tip: 'Count with `sort | uniq -c`. If there are none, collect the logs again.',
+});
+
+export const shares: Fact = {
+  what: 'their shares',
+  shows: /nominal ?concurrency ?shares/i,
+  field: /nominalConcurrencyShares/,
+};
 
 function wasOomKilled({ status }: Pod): boolean {
   return (status?.containerStatuses ?? []).some(({ lastState, state }) =>
@@ -94,17 +103,7 @@ function wasOomKilled({ status }: Pod): boolean {
   );
 }
 
-function explainCalm(view: LabView): string | undefined {
-  if (hasCrash(view)) return undefined;
-  if (countAgents(view).fixed > 0) return 'The agent is fixed. Apply `node-agent.yaml` again.';
-  if (!isUnrestricted(view, AGENT))
-    return 'The agent is already contained. Delete its FlowSchema to see the crash.';
-  return wasRun(view, /kubectl describe /)
-    ? 'None has reported a crash yet. Wait, then look again.'
-    : undefined;
-}
-
-function findSearches(view: LabView): ProgramRun[] {
+export function findSearches(view: LabView): ProgramRun[] {
   const since = programsSince(view, findAgent(view));
   const reads = since.filter(({ command }) => AUDIT_FILE.test(command));
   // The search may name the log itself, share a pipeline with what does, or get it on stdin.

@@ -11,13 +11,9 @@ import {
   OWN_NODE_ARG,
   podReporterManifest,
 } from '../kit/manifests/api-clients.ts';
-import { checklists } from '../kit/checklists/index.ts';
 import { fileReader } from '../kit/loading/file-reader.ts';
 import type { Lesson } from '../kit/definition/lesson.ts';
-import { audit, crash, flood, levels, listCost } from './diagnosis.ts';
-import { contain, fix, yourTurn } from './remedies.ts';
-import { starts } from './starts.ts';
-import { words } from './steps.ts';
+import { lab } from './steps.ts';
 
 const readFiles = fileReader(import.meta.url, () =>
   import.meta.glob('./files/**', { query: '?raw', eager: true }),
@@ -30,7 +26,7 @@ const [, ...addonsWithoutNamespace] = podReporterManifest({
 }).split('---\n');
 
 export const lesson: Lesson = {
-  words,
+  ...lab,
   seed: 'overload-1',
   topology: withFiles(withAuditLog(withListCost(stackedTopology(3, 2))), {
     'node-agent.yaml': nodeAgentManifest(),
@@ -38,15 +34,4 @@ export const lesson: Lesson = {
     'addons.yaml': addonsWithoutNamespace.join('---\n'),
     ...readFiles('contain.yaml', 'scrape.sh', 'audit.sh'),
   }),
-  ...checklists(words, {
-    'list-cost': listCost,
-    flood,
-    crash,
-    audit,
-    levels,
-    contain,
-    fix,
-    'your-turn': yourTurn,
-  }),
-  starts,
 };

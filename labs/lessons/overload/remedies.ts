@@ -1,105 +1,96 @@
-/* The steps that limit a client with API Priority and Fairness, and then fix it. */
-import type { KubeObject } from '../../cluster/api/index.ts';
+/* Checks for the steps that limit a client with API Priority and Fairness, and then fix it. */
+import type { KubeObject, Pod } from '../../cluster/api/index.ts';
 import { readObject } from '../kit/checks/api-objects.ts';
-import { ranOnce, type Checklist, type Task } from '../kit/checklists/index.ts';
-import { holds, optional } from '../kit/checklists/tasks.ts';
 import { countServing } from '../kit/checks/checks.ts';
-import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
-import { kubectlOn, ran, requested, wasRun } from '../kit/checks/programs.ts';
+import { wasRun } from '../kit/checks/programs.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import {
+  advising,
+  anyOf,
+  exists,
+  look,
+  output,
+  waiting,
+  type Fact,
+  type Miss,
+} from '../kit/tasks/index.ts';
 import {
   AGENT,
   ageSeconds,
   countAgents,
-  findAgent,
+  DAEMON_SET,
   findReporter,
   hasHotLoop,
   isReporting,
+  listsOwnNode,
   mayListPods,
-  needAgent,
-  programsSince,
   REPORTER,
 } from './clients.ts';
 import { findCollateral, findLeak, isUnrestricted, schemaOf } from './containment.ts';
-
-const READ_LEASES = kubectlOn('get|describe', 'leases?');
+import { findScrapes, SCRAPE } from './diagnosis.ts';
 
 /** Lists that were already running can still crash a server just after the containment. */
 const SETTLE_SECONDS = 15;
 
-const findReporterRole = (view: LabView): KubeObject | undefined =>
-  readObject<KubeObject>(view, '/registry/clusterroles/pod-reporter');
-const findProblem = (view: LabView): string | undefined =>
-  findCollateral(view) ?? findLeak(view, AGENT);
+export function checkApplied(view: LabView): string | undefined {
+  const hasTried = wasRun(view, /kubectl (apply|create) .*contain/) || !isUnrestricted(view, AGENT);
+  return hasTried ? undefined : '';
+}
 
-export const contain: Checklist = {
-  requires: needAgent,
-  tasks: [
-    optional(ranOnce(({ command }) => command.includes('contain.yaml'))),
-    { check: checkContained, isWaiting: (_, view) => !findProblem(view) },
-    optional({ check: checkRejections }),
-    sinceContained((one) => ran(one, READ_LEASES)),
-  ],
-};
-
-export const fix: Checklist = {
-  requires: needAgent,
-  tasks: [
-    optional(ranOnce((one) => ran(one, /kubectl logs .*node-agent/))),
-    { check: checkFix, isWaiting: (_, view) => countAgents(view).fixed > 0 },
-  ],
-};
-
-export const yourTurn: Checklist = {
-  tasks: [
-    optional({
-      // Until then, the last minute of the audit log still has the agent at the top.
-      ...holds((view) => ageSeconds(view, findReporterRole(view)) >= 60),
-      isWaiting: (_, view) => findReporterRole(view) !== undefined,
-    }),
-    { check: checkYourTurn },
-  ],
-};
-
-function sinceContained(isMatch: (program: ProgramRun) => boolean): Task {
-  return holds(
-    (view) =>
-      !isUnrestricted(view, AGENT) && programsSince(view, schemaOf(view, AGENT)).some(isMatch),
-  );
+export function checkContained(view: LabView): string | Miss | undefined {
+  const problem = findCollateral(view) ?? findLeak(view, AGENT);
+  if (problem) return problem;
+  const ready = countServing(view.scene, 'kube-apiserver');
+  if (ready < 3) return waiting(`Ready API servers: ${ready} of 3. Wait for the rest.`);
+  const isSettling =
+    view.needsEveryTask && ageSeconds(view, schemaOf(view, AGENT)) < SETTLE_SECONDS;
+  return isSettling
+    ? waiting('Lists that are already running can still crash a server.')
+    : undefined;
 }
 
 /** The new level has rejected nothing yet in a scrape that directly follows the containment. */
-function checkRejections(view: LabView): string | undefined {
+function findEarlyScrape(view: LabView): string | undefined {
   const schema = schemaOf(view, AGENT);
-  const scrapes = programsSince(view, schema).filter((one) => requested(one, /^GET \/metrics\b/));
-  if (scrapes.length === 0 || isUnrestricted(view, AGENT)) return '';
-  const isSettled = scrapes.some((one) => ageSeconds(one, schema) >= SETTLE_SECONDS);
-  return isSettled ? undefined : 'That was too soon after the change. Run it again.';
+  const last = findScrapes(view, schema).at(-1);
+  const isEarly = last !== undefined && ageSeconds(last, schema) < SETTLE_SECONDS;
+  return isEarly ? 'That was too soon after the change. Run it again.' : undefined;
 }
 
-function checkContained(view: LabView): string | undefined {
-  if (!findAgent(view)) return needAgent(view);
-  if (
-    !wasRun(view, /kubectl (apply|create) .*contain/) &&
-    isUnrestricted(view, AGENT) &&
-    !findCollateral(view)
-  )
-    return '';
-  const ready = countServing(view.scene, 'kube-apiserver');
-  const problem = findProblem(view);
-  if (problem) return problem;
-  if (ready < 3) return `Ready API servers: ${ready} of 3. Wait for the rest.`;
-  const isSettling =
-    view.needsEveryTask && ageSeconds(view, schemaOf(view, AGENT)) < SETTLE_SECONDS;
-  return isSettling ? 'Lists that are already running can still crash a server.' : undefined;
-}
+export const sawRejections = advising(
+  findEarlyScrape,
+  output({ by: SCRAPE, what: 'the rejected requests', shows: /priority_level=.*reason=/ }),
+);
 
-function checkFix(view: LabView): string | undefined {
+const renewTime: Fact = {
+  what: 'the `renewTime`',
+  shows: /[rR]enew ?Time|:\d\d\.\d{6}Z/,
+  tip: 'It’s in `-o yaml`, and in `kubectl describe`.',
+};
+
+export const sawRenewals = anyOf(
+  look('kube-system:leases', renewTime, { isAnyEnough: true }),
+  look('kube-node-lease:leases', renewTime, { isAnyEnough: true }),
+);
+
+export const agentFixed = exists<{ spec: { template: Pod } }>(DAEMON_SET, ({ spec }) =>
+  listsOwnNode(spec.template) ? undefined : '',
+);
+
+export function checkRollout(view: LabView): Miss | undefined {
   const { all, fixed } = countAgents(view);
-  if (!findAgent(view) || fixed === 0) return '';
-  return fixed < all ? 'Some agents still list every pod. Wait for the rollout.' : undefined;
+  if (fixed > 0 && fixed === all) return undefined;
+  return waiting('Some agents still list every pod. Wait for the rollout.');
 }
 
-function checkYourTurn(view: LabView): string | undefined {
+/** For a minute, the audit log still has the agent at the top. No message may name the add-on. */
+export function checkInstalled(view: LabView): string | Miss | undefined {
+  const role = readObject<KubeObject>(view, '/registry/clusterroles/pod-reporter');
+  if (role === undefined) return '';
+  return ageSeconds(view, role) >= 60 ? undefined : waiting();
+}
+
+export function checkYourTurn(view: LabView): string | undefined {
   const reporter = findReporter(view);
   if (!reporter && !mayListPods(view, 'pod-reporter')) return 'Start by applying `addons.yaml`.';
   if (!reporter) return 'The add-on isn’t running. If you stopped it, apply `addons.yaml` again.';

@@ -10,7 +10,11 @@ import {
   REPORTER,
 } from './clients.ts';
 import { findCollateral, findLeak, isUnrestricted, type Client } from './containment.ts';
-import { retried } from './steps.ts';
+
+/** During the flood, any request can fail because its API server dies. */
+export function retried(command: string): string {
+  return `for try in $(seq 20); do ${command} && break; sleep 3; done`;
+}
 
 const DELETE_ALL = 'kubectl delete flowschemas,prioritylevelconfigurations --all';
 /** The API servers recreate the defaults within a minute. */
@@ -49,12 +53,18 @@ const hotLoop = ensure(
   reinstall('deploy pod-reporter -n kube-system', 'addons.yaml'),
 );
 
-export const starts: Readonly<Record<string, readonly Start[]>> = {
+/** Contains the agent first, so that installing it crashes nothing. */
+const installed = ensure(
+  (view) => findAgent(view) !== undefined,
+  `${retried('kubectl apply -f contain.yaml -f node-agent.yaml')}; sleep 20`,
+);
+
+export const starts = {
   flood: [withDefaults(AGENT)],
   crash: [withDefaults(AGENT), flooding, outage],
   audit: [flooding, outage],
   levels: [withDefaults(AGENT), flooding, outage],
   contain: [withDefaults(AGENT), flooding, outage],
-  fix: [withDefaults(), notOverloaded],
+  fix: [withDefaults(), installed, notOverloaded],
   'your-turn': [withDefaults(REPORTER), notOverloaded, hotLoop],
 };

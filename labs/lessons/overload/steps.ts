@@ -1,6 +1,42 @@
-import { checklistStep, typed } from '../kit/checklists/steps.ts';
-import { shown } from '../kit/checklists/task-text.ts';
-import type { ChecklistTask, LessonText } from '../kit/definition/steps.ts';
+import {
+  briefly,
+  condition,
+  declareLab,
+  exists,
+  goal,
+  look,
+  output,
+  ran,
+  sent,
+  shown,
+  typed,
+  type Task,
+} from '../kit/tasks/index.ts';
+import { DAEMON_SET, findAgent } from './clients.ts';
+import {
+  canCrash,
+  collected,
+  countedByUser,
+  findScrapes,
+  findSearches,
+  foundOomKill,
+  hasReadStatus,
+  listedPods,
+  readEntry,
+  SCRAPE,
+  shares,
+} from './diagnosis.ts';
+import {
+  agentFixed,
+  checkApplied,
+  checkContained,
+  checkInstalled,
+  checkRollout,
+  checkYourTurn,
+  sawRejections,
+  sawRenewals,
+} from './remedies.ts';
+import { retried, starts } from './starts.ts';
 
 const OWN_NODE = "kubectl get --raw '/api/v1/pods?fieldSelector=spec.nodeName=worker-1'";
 const SLOWEST =
@@ -14,21 +50,17 @@ export const COUNT =
 const LEASES =
   'kubectl get leases -A -o custom-columns=RENEWED:.spec.renewTime,NAME:.metadata.name';
 const LOGS = 'kubectl logs daemonset/node-agent -n monitoring --tail=5';
+const ONE_NODE = /^GET \/api\/v1\/pods\?.*fieldSelector=.*spec\.nodeName(=|%3D)+(worker|cp)-\d/;
 const AGAIN = 'If an API server dies during your request, run it again.';
 const inApiServer = { view: 'apiserver', highlight: ['kube-apiserver'] } as const;
 
-/** During the flood, any request can fail because its API server dies. */
-export function retried(command: string): string {
-  return `for try in $(seq 20); do ${command} && break; sleep 3; done`;
-}
-
 /** A task's command, which *Solve* repeats until it succeeds. */
-const inFlood = (command: string): Pick<ChecklistTask, 'command' | 'solution'> => ({
+const inFlood = (command: string): Pick<Task, 'command' | 'solution'> => ({
   command,
   solution: [retried(command)],
 });
 
-export const words: LessonText = {
+export const lab = declareLab({
   id: 'overload',
   title: 'Find and contain a client that overloads the API',
   summary:
@@ -38,78 +70,113 @@ export const words: LessonText = {
   profile: 'kubernetes',
   firstTerminal: 'workstation',
   steps: [
-    checklistStep({
+    {
       id: 'list-cost',
       title: 'Time two lists',
       ...inApiServer,
       tasks: [
         {
+          id: 'all',
           ...shown('Time a list of every pod', 'time kubectl get --raw /api/v1/pods | wc -c'),
           hint: '`--raw` sends a request to any API path, and `wc -c` counts the bytes.',
           prints: 'real',
+          check: listedPods(
+            /^GET \/api\/v1\/pods(?!\/|.*Selector)/,
+            'That isn’t every pod in the cluster.',
+          ),
         },
         {
+          id: 'one-node',
           ...shown('Now ask for one node’s pods', `time ${OWN_NODE} | wc -c`),
           hint: 'The `fieldSelector` parameter narrows the list.',
           prints: 'real',
+          check: listedPods(ONE_NODE, 'That doesn’t select a node’s pods by `spec.nodeName`.'),
         },
       ],
       done: 'a list’s cost depends on how much it returns.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'flood',
       title: 'Flood the API',
       ...inApiServer,
+      starts: starts.flood,
+      formerGoal: (view) => findScrapes(view, findAgent(view)).length > 0,
       tasks: [
         {
+          id: 'install',
           text: 'Install the agent from `node-agent.yaml`, and watch the diagram.',
           hint: 'Use `kubectl apply -f`.',
           ...typed('kubectl apply -f node-agent.yaml', 20),
+          check: exists(DAEMON_SET),
         },
         {
+          id: 'nodes',
           text: 'Time `kubectl get nodes` a few times.',
           hint: `Put \`time\` in front of it. ${AGAIN}`,
           ...inFlood('time kubectl get nodes'),
+          check: sent('get', 'nodes'),
+          isOptional: true,
         },
         {
+          id: 'metrics',
           ...shown('Find the lists that took the most time', SLOWEST),
           hint: `\`scrape.sh\` prints a metric from all three servers. ${AGAIN}`,
           prints: 'resource="pods"',
           solution: [retried(`${SLOWEST} | grep pods`)],
+          check: output({
+            by: SCRAPE,
+            what: 'the time spent on lists of pods',
+            shows: /^(?=.*LIST).*resource="pods"/m,
+          }),
         },
       ],
       done: 'the metrics show what’s expensive, but not who’s asking for it.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'crash',
       title: 'See why the API servers restart',
       ...inApiServer,
+      starts: starts.crash,
+      needs: [condition('`node-agent` flooding the API', canCrash)],
+      formerGoal: hasReadStatus,
       tasks: [
         {
+          id: 'reason',
           text: 'Once an API server has crashed, find the reason in its pod’s status.',
           waitSeconds: 30,
           hint: `\`kubectl describe pod\` shows that under \`Last State\`. ${AGAIN}`,
           command: FIND_OOM,
           solution: [retried(`${FIND_OOM} | grep -B1 OOMKilled`)],
           prints: 'OOMKilled',
+          check: foundOomKill,
         },
       ],
       done: 'an API server ran out of memory, and its clients had to reconnect.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'audit',
       title: 'Identify the client',
       ...inApiServer,
+      starts: starts.audit,
+      needs: [exists(DAEMON_SET)],
+      formerGoal: (view) => findSearches(view).length > 0,
       tasks: [
         {
+          id: 'collect',
           ...shown('Collect the last minute of all three logs', COLLECT),
           hint: 'The script reads each node’s file over SSH.',
+          check: collected,
+          isOptional: true,
         },
         {
+          id: 'entry',
           ...shown('Look at one entry', 'head -n 1 audit.log | jq .'),
           hint: '`jq` formats JSON, and can pick fields from it.',
+          check: readEntry,
+          isOptional: true,
         },
         {
+          id: 'count',
           text: 'Count the requests with the verb `list`, by user and URL. Who is at the top?',
           hint:
             'With `jq`, select by `.verb`, and print `.user.username` and `.requestURI`. Count ' +
@@ -117,76 +184,111 @@ export const words: LessonText = {
           command: COUNT,
           prints: 'monitoring:node-agent',
           solution: [retried(`${COUNT} | grep -q node-agent || ! ${COLLECT}`), COUNT],
+          check: countedByUser,
         },
       ],
       done: 'the audit log names the user behind each request.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'levels',
       edition: 2,
       title: 'Find its priority level',
       ...inApiServer,
+      starts: starts.levels,
       tasks: [
         {
+          id: 'schemas',
           text: 'List the FlowSchemas, and find the one for ServiceAccounts in general.',
           hint: `The resource type is \`flowschemas\`. ${AGAIN}`,
           ...inFlood('kubectl get flowschemas'),
           prints: 'service-accounts',
+          check: look('flowschemas/service-accounts', {
+            what: 'that FlowSchema',
+            shows: /(?<![\w-])service-accounts|workload-low/,
+          }),
         },
         {
+          id: 'levels',
           text: 'List the PriorityLevelConfigurations, and compare their shares.',
           hint: `The resource type is \`prioritylevelconfigurations\`. ${AGAIN}`,
           ...inFlood('kubectl get prioritylevelconfigurations'),
           prints: 'workload-low',
+          check: look('prioritylevelconfigurations', shares),
         },
       ],
       done: 'the agent is in the level with the most seats.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'contain',
       title: 'Contain the client',
       ...inApiServer,
+      starts: starts.contain,
+      needs: [exists(DAEMON_SET)],
       tasks: [
         {
+          id: 'read',
           text: 'Read `contain.yaml`.',
           hint: 'Use `cat`, or the Files pane.',
           command: 'cat contain.yaml',
+          check: output({
+            by: /(cat|less|more|head|tail|grep|yq) .*\.yaml/,
+            about: [/contain\.yaml/, 'That’s another file.'],
+            what: 'what’s in it',
+            shows: /FlowSchema|PriorityLevel/,
+          }),
+          isOptional: true,
         },
         {
+          id: 'apply',
           text: 'Apply it, and wait until all three API servers are ready.',
           hint: `${AGAIN} Lists that are already running can crash each server once more.`,
           command: 'kubectl apply -f contain.yaml',
           waitSeconds: 60,
           solution: [retried('kubectl apply -f contain.yaml'), 'sleep 60'],
+          check: [goal(checkApplied), goal(checkContained)],
         },
         {
+          id: 'rejected',
           ...shown(
             'See who is rejected',
             'sh scrape.sh apiserver_flowcontrol_rejected_requests_total',
           ),
           hint: 'Read the label `priority_level`.',
           prints: 'restricted',
+          check: sawRejections,
+          isOptional: true,
         },
         {
+          id: 'leases',
           text: 'Check the `renewTime` of the Leases for leader election and heartbeats.',
           hint: 'It’s in each Lease’s `spec`. Compare it with `date`.',
           command: LEASES,
           prints: 'kube-scheduler',
+          check: sawRenewals,
         },
       ],
       done: 'the CPUs are still busy, but the agent’s lists can no longer fill the memory.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'fix',
       title: 'Fix the client',
       ...inApiServer,
+      starts: starts.fix,
+      needs: [briefly(exists(DAEMON_SET))],
       tasks: [
         {
+          id: 'logs',
           text: 'Read the last log lines of the DaemonSet `node-agent`, in `monitoring`.',
           hint: '`kubectl logs` accepts `daemonset/NAME`.',
           command: LOGS,
+          check: ran({
+            by: /kubectl logs /,
+            about: [/node-agent/, 'Those aren’t the logs of `node-agent`.'],
+          }),
+          isOptional: true,
         },
         {
+          id: 'roll-out',
           text: 'Roll out `node-agent-fixed.yaml`, which lists only each node’s own pods.',
           hint: 'Apply it, and wait until every agent has been replaced.',
           command: 'kubectl apply -f node-agent-fixed.yaml',
@@ -195,18 +297,21 @@ export const words: LessonText = {
             'kubectl apply -f node-agent-fixed.yaml',
             'kubectl rollout status daemonset node-agent -n monitoring --timeout=2m',
           ],
+          check: [agentFixed, goal(checkRollout)],
         },
       ],
       done: 'the agent’s lists are now too small to need a queue.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'your-turn',
       title: 'Contain another client',
       isUnguided: true,
       culprit: 'pod-reporter',
       ...inApiServer,
+      starts: starts['your-turn'],
       tasks: [
         {
+          id: 'install',
           ...shown(
             'Install the add-on without reading it, and give it a minute',
             'kubectl apply -f addons.yaml > /dev/null',
@@ -214,8 +319,11 @@ export const words: LessonText = {
           ),
           hint: 'Its load takes a while to show.',
           waitSeconds: 60,
+          check: goal(checkInstalled),
+          isOptional: true,
         },
         {
+          id: 'contain',
           text: 'Find the client, and limit it to a few lists at a time. Throttle nobody else.',
           hint: 'Collect the audit logs again. Who lists all the pods now?',
           moreHints: [
@@ -230,9 +338,12 @@ export const words: LessonText = {
             'kubectl apply -f reporter.yaml',
             'sleep 20',
           ],
+          check: goal(checkYourTurn),
         },
       ],
       done: 'the add-on still works, and no longer competes with the built-in controllers.',
-    }),
+    },
   ],
-};
+});
+
+export const { words } = lab;
