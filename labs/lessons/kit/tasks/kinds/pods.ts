@@ -13,6 +13,7 @@ export function replaced(pods: string): StateCheck {
   const target = parseTarget(pods);
   return {
     target: { kind: 'object', object: pods },
+    what: `${describeTarget(target)} replaced`,
     judge(view, since) {
       const all = findObjects(view, target) as unknown as Pod[];
       const live = all.filter(({ metadata }) => !metadata.deletionTimestamp);
