@@ -20,7 +20,7 @@ const SERVICE_YAML = [
 
 testValidSolutions(lesson, [
   {
-    what: 'a Service from a manifest, and a request from the other worker',
+    what: 'a Service from a manifest',
     step: 'service',
     runs: [
       ...type(
@@ -28,18 +28,18 @@ testValidSolutions(lesson, [
         `printf '${SERVICE_YAML}' > s.yaml`,
         'kubectl apply -f s.yaml; sleep 2',
         SAVE_IP,
-        'ssh worker-2 curl $ip',
+        'ssh worker-1 curl $ip',
       ),
     ],
   },
   {
-    what: 'freezing the other worker’s kube-proxy by signal number',
+    what: 'freezing kube-proxy by signal number',
     step: 'frozen',
     runs: type(
       DEPLOY_SHOP,
       EXPOSE_SHOP,
       SAVE_IP,
-      'ssh worker-2 pkill -19 kube-proxy; ssh worker-2 curl $ip',
+      'ssh worker-1 pkill -19 kube-proxy; ssh worker-1 curl $ip',
     ),
   },
   {

@@ -5,6 +5,7 @@ import type { ObjectSnapshot } from '../../observers/scene-shape.ts';
 import { findObject } from '../kit/checks/checks.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import { fieldOf } from '../kit/starts/specs.ts';
+import { waiting, type Miss } from '../kit/tasks/index.ts';
 
 export const CANARY_IMAGE = 'nginx:1.28';
 
@@ -17,7 +18,15 @@ const isCanaryImage = (image: unknown): boolean => String(image).endsWith(CANARY
 const isCanary = (pod: ObjectSnapshot): boolean =>
   isCanaryImage(fieldOf(pod, 'spec.containers.0.image'));
 
-export function checkCanary(view: LabView): string | undefined {
+/** Without a readiness probe, a container is an endpoint even if it runs something else. */
+function isServing(pod: ObjectSnapshot): boolean {
+  const words = ['command', 'args'].flatMap(
+    (key) => fieldOf(pod, `spec.containers.0.${key}`) ?? [],
+  );
+  return words.length === 0 || words.join(' ').includes('nginx');
+}
+
+export function checkCanary(view: LabView): string | Miss | undefined {
   const shop = findObject(view, '/registry/deployments/default/shop');
   if (shop === undefined) return 'The Deployment `shop` is missing.';
   // Reject a rolling update, even though one pod in four briefly has the new image during it.
@@ -30,11 +39,15 @@ export function checkCanary(view: LabView): string | undefined {
     shop.spec?.['paused'] !== true &&
     shop.status?.['updatedReplicas'] !== shop.status?.['replicas']
   ) {
-    return '`shop` is in the middle of a rollout. Wait for it to finish.';
+    return waiting('`shop` is in the middle of a rollout. Wait for it to finish.');
   }
   const canaries = (view.objects?.('/registry/pods/default/') ?? []).filter(isCanary);
   if (canaries.length === 0) return `No pod runs \`${CANARY_IMAGE}\` yet.`;
   const ready = readyEndpoints(view);
+  const idle = canaries.find((pod) => ready.includes(pod.metadata.name) && !isServing(pod));
+  if (idle) {
+    return `\`${idle.metadata.name}\` runs your command instead of nginx, so it serves nothing.`;
+  }
   const count = canaries.filter(({ metadata }) => ready.includes(metadata.name)).length;
   if (count === 0) return 'The canary isn’t a ready endpoint of the Service `shop`.';
   if (count * 4 !== ready.length) {
