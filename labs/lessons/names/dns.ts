@@ -1,158 +1,169 @@
-/* The steps about cluster DNS. They go by whether a lookup from a pod succeeded. */
-import type { ConfigMap } from '../../cluster/api/index.ts';
-import type { Scene } from '../../observers/scene-shape.ts';
+/* The checks for the steps about cluster DNS. */
+import type { ConfigMap, Pod, Service } from '../../cluster/api/index.ts';
 import { findPod, readObject } from '../kit/checks/api-objects.ts';
-import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
+import { requested } from '../kit/checks/programs.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 import {
-  afterFailure,
-  deployed,
+  anyOf,
+  condition,
   exists,
-  hasFrozenProxy,
-  holds,
-  needsObject,
-  optional,
-  run,
-  see,
-  stateTask,
-  when,
-} from '../kit/checklists/tasks.ts';
-import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
-import { CHANGE_REPLICAS, failed, matches, ran, requested } from '../kit/checks/programs.ts';
+  inPod,
+  miss,
+  otherTarget,
+  output,
+  provided,
+  replaced,
+  request,
+  shownBy,
+  toUrl,
+  type PodCommand,
+  type RunCheck,
+  type StateCheck,
+  type Verdict,
+} from '../kit/tasks/index.ts';
 
-const TOOLS = '/registry/pods/default/tools';
-const RESOLVE = /(wget|curl|nslookup|dig|ping) /;
-const EXEC_RESOLVE = new RegExp(`kubectl exec .* ${RESOLVE.source}`);
-const FETCH_SHOP = /\b(wget|curl)\b.*\bshop\b/;
-const LOOK_UP = /\b(nslookup|dig|host)\b/;
-const CLUSTER_NAME = /\b(svc|cluster\.local|10\.96\.0\.10|kube-dns)\b/;
-const READ_LOG = /kubectl logs .*(kube-dns|coredns)|crictl .*\blogs\b/;
-const EDIT_COREFILE = /^(PATCH|PUT) .*configmaps\/coredns/;
-const OUTSIDE = /example\.com|kubernetes\.io/;
+export const CLIENT = /(wget|curl|nc) /;
+const CLIENT_OR_LOOKUP = /(wget|curl|nc|nslookup|dig|ping) /;
+const SHOP_NAME = /[\s/]shop(\.default(\.svc(\.cluster\.local\.?)?)?)?(:80)?([\s/;|]|$)/;
+const UNRESOLVED = /bad address|not resolve|can't resolve|no servers could be reached/;
+const INTERRUPTED = 130;
 
-export const needsTools = needsObject(TOOLS, 'the pod `tools`');
-
-/** Whether a pod used the network, through `kubectl exec` or in a shell inside the pod. */
-export function isSentFromPod(program: ProgramRun): boolean {
-  return matches(program, program.isInPod ? RESOLVE : EXEC_RESOLVE);
+/** A script's exit code may be that of a later command, so this reads the client's errors too. */
+export function isAnswered({ program }: PodCommand): boolean {
+  return program.code === 0 && !/^(wget|curl|nc): /m.test(program.output);
 }
 
-const isOnNode = ({ isInPod, machine }: ProgramRun): boolean =>
-  !isInPod && machine !== 'workstation';
+export const clientPod = exists<Pod>('pods/tools', ({ spec }) => {
+  const { args, command, image = '', stdin } = spec.containers[0]!;
+  const again = 'Delete it, and create it again';
+  if (!/(^|\/)busybox(:|$)/.test(image)) {
+    return otherTarget(`\`tools\` has the image \`${image}\`, not \`busybox\`. ${again}.`);
+  }
+  if (args ?? command ?? stdin) return undefined;
+  return `\`tools\` has no command, so it exits at once. ${again} with \`-- sleep infinity\`.`;
+});
 
-export const name: Checklist = {
-  tasks: [
-    deployed('shop', 2),
-    exists('/registry/services/specs/default/shop'),
-    optional(exists(TOOLS)),
-    ranOnce(
-      (one) => isSentFromPod(one) && one.code === 0 && FETCH_SHOP.test(one.command),
-      ({ programs }) =>
-        programs.some(isSentFromPod)
-          ? 'The request hasn’t succeeded yet. Are the pods running?'
-          : undefined,
-    ),
-  ],
-};
+function fetchesShop(judgeOutcome: (run: PodCommand) => Verdict): RunCheck {
+  return inPod('pods/tools', {
+    by: CLIENT_OR_LOOKUP,
+    what: 'send a request',
+    isReadOnly: true,
+    judge(run) {
+      if (!SHOP_NAME.test(run.command)) return miss('Use the Service’s name: `http://shop/`.');
+      const verdict = judgeOutcome(run);
+      if (CLIENT.test(run.command)) return verdict;
+      return (verdict === 'done' ? otherTarget : miss)('That doesn’t fetch the page. Use `wget`.');
+    },
+  });
+}
 
-export const outside: Checklist = {
-  requires: needsTools,
-  tasks: [
-    optional(ranOnce((one) => isOnNode(one) && failed(one, FETCH_SHOP))),
-    optional(
-      ranOnce(
-        (one) =>
-          one.output.includes('nameserver 10.96.0.10') ||
-          (isSentFromPod(one) && /Server:\s+10\.96\.0\.10/.test(one.output)),
-      ),
-    ),
-    ranOnce(
-      (one) => isOnNode(one) && ran(one, LOOK_UP) && CLUSTER_NAME.test(one.command),
-      ({ programs }) =>
-        programs.some((one) => isOnNode(one) && matches(one, LOOK_UP))
-          ? 'The lookup failed. Give both the fully qualified name and the DNS server.'
-          : undefined,
-    ),
-  ],
-};
+export const reachesShop = (otherwise: string): RunCheck =>
+  fetchesShop((run) => (isAnswered(run) ? 'done' : miss(otherwise)));
+
+export const failsToResolve = fetchesShop(({ program }) => {
+  if (UNRESOLVED.test(program.output)) return 'done';
+  if (program.code === INTERRUPTED) return miss('Let it give up by itself, and read the error.');
+  return program.code === 0
+    ? miss('That still reached CoreDNS. Try again once all of its old pods are gone.')
+    : miss('That failed for another reason than DNS. Read the error.');
+});
+
+export const failsOnNode = request({
+  from: 'worker-1',
+  to: toUrl(/[\s/]shop(:80)?([\s/]|$)/, 'looking up `shop`, the name in that URL'),
+  outcome: 'fails',
+});
+
+export const nameServer = inPod('pods/tools', {
+  by: /(cat|grep|head|tail|more|less|awk|sed) .*resolv\.conf|(nslookup|dig) /,
+  what: 'show the pod’s DNS server',
+  isReadOnly: true,
+  judge: ({ program }) =>
+    shownBy(program).includes('10.96.0.10')
+      ? 'done'
+      : miss('That doesn’t show the server. Look for `nameserver` in `/etc/resolv.conf`.'),
+});
+
+export const lookupOnNode = output({
+  by: /(nslookup|dig|host) /,
+  on: 'worker-1',
+  what: 'the cluster IP of `shop`',
+  shows(text, view) {
+    const ip = readObject<Service>(view, '/registry/services/specs/default/shop')?.spec.clusterIP;
+    return ip !== undefined && text.includes(ip);
+  },
+  tip: 'Give both the fully qualified name and the DNS server.',
+});
 
 export function isLogging(view: LabView): boolean {
   const config = readObject<ConfigMap>(view, '/registry/configmaps/kube-system/coredns');
   return /^\s*log\b/m.test(config?.data?.['Corefile'] ?? '');
 }
 
-export const queryLog: Checklist = {
-  tasks: [holds(isLogging, adviseCorefile), holds(wasRestartedSinceEdit)],
+export const logTurnedOn: StateCheck = {
+  ...exists('kube-system:configmaps/coredns', (_, view, { programs }) => {
+    if (isLogging(view)) return undefined;
+    return programs.some((one) => requested(one, /^(PATCH|PUT) .*configmaps\/coredns/))
+      ? 'The Corefile has no line with only `log`. CoreDNS won’t start with an unknown word in it.'
+      : '';
+  }),
+  what: 'a line with `log` in the Corefile',
 };
 
-function adviseCorefile({ programs }: LabView): string | undefined {
-  return programs.some((one) => requested(one, EDIT_COREFILE))
-    ? 'The Corefile has no line with only `log`. CoreDNS won’t start with an unknown word in it.'
-    : undefined;
-}
+export const coreDnsReplaced = replaced('kube-system:pods/coredns-*');
 
-function wasRestartedSinceEdit({ programs }: LabView): boolean {
-  const edited = programs.findLastIndex((one) => requested(one, EDIT_COREFILE));
-  return programs
-    .slice(edited)
-    .some((one) => requested(one, /^(PATCH .*deployments|DELETE .*pods)\/coredns/));
-}
+/** The lab can't reach external sites, so only the lookup has to work. */
+export const fetchesExample = inPod('pods/tools', {
+  by: CLIENT_OR_LOOKUP,
+  what: 'send a request',
+  isReadOnly: true,
+  judge({ command, program }) {
+    if (!/[\s/]example\.com\b/.test(command)) return otherTarget('Fetch `http://example.com/`.');
+    if (UNRESOLVED.test(program.output)) {
+      return miss('The lookup failed. Check the name, and that the CoreDNS pods are running.');
+    }
+    return CLIENT.test(command) ? 'done' : otherTarget('That doesn’t fetch the page. Use `wget`.');
+  },
+});
 
-export const questions: Checklist = {
-  requires: (view) =>
-    isLogging(view)
-      ? needsTools(view)
-      : 'CoreDNS doesn’t log queries yet. Do the previous step first.',
-  tasks: [
-    // Accept exit code 1 too: the DNS lookup works, but the lab can't reach external sites.
-    { isProgram: (one) => one.code <= 1 && isSentFromPod(one) && OUTSIDE.test(one.command) },
-    see(
-      READ_LOG,
-      OUTSIDE,
-      'The log doesn’t have that lookup. Once CoreDNS has restarted, fetch the page again.',
-    ),
-  ],
+const readsLog = {
+  by: /kubectl logs |crictl .*\blogs\b/,
+  what: 'the lookup of `example.com`',
+  tip: 'Read the logs of both CoreDNS pods. If they restarted after it, fetch the page again.',
 };
 
-/** Ignores HTTP requests to external sites, which fail in the lab even when DNS works. */
-const isFailedLookup = ({ code, command }: ProgramRun): boolean =>
-  code !== 0 && (LOOK_UP.test(command) || !OUTSIDE.test(command));
+export const queriesLogged = anyOf(
+  output({ ...readsLog, shows: /example\.com/ }),
+  provided(
+    (program) => (program.output.includes('example.com') ? undefined : readsLog.tip),
+    output({ ...readsLog, shows: /^\s*[1-9]\d*\s*$/ }),
+  ),
+);
 
 /** Only the rules on its own node matter to the pod. */
-export function isToolsFrozen({ machines }: Scene): boolean {
-  return machines.some(
+export function isToolsFrozen({ scene }: LabView): boolean {
+  return scene.machines.some(
     ({ isProxyFrozen, userPods }) => isProxyFrozen && userPods?.some((one) => one.name === 'tools'),
   );
 }
 
-export const stale: Checklist = {
-  breaks: /kube-proxy/,
-  requires: needsTools,
-  tasks: [
-    { findMissing: when(isToolsFrozen), advise: adviseNode },
-    run(
-      CHANGE_REPLICAS,
-      when(isToolsFrozen, 'kube-proxy is running on that node again. Freeze it first.'),
-    ),
-    see(
-      isSentFromPod,
-      (one) => isFailedLookup(one) && isToolsFrozen(one.scene),
-      'That still reached CoreDNS. Try again once all of its old pods are gone.',
-    ),
-  ],
-};
+export const toolsFrozen = condition(
+  '`kube-proxy` frozen on the node of `tools`',
+  isToolsFrozen,
+  'kube-proxy',
+);
 
-function adviseNode(view: LabView): string | undefined {
+export const toolsResumed = condition(
+  '`kube-proxy` running on the node of `tools`',
+  (view) => !isToolsFrozen(view),
+  'kube-proxy',
+);
+
+export function findOtherFrozen(view: LabView): string | undefined {
   const node = findPod(view, 'tools')?.spec.nodeName;
-  return hasFrozenProxy(view.scene)
-    ? `That’s another node: \`tools\` is on \`${node}\`. Resume this one.`
-    : undefined;
+  const frozen = view.scene.machines.find(({ isProxyFrozen }) => isProxyFrozen);
+  return (
+    frozen &&
+    `That’s another node: \`tools\` is on \`${node}\`. Resume kube-proxy on \`${frozen.name}\`.`
+  );
 }
-
-export const awake: Checklist = {
-  breaks: /kube-proxy/,
-  ...afterFailure(isToolsFrozen, 'kube-proxy frozen on the node of `tools`'),
-  tasks: [
-    stateTask(when((scene) => !isToolsFrozen(scene))),
-    see(isSentFromPod, ({ code }) => code === 0, 'Give it a few seconds to sync, and try again.'),
-  ],
-};

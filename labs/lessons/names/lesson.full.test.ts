@@ -33,5 +33,5 @@ test('only the kube-proxy on the client’s node counts, and only its latest fre
   const signal = (host: string, name: string): string => `ssh ${host} pkill -${name} kube-proxy`;
   expect(run('stale', ...setUp, signal(other, 'STOP'))).toContain('That’s another node');
   const again = ['STOP', 'CONT', 'STOP'].map((name) => signal(node, name));
-  expect(run('awake', signal(other, 'CONT'), ...again)).toBe('Fix the cause.');
+  expect(run('awake', signal(other, 'CONT'), ...again)).toContain('has opened again');
 });

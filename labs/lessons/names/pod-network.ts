@@ -1,77 +1,157 @@
-/* The steps that partition the workers, and take away one node's CNI configuration. */
+/* The checks for partitioning the workers, and for taking away one node's CNI configuration. */
+import type { Node, Pod } from '../../cluster/api/index.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
-import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
-import { added, holds, see, stateTask, when } from '../kit/checklists/tasks.ts';
-import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
-import { GET_NODES, matches, ran } from '../kit/checks/programs.ts';
-import { isSentFromPod, needsTools } from './dns.ts';
+import { findPod, livePods, readObject } from '../kit/checks/api-objects.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import {
+  advising,
+  briefly,
+  condition,
+  facts,
+  inPod,
+  look,
+  miss,
+  otherTarget,
+  provided,
+  waiting,
+  type PodCommand,
+  type RunCheck,
+  type StateCheck,
+} from '../kit/tasks/index.ts';
+import { CLIENT, isAnswered } from './dns.ts';
 
 /** How long a node can miss heartbeats before it's marked `NotReady`. */
 const GRACE_US = 50_000_000;
-const READ_NODE = /kubectl (describe|get) no/;
+const NOT_INITIALIZED = /cni plugin not initialized/;
+const WORKERS = ['worker-1', 'worker-2'];
+
+const hasShopPod = (view: LabView, node: string): boolean =>
+  livePods(view, 'shop-').some(({ spec }) => spec.nodeName === node);
+
+export const isOnBothWorkers = (view: LabView): boolean =>
+  WORKERS.every((node) => hasShopPod(view, node));
+
+export const shopSpread = briefly(condition('a `shop` pod on each worker', isOnBothWorkers));
+
+function findAddressed({ command }: PodCommand, view: LabView): Pod | undefined {
+  const addresses: string[] = command.match(/\b10\.244\.\d+\.\d+/g) ?? [];
+  return livePods(view, 'shop-').find(({ status }) => addresses.includes(status?.podIP ?? ''));
+}
+
+const NO_POD = miss('That isn’t the IP of a `shop` pod. `kubectl get pods -o wide` shows them.');
+const fromTools = { by: CLIENT, what: 'send a request', isReadOnly: true };
+
+export const losesRemotePod = inPod('pods/tools', {
+  ...fromTools,
+  judge(run, view) {
+    const pod = findAddressed(run, view);
+    if (pod === undefined) return NO_POD;
+    if (pod.spec.nodeName === findPod(view, 'tools')?.spec.nodeName) {
+      return miss('That pod is on the same node as `tools`. Use the one on the other worker.');
+    }
+    if (isAnswered(run)) return miss('That got a response. Send it while the workers are apart.');
+    return /Usage:|option/.test(run.program.output)
+      ? miss('That failed before it sent anything. Read the error.')
+      : 'done';
+  },
+});
 
 const isCut = ({ links }: Scene): boolean =>
   links.some(
-    ({ from, state, to }) =>
-      state === 'cut' && [from, to].every((host) => host.startsWith('worker-')),
+    ({ from, state, to }) => state === 'cut' && [from, to].every((host) => WORKERS.includes(host)),
   );
-const isUnplugged = ({ machines }: Scene): boolean =>
-  machines.some(({ hasLostPodNetwork }) => hasLostPodNetwork);
-const isToPod = (program: ProgramRun): boolean =>
-  isSentFromPod(program) && program.command.includes('10.244.');
 
-/** How long the workers have been apart, since the first program that found them so. */
-function apartForUs({ programs }: LabView, { atUs }: Scene): number {
-  return atUs - (programs.find(({ scene }) => isCut(scene))?.startedUs ?? atUs);
+function isGraceOver({ scenesBeforeFaults = [] }: LabView, atUs: number): boolean {
+  return atUs - (scenesBeforeFaults.findLast((scene) => !isCut(scene))?.atUs ?? 0) >= GRACE_US;
 }
 
-export const partition: Checklist = {
-  requires: needsTools,
-  tasks: [
-    stateTask(when(isCut)),
-    see(
-      isSentFromPod,
-      (one) => isToPod(one) && one.code !== 0 && isCut(one.scene),
-      'Use the IP of the `shop` pod that isn’t on the same node as `tools`.',
-    ),
-    {
-      check: checkNodesListed,
-      isWaiting: (scene, view) => apartForUs(view, scene) < GRACE_US,
-    },
-    holds(({ scene }) => !isCut(scene)),
-  ],
+export const nodesAfterGrace = advising(
+  (view) => (isGraceOver(view, view.scene.atUs) ? undefined : waiting()),
+  provided(
+    ({ atUs }, view) =>
+      isGraceOver(view, atUs) ? undefined : 'That was too soon to tell. Look again after a minute.',
+    look('nodes', facts.nodeStatus),
+  ),
+);
+
+const hasLostNetwork = ({ machines }: Scene, node: string): boolean =>
+  machines.some(({ hasLostPodNetwork, name }) => name === node && hasLostPodNetwork);
+
+function lacksConfig({ list, scene }: LabView, node: string): boolean {
+  const isOn = scene.machines.some((host) => host.name === node && host.isOn);
+  return isOn && !list?.(node, '/etc/cni/net.d').some((file) => /\.(conf(list)?|json)$/.test(file));
+}
+
+/** It doesn't have to last: once `tools` is evicted, the file must be back to create it again. */
+export const configRemoved: StateCheck = {
+  what: '`worker-1` without a CNI configuration file',
+  judge(view, { programs }) {
+    if (lacksConfig(view, 'worker-1')) return 'done';
+    if (lacksConfig(view, 'worker-2')) {
+      return otherTarget('That was `worker-2`. Give its file the name back, and use `worker-1`.');
+    }
+    const isRenamed = programs.some(
+      ({ code, command }) => code === 0 && /^(mv|cp) .*conflist/.test(command),
+    );
+    return isRenamed
+      ? miss('The runtime still reads a file that ends in `.conflist`, `.conf` or `.json`.')
+      : undefined;
+  },
 };
 
-function checkNodesListed(view: LabView): string | undefined {
-  const lists = view.programs.filter((one) => ran(one, GET_NODES) && isCut(one.scene));
-  if (lists.some(({ scene }) => apartForUs(view, scene) >= GRACE_US)) return undefined;
-  if (!isCut(view.scene)) return 'The workers are connected again. Partition them first.';
-  return lists.length > 0 ? 'That was too soon to tell. Look again after a minute.' : '';
-}
+const toPodOnNode = inPod('pods/tools', {
+  ...fromTools,
+  judge(run, view) {
+    const pod = findAddressed(run, view);
+    if (pod === undefined) return NO_POD;
+    if (!isAnswered(run)) return miss('That request failed. Read the error.');
+    // After an eviction, there's no pod left on that node to ask.
+    if (!hasShopPod(view, 'worker-1')) return 'done';
+    if (pod.spec.nodeName !== 'worker-1') {
+      return otherTarget(`That pod is on \`${pod.spec.nodeName}\`. Use the one on \`worker-1\`.`);
+    }
+    return lacksConfig(view, 'worker-1')
+      ? 'done'
+      : miss('The file is back. Rename it again first.');
+  },
+});
 
-function adviseOnRequest({ programs }: LabView): string {
-  return /container not found|"tools" not found/.test(programs.findLast(isSentFromPod)!.output)
-    ? '`tools` is gone: pods are evicted after five minutes on a `NotReady` node. Give the file ' +
-        'its name back, create `tools` again, and send the request to any `shop` pod.'
-    : 'Use the pod’s own IP, which starts with `10.244`.';
-}
+const EVICTED = miss(
+  '`tools` is gone: pods are evicted after five minutes on a `NotReady` node. Give the file ' +
+    'its name back, create `tools` again, and send the request to any `shop` pod.',
+);
 
-export const plugin: Checklist = {
-  requires: needsTools,
-  tasks: [
-    stateTask(when(isUnplugged)),
-    // This comes first because the node's pods are evicted after five minutes.
-    added(see(isSentFromPod, (one) => isToPod(one) && one.code === 0, adviseOnRequest)),
-    // In any order, since a saved lab may have done it before the request.
-    added(
-      ranOnce(
-        (one) => matches(one, READ_NODE) && one.output.includes('cni plugin not initialized'),
-        ({ programs }) =>
-          programs.some((one) => matches(one, READ_NODE) && isUnplugged(one.scene))
-            ? 'Describe the node. The kubelet takes up to 15 seconds to report it.'
-            : undefined,
-      ),
-    ),
-    stateTask(when((scene) => !isUnplugged(scene))),
-  ],
+export const reachesPodOnNode: RunCheck = {
+  ...toPodOnNode,
+  judgeRun(program, view) {
+    const verdict = toPodOnNode.judgeRun(program, view);
+    const tools = findPod(view, 'tools');
+    const isGone = tools === undefined || tools.metadata.deletionTimestamp !== undefined;
+    return verdict !== undefined && verdict !== 'done' && isGone ? EVICTED : verdict;
+  },
+};
+
+export const kubeletReport = advising(
+  (view) => {
+    if (!lacksConfig(view, 'worker-1')) return 'The file is back. Rename it again first.';
+    const { conditions = [] } = readObject<Node>(view, '/registry/minions/worker-1')?.status ?? {};
+    return conditions.some(({ message = '' }) => NOT_INITIALIZED.test(message))
+      ? undefined
+      : waiting();
+  },
+  look('nodes/worker-1', {
+    what: 'the kubelet’s message',
+    shows: NOT_INITIALIZED,
+    tip: 'Describe the node. It appears up to 15 seconds after the file is renamed.',
+  }),
+);
+
+export const configRestored: StateCheck = {
+  what: 'the CNI configuration file back on `worker-1`',
+  judge(view) {
+    if (WORKERS.some((node) => lacksConfig(view, node))) return undefined;
+    return WORKERS.some((node) => hasLostNetwork(view.scene, node))
+      ? waiting('The kubelet hasn’t noticed the file yet.')
+      : 'done';
+  },
 };

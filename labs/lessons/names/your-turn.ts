@@ -2,8 +2,6 @@
  * The cross-namespace task. A DNS alias, a search domain and a hosts entry all solve it, so the
  * evidence is a request from the client that succeeded after the reader's last change.
  */
-import type { Checklist } from '../kit/checklists/index.ts';
-import { exists } from '../kit/checklists/tasks.ts';
 import { findObject } from '../kit/checks/checks.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import { matches, ran } from '../kit/checks/programs.ts';
@@ -20,9 +18,7 @@ const SHORT_NAME = /[\s'"](http:\/\/)?shop(:80)?\/?(['"\s]|$)/;
 const HIDES_RESULT = /\b(wget|curl)\b.*(;|&\s*$|\|(?!\s*grep\b))/;
 const CHANGE = /kubectl (create|apply|delete|edit|patch|replace|expose|run) /;
 
-export const yourTurn: Checklist = { tasks: [exists(CLIENT_KEY), { check: checkShortName }] };
-
-function checkShortName(view: LabView): string | undefined {
+export function checkShortName(view: LabView): string | undefined {
   const service = findObject(view, ALIAS_KEY)?.spec;
   // `kubectl create service externalname` sets a selector too, which has no effect.
   if (service?.['selector'] !== undefined && service['type'] !== 'ExternalName') {
