@@ -15,13 +15,13 @@ import { readPageSource } from '../../../src/curriculum/page-files.ts';
 
 testValidSolutions(lesson, [
   {
-    what: 'dropping all traffic from cp-1, then `kubectl exec`',
+    what: 'dropping all traffic from cp-1, then flushing the rules',
     step: 'closed',
     runs: [
-      ...on('worker-2', 'iptables -I INPUT -s cp-1 -j DROP'),
-      fail('kubectl exec web-2 -- true', 'i/o timeout'),
+      ...on('worker-1', 'iptables -I INPUT -s cp-1 -j DROP'),
+      fail('kubectl logs web-1', 'i/o timeout'),
       ...type('sleep 30; kubectl get nodes'),
-      ...on('worker-2', 'iptables -F'),
+      ...on('worker-1', 'iptables -F'),
     ],
   },
   {
@@ -75,7 +75,7 @@ test('a bare `ls` finds the log, and a reopened port doesn’t count as blocked'
   expect(run('fetch', 'curl worker-1', 'kubectl logs web-1', list)).toBe('passed');
   const block = 'ssh worker-1 iptables -A INPUT -p tcp --dport 10250 -j DROP';
   const late = `${block.replace('-A', '-D')}; sleep 30; kubectl get nodes`;
-  expect(run('closed', block, 'kubectl logs web-1', late)).toContain('open again');
+  expect(run('closed', block, 'kubectl logs web-1', late)).toContain('has opened again');
 });
 
 test('the chapter mentions flushing the firewall only to warn against it', () => {

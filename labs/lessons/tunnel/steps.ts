@@ -1,13 +1,43 @@
-import { checklistStep, typed } from '../kit/checklists/steps.ts';
-import { deploymentTask, manifestTask, shown } from '../kit/checklists/task-text.ts';
-import type { LessonText } from '../kit/definition/steps.ts';
+import { wasRun } from '../kit/checks/programs.ts';
+import { asSpecified, deploymentSpec, keptIfWorking, serviceSpec } from '../kit/starts/specs.ts';
+import { answering, ensure, keyExists } from '../kit/starts/starts.ts';
+import {
+  apiFails,
+  briefly,
+  declareLab,
+  deploymentTask,
+  exists,
+  goal,
+  manifestTask,
+  replaced,
+  request,
+  service,
+  shown,
+  toHost,
+  typed,
+} from '../kit/tasks/index.ts';
+import * as firewall from './firewall.ts';
+import * as logs from './logs.ts';
+import * as forward from './port-forward.ts';
+import { checkFirewall } from './your-turn.ts';
 
 const LOGS = 'kubectl logs web-1 --tail=1';
 const CURL_LOCAL = 'curl http://localhost:8080/';
+const FORWARD = 'kubectl port-forward service/shop 8080:80 > /dev/null &';
 const rule = (action: string, rest: string): string =>
   `ssh worker-1 iptables ${action} INPUT -p tcp --dport 10250 ${rest}`;
 
-export const words: LessonText = {
+const deployment = deploymentSpec('shop', 'nginx', 3);
+const shopService = serviceSpec('shop', 80);
+const forwarding = [
+  keptIfWorking(deployment),
+  asSpecified(shopService),
+  keyExists(deployment.key, 'kubectl create deployment shop --image=nginx --replicas=3; sleep 5'),
+  keyExists(shopService.key, 'kubectl expose deployment shop --port=80; sleep 2'),
+  ensure(forward.isForwarding, `${FORWARD} sleep 2; curl -sI localhost:8080`),
+];
+
+export const lab = declareLab({
   id: 'tunnel',
   title: 'Follow logs and port-forward to a pod',
   summary:
@@ -17,182 +47,242 @@ export const words: LessonText = {
   profile: 'kubernetes',
   firstTerminal: 'workstation',
   steps: [
-    checklistStep({
+    {
       id: 'fetch',
       title: 'Read a pod’s log',
       highlight: ['Pod/web-1'],
+      starts: [answering],
       tasks: [
         {
+          id: 'request',
           ...shown('Send it a request', 'curl http://worker-1/'),
           hint: 'This pod listens on its node’s own address.',
+          check: request({ to: toHost('worker-1', 80) }),
         },
         {
+          id: 'log',
           text: 'Find that request in the pod’s log.',
           hint: 'Use `kubectl logs`. `--tail=1` prints only the last line.',
           command: LOGS,
           prints: 'GET /',
+          check: logs.requestLogged,
         },
         {
+          id: 'file',
           text: 'On the node, look for the pod under `/var/log/pods`.',
           hint: 'Run `ls` there, with `ssh`.',
           command: 'ssh worker-1 ls /var/log/pods',
           prints: 'web-1',
+          check: logs.logDirectory,
+          isAdded: true,
         },
       ],
       done: 'the log is a file on the pod’s node.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'path',
       edition: 3,
       title: 'Follow the request',
       highlight: ['Pod/web-1'],
+      starts: [answering],
+      formerGoal: (view) =>
+        wasRun(view, /kubectl logs .*--v=[6-9]/) && wasRun(view, /kubectl exec /),
       tasks: [
         {
+          id: 'url',
           ...shown('See where it goes', `${LOGS} -v=6 2>&1 | grep -o 'url=.*'`),
           hint: '`grep` keeps only the URLs.',
           prints: '/pods/web-1/log',
+          check: logs.logUrl,
         },
         {
+          id: 'exec',
           text: 'Run `date` inside the pod.',
           hint: 'Use `kubectl exec`, with the command after `--`.',
           command: 'kubectl exec web-1 -- date',
           prints: 'UTC',
+          check: logs.dateInPod,
         },
       ],
       done: 'the API server relayed both commands to the kubelet.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'closed',
       title: 'Block the kubelet’s port',
       highlight: ['worker-1/kubelet'],
+      starts: [answering],
       tasks: [
         {
+          id: 'block',
           ...shown('Block the port', rule('-A', '-j DROP')),
           hint: '`-A` appends a rule for incoming packets.',
+          check: firewall.blocked,
         },
         {
+          id: 'logs',
           text: 'Try to read the log again. Give it half a minute.',
           hint: 'Wait for the error, which names an address.',
           command: LOGS,
           fails: 'i/o timeout',
+          check: logs.timesOut,
         },
         {
+          id: 'status',
           text: 'Once it’s been blocked for a minute, check the node’s status.',
           hint: 'List the nodes.',
           command: 'kubectl get nodes',
           solution: ['sleep 30', 'kubectl get nodes'],
           prints: 'worker-1',
           waitSeconds: 30,
+          check: firewall.statusAfterGrace,
+          isAdded: true,
         },
         {
+          id: 'unblock',
           text: 'Remove the rule, with `-D` in place of `-A`.',
           hint: 'The rest of the command stays the same.',
           command: rule('-D', '-j DROP'),
+          check: firewall.unblocked,
+          isAdded: true,
         },
       ],
       done: 'the node stayed `Ready` while `kubectl logs` timed out.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'forward',
       title: 'Forward a local port',
       view: 'network',
       highlight: ['Service/shop'],
+      starts: [deployment, shopService].map(asSpecified),
       tasks: [
-        deploymentTask(
-          'Create a Deployment `shop` with three nginx replicas.',
-          'shop --image=nginx --replicas=3',
-        ),
         {
+          id: 'create',
+          ...deploymentTask(
+            'shop',
+            'nginx',
+            3,
+            'Create a Deployment `shop` with three nginx replicas.',
+          ),
+        },
+        {
+          id: 'expose',
           text: 'Put a Service in front of it, on port 80.',
           hint: 'Use `kubectl expose deployment`, with `--port`.',
           ...typed('kubectl expose deployment shop --port=80', 2),
+          check: service('shop', { selects: 'shop-', port: 80 }),
         },
         {
-          ...shown(
-            'Forward a port in the background',
-            'kubectl port-forward service/shop 8080:80 > /dev/null &',
-            2,
-          ),
+          id: 'forward',
+          ...shown('Forward a port in the background', FORWARD, 2),
           hint: '8080 is the port on your workstation, and 80 is the Service’s.',
+          check: forward.started,
         },
         {
+          id: 'curl',
           text: 'Fetch the shop’s page from your own workstation.',
           hint: 'Curl port 8080 of `localhost`.',
           command: CURL_LOCAL,
           prints: 'Welcome to nginx!',
+          check: forward.answers(1),
         },
       ],
       done: 'a port on your workstation reaches the shop.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'one-pod',
       edition: 3,
       title: 'See which pods answer',
       view: 'network',
       highlight: ['Service/shop'],
+      starts: forwarding,
+      needs: [exists('deployments/shop'), forward.running],
       tasks: [
         {
+          id: 'requests',
           ...shown(
             'Send six requests',
             'for i in $(seq 6); do curl -sS -o /dev/null localhost:8080; done',
           ),
           hint: 'Each one is a new connection.',
+          check: forward.answers(6),
         },
         {
+          id: 'logs',
           ...shown('See which pods logged them', 'kubectl logs -l app=shop --prefix | grep curl'),
           hint: '`--prefix` adds the pod’s name to each line.',
           prints: '[pod/shop-',
+          check: forward.podsLogged,
         },
       ],
       done: 'one pod handled every request.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'lost',
       title: 'Replace the pods',
       view: 'network',
       highlight: ['Service/shop'],
+      starts: forwarding,
+      // The request that fails also ends the forward.
+      needs: [exists('deployments/shop'), briefly(forward.running)],
       tasks: [
         {
+          id: 'delete',
           text: 'Delete all the `shop` pods, so that they’re replaced.',
           hint: '`-l app=shop` selects them.',
           ...typed('kubectl delete pods -l app=shop', 5),
+          check: replaced('pods/shop-*'),
         },
         {
+          id: 'curl',
           text: 'Try the forwarded port again.',
           hint: 'Repeat the `curl`.',
           command: CURL_LOCAL,
           fails: 'Empty reply from server',
+          check: forward.isLost,
         },
       ],
       done: 'the Service has new pods, but your forward was tied to an old one.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'without',
       title: 'Stop the API server',
       highlight: ['kube-apiserver'],
+      starts: [answering],
       tasks: [
-        manifestTask(
-          'stop',
-          'kube-apiserver',
-          'Stop `kube-apiserver`, by moving its manifest on `cp-1`.',
-        ),
         {
+          id: 'stop',
+          ...manifestTask(
+            'stop',
+            'kube-apiserver',
+            'Stop `kube-apiserver`, by moving its manifest on `cp-1`.',
+          ),
+        },
+        {
+          id: 'logs',
           text: 'Try `kubectl logs` for `web-1`.',
           hint: 'It’s meant to fail.',
           command: LOGS,
           fails: 'EOF',
+          check: apiFails({ command: [/kubectl logs .*\bweb-1\b/, 'Try `kubectl logs web-1`.'] }),
         },
         {
+          id: 'on-node',
           text: 'Read that log some other way.',
           hint: 'It’s on `worker-1`. Use `crictl ps` and `crictl logs` there, or read the file.',
           command: "ssh worker-1 'tail -n 1 /var/log/pods/default_web-1_*/nginx/*.log'",
           prints: 'stdout',
+          check: logs.logOnNode,
+          isAdded: true,
         },
-        manifestTask('start', 'kube-apiserver', 'Start the API server again.'),
+        {
+          id: 'start',
+          ...manifestTask('start', 'kube-apiserver', 'Start the API server again.'),
+          isAdded: true,
+        },
       ],
       done: '`kubectl logs` failed, but the log was still on the node.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'your-turn',
       edition: 2,
       title: 'Lock down the kubelet’s port',
@@ -200,6 +290,7 @@ export const words: LessonText = {
       highlight: ['worker-1/kubelet'],
       tasks: [
         {
+          id: 'firewall',
           text:
             'Close port 10250 to every host that doesn’t need it. `kubectl logs`, the web ' +
             'server and `ssh` must still work.',
@@ -211,11 +302,14 @@ export const words: LessonText = {
               'Accept that source before you drop the rest.',
           ],
           solution: [rule('-A', '-s 10.0.0.21 -j ACCEPT'), rule('-A', '-j DROP'), LOGS],
+          check: goal(checkFirewall),
         },
       ],
       done:
         'only the API server’s host can reach the kubelet, and that’s all `kubectl ' +
         'logs` needs.',
-    }),
+    },
   ],
-};
+});
+
+export const { words } = lab;
