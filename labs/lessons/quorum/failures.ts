@@ -1,127 +1,158 @@
-/*
- * The guided steps. They read the cluster's state at the end of each program, so any method counts:
- * `systemctl`, `kill` or the power button.
- */
-import type { Scene } from '../../observers/scene-shape.ts';
-import { ranOnce, setUp, type Checklist, type Task } from '../kit/checklists/index.ts';
-import { added, holds, optional } from '../kit/checklists/tasks.ts';
-import { countMembersDown } from '../kit/checks/checks.ts';
+/* The guided steps' checks. A member is down if its unit is stopped, or if its host is off. */
+import { countMembersDown, membersDown } from '../kit/checks/checks.ts';
+import { failed, matches } from '../kit/checks/programs.ts';
 import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
-import { failed, matches, ran } from '../kit/checks/programs.ts';
+import {
+  component,
+  condition,
+  miss,
+  output,
+  power,
+  provided,
+  ran,
+  shownBy,
+} from '../kit/tasks/index.ts';
+import type { RunCheck, StateCheck } from '../kit/tasks/index.ts';
 
-export const breaks = /^etcd-\d/;
 export const PUT = /etcdctl put /;
-const READ = /etcdctl get /;
-const LOCAL_READ = /etcdctl get .*--consistency=s/;
-
-const countDown = ({ scene }: Pick<LabView, 'scene'>): number => countMembersDown(scene);
+export const STATUS = /etcdctl endpoint status\b/;
+const GET = /etcdctl get /;
+const NO_QUORUM = /deadline exceeded|no leader|timed out/;
+const TRY_AGAIN = 'That failed. If the members were electing a leader, try again.';
+const COURSE = [
+  /^etcdctl get (course( |$)|.*--(prefix|from-key))/,
+  'Read the key `course`.',
+] as const;
 
 export function isWriteWithoutQuorum(program: ProgramRun): boolean {
-  return failed(program, PUT) && countDown(program) === 2;
+  return failed(program, PUT) && countMembersDown(program.scene) === 2;
 }
 
-export const leader: Checklist = {
-  breaks,
-  tasks: [ranOnce((one) => ran(one, /etcdctl endpoint status\b/))],
-};
+export const statuses: RunCheck = provided(
+  (program) =>
+    findAsked(program).length < 3 - countMembersDown(program.scene)
+      ? 'That didn’t ask every member. Add `--cluster`.'
+      : undefined,
+  output({ by: STATUS, what: 'which member is the leader', shows: /\b(true|false)\b|eader" ?:/ }),
+);
 
-export const write: Checklist = { breaks, tasks: [ranOnce((one) => ran(one, PUT), explainWrite)] };
-
-export const oneDown: Checklist = {
-  breaks,
-  tasks: [stopMembers(1), ranOnce((one) => ran(one, PUT) && countDown(one) === 1, explainWrite)],
-};
-
-export const twoDown: Checklist = {
-  breaks,
-  tasks: [stopMembers(2), ranOnce(isWriteWithoutQuorum)],
-};
-
-export const staleRead: Checklist = {
-  breaks,
-  tasks: [
-    // A reader who knows the answer may go straight to the read that works.
-    optional(ranOnce((one) => failed(one, READ) && countDown(one) === 2, needLastMember)),
-    ranOnce((one) => ran(one, LOCAL_READ) && countDown(one) === 2, needLastMember),
-  ],
-};
-
-export const back: Checklist = {
-  breaks,
-  tasks: [
-    setUp((view) => {
-      if (!view.programs.some((one) => countDown(one) >= 2)) return 'Stop two members first.';
-      return countDown(view) < 2 ? undefined : '';
-    }),
-    afterRecovery((one) => ran(one, READ) && !matches(one, LOCAL_READ)),
-    afterRecovery((one) => ran(one, PUT)),
-  ],
-};
-
-export const cut: Checklist = {
-  breaks,
-  tasks: [
-    optional(holds((view) => countDown(view) === 0)),
-    optional(
-      holds(
-        ({ scene }) => isSplit(scene),
-        ({ scene }) =>
-          scene.links.some(({ state }) => state === 'cut')
-            ? 'Cut both links to the same member.'
-            : '',
-      ),
-    ),
-    { check: checkBothSides },
-    added(
-      ranOnce(
-        (one) => ran(one, LOCAL_READ) && findIsolated(one.scene) === one.machine,
-        ({ scene }) => (isSplit(scene) ? '' : 'This needs the partition. Cut both links again.'),
-      ),
-    ),
-  ],
-};
-
-function stopMembers(count: number): Task {
-  return setUp((view) => {
-    const down = countDown(view);
-    if (down === count) return undefined;
-    return down === count - 1 ? '' : `Members down: ${down}. This step needs ${count}.`;
-  });
+export function memberStopped(host: string): StateCheck {
+  const [unit, off] = [component('etcd', 'stopped', host), power('off', host)];
+  const isOff = (view: LabView): boolean => off.holds!(view) === 'done';
+  return {
+    ...unit,
+    breaks: new RegExp(`^${host}`),
+    judge: (view, since) =>
+      isOff(view) ? 'done' : (unit.judge(view, since) ?? off.judge(view, since)),
+    holds: (view) => (isOff(view) ? 'done' : (unit.holds!(view) ?? off.holds!(view))),
+  };
 }
 
-function explainWrite({ programs }: LabView): string | undefined {
-  const last = programs.at(-1);
-  const isTimeout = last && failed(last, PUT) && last.output.includes('deadline exceeded');
-  return isTimeout ? 'That timed out. If the members were electing a leader, try again.' : '';
+export const twoDown: StateCheck = condition(
+  'two of the three members stopped',
+  ({ scene }) => countMembersDown(scene) === 2,
+  'members',
+);
+
+export function downAtMost(count: number): StateCheck {
+  const what = `${3 - count} members running`;
+  return condition(what, ({ scene }) => countMembersDown(scene) <= count, 'members');
 }
 
-function needLastMember(view: LabView): string {
-  return countDown(view) === 2 ? '' : 'This step needs exactly one member up.';
+/** Without a value in the command, etcdctl reads it from stdin. */
+function setsCourse(value: string): readonly [RegExp, string] {
+  const pattern = new RegExp(`^etcdctl put course( (-- )?${value})?( --\\w|$)`);
+  return [pattern, `Use the key \`course\` and the value \`${value}\`.`];
 }
 
-function afterRecovery(isMatch: (program: ProgramRun) => boolean): Task {
-  return holds(({ programs }) => {
-    const lost = programs.findIndex((one) => countDown(one) >= 2);
-    return lost !== -1 && programs.slice(lost).some((one) => countDown(one) < 2 && isMatch(one));
-  });
+export function committed(value: string): RunCheck {
+  return askingLiveMember(ran({ by: PUT, about: setsCourse(value), otherwise: TRY_AGAIN }));
 }
 
-function checkBothSides({ programs }: LabView): string | undefined {
-  const writes = programs.filter((one) => matches(one, PUT) && isSplit(one.scene));
-  const outcomes = new Set(writes.map(({ code }) => code === 0)).size;
-  if (outcomes === 2) return undefined;
-  return outcomes === 0 ? '' : 'That was one side. Use `ssh` to write on the other.';
+export function timedOut(value: string): RunCheck {
+  return askingLiveMember(ran({ by: PUT, about: setsCourse(value), fails: NO_QUORUM }));
 }
 
-const isSplit = (scene: Scene): boolean => findIsolated(scene) !== undefined;
+/** For two tasks in a row that each prove the same recovery. */
+export const inAnyOrder = (check: RunCheck): RunCheck => ({ ...check, isReadOnly: true });
 
-/** The member that is partitioned from all the others, if all are running. */
-function findIsolated(scene: Scene): string | undefined {
-  if (countMembersDown(scene) > 0) return undefined;
-  const names = scene.machines.filter(({ role }) => role === 'etcd').map(({ name }) => name);
-  const isCut = (a: string, b: string): boolean =>
-    scene.links.some(({ from, to, state }) => state === 'cut' && from === a && to === b);
-  return names.find((one) =>
-    names.every((other) => other === one || isCut(one, other) || isCut(other, one)),
-  );
+export const failedRead: RunCheck = askingLiveMember(
+  ran({ by: GET, about: COURSE, fails: NO_QUORUM }),
+);
+
+export const localRead: RunCheck = read('That failed. A local read needs `--consistency=s`.');
+
+export const defaultRead: RunCheck = provided(
+  ({ command }) =>
+    command.includes('--consistency=s')
+      ? 'That was a serializable read. Leave out `--consistency`.'
+      : undefined,
+  read(TRY_AGAIN),
+);
+
+export const isolatedRead: RunCheck = provided(
+  (program) =>
+    findAsked(program).join() === 'etcd-1'
+      ? undefined
+      : 'The isolated member is `etcd-1`. Ask only that one, with `ssh`.',
+  read('That failed. Only one kind of read works without a quorum.'),
+);
+
+export const bothSides: StateCheck = {
+  judge(_, { programs }) {
+    const writes = programs.filter((one) => matches(one, PUT));
+    const own = writes.filter((one) => matches(one, /etcdctl put course\b(?!\S)/));
+    const alone = own.findLast(
+      (one) => NO_QUORUM.test(one.output) && one.code !== 0 && findAsked(one).includes('etcd-1'),
+    );
+    const together = own.findLast(({ code }) => code === 0);
+    if (alone && together) {
+      const [first, second] = [alone, together].map(({ command }) => command.split(' --')[0]);
+      return first === second ? miss('Both had the same value. Write a different one.') : 'done';
+    }
+    const last = writes.at(-1);
+    if (last === undefined) return undefined;
+    if (last !== own.at(-1)) return miss('Use the key `course`.');
+    if (last !== alone && last !== together) return miss(TRY_AGAIN);
+    return miss('That was one side. Use `ssh` to write on the other.');
+  },
+};
+
+/** The output may be empty, because a reader who skipped ahead has never written the key. */
+function read(otherwise: string): RunCheck {
+  const findHidden = (program: ProgramRun): string | undefined => {
+    const { command, output: printed } = program;
+    const isHidden =
+      /--(keys|count)-only/.test(command) ||
+      (printed !== '' && /^(course)?$/.test(shownBy(program).trim())) ||
+      (!/^etcdctl get course( |$)/.test(command) && !printed.includes('course'));
+    return isHidden ? 'That doesn’t show the value of `course`.' : undefined;
+  };
+  return askingLiveMember(provided(findHidden, ran({ by: GET, about: COURSE, otherwise })));
+}
+
+/** A request to a stopped member times out too, but that says nothing about the quorum. */
+function askingLiveMember(check: RunCheck): RunCheck {
+  return {
+    ...check,
+    judgeRun(program, view) {
+      const verdict = check.judgeRun(program, view);
+      const [asked, ...others] = findAsked(program);
+      const isDown = membersDown(program.scene).some(({ name }) => name === asked);
+      return verdict && program.code !== 0 && isDown && others.length === 0
+        ? miss(`That asked only \`${asked}\`, where etcd is down. Ask a member that’s running.`)
+        : verdict;
+    },
+  };
+}
+
+/** The hosts whose member etcdctl tried to connect to. */
+function findAsked({ addresses, machine, scene }: ProgramRun): string[] {
+  const local = addresses.includes('127.0.0.1') ? machine : undefined;
+  return scene.machines
+    .filter(
+      ({ address, name, role }) =>
+        role === 'etcd' && (name === local || addresses.includes(address)),
+    )
+    .map(({ name }) => name);
 }
