@@ -1,95 +1,101 @@
-/* The guided steps. They follow the Lease, so it doesn't matter which node has it. */
+/* The guided steps' checks. They follow the Lease, so it doesn't matter which node has it. */
 import type { MachineSnapshot, Scene } from '../../observers/scene-shape.ts';
+import { controlPlane, listScenes, podsNamed } from '../kit/checks/checks.ts';
+import { hasFrozenServer, isServerFrozen } from '../kit/checks/frozen-api-server.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
 import {
-  findResumeUs,
-  hasFrozenServer,
-  isServerFrozen,
-  resumeServer,
-} from '../kit/checklists/frozen-server.ts';
-import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
-import { added, holds, optional } from '../kit/checklists/tasks.ts';
-import { controlPlane, inspectedThenReached, listScenes } from '../kit/checks/checks.ts';
-import type { Check, LabView, ProgramRun } from '../kit/definition/lesson.ts';
-import { failed, kubectlOn, ran, readKubeSystem, wasRun } from '../kit/checks/programs.ts';
+  component,
+  leads,
+  look,
+  miss,
+  once,
+  otherTarget,
+  output,
+  power,
+  ran,
+} from '../kit/tasks/index.ts';
+import type { RunCheck, StateCheck } from '../kit/tasks/index.ts';
 
 type IsOut = (machine: MachineSnapshot) => boolean;
 
-const GET_LEASES = kubectlOn('get|describe', 'leases?');
-const MOVE_LEADER = /etcdctl move-leader /;
-const breaks = /^cp-\d/;
+const MANAGER = 'kube-controller-manager';
+const LEASE = `kube-system:leases/${MANAGER}`;
+const NODE = { role: 'control-plane' } as const;
 
-const isLeaseRead = (one: ProgramRun): boolean => ran(one, GET_LEASES) && readKubeSystem(one);
+export const holder: RunCheck = look(LEASE, {
+  what: 'who holds the Lease',
+  shows: /\bcp-\d/,
+  field: /holderIdentity/,
+});
 
-export const holder: Checklist = {
-  tasks: [
-    ranOnce(isLeaseRead, (view) =>
-      wasRun(view, GET_LEASES) ? 'That was a different namespace. Add `-n kube-system`.' : '',
-    ),
-    added(
-      ranOnce((one) => isLeaseRead(one) && /leaseDurationSeconds|Lease Duration/.test(one.output)),
-    ),
-  ],
+export const duration: RunCheck = look(LEASE, {
+  what: 'how long it’s valid',
+  shows: /leaseDurationSeconds|Lease Duration/,
+  field: /leaseDurationSeconds/,
+  tip: 'Add `-o yaml`.',
+});
+
+export const memberId: RunCheck = output({
+  by: /etcdctl (member list|endpoint )/,
+  on: 'cp-1',
+  what: 'the ID of `cp-2`’s member',
+  shows: hasMemberId,
+  tip: 'Use `etcdctl member list`.',
+});
+
+const moved = ran({
+  by: /etcdctl move-leader/,
+  otherwise: 'That failed. Pass the member’s ID, and run it on the etcd leader’s node.',
+});
+
+export const leaderMoved: RunCheck = {
+  ...moved,
+  judgeRun(program, view) {
+    const verdict = moved.judgeRun(program, view);
+    return verdict !== 'done' || hasMemberId(program.command, view)
+      ? verdict
+      : otherTarget('That wasn’t the ID of `cp-2`. Run it again, on the etcd leader’s node.');
+  },
 };
 
-export const twoElections: Checklist = {
-  tasks: [
-    optional(ranOnce((one) => ran(one, /etcdctl (member list|endpoint status)/))),
-    ranOnce(
-      (one) => ran(one, MOVE_LEADER),
-      ({ programs }) =>
-        programs.some((one) => failed(one, MOVE_LEADER))
-          ? 'That failed. Pass the member’s ID, and run it on the etcd leader’s node.'
-          : '',
-    ),
-    holds(({ programs }) =>
-      programs
-        .slice(programs.findIndex((one) => ran(one, MOVE_LEADER)))
-        .some((one, at) => at > 0 && isLeaseRead(one)),
-    ),
-  ],
-};
+export const serverFrozen: StateCheck = onLeader(
+  component('kube-apiserver', 'frozen', NODE),
+  isServerFrozen,
+);
+export const holderAfterFreeze: RunCheck = newHolder(isServerFrozen);
 
-export const cannotRenew: Checklist = failOver(isServerFrozen);
-export const holderOff: Checklist = failOver(isGoingDown);
+export const holderOff: StateCheck = onLeader(power('off', NODE), isGoingDown);
+export const holderAfterPowerOff: RunCheck = newHolder(isGoingDown);
 
-export const goOn: Checklist = {
-  breaks,
-  tasks: [resumeServer, { check: checkRejoined, isWaiting: (scene) => !isHealthy(scene) }],
-};
+export const holderAfterResume: RunCheck = once(
+  ({ scene }) => !hasFrozenServer(scene) && podsNamed(scene, MANAGER).length === 3,
+  'That was too soon. Check it again once all three controller managers are running.',
+  holder,
+);
 
-/** The reader takes out the leader's node in some way, and then sees a standby in its place. */
-function failOver(isOut: IsOut): Checklist {
-  const isReplaced = (lost: Loss, at: Scene): boolean =>
-    at.atUs >= lost.atUs && ![undefined, lost.name].includes(holderOf(at));
-  const hasReplacement = (view: LabView): boolean => {
-    const lost = findLostHolder(view, isOut);
-    return lost !== undefined && isReplaced(lost, view.scene);
-  };
-  const checkSeen: Check = (view) => {
-    const lost = findLostHolder(view, isOut);
-    if (!lost) return '';
-    const reads = view.programs.filter((one) => isLeaseRead(one) && one.atUs >= lost.atUs);
-    if (reads.some(({ scene }) => isReplaced(lost, scene))) return undefined;
-    if (reads.length === 0) return '';
-    return hasReplacement(view)
-      ? 'Check it again.'
-      : `\`${lost.name}\` still holds it. Keep checking.`;
-  };
+/** A failure of the node that held the Lease. It has to last until a standby has taken over. */
+function onLeader(failure: StateCheck, isOut: IsOut): StateCheck {
   return {
-    breaks,
-    tasks: [
-      holds(
-        (view) => findLostHolder(view, isOut) !== undefined,
-        ({ scene }) => {
-          const wrong = controlPlane(scene).find(isOut);
-          return (
-            wrong && `\`${wrong.name}\` did not hold the Lease. Bring it back, and try the leader.`
-          );
-        },
-      ),
-      { check: checkSeen, isWaiting: (_, view) => !hasReplacement(view) },
-    ],
+    ...failure,
+    judge(view, since) {
+      const verdict = failure.judge(view, since);
+      const lost = verdict === 'done' ? findLatestLoss(view, isOut) : undefined;
+      return lost === undefined || lost.wasHolder
+        ? verdict
+        : miss(`\`${lost.name}\` did not hold the Lease. Bring it back, and try the leader.`);
+    },
+    holds: (view) =>
+      controlPlane(view.scene).some(isOut) || hasReplacement(view, isOut) ? 'done' : undefined,
   };
+}
+
+function newHolder(isOut: IsOut): RunCheck {
+  const tooSoon = 'The Lease hadn’t moved yet. Keep checking.';
+  return once((view) => hasReplacement(view, isOut), tooSoon, holder);
+}
+
+function hasReplacement(view: LabView, isOut: IsOut): boolean {
+  return ![undefined, findLatestLoss(view, isOut)?.name].includes(holderOf(view.scene));
 }
 
 /** A shutdown ends the controller manager before the host is off. */
@@ -99,48 +105,38 @@ function isGoingDown({ isOn, units }: MachineSnapshot): boolean {
 
 interface Loss {
   readonly name: string;
-  readonly atUs: number;
+  /** Also set if nothing earlier can tell. */
+  readonly wasHolder: boolean;
 }
 
-/** The first node that held the Lease when it went out, or for which nothing earlier can tell. */
-function findLostHolder(view: LabView, isOut: IsOut): Loss | undefined {
-  const scenes = listScenes(view);
-  for (const [at, scene] of scenes.entries()) {
+function findLatestLoss(view: LabView, isOut: IsOut): Loss | undefined {
+  const scenes = [...(view.scenesBeforeInputs ?? []), ...listScenes(view)].sort(
+    (a, b) => a.atUs - b.atUs,
+  );
+  const namesOut = (scene?: Scene): string[] =>
+    scene
+      ? controlPlane(scene)
+          .filter(isOut)
+          .map(({ name }) => name)
+      : [];
+  for (let at = scenes.length - 1; at >= 0; at--) {
     const before = scenes[at - 1];
-    const lost = controlPlane(scene).find(
-      (node) => isOut(node) && (!before || holderOf(before) === node.name),
-    );
-    if (lost) return { name: lost.name, atUs: scene.atUs };
+    const name = namesOut(scenes[at]).find((one) => !namesOut(before).includes(one));
+    if (name) return { name, wasHolder: !before || holderOf(before) === name };
   }
   return undefined;
 }
 
-function checkRejoined(view: LabView): string | undefined {
-  const frozenUs = listScenes(view).find(hasFrozenServer)?.atUs ?? Infinity;
-  // The first read belongs to the previous step, even if the kubelet has ended the freeze by then.
-  const [first] = view.programs.filter((one) => one.atUs > frozenUs && ran(one, GET_LEASES));
-  const resumeUs = findResumeUs(view) ?? Infinity;
-  const isLook = (one: ProgramRun): boolean =>
-    one.atUs > frozenUs &&
-    ran(one, GET_LEASES) &&
-    !hasFrozenServer(one.scene) &&
-    (one.atUs > resumeUs || one !== first);
-  return inspectedThenReached(view, isLook, isHealthy) ? undefined : '';
-}
-
 /** The node with the active controller manager. */
 function holderOf(scene: Scene): string | undefined {
-  const leads = ({ isOn, pods }: MachineSnapshot): boolean =>
-    isOn && pods.some(({ manager }) => manager?.isLeader === true);
-  return controlPlane(scene).find(leads)?.name;
+  return controlPlane(scene).find(leads(MANAGER))?.name;
 }
 
-/** Whether every control-plane node is on, with all static pods running and a ready API server. */
-function isHealthy(scene: Scene): boolean {
-  return controlPlane(scene).every(
-    ({ isOn, pods }) =>
-      isOn &&
-      pods.every(({ state }) => state === 'running') &&
-      pods.some(({ apiserver, isFrozen: isStill }) => apiserver?.isReady === true && !isStill),
-  );
+/** etcdctl prints IDs in hexadecimal, but in JSON they're decimal. */
+function hasMemberId(text: string, view: LabView): boolean {
+  const node = controlPlane(view.scene).find(({ name }) => name === 'cp-2');
+  const id = node?.pods.find(({ etcd }) => etcd)?.etcd?.memberId;
+  if (id === undefined) return false;
+  const number = BigInt(`0x${id}`);
+  return text.includes(number.toString(16)) || text.includes(number.toString());
 }
