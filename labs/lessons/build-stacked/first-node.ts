@@ -1,69 +1,173 @@
 /* The steps from empty hosts to a cluster of one node. */
-import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
-import { added, holds, optional } from '../kit/checklists/tasks.ts';
 import { countServing } from '../kit/checks/checks.ts';
+import { matches } from '../kit/checks/programs.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
-import { matches, ran, wasRun } from '../kit/checks/programs.ts';
-import { breaks, KUBECTL } from './joins.ts';
 import {
-  countBackends,
-  findMissingFlag,
-  findNode,
-  hasJoined,
-  hasKubeconfig,
-  hasNetworkPlugin,
-  hasPackages,
-  isNodeReady,
-} from './progress.ts';
+  anyOf,
+  look,
+  output,
+  ran,
+  reached,
+  shown,
+  waiting,
+  type Fact,
+  type Miss,
+  type Step,
+} from '../kit/tasks/index.ts';
+import { CONFIGURE_BALANCER, COPY_KUBECONFIG, INIT, install, NODES, waitFor } from './commands.ts';
+import { countBackends, findMissingFlag, hasJoined, hasKubeconfig } from './progress.ts';
+import { hasNetworkPlugin, hasPackages, isNodeReady } from './progress.ts';
+import { initialized, prepared, starts } from './starts.ts';
 
-export const packages: Checklist = {
-  breaks,
-  tasks: [
-    { check: checkPackages },
-    added(
-      ranOnce(
-        (one) => matches(one, /journalctl|systemctl status/) && one.output.includes('config.yaml'),
-      ),
-    ),
-  ],
+const NO_NETWORK = /NetworkPluginNotReady|cni plugin not initialized/;
+
+const whyNotReady: Fact = {
+  what: 'why it isn’t ready',
+  shows: NO_NETWORK,
+  tip: 'Read the message of its `Ready` condition.',
 };
 
-export const balancer: Checklist = {
-  breaks,
-  tasks: [
-    optional(ranOnce((one) => one.code === 0 && one.command.includes('kubernetes.cfg.example'))),
-    holds(
-      ({ scene }) => countBackends(scene) >= 3,
-      (view) =>
-        view.file?.('lb', '/etc/haproxy/haproxy.cfg')?.includes('cp-3')
-          ? 'HAProxy hasn’t read the new file. Restart it.'
-          : '',
-    ),
-  ],
-};
+const readsExample = anyOf(
+  output({
+    by: /(cat|tail|head|grep|sed|awk) /,
+    on: 'lb',
+    about: [/kubernetes\.cfg\.example/, 'That’s another file. Read `kubernetes.cfg.example`.'],
+    what: 'the API servers that it lists',
+    shows: /server cp-\d/,
+    tip: 'They’re at the end.',
+  }),
+  ran({ by: /(less|more|vim?|view|nano) .*kubernetes\.cfg\.example/, on: 'lb' }),
+);
 
-export const init: Checklist = {
-  breaks,
+export const packages: Step = {
+  id: 'packages',
+  title: 'Install the packages',
+  highlight: ['cp-1', 'worker-1'],
   tasks: [
-    holds((view) => wasRun(view, /kubeadm certs certificate-key/) || hasJoined(view, 'cp-1')),
-    { check: checkInit },
-    holds(hasKubeconfig),
-    ranOnce((one) => ran(one, KUBECTL) && countServing(one.scene, 'kube-apiserver') > 0),
-  ],
-};
-
-export const network: Checklist = {
-  breaks,
-  requires: (view) => (findNode(view, 'cp-1') ? undefined : 'Run `kubeadm init` on `cp-1` first.'),
-  tasks: [
-    optional(
-      ranOnce(({ output }) => /NetworkPluginNotReady|cni plugin not initialized/.test(output)),
-    ),
     {
-      ...holds((view) => isNodeReady(view, 'cp-1')),
-      isWaiting: (_, view) => hasNetworkPlugin(view),
+      id: 'install',
+      ...shown(
+        'Install and hold the Kubernetes packages on four hosts',
+        install('cp-1', 'cp-2', 'cp-3', 'worker-1'),
+      ),
+      hint: 'Select the command to put it in the terminal.',
+      prints: 'set on hold',
+      check: reached(checkPackages),
+    },
+    {
+      id: 'log',
+      text: 'The kubelet on `cp-1` keeps restarting. Find out why.',
+      hint: 'It’s a systemd service, so `journalctl -u kubelet` has its log.',
+      command: 'ssh cp-1 journalctl -u kubelet -n 5',
+      prints: 'config.yaml',
+      check: output({
+        by: /journalctl\b|systemctl status /,
+        on: 'cp-1',
+        what: 'why the kubelet exits',
+        shows: /config\.yaml/,
+        tip: 'Read the last lines of its log.',
+      }),
+      isAdded: true,
     },
   ],
+  done: 'each host has a kubelet, which keeps restarting until kubeadm configures it.',
+};
+
+export const balancer: Step = {
+  id: 'balancer',
+  title: 'Set up the load balancer',
+  highlight: ['lb'],
+  tasks: [
+    {
+      id: 'read',
+      text: 'On `lb`, read `/etc/haproxy/kubernetes.cfg.example`.',
+      hint: 'Use `ssh` and `cat`.',
+      command: 'ssh lb tail -n 17 /etc/haproxy/kubernetes.cfg.example',
+      prints: 'cp-3',
+      check: readsExample,
+      isOptional: true,
+    },
+    {
+      id: 'configure',
+      text: 'Make HAProxy use it. Its configuration file is `haproxy.cfg`, in the same folder.',
+      hint: 'Copy the example over it, then restart the service `haproxy`.',
+      command: CONFIGURE_BALANCER,
+      check: reached(checkBalancer),
+    },
+  ],
+  done: '`lb:6443` accepts connections, though it has no API server to send them to yet.',
+};
+
+export const init: Step = {
+  id: 'init',
+  title: 'Initialize the first node',
+  highlight: ['cp-1'],
+  starts: starts.init,
+  needs: prepared,
+  tasks: [
+    {
+      id: 'key',
+      ...shown('Generate a certificate key', INIT[0]!),
+      hint: 'It’s kept in the shell variable `key`.',
+      check: reached(checkKey),
+    },
+    {
+      id: 'init',
+      ...shown('Initialize `cp-1`', INIT[1]!),
+      hint: 'Select the command to put it in the terminal.',
+      prints: 'initialized successfully',
+      check: reached(checkInit, ran({ by: /kubeadm init(?! phase)/, on: 'cp-1' })),
+    },
+    {
+      id: 'kubeconfig',
+      text: 'Create `~/.kube`, and copy `cp-1`’s `/etc/kubernetes/admin.conf` there as `config`.',
+      hint: 'Use `mkdir`, then `scp`.',
+      command: COPY_KUBECONFIG,
+      check: reached(checkKubeconfig),
+    },
+    {
+      id: 'list',
+      text: 'List the nodes.',
+      hint: 'Use `kubectl get`.',
+      command: NODES,
+      prints: 'NotReady',
+      check: look('nodes'),
+    },
+  ],
+  done: 'the control plane is running on `cp-1`, and `kubectl` reaches it through `lb`.',
+};
+
+export const network: Step = {
+  id: 'network',
+  title: 'Install a CNI plugin',
+  highlight: ['cp-1/kubelet'],
+  starts: starts.network,
+  needs: [initialized],
+  tasks: [
+    {
+      id: 'why',
+      text: 'Find out why `cp-1` isn’t `Ready`.',
+      hint: 'Describe the Node, and read its `Ready` condition.',
+      command: "kubectl describe node cp-1 | grep -o 'Network plugin.*'",
+      prints: 'cni plugin not initialized',
+      check: anyOf(
+        look('nodes/cp-1', whyNotReady),
+        output({ by: /journalctl\b/, on: 'cp-1', what: whyNotReady.what, shows: NO_NETWORK }),
+      ),
+      isOptional: true,
+    },
+    {
+      id: 'apply',
+      text: 'Fix that with `cni.yaml`.',
+      isSpoiler: true,
+      hint: 'Apply it, and give the node a few seconds.',
+      command: 'kubectl apply -f cni.yaml',
+      waitSeconds: 10,
+      solution: ['kubectl apply -f cni.yaml', waitFor('cp-1')],
+      check: reached(checkNetwork, ran({ by: /kubectl (apply|create) / })),
+    },
+  ],
+  done: '`cp-1` is `Ready`, so pods that need the pod network can start.',
 };
 
 function checkPackages(view: LabView): string | undefined {
@@ -75,12 +179,43 @@ function checkPackages(view: LabView): string | undefined {
   return unheld && `The packages on \`${unheld}\` aren’t on hold.`;
 }
 
-function checkInit(view: LabView): string | undefined {
+function checkBalancer(view: LabView): string | undefined {
+  if (countBackends(view.scene) >= 3) return undefined;
+  const isCopied = view.file?.('lb', '/etc/haproxy/haproxy.cfg')?.includes('cp-3');
+  if (isCopied) return 'HAProxy hasn’t read the new file. Restart it.';
+  const last = view.programs.findLast((one) => matches(one, /(cp|mv|systemctl re\w+) /));
+  return last?.machine === 'lb'
+    ? '`/etc/haproxy/haproxy.cfg` doesn’t list the API servers yet.'
+    : '';
+}
+
+/** `kubeadm init` makes up a key if it's given none. */
+function checkKey(view: LabView): string | undefined {
+  const hasKey = view.programs.some(
+    (one) => one.code === 0 && matches(one, /kubeadm certs certificate-key/),
+  );
+  return hasKey || hasJoined(view, 'cp-1') ? undefined : '';
+}
+
+function checkInit(view: LabView): string | Miss | undefined {
   if (!hasJoined(view, 'cp-1')) return '';
   const flag = findMissingFlag(view);
   if (flag) return `\`kubeadm init\` ran without \`${flag}\`. Reset \`cp-1\` and try again.`;
-  const wasUp = [view, ...view.programs].some(
-    ({ scene }) => countServing(scene, 'kube-apiserver') > 0,
-  );
-  return wasUp ? undefined : 'The API server isn’t ready.';
+  const isUp = countServing(view.scene, 'kube-apiserver') > 0;
+  return isUp ? undefined : waiting('The API server isn’t ready.');
+}
+
+function checkKubeconfig(view: LabView): string | undefined {
+  if (hasKubeconfig(view)) return undefined;
+  const names = view.list?.('workstation', '/root/.kube') ?? [];
+  if (names.includes('config')) return '`~/.kube/config` isn’t `cp-1`’s current `admin.conf`.';
+  if (names.includes('admin.conf')) return 'kubectl reads `~/.kube/config`, so rename the file.';
+  return view.file?.('cp-1', '/root/.kube/config')
+    ? 'That set up `kubectl` on `cp-1`. Copy the file to your workstation too, with `scp`.'
+    : '';
+}
+
+function checkNetwork(view: LabView): string | Miss | undefined {
+  if (isNodeReady(view, 'cp-1')) return undefined;
+  return hasNetworkPlugin(view) ? waiting() : '';
 }

@@ -1,133 +1,93 @@
-/* The steps that add, lose and replace nodes. */
+/* The checks for the steps that add, lose and replace nodes. */
 import type { Pod } from '../../cluster/api/index.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
 import { isReady, listObjects } from '../kit/checks/api-objects.ts';
-import { ranOnce, setUp, type Checklist, type Task } from '../kit/checklists/index.ts';
-import { added, holds, optional } from '../kit/checklists/tasks.ts';
-import {
-  controlPlane,
-  countInRotation,
-  countPoweredOff,
-  findLoss,
-  listScenes,
-  podsNamed,
-} from '../kit/checks/checks.ts';
+import { countInRotation, countServing, findLoss } from '../kit/checks/checks.ts';
+import { findRuns, matches, requested, wasRun } from '../kit/checks/programs.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import {
-  failed,
-  findRuns,
-  kubectlOn,
-  matches,
+  advising,
+  anyOf,
+  briefly,
+  condition,
+  look,
+  power,
+  provided,
   ran,
-  requested,
-  wasRun,
-} from '../kit/checks/programs.ts';
-import {
-  canJoin,
-  findNode,
-  hasJoined,
-  hasJoinedInRole,
-  hasNetworkPlugin,
-  isHalfJoined,
-  isNodeReady,
-  memberOn,
-} from './progress.ts';
+  reached,
+  sent,
+  waiting,
+  waitUntil,
+  type Miss,
+  type Since,
+  type StateCheck,
+} from '../kit/tasks/index.ts';
+import { canJoin, findNode, hasJoined, hasJoinedInRole, hasNetworkPlugin } from './progress.ts';
+import { isHalfJoined, isNodeReady, memberOn } from './progress.ts';
 
-/** Hosts start out empty, and the checks say what each one lacks. */
-export const breaks = /./;
-export const KUBECTL = /kubectl /;
+const REQUESTS = 'certificatesigningrequests';
 
-const SHUTTING_DOWN = 'It’s still shutting down. Wait until it’s off.';
+const isOff = ({ machines }: Scene, host: string): boolean =>
+  machines.some(({ isOn, name }) => name === host && !isOn);
 
-const isThirdOff = (at: Scene): boolean =>
-  controlPlane(at).some(({ isOn, name }) => name === 'cp-3' && !isOn);
-
-export const second: Checklist = {
-  breaks,
-  tasks: [
-    holds((view) => wasRun(view, /kubeadm token create/) || hasJoined(view, 'cp-2')),
-    joinNode('cp-2'),
-    added(ranOnce((one) => ran(one, /etcdctl member list/) && one.output.includes('cp-2'))),
-  ],
-};
-
-export const twoMembers: Checklist = {
-  breaks,
-  tasks: [
-    setUp(({ scene }) => {
-      if (isStranded(scene)) return undefined;
-      if (isShuttingDown(scene)) return SHUTTING_DOWN;
-      return (memberOn(scene, 'cp-1')?.voters.length ?? 0) > 2
-        ? 'This step needs two members. Run `kubeadm reset` on `cp-3` and delete its Node first.'
-        : '';
-    }, isShuttingDown),
-    ranOnce((one) => failed(one, KUBECTL) && isStranded(one.scene)),
-    added(
-      ranOnce(
-        (one) => matches(one, /etcdctl endpoint /) && isStranded(one.scene),
-        ({ scene }) => (isStranded(scene) ? '' : 'This needs `cp-2` to be off.'),
-      ),
-    ),
-  ],
-};
-
-export const third: Checklist = {
-  breaks,
-  tasks: [
-    setUp(
-      ({ scene }) => (countPoweredOff(scene) === 0 && countInRotation(scene) > 0 ? undefined : ''),
-      (scene) => countPoweredOff(scene) === 0,
-    ),
-    { ...joinNode('cp-3'), check: (view) => checkNode(view, 'cp-3') ?? checkNode(view, 'cp-2') },
-    added({ check: checkDnsSpread }),
-  ],
-};
-
-export const worker: Checklist = {
-  breaks,
-  tasks: [
-    joinNode('worker-1'),
-    added(ranOnce((one) => ran(one, kubectlOn('get|describe', 'csr|certificatesigningrequests?')))),
-  ],
-};
-
-export const replace: Checklist = {
-  breaks,
-  tasks: [
-    holds(
-      (view) => findLostMember(view) !== undefined,
-      ({ scene }) => (isShuttingDown(scene) ? SHUTTING_DOWN : ''),
-    ),
-    setUp(checkRemoved),
-    optional(
-      holds((view) =>
-        findRuns(view, /kubeadm reset/).some(
-          (one) => one.machine === 'cp-3' && one.atUs > (findLostMember(view)?.atUs ?? Infinity),
-        ),
-      ),
-    ),
-    { ...joinNode('cp-3'), check: checkReplaced },
-  ],
-};
-
-export const yourTurn: Checklist = { breaks, tasks: [{ check: checkYourTurn }] };
-
-function joinNode(host: string): Task {
-  return {
-    check: (view) => checkNode(view, host),
-    isWaiting: (_, view) => hasJoinedInRole(view, host) && !isHalfJoined(view, host),
-  };
+/** The list is empty while no member runs, which doesn't mean that any was removed. */
+function isListed(view: LabView, host: string): boolean {
+  const members = view.members?.() ?? [];
+  return members.length === 0 || members.some(({ name }) => name === host);
 }
 
-function checkReady(view: LabView, host: string): string | undefined {
+export const twoMembers = condition(
+  '`cp-1` and `cp-2` as the only control-plane nodes',
+  (view) =>
+    hasJoinedInRole(view, 'cp-2') && (memberOn(view.scene, 'cp-1')?.voters.length ?? 2) === 2,
+);
+
+/** Only at first, since the last steps take nodes away again. */
+export function member(host: string): StateCheck {
+  const isSo = (view: LabView): boolean => hasJoinedInRole(view, host) && !isHalfJoined(view, host);
+  return briefly(condition(`\`${host}\` joined as a control-plane node`, isSo));
+}
+
+export function joined(host: string, check = checkNode): StateCheck {
+  return reached((view) => check(view, host), ran({ by: /kubeadm join /, on: host }));
+}
+
+export function shutDown(host: string): StateCheck {
+  const stillOn = waiting('It’s still shutting down. Wait until it’s off.');
+  return advising(({ scene }) => (isShuttingDown(scene) ? stillOn : undefined), power('off', host));
+}
+
+export const apiIsBack = waitUntil(
+  ({ scene }) => countServing(scene, 'etcd') >= 2 && countInRotation(scene) > 0,
+);
+
+/** Approved requests are deleted after an hour, so the list may rightly be empty. */
+export const listsRequests = anyOf(
+  look(REQUESTS, undefined, { isAnyEnough: true }),
+  provided(
+    (_, view) => (listObjects(view, `/registry/${REQUESTS}/`).length > 0 ? '' : undefined),
+    sent('get', REQUESTS),
+  ),
+);
+
+/** `kubeadm init` prints a join command too. */
+export function checkJoinCommand(view: LabView): string | undefined {
+  const runs = findRuns(view, /kubeadm token create/);
+  if (hasJoined(view, 'cp-2') || runs.some((one) => one.output.includes('kubeadm join'))) {
+    return undefined;
+  }
+  return runs.length > 0 ? 'That printed only a token. Add `--print-join-command`.' : '';
+}
+
+function checkReady(view: LabView, host: string): string | Miss | undefined {
   if (isNodeReady(view, host)) return undefined;
-  const advice = hasNetworkPlugin(view)
-    ? ''
-    : ' The cluster has no network plugin: apply `cni.yaml`.';
-  return `\`${host}\` isn’t \`Ready\`.${advice}`;
+  const why = `\`${host}\` isn’t \`Ready\`.`;
+  return hasNetworkPlugin(view)
+    ? waiting(why)
+    : `${why} The cluster has no network plugin: apply \`cni.yaml\`.`;
 }
 
-function checkNode(view: LabView, host: string): string | undefined {
+function checkNode(view: LabView, host: string): string | Miss | undefined {
   const isControlPlane = host.startsWith('cp-');
   if (isHalfJoined(view, host)) {
     return `\`${host}\` hasn’t finished joining. If the join failed, reset the host and try again.`;
@@ -140,12 +100,17 @@ function checkNode(view: LabView, host: string): string | undefined {
   }
   const member = memberOn(view.scene, host);
   if (isControlPlane && !(member?.leaderId && member.voters.includes(member.memberId))) {
-    return `etcd on \`${host}\` isn’t a healthy voting member.`;
+    return waiting(`etcd on \`${host}\` isn’t a healthy voting member.`);
   }
   return checkReady(view, host);
 }
 
-function checkDnsSpread(view: LabView): string | undefined {
+export function checkThird(view: LabView, host: string): string | Miss | undefined {
+  if (isOff(view.scene, 'cp-2')) return '`cp-2` is off. Power it on in the diagram.';
+  return checkNode(view, host) ?? checkNode(view, 'cp-2');
+}
+
+export function checkDnsSpread(view: LabView): string | Miss | undefined {
   const pods = listObjects<Pod>(view, '/registry/pods/kube-system/coredns-').filter(
     ({ metadata }) => !metadata.deletionTimestamp,
   );
@@ -154,7 +119,7 @@ function checkDnsSpread(view: LabView): string | undefined {
   if (!wasRun(view, /kubectl .*\bcoredns\b/)) return '';
   return pods.length > 0 && pods.every(isReady)
     ? `CoreDNS runs only on \`${pods[0]!.spec.nodeName}\`. Restart its Deployment.`
-    : 'The CoreDNS pods aren’t ready yet.';
+    : waiting('The CoreDNS pods aren’t ready yet.');
 }
 
 /** A shutdown stops the kubelet and the runtime well before the containers. */
@@ -167,42 +132,32 @@ function isShuttingDown({ machines }: Scene): boolean {
   );
 }
 
-function isStranded(scene: Scene): boolean {
-  const members = podsNamed(scene, 'etcd');
-  return members.length === 1 && members[0]!.etcd?.voters.length === 2;
-}
-
-/** The first etcd member of `cp-3`, once that node has been powered off. */
-function findLostMember(view: LabView): { id: string; atUs: number } | undefined {
-  const scenes = listScenes(view);
-  const joinedAt = scenes.findIndex((at) => memberOn(at, 'cp-3') !== undefined);
-  const lost = joinedAt === -1 ? undefined : scenes.slice(joinedAt).find(isThirdOff);
-  return lost && { id: memberOn(scenes[joinedAt]!, 'cp-3')!.memberId, atUs: lost.atUs };
-}
-
-function checkRemoved(view: LabView): string | undefined {
-  const lost = findLostMember(view);
-  const isMember = !lost || memberOn(view.scene, 'cp-1')?.voters.includes(lost.id) !== false;
+export function checkRemoved(view: LabView, { programs }: Since): string | undefined {
+  const other = ['cp-1', 'cp-2'].find((host) => !isListed(view, host));
+  if (other) return `You removed the member on \`${other}\`, not the one on \`cp-3\`.`;
+  // A kubelet that's powered on again registers its Node anew.
   const isDeleted =
-    (lost && !findNode(view, 'cp-3')) ||
-    view.programs.some(
-      (one) => one.atUs >= (lost?.atUs ?? Infinity) && requested(one, /^DELETE .*\/nodes\/cp-3/),
-    );
-  if (isMember) return isDeleted ? 'Its member is still in etcd’s list.' : '';
-  return isDeleted ? undefined : 'The member is gone. Now delete the Node.';
+    !findNode(view, 'cp-3') || programs.some((one) => requested(one, /^DELETE .*\/nodes\/cp-3/));
+  if (isListed(view, 'cp-3')) return isDeleted ? 'Its member is still in etcd’s list.' : '';
+  return isDeleted ? undefined : 'The member is gone. Now delete the Node `cp-3`.';
 }
 
-function checkReplaced(view: LabView): string | undefined {
-  const lost = findLostMember(view);
-  if (!lost || memberOn(view.scene, 'cp-1')?.voters.includes(lost.id))
-    return 'The old member of `cp-3` is still in etcd’s member list. Remove it.';
-  if (isThirdOff(view.scene)) return 'Power `cp-3` on.';
-  const isStale = hasJoined(view, 'cp-3') && findNode(view, 'cp-3') === undefined;
-  if (isStale) return '`cp-3` still has its old files. Reset it, then join it.';
-  return checkNode(view, 'cp-3') ?? findLoss(view.scene);
+export const wiped = reached(
+  (view) => (isOff(view.scene, 'cp-3') || hasJoined(view, 'cp-3') ? '' : undefined),
+  ran({ by: /kubeadm reset/, on: 'cp-3' }),
+);
+
+export function checkReplaced(view: LabView, host: string): string | Miss | undefined {
+  if (isOff(view.scene, host)) return `Power \`${host}\` on.`;
+  const isStale = hasJoinedInRole(view, host) && !isHalfJoined(view, host) && !isListed(view, host);
+  if (isStale && !view.running?.().some((one) => matches(one, /kubeadm join /))) {
+    return `\`${host}\` still has its old files. Reset it, then join it.`;
+  }
+  const loss = isListed(view, host) ? findLoss(view.scene) : 'Its member is still starting.';
+  return checkNode(view, host) ?? (loss === undefined ? undefined : waiting(loss));
 }
 
-function checkYourTurn(view: LabView): string | undefined {
+export function checkYourTurn(view: LabView): string | Miss | undefined {
   const unjoined = checkNode(view, 'worker-2');
   if (unjoined !== undefined) return unjoined;
   const { length } = listObjects(view, '/registry/secrets/kube-system/bootstrap-token-');

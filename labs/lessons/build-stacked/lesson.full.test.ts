@@ -5,8 +5,8 @@ import { explainUnpassedStep } from '../../../tests/lessons/selected-lessons.ts'
 import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep, playUpTo } from '../../host/steps/play-step.ts';
+import { install, join } from './commands.ts';
 import { lesson } from './lesson.ts';
-import { install, join } from './steps.ts';
 
 const addWorker = [install('worker-2'), ...join('worker-2')];
 const selector = '--field-selector type=bootstrap.kubernetes.io/token';
@@ -49,7 +49,7 @@ test('Solve recovers from a wrong init, a join in the wrong role and a failed jo
   expect(explainUnpassedStep(session, 'second')).toBe('');
 
   const runtime = 'ssh cp-2 systemctl stop containerd';
-  expect(attempt(session, 'two-members', [runtime])).toBe('Shut down `cp-2`.');
+  expect(attempt(session, 'two-members', [runtime])).toContain('needs `cp-2` powered off');
   followText(session, [{ run: { command: 'ssh cp-2 poweroff; sleep 2' } }], 0);
   const shutdown = session.checkSteps().find(({ id }) => id === 'two-members');
   expect(shutdown).toMatchObject({

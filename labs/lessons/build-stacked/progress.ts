@@ -64,7 +64,7 @@ export function findMissingFlag(view: LabView): string | undefined {
 export function hasKubeconfig(view: LabView): boolean {
   const authority = /certificate-authority-data: \S+/.exec(read(view, 'cp-1', ADMIN_CONF))?.[0];
   const own = read(view, 'workstation', '/root/.kube/config');
-  return authority !== undefined && own.includes(authority);
+  return authority !== undefined && own.includes(authority) && own.includes('kubernetes-admin');
 }
 
 export function hasNetworkPlugin(view: LabView): boolean {

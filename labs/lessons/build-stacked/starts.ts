@@ -1,7 +1,9 @@
 /* Each step builds on the earlier ones, so solving a step first runs any that are still undone. */
 import type { LabView } from '../kit/definition/lesson.ts';
 import { doneBy, type Start } from '../kit/starts/starts.ts';
+import { briefly, condition } from '../kit/tasks/index.ts';
 import {
+  canJoin,
   countBackends,
   findMissingFlag,
   findNode,
@@ -9,7 +11,7 @@ import {
   hasNetworkPlugin,
 } from './progress.ts';
 import { hasJoinedInRole, hasKubeconfig, hasPackages, isHalfJoined } from './progress.ts';
-import { CONFIGURE_BALANCER, COPY_KUBECONFIG, INIT, install, join, waitFor } from './steps.ts';
+import { CONFIGURE_BALANCER, COPY_KUBECONFIG, INIT, install, join, waitFor } from './commands.ts';
 
 const HOSTS = ['cp-1', 'cp-2', 'cp-3', 'worker-1'];
 
@@ -53,13 +55,21 @@ const twoNodes = [...oneNode, ...joined('cp-2')];
 const threeNodes = [...twoNodes, ...joined('cp-3')];
 const fourNodes = [...threeNodes, ...joined('worker-1')];
 
-export const starts: Readonly<Record<string, readonly Start[]>> = {
+export const starts = {
   init,
   network,
   second: [...oneNode, joinable('cp-2')],
-  'two-members': [...twoNodes, doneBy((view) => isAbsent(view, 'cp-3'), remove('cp-3'))],
+  twoMembers: [...twoNodes, doneBy((view) => isAbsent(view, 'cp-3'), remove('cp-3'))],
   third: [...twoNodes, joinable('cp-3')],
   worker: [...threeNodes, joinable('worker-1')],
   replace: fourNodes,
-  'your-turn': [...fourNodes, joinable('worker-2')],
+  yourTurn: [...fourNodes, joinable('worker-2')],
 };
+
+export const prepared = [
+  condition('the packages installed on `cp-1`', (view) => canJoin(view, 'cp-1')),
+  briefly(condition('HAProxy configured', ({ scene }) => countBackends(scene) >= 3)),
+];
+export const initialized = condition('`cp-1` initialized and `kubectl` set up', hasKubeconfig);
+/** The DaemonSet can't be read while etcd is down, which some steps cause. */
+export const running = [initialized, briefly(condition('a CNI plugin', hasNetworkPlugin))];
