@@ -31,14 +31,14 @@ const curlPodOn = (node: string): string =>
 
 testValidSolutions(lesson, [
   {
-    what: 'a differently named Deployment, applied from a file and scaled up',
+    what: 'a Deployment that’s applied from a file and scaled up',
     step: 'pods',
     runs: type(
-      'kubectl create deploy bakery --image=nginx --dry-run=client -o yaml > bakery.yaml',
-      'kubectl apply -f bakery.yaml',
-      'kubectl scale deployment bakery --replicas=4',
-      'kubectl get po; sleep 5',
-      'ssh worker-2 journalctl -u kubelet -n 3',
+      'kubectl create deploy shop --image=nginx --dry-run=client -o yaml > shop.yaml',
+      'kubectl apply -f shop.yaml',
+      'kubectl scale deployment shop --replicas=3',
+      'sleep 5; kubectl get po',
+      'ssh worker-1 journalctl -u kubelet -n 3',
     ),
   },
   {
@@ -102,7 +102,7 @@ testNearMisses(lesson, [
   {
     step: 'given-up',
     command: 'kubectl delete deployment shop; sleep 5',
-    advice: 'Start its kubelet',
+    advice: 'starts with `shop` replicas on both workers',
   },
   {
     step: 'pods',
@@ -117,16 +117,21 @@ testNearMisses(lesson, [
 test('each task says what is missing when the reader comes close', async () => {
   const { run } = await openLab(lesson);
   expect(run('pods', DEPLOY_SHOP, 'systemctl status kubelet', 'kubectl get pods')).toContain(
-    'Find the kubelet',
+    'Run it on `worker-1`',
   );
   expect(run('crash', 'kubectl run crash --image=nginx')).toContain('won’t crash');
   const stop = 'ssh worker-1 systemctl stop kubelet';
   expect(run('silent', stop, 'curl worker-1', 'kubectl get nodes')).toContain('hasn’t noticed');
   expect(run('silent', 'sleep 40')).toBe('List them again.');
   expect(run('silent', 'kubectl describe node worker-1')).toContain('Send a request');
+  expect(run('silent', 'curl worker-1')).toBe('passed');
   expect(run('given-up', 'sleep 330', 'kubectl get pods')).toContain('Add `-o wide`');
-  expect(run('given-up', 'kubectl get pods -o wide', 'curl worker-1')).toContain('`web-1`');
-  expect(run('given-up', 'kubectl get pods -o wide', curlPodOn('worker-2'))).toContain('healthy');
+  expect(run('given-up', 'kubectl get pods -o wide', 'curl worker-1')).toContain(
+    'went to `worker-1:80`',
+  );
+  expect(run('given-up', 'kubectl get pods -o wide', curlPodOn('worker-2'))).toContain(
+    'not the IP of a `Terminating`',
+  );
   expect(run('given-up', curlPodOn('worker-1'))).toBe('passed');
 });
 

@@ -1,63 +1,61 @@
-/* What runs on the workers, and how long a worker's kubelet has been down. */
-import type { Scene, MachineSnapshot } from '../../observers/scene-shape.ts';
-import type { History, ProgramRun } from '../kit/definition/lesson.ts';
+/* What runs on the workers: the replicas of `shop`, and the kubelets. */
+import type { Scene } from '../../observers/scene-shape.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { ensure } from '../kit/starts/starts.ts';
+import { anyOf, facts, look, output, waitUntil, type Fact } from '../kit/tasks/index.ts';
 
-/** Advice on how to get replicas running on both workers. */
-export function adviseSpread(scene: Scene): string {
-  if (hasSilent(scene)) {
-    return 'Both workers need replicas first, but one is not reporting. Start its kubelet.';
-  }
-  const copies = scene.machines.flatMap(({ userPods = [] }) => userPods.map(({ count }) => count));
-  if (copies.length === 0) return 'No replicas are running. Create a Deployment with three.';
-  // While fewer than three are running, the others may still be about to start on the other worker.
-  if (Math.max(...copies) < 3) return 'Fewer than three replicas are running. Scale to three.';
-  return 'All replicas are on one worker. Delete the pods so that they spread over both.';
+/** How many replicas of `shop` run on each worker that has any. */
+function countReplicas({ machines }: Scene): number[] {
+  const groups = machines.flatMap(({ userPods = [] }) => userPods);
+  return groups.filter(({ name }) => name === 'shop').map(({ count }) => count);
 }
 
-/** Whether a worker's kubelet has come back and stopped some of the pods it was running. */
-export function hasEnded(before: Scene, after: Scene): boolean {
-  return before.machines.some((then, at) => {
-    const now = after.machines[at]!;
-    return isSilent(then) && !isSilent(now) && countServers(now) < countServers(then);
-  });
-}
+export const isSpread = ({ scene }: LabView): boolean => countReplicas(scene).length > 1;
 
-/** Counts a worker's web servers: the replicas plus the node's own `web` pod. */
-function countServers({ userPods = [], application }: MachineSnapshot): number {
-  return userPods.reduce((sum, { count }) => sum + count, application?.isAnswering ? 1 : 0);
-}
+export const spreadOut = waitUntil(isSpread, (view) =>
+  !isSpread(view) && countReplicas(view.scene).some((count) => count >= 3)
+    ? 'All replicas are on one worker. Delete the pods so that they spread over both.'
+    : undefined,
+);
 
-/** How many workers run replicas of the most widely spread workload. */
-export function workersWithReplicas({ machines }: Scene): number {
-  const names = machines.map(({ userPods = [] }) => userPods.map(({ name }) => name));
-  const counts = names.flat().map((name) => names.filter((some) => some.includes(name)).length);
-  return Math.max(0, ...counts);
-}
+/** After an eviction, all replicas are on one worker. Recreating them spreads them over both. */
+export const spread = ensure(
+  isSpread,
+  'kubectl delete deployment shop --ignore-not-found; ' +
+    'kubectl create deployment shop --image=nginx --replicas=3; sleep 10',
+);
 
-/** Whether this is a powered-on worker whose kubelet is stopped or frozen. */
-export function isSilent({ role, isOn, units }: MachineSnapshot): boolean {
-  return (
-    role === 'worker' &&
-    isOn &&
-    units.some((unit) => unit.name === 'kubelet' && (unit.state !== 'active' || unit.isFrozen))
-  );
-}
+/** Deletes `shop` unless it runs on both workers, so that the solution can create it again. */
+export const noUnspreadDeployment = ensure(
+  (view) => isSpread(view) || findObject(view, '/registry/deployments/default/shop') === undefined,
+  'kubectl delete deployment shop; sleep 5',
+);
 
-export function hasSilent({ machines }: Scene): boolean {
-  return machines.some(isSilent);
-}
+const available: Fact = {
+  what: 'that all three are ready',
+  shows: /\b3\/3\b|\b3 (available|Running)|(ready|available)Replicas"?: 3|successfully rolled out/,
+  field: /(ready|available)Replicas/,
+};
 
-/** How many microseconds a kubelet has been down, or 0 if all are running. */
-export function silenceOf({ scene, programs }: History): number {
-  const stops = scene.machines.filter(isSilent).map((machine) => {
-    const { stoppedUs } = machine.units.find(({ name }) => name === 'kubelet')!;
-    return stoppedUs ?? silentSinceUs(scene, programs);
-  });
-  return stops.length === 0 ? 0 : scene.atUs - Math.min(...stops);
-}
+export const seeRunning = anyOf(
+  look('pods/shop-*', facts.podStatus),
+  look('deployments/shop', available),
+  look('replicasets/shop-*', { ...available, shows: /\b3 +3 +3\b|3 Running|readyReplicas"?: 3/ }),
+);
 
-/** A frozen kubelet has no stop time, so use the first program that ended while it was frozen. */
-function silentSinceUs(scene: Scene, programs: readonly ProgramRun[]): number {
-  const lastHeard = programs.findLastIndex((program) => !hasSilent(program.scene));
-  return programs[lastHeard + 1]?.scene.atUs ?? scene.atUs;
-}
+export const seeKubelet = anyOf(
+  output({
+    by: /systemctl .*\b(status|is-active|show|cat)\b|(journalctl|pgrep) /,
+    on: 'worker-1',
+    about: [/\bkubelet\b/, 'That wasn’t about the kubelet. Its unit is `kubelet`.'],
+    what: 'the kubelet',
+    shows: /kubelet|\bactive\b|^\d+$/m,
+  }),
+  output({
+    by: /ps |systemctl( list-units|$)/,
+    on: 'worker-1',
+    what: 'the kubelet',
+    shows: /kubelet/,
+  }),
+);
