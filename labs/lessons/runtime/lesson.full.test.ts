@@ -61,7 +61,7 @@ testSolveAfter(lesson, [
 test('a request counts only if it goes to the node whose runtime is stopped', async () => {
   const { run } = await openLab(lesson);
   const stop = 'ssh worker-1 systemctl stop containerd';
-  expect(run('no-runtime', stop, 'curl worker-2')).toContain('on that node');
+  expect(run('no-runtime', stop, 'curl worker-2')).toContain('not port 80 on `worker-1`');
 });
 
 const editEtcd = (script: string): string =>

@@ -6,12 +6,11 @@ import type { Pod } from '../../cluster/api/index.ts';
 import { parseOneYaml } from '../../cluster/encoding/yaml/yaml.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
 import { readObject } from '../kit/checks/api-objects.ts';
-import type { Checklist } from '../kit/checklists/index.ts';
-import { holds } from '../kit/checklists/tasks.ts';
 import { countServing } from '../kit/checks/checks.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import { ran } from '../kit/checks/programs.ts';
 import { brokenManifest, type Start } from '../kit/starts/starts.ts';
+import { waiting, type Miss } from '../kit/tasks/index.ts';
 
 const FLAG = '--quota-backend-bytes=';
 /** The accepted range for the quota, so that both 4 GB and 4 GiB pass. */
@@ -26,14 +25,12 @@ export const badQuota: Start = brokenManifest(
     '/etc/kubernetes/manifests/etcd.yaml"; sleep 30',
 );
 
-export const yourTurn: Checklist = { tasks: [holds(wasEdited), { check: checkRepaired }] };
-
-function wasEdited(view: LabView): boolean {
+export function wasEdited(view: LabView): boolean {
   const isSaved = view.file?.('cp-1', manifestPath('etcd'))?.includes(FLAG) === true;
   return isSaved || view.programs.some((one) => ran(one, /sed /) && one.command.includes(FLAG));
 }
 
-function checkRepaired(view: LabView): string | undefined {
+export function checkRepaired(view: LabView): string | Miss | undefined {
   if (countServing(view.scene, 'kube-apiserver') === 0 || countServing(view.scene, 'etcd') === 0) {
     return explainOutage(view);
   }
@@ -50,11 +47,11 @@ function checkRepaired(view: LabView): string | undefined {
     : `The API works, but etcd’s quota is \`${quota}\` bytes. It should be 4 GB.`;
 }
 
-function explainOutage(view: LabView): string {
+function explainOutage(view: LabView): string | Miss {
   const read = (pod: string): string | undefined => view.file?.('cp-1', manifestPath(pod));
   if (countServing(view.scene, 'etcd') > 0) {
     return read('kube-apiserver')?.includes('--etcd-servers=')
-      ? 'etcd has started. If it stays up, the API server will be ready shortly.'
+      ? waiting('etcd has started. If it stays up, the API server will be ready shortly.')
       : 'etcd is running, but the API server’s own manifest is broken or missing.';
   }
   const manifest = read('etcd');
