@@ -18,7 +18,7 @@ testNearMisses(lesson, [
   {
     step: 'terminate',
     command: 'kubectl delete pod shop; kubectl get endpointslices',
-    advice: 'is gone',
+    advice: 'starts with the pod `shop` running',
   },
 ]);
 

@@ -1,81 +1,91 @@
 /* The steps about three causes of restarts: a crash, a liveness probe and a memory limit. */
 import type { Pod } from '../../cluster/api/index.ts';
-import { findPod, isReady, listObjects } from '../kit/checks/api-objects.ts';
-import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
-import { exists, optional, waitUntil } from '../kit/checklists/tasks.ts';
+import { findPod, isReady, livePods } from '../kit/checks/api-objects.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
-import { ran } from '../kit/checks/programs.ts';
+import {
+  advising,
+  briefly,
+  exists,
+  facts,
+  look,
+  once,
+  otherTarget,
+  waiting,
+  type Miss,
+} from '../kit/tasks/index.ts';
 import { hasEvent, uptimeOf } from './pod-history.ts';
 
-const EVENTS = /kubectl (describe|(get )?events?)\b/;
 /** The uptime that counts as fixed. Even a container that gets OOM-killed runs for a moment. */
 const STABLE_SECONDS = 5;
+const PROBE_FAILED = /[Ll]iveness probe/;
 
-const containerOf = (view: LabView) => findPod(view, 'db')?.spec.containers[0];
-const wasKilled = (view: LabView): boolean => hasEvent(view, 'db', /failed liveness probe/);
+export const crashingDb = exists<Pod>('pods/db', ({ spec }) => {
+  const { env = [], image = '' } = spec.containers[0] ?? {};
+  const again = 'Delete it, and run it with only `--image=mysql:8.4`.';
+  if (!/(^|\/)mysql:8\.4$/.test(image)) return otherTarget(`\`db\` runs \`${image}\`. ${again}`);
+  const isPlain = env.length === 0 && spec.restartPolicy !== 'Never';
+  return isPlain ? undefined : `This \`db\` has other settings. ${again}`;
+});
 
-export const crashLoop: Checklist = {
-  tasks: [
-    optional(exists('/registry/pods/default/db')),
-    optional(
-      waitUntil(
-        (view) => (findPod(view, 'db')?.status?.containerStatuses?.[0]?.restartCount ?? 0) >= 2,
-      ),
-    ),
-    ranOnce(
-      (one) => ran(one, /(kubectl|crictl) logs /) && one.output.includes('MYSQL_ROOT_PASSWORD'),
-    ),
-  ],
-};
-
-export const liveness: Checklist = {
-  tasks: [
-    { check: checkProbed },
-    {
-      ...optional(ranOnce((one) => ran(one, EVENTS) && /[Ll]iveness probe/.test(one.output))),
-      isWaiting: (_, view) => !wasKilled(view),
-    },
-    {
-      check: checkStartupProbe,
-      isWaiting: (_, view) => containerOf(view)?.startupProbe !== undefined,
-    },
-  ],
-};
-
-function checkProbed(view: LabView): string | undefined {
-  const { livenessProbe, startupProbe } = containerOf(view) ?? {};
-  if (wasKilled(view) || (livenessProbe && !startupProbe)) return undefined;
-  return startupProbe ? 'Start with `db.yaml`.' : '';
+export function hasRestartedTwice(view: LabView): boolean {
+  return (findPod(view, 'db')?.status?.containerStatuses?.[0]?.restartCount ?? 0) >= 2;
 }
 
-function checkStartupProbe(view: LabView): string | undefined {
-  const { livenessProbe, startupProbe } = containerOf(view) ?? {};
-  if (findPod(view, 'db') && !livenessProbe)
-    return 'Keep the liveness probe, and add a startup probe.';
+export const probedDb = briefly(
+  exists<Pod>('pods/db', ({ spec }) => {
+    const { livenessProbe, startupProbe } = spec.containers[0] ?? {};
+    if (startupProbe) return 'Start with `db.yaml`.';
+    return livenessProbe ? undefined : '';
+  }),
+);
+
+export const seeKill = once(
+  (view) => hasEvent(view, 'db', PROBE_FAILED),
+  'No probe has failed yet. Look again in a few seconds.',
+  look('pods/db', facts.event('the probe’s events', PROBE_FAILED)),
+);
+
+export function checkStartupProbe(view: LabView): string | Miss | undefined {
+  const db = findPod(view, 'db');
+  const { livenessProbe, startupProbe } = db?.spec.containers[0] ?? {};
+  if (db && !livenessProbe) return 'Keep the liveness probe, and add a startup probe.';
   if (!startupProbe) return '';
-  return isReady(findPod(view, 'db')) ? undefined : 'The startup probe hasn’t passed yet.';
+  return isReady(db) ? undefined : waiting('The startup probe hasn’t passed yet.');
 }
 
-export const diagnose: Checklist = {
-  tasks: [
-    exists('/registry/deployments/default/report'),
-    optional(
-      ranOnce(
-        (one) => ran(one, /kubectl (describe|get) /) && one.output.includes('OOMKilled'),
-        checkStable,
-      ),
-    ),
-    { check: checkStable },
-  ],
-};
+function wasOomKilled({ status }: Pod): boolean {
+  const { lastState, state } = status?.containerStatuses?.[0] ?? {};
+  return [state, lastState].some((one) => one?.terminated?.reason === 'OOMKilled');
+}
 
-function checkStable(view: LabView): string | undefined {
-  const pods = listObjects<Pod>(view, '/registry/pods/default/report-');
+export const seeOomKill = advising(
+  (view) => checkStable(view) || undefined,
+  look(
+    'pods/report-*',
+    {
+      what: 'why its last container ended',
+      shows: /OOMKilled/,
+      tip: 'Once it has restarted, `kubectl describe pod` has that under `Last State`.',
+    },
+    { isAnyEnough: true },
+  ),
+);
+
+export function checkStable(view: LabView): string | Miss | undefined {
+  const pods = livePods(view, 'report-');
   const limitOf = ({ spec }: Pod): unknown => spec.containers[0]?.resources?.limits?.['memory'];
   const stable = pods.filter((pod) => isReady(pod) && uptimeOf(pod, view.scene) >= STABLE_SECONDS);
   if (stable.length === 0) {
-    const isUnchanged = pods.every((pod) => limitOf(pod) === '100Mi');
-    return isUnchanged ? '' : 'No `report` container has stayed up for five seconds yet.';
+    const changed = pods.filter((pod) => limitOf(pod) !== '100Mi');
+    if (changed.length === 0) return '';
+    return changed.every(wasOomKilled)
+      ? 'It still runs out of memory with that limit.'
+      : waiting('No `report` container has stayed up for five seconds yet.');
+  }
+  if (!stable.some(({ spec }) => spec.containers[0]?.command?.includes('250M'))) {
+    return otherTarget(
+      'It runs, but you changed its command. Put that back, and find another way.',
+    );
   }
   return stable.some(limitOf)
     ? undefined

@@ -1,23 +1,18 @@
 /* The task: make nginx recover by itself when its home page is deleted, and show that it does. */
 import { parseTimestamp, type Pod } from '../../cluster/api/index.ts';
 import { isReady, livePods, wallSecondsOf } from '../kit/checks/api-objects.ts';
-import type { Checklist } from '../kit/checklists/index.ts';
-import { holds } from '../kit/checklists/tasks.ts';
 import { desiredReplicas } from '../kit/checks/checks.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import { ran } from '../kit/checks/programs.ts';
+import { waiting, type Miss } from '../kit/tasks/index.ts';
 import { hasEvent, uptimeOf } from './pod-history.ts';
 
 const DELETE_PAGE = /(kubectl exec .*\b)?(rm|mv) .*index\.html/;
 
-export const yourTurn: Checklist = {
-  tasks: [
-    holds((view) =>
-      Boolean(view.file?.('workstation', '/root/site.yaml') || desiredReplicas(view, 'site')),
-    ),
-    { check: checkHealed, isWaiting: (_, view) => isBeingTested(view) },
-  ],
-};
+export function checkManifest(view: LabView): string | undefined {
+  const isWritten = view.file?.('workstation', '/root/site.yaml') || desiredReplicas(view, 'site');
+  return isWritten ? undefined : '';
+}
 
 /** Whether the reader has deleted the page since a pod with a liveness probe was created. */
 function isBeingTested(view: LabView): boolean {
@@ -26,7 +21,7 @@ function isBeingTested(view: LabView): boolean {
   return view.programs.some((one) => ran(one, DELETE_PAGE) && wallSecondsOf(one.scene) >= created);
 }
 
-function checkHealed(view: LabView): string | undefined {
+export function checkHealed(view: LabView): string | Miss | undefined {
   if (desiredReplicas(view, 'site') === undefined) return '';
   const pods = livePods(view, 'site-');
   const probed = pods.filter(({ spec }) => spec.containers[0]?.livenessProbe);
@@ -40,13 +35,17 @@ function checkHealed(view: LabView): string | undefined {
   );
   if (restarted.length === 0) {
     return isBeingTested(view)
-      ? 'No probe has restarted nginx yet. By default, that takes 30 seconds, if the probe notices.'
+      ? waiting(
+          'No probe has restarted nginx yet. By default, that takes 30 seconds, if the ' +
+            'probe notices.',
+        )
       : 'The pod has a liveness probe. Now test it, by deleting the page.';
   }
   const hasRecovered = (pod: Pod): boolean =>
     isReady(pod) && uptimeOf(pod, view.scene) >= secondsToProve(pod);
   if (restarted.some(hasRecovered)) return undefined;
-  return `nginx was restarted. Now it has to stay up for ${secondsToProve(restarted[0]!)} seconds.`;
+  const seconds = secondsToProve(restarted[0]!);
+  return waiting(`nginx was restarted. Now it has to stay up for ${seconds} seconds.`);
 }
 
 /**
