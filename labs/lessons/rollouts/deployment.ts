@@ -1,7 +1,5 @@
 /* Reads the progress of the `shop` Deployment's rollout from the API objects. */
-import type { Event } from '../../cluster/api/index.ts';
 import type { ObjectSnapshot } from '../../observers/scene-shape.ts';
-import { listObjects } from '../kit/checks/api-objects.ts';
 import { findObject } from '../kit/checks/checks.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 
@@ -37,14 +35,6 @@ export function isStuck(view: LabView): boolean {
     const containers = (status?.['containerStatuses'] ?? []) as readonly ContainerStatus[];
     return containers.some(({ state }) => /Image/.test(state?.waiting?.reason ?? ''));
   });
-}
-
-/**
- * True if a `shop` pod ever failed to pull its image. Uses events, as a rollback deletes the pod.
- */
-export function hasFailedToPull(view: LabView): boolean {
-  const events = listObjects<Event>(view, '/registry/events/default/shop-');
-  return events.some(({ message = '' }) => message.startsWith('Failed to pull image'));
 }
 
 /** True if a plain `kubectl rollout undo` would return to a revision that works. */

@@ -13,7 +13,9 @@ test('two successful updates don’t count as a rollback', async () => {
   const { run } = await openLab(lesson);
   const update = (tag: string): string =>
     `kubectl set image deploy/shop nginx=nginx:${tag}; sleep 20`;
-  expect(run('undo', DEPLOY_SHOP, update('1.27'), update('1.28'))).toContain('nothing to undo');
+  expect(run('undo', DEPLOY_SHOP, update('1.27'), update('1.28'))).toContain(
+    'starts with a rollout that’s stuck',
+  );
 });
 
 test('Solve creates the budget once for a drain in a new cluster', async () => {
@@ -41,7 +43,7 @@ test('the rollouts lab explains each mistake, and Solve recovers from it', async
   solve('update');
 
   const good = 'kubectl set image deployment/shop nginx=nginx:1.27; sleep 10; kubectl get pods';
-  expect(adviceAfter(good)).toContain('No pod has failed');
+  expect(adviceAfter(good)).toContain('not `nginx:1.82`');
   solve('stuck');
 
   // After a second bad release, a plain undo only returns to the first one.
@@ -49,7 +51,7 @@ test('the rollouts lab explains each mistake, and Solve recovers from it', async
   expect(adviceAfter('kubectl rollout undo deployment shop; sleep 10')).toContain('be pulled');
   solve('undo');
 
-  expect(adviceAfter(`${DRAIN} --dry-run=client`)).toContain('Create a budget');
+  expect(adviceAfter(`${DRAIN} --dry-run=client`)).toContain('needs the PodDisruptionBudget');
   const strict = 'kubectl create pdb shop --selector=app=shop --min-available=4';
   expect(adviceAfter(`kubectl cordon worker-1; ${strict}`)).toContain('Drain the node');
   expect(adviceAfter(`${DRAIN} --timeout=10s`)).toContain('how many disruptions');
@@ -70,7 +72,7 @@ test('the rollouts lab explains each mistake, and Solve recovers from it', async
   solve('orphan');
 
   expect(adviceAfter('kubectl create deployment shop --image=nginx:1.28')).toContain(
-    'is different',
+    'asks for 1, not 4',
   );
   solve('adopt');
 

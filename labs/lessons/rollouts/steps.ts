@@ -1,6 +1,22 @@
-import { checklistStep, typed } from '../kit/checklists/steps.ts';
-import { deploymentTask, shown } from '../kit/checklists/task-text.ts';
-import type { LessonText } from '../kit/definition/steps.ts';
+import { asSpecified, deploymentSpec } from '../kit/starts/specs.ts';
+import { keyExists } from '../kit/starts/starts.ts';
+import {
+  anyOf,
+  briefly,
+  condition,
+  declareLab,
+  deploymentTask,
+  exists,
+  facts,
+  goal,
+  look,
+  shown,
+  typed,
+} from '../kit/tasks/index.ts';
+import * as deletion from './deletion.ts';
+import * as drain from './drain.ts';
+import * as starts from './starts.ts';
+import * as updates from './updates.ts';
 
 const STATUS = 'kubectl rollout status deployment shop';
 const DRAIN = 'kubectl drain worker-1 --ignore-daemonsets --force';
@@ -9,7 +25,10 @@ const setImage = (tag: string): string => `kubectl set image deployment/shop ngi
 const setFinalizers = (target: string, value: string): string =>
   `kubectl patch configmap ${target} -p '{"metadata":{"finalizers":${value}}}'`;
 
-export const words: LessonText = {
+const shop = exists('deployments/shop');
+const healthy = [starts.schedulable, starts.healthy];
+
+export const lab = declareLab({
   id: 'rollouts',
   title: 'Replace and delete pods safely',
   summary:
@@ -20,224 +39,304 @@ export const words: LessonText = {
   firstTerminal: 'workstation',
   teachesPullFailure: true,
   steps: [
-    checklistStep({
+    {
       id: 'update',
       title: 'Run a rolling update',
       view: 'workloads',
       inside: 'controllers',
       highlight: ['Deployment/shop'],
+      starts: [starts.schedulable, asSpecified(deploymentSpec('shop', 'nginx:1.27', 4))],
       tasks: [
-        deploymentTask(
-          'Create a Deployment `shop` with four replicas of `nginx:1.27`.',
-          'shop --image=nginx:1.27 --replicas=4',
-        ),
         {
-          ...shown('Change the image, and watch the diagram', setImage('1.28'), 15),
-          hint: 'The `nginx` before the `=` is the container’s name.',
+          id: 'create',
+          ...deploymentTask(
+            'shop',
+            'nginx:1.27',
+            4,
+            'Create a Deployment `shop` with four replicas of `nginx:1.27`.',
+          ),
         },
         {
+          id: 'set-image',
+          ...shown('Change the image, and watch the diagram', setImage('1.28'), 15),
+          hint: 'The `nginx` before the `=` is the container’s name.',
+          check: updates.updated,
+        },
+        {
+          id: 'events',
           ...shown('Read the sequence', 'kubectl events --for deployment/shop'),
           hint: 'Each event names one of two ReplicaSets.',
           prints: 'from 4 to 3',
+          check: look('deployments/shop', facts.event('the sequence', /Scaled down replica set/)),
+          isAdded: true,
         },
       ],
       done: 'a new ReplicaSet has taken over from the old one.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'stuck',
       title: 'Deploy a bad image',
       view: 'workloads',
       inside: 'controllers',
       highlight: ['Deployment/shop'],
+      starts: healthy,
+      needs: [shop],
       tasks: [
         {
+          id: 'set-image',
           text: 'Change the image to `nginx:1.82`.',
           hint: 'Use `kubectl set image` again.',
           ...typed(setImage('1.82'), 15),
+          check: updates.badImage,
         },
         {
+          id: 'list',
           text: 'List the `shop` pods, and compare their statuses.',
           hint: 'Use `kubectl get pods`.',
           command: 'kubectl get pods -l app=shop',
           prints: '0/1',
+          check: updates.seePullFailure,
         },
         {
+          id: 'status',
           ...shown('Check it as a pipeline would', `${STATUS} --timeout=5s`),
           hint: 'It waits for the rollout, and fails if that doesn’t finish.',
           fails: 'timed out',
+          check: updates.seeTimeout,
         },
       ],
       done: 'the new pods can’t start, so the rollout is stuck.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'undo',
       title: 'Roll back',
       view: 'workloads',
       inside: 'controllers',
       highlight: ['Deployment/shop'],
+      starts: [starts.schedulable, starts.badRelease],
+      needs: [shop, updates.stuckRollout],
       tasks: [
         {
+          id: 'undo',
           text: 'Return `shop` to its last working revision.',
           hint: '`kubectl rollout undo` goes back one revision, or to the one in `--to-revision`.',
           ...typed('kubectl rollout undo deployment shop', 15),
+          check: updates.rolledBack,
         },
         {
+          id: 'list',
           text: 'List the ReplicaSets with their images. Which one has the pods?',
           hint: '`-o wide` adds the images.',
           command: 'kubectl get rs -o wide',
           prints: 'nginx:1.28',
+          check: look('replicasets/shop-*', updates.images),
+          isAdded: true,
         },
       ],
       done: 'every replica runs a working image again.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'budget',
       edition: 2,
       title: 'Try to drain a node',
       view: 'workloads',
       highlight: ['worker-1'],
+      starts: [...healthy, starts.onBothWorkers, starts.noBudget],
+      needs: [shop, briefly(condition('one of its pods on `worker-1`', drain.hasPodToEvict))],
       tasks: [
         {
+          id: 'create',
           ...shown(
             'Create a budget',
             'kubectl create pdb shop --selector=app=shop --min-available=4',
             2,
           ),
           hint: 'The selector says which pods it covers.',
+          check: drain.strictBudget,
         },
         {
+          id: 'drain',
           ...shown('Drain the node', `${DRAIN} --timeout=10s`),
           hint: 'Read what it prints for each pod.',
           fails: 'would violate',
+          check: drain.refused,
         },
         {
+          id: 'allowed',
           text: 'Find out how many disruptions the budget allows.',
           isSpoiler: true,
           hint: 'List the PodDisruptionBudgets, or `pdb` for short.',
           command: 'kubectl get pdb',
           prints: 'ALLOWED DISRUPTIONS',
+          check: look('poddisruptionbudgets/shop', drain.allowedDisruptions),
         },
       ],
       done: 'the budget allows no disruptions, so the drain is blocked.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'drain',
       title: 'Drain a node',
       view: 'workloads',
       highlight: ['worker-1'],
+      starts: [...healthy, starts.strictBudget],
+      needs: [
+        shop,
+        briefly(condition('a budget that allows no disruptions', drain.isStrict)),
+        condition('`worker-2` open to pods', drain.hasSpareNode),
+      ],
+      formerGoal: drain.wasDrainedWithinBudget,
       tasks: [
         {
+          id: 'relax',
           text: 'Change the budget so that one pod can be down at a time.',
           hint: 'Delete it and create it with a lower minimum, or use `kubectl edit pdb shop`.',
           ...typed(`kubectl patch pdb shop -p '{"spec":{"minAvailable":3}}'`, 2),
+          check: drain.relaxed,
         },
         {
+          id: 'drain',
           text: 'Drain `worker-1`, and give it time to finish.',
           hint: 'Repeat the drain with a longer timeout.',
           command: `${DRAIN} --timeout=2m`,
           prints: 'drained',
+          check: drain.finished,
         },
         {
+          id: 'uncordon',
           text: 'The maintenance is over. Open the node to pods again.',
           hint: 'The drain cordoned it. Use `kubectl uncordon`.',
           ...typed('kubectl uncordon worker-1', 5),
+          check: drain.uncordoned,
+          isAdded: true,
         },
         {
+          id: 'list',
           text: 'See whether any `shop` pods move back.',
           hint: '`-o wide` shows each pod’s node.',
           command: 'kubectl get pods -l app=shop -o wide',
           prints: 'worker-2',
+          check: look('pods/shop-*', facts.podNodes),
+          isAdded: true,
         },
       ],
       done: 'the node was drained within the budget.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'orphan',
       title: 'Orphan a ReplicaSet',
       view: 'workloads',
       inside: 'controllers',
       highlight: ['kube-controller-manager'],
+      starts: healthy,
+      needs: [briefly(shop)],
       tasks: [
         {
+          id: 'delete',
           ...shown('Delete only the owner', 'kubectl delete deployment shop --cascade=orphan'),
           hint: 'Without the flag, its pods would go too.',
+          check: deletion.orphaned,
         },
         {
+          id: 'list',
           text: 'Find out what’s left of `shop`.',
           hint: 'List the ReplicaSets and the pods.',
           command: LIST,
           prints: 'Running',
+          check: anyOf(look('replicasets/shop-*'), look('pods/shop-*')),
         },
       ],
       done: 'the ReplicaSet and its pods outlived their Deployment.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'adopt',
       edition: 2,
       title: 'Adopt the orphans',
       view: 'workloads',
       inside: 'controllers',
       highlight: ['kube-controller-manager'],
+      starts: [starts.schedulable, starts.orphaned],
+      needs: [briefly(condition('the orphans of `shop`', deletion.hasOrphans))],
       tasks: [
-        deploymentTask(
-          'Create `shop` again, with four replicas of `nginx:1.28`.',
-          'shop --image=nginx:1.28 --replicas=4',
-        ),
         {
+          id: 'create',
+          ...deploymentTask(
+            'shop',
+            'nginx:1.28',
+            4,
+            'Create `shop` again, with four replicas of `nginx:1.28`.',
+          ),
+        },
+        {
+          id: 'ages',
           text: 'Check the pods’ ages.',
           hint: 'List the pods.',
           command: 'kubectl get pods -l app=shop',
           prints: 'Running',
+          check: look('pods/shop-*', facts.age),
         },
         {
+          id: 'delete',
           text: 'Delete the Deployment the default way, and watch the diagram.',
           hint: 'Leave out `--cascade`.',
           ...typed('kubectl delete deployment shop', 5),
+          check: goal(deletion.checkCascaded),
         },
       ],
       done: 'the new Deployment adopted the ReplicaSets, and took them with it.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'held',
       edition: 2,
       title: 'Delete an object with a finalizer',
       highlight: ['kube-controller-manager'],
+      starts: [starts.released],
       tasks: [
         {
+          id: 'create',
           ...shown(
             'Create a ConfigMap with a finalizer',
             `kubectl create configmap held; ${setFinalizers('held', '["example.com/cleanup"]')}`,
           ),
           hint: '`kubectl patch` changes the fields that you name.',
+          check: deletion.withFinalizer,
         },
         {
+          id: 'delete',
           text: 'Delete it, with `--wait=false`.',
           hint: 'Use `kubectl delete configmap`.',
           command: 'kubectl delete configmap held --wait=false',
           prints: 'deleted',
+          check: goal(deletion.checkMarked),
         },
         {
+          id: 'get',
           text: 'Try to get it as YAML.',
           hint: 'Add `-o yaml` to `kubectl get`.',
           command: 'kubectl get configmap held -o yaml',
           prints: 'deletionTimestamp',
+          check: look('configmaps/held', deletion.deletionTimestamp),
+          isOptional: true,
         },
         {
+          id: 'release',
           text: 'Do the controller’s job: remove the finalizer.',
           isSpoiler: true,
           hint: 'Patch `finalizers` to `null`, or delete its lines with `kubectl edit`.',
           command: setFinalizers('held', 'null'),
+          check: goal(deletion.checkReleased),
         },
       ],
       done: 'the ConfigMap disappeared with its last finalizer.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'finalizer',
       title: 'Unblock a deletion',
       isUnguided: true,
       highlight: ['kube-controller-manager'],
+      starts: [keyExists(deletion.STAGING, starts.CREATE_STAGING.join('; '))],
       tasks: [
         {
+          id: 'delete',
           text: 'Delete `staging`, so that it’s gone and leaves nothing behind in etcd.',
           hint:
             'Once it’s `Terminating`, read the conditions in `kubectl describe ' +
@@ -249,9 +348,12 @@ export const words: LessonText = {
             setFinalizers('dns-record -n staging', 'null'),
             'kubectl wait --for=delete namespace/staging --timeout=2m',
           ],
+          check: goal(deletion.checkFinalizer),
         },
       ],
       done: 'with the finalizer removed, the namespace is gone.',
-    }),
+    },
   ],
-};
+});
+
+export const { words } = lab;

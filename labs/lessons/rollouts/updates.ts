@@ -1,70 +1,97 @@
 /* The steps that update the Deployment, break it with a bad image and roll it back. */
-import { ranOnce, setUp, type Checklist } from '../kit/checklists/index.ts';
-import { added, deployed, holds, needsShop } from '../kit/checklists/tasks.ts';
-import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
-import { failed, GET, GET_PODS, kubectlOn, ran } from '../kit/checks/programs.ts';
-import { findShop, hasFailedToPull, isRolledOut, isStuck, revisionOf } from './deployment.ts';
+import type { Deployment } from '../../cluster/api/index.ts';
+import { listObjects, livePods, readObject } from '../kit/checks/api-objects.ts';
+import { ran } from '../kit/checks/programs.ts';
+import {
+  briefly,
+  condition,
+  exists,
+  look,
+  miss,
+  once,
+  otherTarget,
+  output,
+  provided,
+  undoing,
+  waiting,
+} from '../kit/tasks/index.ts';
+import type { Fact, Since, StateCheck } from '../kit/tasks/index.ts';
+import { isRolledOut, isStuck } from './deployment.ts';
 
-const CHANGE = /kubectl (set image|edit|patch|apply|rollout undo) /;
-const EVENTS = /kubectl (describe|(get )?events?)\b/;
-const STATUS = /kubectl rollout status (?!.*--watch=false)/;
+const SHOP = 'deployments/shop';
+const [OLD, GOOD, BAD] = ['nginx:1.27', 'nginx:1.28', 'nginx:1.82'];
+const CHANGE = /kubectl (set image|edit|patch|apply|replace|rollout undo) /;
 
-export const update: Checklist = {
-  tasks: [
-    deployed('shop', 4),
-    setUp(checkUpdated),
-    added(ranOnce((one) => ran(one, EVENTS) && one.output.includes('Scaled down replica set'))),
-  ],
-};
-
-function checkUpdated(view: LabView): string | undefined {
-  if (revisionOf(findShop(view)) < 2) return '';
-  if (isStuck(view)) return 'That image can’t be pulled. Set it to `nginx:1.28`.';
-  return isRolledOut(view) ? undefined : 'The rollout hasn’t finished yet.';
-}
-
-export const stuck: Checklist = {
-  requires: needsShop,
-  tasks: [
-    holds(hasFailedToPull, (view) =>
-      revisionOf(findShop(view)) > 2 ? 'No pod has failed to pull its image yet.' : undefined,
-    ),
-    ranOnce((one) => ran(one, GET_PODS) && /ImagePull/.test(one.output), adviseAllPods),
-    ranOnce((one) => failed(one, STATUS) && one.output.includes('Waiting for')),
-  ],
-};
-
-function adviseAllPods(view: LabView): string | undefined {
-  return sinceChanged(view).some((one) => ran(one, GET))
-    ? 'That doesn’t show the new pods failing yet. List all the pods again.'
-    : undefined;
-}
-
-export const undo: Checklist = {
-  tasks: [{ check: checkUndone }, added({ check: checkImagesListed })],
-};
-
-function checkUndone(view: LabView): string | undefined {
-  if (!hasFailedToPull(view) && !isStuck(view) && !wasUndone(view)) {
-    return 'There is nothing to undo. Deploy the bad image first.';
-  }
-  if (isStuck(view))
-    return wasUndone(view) ? 'Some pods still have an image that can’t be pulled.' : '';
-  return isRolledOut(view) ? undefined : 'The rollback hasn’t finished yet.';
-}
-
-function wasUndone({ programs }: LabView): boolean {
-  return programs.some((one) => ran(one, /kubectl rollout undo /));
-}
-
-function sinceChanged({ programs }: LabView): ProgramRun[] {
-  return programs.slice(programs.findLastIndex((one) => ran(one, CHANGE)));
-}
-
-function checkImagesListed(view: LabView): string | undefined {
-  const lists = sinceChanged(view).filter((one) =>
-    ran(one, kubectlOn('get|describe', 'rs|replicasets?|all')),
+/** Takes a ReplicaSet too, which has the same template. */
+function imageOf(owner: Deployment | undefined): string | undefined {
+  return owner?.spec.template.spec.containers[0]?.image?.replace(
+    /^(docker\.io\/)?(library\/)?/,
+    '',
   );
-  if (lists.some(({ output }) => output.includes('nginx:'))) return undefined;
-  return lists.length > 0 ? 'That list doesn’t show the images. Add `-o wide`.' : '';
 }
+
+const wasChanged = ({ programs }: Since): boolean => programs.some((one) => ran(one, CHANGE));
+const explainImage = (shop: Deployment, wanted: string): string =>
+  `\`shop\` has the image \`${imageOf(shop)}\`, not \`${wanted}\`.`;
+
+export const updated = exists<Deployment>(SHOP, (shop, view) => {
+  if (imageOf(shop) === OLD) return '';
+  if (imageOf(shop) !== GOOD)
+    return (isRolledOut(view) ? otherTarget : miss)(explainImage(shop, GOOD));
+  return isRolledOut(view) ? undefined : waiting('The rollout hasn’t finished yet.');
+});
+
+export const badImage: StateCheck = {
+  ...exists<Deployment>(SHOP, (shop, view, since) => {
+    if (imageOf(shop) === BAD) return undefined;
+    if (isStuck(view)) return otherTarget(explainImage(shop, BAD));
+    return wasChanged(since) ? explainImage(shop, BAD) : '';
+  }),
+  topic: 'image',
+  holds(view) {
+    const shop = readObject<Deployment>(view, '/registry/deployments/default/shop');
+    return imageOf(shop) === BAD || isStuck(view) ? 'done' : undefined;
+  },
+};
+
+export const seePullFailure = once(
+  isStuck,
+  'The new pods are still trying to pull it. Look again in a few seconds.',
+  look('pods/shop-*', {
+    what: 'the new pods failing',
+    shows: /ImagePull/,
+    tip: 'List all the pods, with their statuses.',
+  }),
+);
+
+export const seeTimeout = provided(
+  ({ code }) => (code === 0 ? 'That didn’t wait for the rollout. Use `--timeout`.' : undefined),
+  output({
+    by: /kubectl rollout status /,
+    about: [/\bshop\b/, 'Ask about the Deployment `shop`.'],
+    what: 'it waiting for the rollout',
+    shows: /Waiting for|timed out|progress deadline/,
+  }),
+);
+
+export const stuckRollout = briefly(condition('a rollout that’s stuck on a bad image', isStuck));
+
+export const rolledBack = undoing(
+  exists<Deployment>(SHOP, (shop, view, since) => {
+    const image = shop.spec.template.spec.containers[0]?.image;
+    const isFailing = livePods(view, 'shop-').some(
+      ({ spec, status }) =>
+        spec.containers[0]?.image === image &&
+        status?.containerStatuses?.[0]?.state?.waiting?.reason?.includes('Image'),
+    );
+    if (isFailing) return wasChanged(since) ? `\`${image}\` can’t be pulled either.` : '';
+    if (!isRolledOut(view)) return waiting('The rollback hasn’t finished yet.');
+    const replicaSets = listObjects<Deployment>(view, '/registry/replicasets/default/shop-');
+    return imageOf(shop) === GOOD || !replicaSets.some((one) => imageOf(one) === GOOD)
+      ? undefined
+      : otherTarget(`That’s \`${image}\`. The last working revision had \`${GOOD}\`.`);
+  }),
+  'image',
+);
+
+export const images: Fact = { what: 'the images', shows: /nginx:\d/, tip: 'Add `-o wide`.' };
