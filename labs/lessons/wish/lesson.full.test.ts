@@ -98,6 +98,16 @@ testWrongSolutions(lesson, [
 
 testSolveAfter(lesson, [
   {
+    what: 'deleting every pod while nothing can replace them',
+    step: 'visitor',
+    runs: type(
+      DEPLOY_SHOP,
+      stopComponent('scheduler'),
+      stopComponent('controller-manager'),
+      'kubectl delete pods -l app=shop',
+    ),
+  },
+  {
     what: 'scaling to four replicas in advance',
     step: 'no-node',
     runs: type(DEPLOY_SHOP, 'kubectl scale deployment shop --replicas=4'),
@@ -120,7 +130,7 @@ testMistakes(lesson, [
   {
     step: 'wish',
     command: 'kubectl create deployment shop --image=nginx',
-    advice: 'too few replicas',
+    advice: 'asks for 1, not 3',
   },
   { step: 'visitor', command: CREATE_WITH_TYPO, advice: TYPO_ADVICE },
 ]);
@@ -169,13 +179,14 @@ test('only a pod that is really gone counts as deleted', async () => {
   const stop = `ssh cp-1 mv ${MANIFESTS}/kube-controller-manager.yaml /root/`;
   const wait = 'kubectl wait --for=delete pod/kube-controller-manager-cp-1 -n kube-system';
   const list = 'kubectl get pods';
-  expect(run('unnoticed', DEPLOY_SHOP, stop, wait, list)).toContain('Delete one of');
-  expect(run('unnoticed', 'kubectl delete pod -l app=shpo', list)).toContain('is still there');
-  expect(run('unnoticed', 'kubectl delete pod -l app=shop', list)).toBe('passed');
+  const before = [DEPLOY_SHOP, stopComponent('scheduler'), stop, wait];
+  expect(run('unnoticed', ...before, list)).toContain('Delete one of');
+  expect(run('unnoticed', 'kubectl delete pod -l app=shpo')).toContain('matched none');
+  expect(run('unnoticed', `kubectl delete pod ${runningPod('shop')}`, list)).toBe('passed');
   // The step that stops the API server was skipped.
-  expect(run('back', `ssh cp-1 mv /root/kube-*.yaml ${MANIFESTS}/`, 'sleep 40', list)).toBe(
-    'passed',
-  );
+  expect(run('back', list)).toContain('starts with `kube-apiserver` stopped');
+  const start = `ssh cp-1 'mv /root/kube-*.yaml ${MANIFESTS}/'`;
+  expect(run('back', stopComponent('apiserver'), start, 'sleep 60', list)).toBe('passed');
 });
 
 const stop = (pod: string): string => `ssh cp-1 mv ${MANIFESTS}/${pod}.yaml /root/; sleep 10`;

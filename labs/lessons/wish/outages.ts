@@ -1,126 +1,113 @@
-/* The steps that create `shop`, stop three components in turn, and start them again. */
-import type { Scene } from '../../observers/scene-shape.ts';
-import type { Checklist, Moment, Task } from '../kit/checklists/index.ts';
-import {
-  added,
-  afterFailure,
-  countRunning,
-  deployed,
-  isDown,
-  needsShop,
-  run,
-  see,
-  seeKubectlFail,
-  startApiServer,
-  startLeader,
-  stop,
-  whileDown,
-} from '../kit/checklists/tasks.ts';
+/* Checks for the steps that create `shop`, stop three components in turn, and start them again. */
 import { desiredReplicas } from '../kit/checks/checks.ts';
-import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
-import { GET_PODS, HTTP_CLIENT, ran, requested } from '../kit/checks/programs.ts';
+import { HTTP_CLIENT, ran } from '../kit/checks/programs.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
+import {
+  advising,
+  anyOf,
+  component,
+  goal,
+  look,
+  miss,
+  once,
+  provided,
+  request,
+  sent,
+  statusOf,
+  toPod,
+  waiting,
+  type Fact,
+  type Miss,
+  type RunCheck,
+} from '../kit/tasks/index.ts';
 
-const SCHEDULER = 'kube-scheduler';
-const MANAGER = 'kube-controller-manager';
-const API_SERVER = 'kube-apiserver';
-const SCALE = /kubectl (scale|edit|patch|apply) /;
-const NOT_YET = 'Some pods aren’t running yet. List them again.';
+const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 
-const countShop = ({ scene }: Pick<Moment, 'scene'>): number => countRunning(scene, 'shop');
-const curlPod = (program: ProgramRun): boolean =>
-  ran(program, HTTP_CLIENT) && program.addresses.some((address) => address.startsWith('10.244.'));
-
-export const wish: Checklist = {
-  tasks: [deployed('shop', 3), see(GET_PODS, (one) => countShop(one) >= 3, NOT_YET)],
-};
-
-export const noNode: Checklist = {
-  breaks: /kube-scheduler/,
-  requires: needsShop,
-  tasks: [
-    stop(SCHEDULER),
-    run(SCALE, whileDown(SCHEDULER)),
-    see(
-      GET_PODS,
-      /^shop-.*\bPending\b/m,
-      'That didn’t add a replica. Scale up by one, then list the pods.',
-    ),
-  ],
-};
-
-export const unnoticed: Checklist = {
-  breaks: /kube-(scheduler|controller)/,
-  requires: needsShop,
-  tasks: [
-    stop(MANAGER),
-    {
-      isProgram: (one) => requested(one, /^DELETE .*\/pods\/shop-/),
-      findMissing: checkLostPod,
-      advise: adviseRunningPod,
-    },
-    run(GET_PODS, whileDown(MANAGER)),
-  ],
-};
-
-/** Deleting the `Pending` pod shows nothing, so a container has to be gone. */
-function checkLostPod(moment: Moment, before: Scene): string | undefined {
-  const isLost = countShop(moment) < countShop({ scene: before });
-  return whileDown(MANAGER)(moment) ?? (isLost ? undefined : '');
+/** How many `shop` containers are running, whatever the API says. */
+export function countShop({ scene }: Pick<LabView, 'scene'>): number {
+  const groups = scene.machines.flatMap(({ userPods = [] }) => userPods);
+  return groups.reduce((sum, { count, name }) => sum + (name === 'shop' ? count : 0), 0);
 }
 
-function adviseRunningPod({ programs }: LabView, before: Scene): string | undefined {
-  const hasTried = programs.some((one) => one.atUs > before.atUs && ran(one, /kubectl delete /));
-  return hasTried ? 'Every running pod is still there. Delete one by its full name.' : undefined;
-}
-
-export const visitor: Checklist = {
-  breaks: /kube-/,
-  requires: (view) =>
-    isDown(view.scene, API_SERVER)
-      ? 'The API server is already stopped. Select a `shop` pod under Workloads to see its IP.'
-      : needsShop(view),
-  tasks: [
-    added({ isProgram: curlPod, advise: adviseShopPod }),
-    stop(API_SERVER),
-    seeKubectlFail(whileDown(API_SERVER)),
-    { isProgram: curlPod, findMissing: whileDown(API_SERVER) },
-  ],
+/** A number by itself is what `wc -l` or `grep -c` prints. */
+export const number: Fact = { what: 'the pods', shows: /shop-|^\s*\d+\s*$/ };
+export const pending: Fact = { what: 'the new pod’s status', shows: /Pending/, field: /phase/ };
+const running: Fact = {
+  what: 'which pods are running',
+  shows: /Running|^\s*[1-9]\d*\s*$/,
+  field: /phase|ready/,
+};
+const ready: Fact = {
+  what: 'how many replicas are ready',
+  shows: /READY|\d available|readyReplicas|successfully rolled out/,
+  field: /(ready|available)Replicas/,
 };
 
-function adviseShopPod({ programs }: LabView): string | undefined {
-  return programs.some((one) => ran(one, HTTP_CLIENT))
-    ? 'That’s a node’s address. A `shop` pod’s starts with `10.244`.'
-    : undefined;
-}
+// Capped, because a very large number of replicas wouldn't fit on the nodes.
+const isAllRunning = (view: LabView): boolean =>
+  countShop(view) >= Math.min(desiredReplicas(view, 'shop') ?? 1, 4);
 
-const startups: readonly [string, Task][] = [
-  [API_SERVER, startApiServer],
-  [MANAGER, startLeader(MANAGER)],
-  [SCHEDULER, startLeader(SCHEDULER)],
-];
-
-const startAll: Task = {
-  isWaiting: (scene, view) => startups.every(([, task]) => task.isWaiting!(scene, view)),
-  findMissing: (moment, before) => {
-    const messages = startups.map(([, task]) => task.findMissing!(moment, before));
-    const stopped = startups.filter((_, at) => messages[at] === '');
-    if (stopped.length === startups.length) return '';
-    return stopped[0] ? `\`${stopped[0][0]}\` is still stopped.` : messages.find(Boolean);
-  },
-};
-
-export const back: Checklist = {
-  breaks: /kube-/,
-  // The reader may have skipped the step that stops the API server.
-  ...afterFailure(
-    (scene) => isDown(scene, API_SERVER) || isDown(scene, MANAGER),
-    'the control plane stopped',
+export const seenRunning = advising(
+  (view) => (isAllRunning(view) ? undefined : waiting('Some pods aren’t running yet.')),
+  once(
+    isAllRunning,
+    'Some pods aren’t running yet. List them again.',
+    anyOf(look('pods/shop-*', running), look('deployments/shop', ready)),
   ),
-  tasks: [startAll, { ...run(GET_PODS), check: checkCaughtUp }],
+);
+
+const oneRunningPod = provided(
+  ({ requests }, view) => {
+    const names = requests.flatMap(({ method, path }) =>
+      method === 'GET' ? [] : (/\/pods\/(shop-[\w-]+)/.exec(path)?.[1] ?? []),
+    );
+    if (names.length > 1) return `That deleted ${names.length} pods. Delete just one, by its name.`;
+    const revisions = view.history?.(`/registry/pods/default/${names[0]}`) ?? [];
+    return revisions.some((one) => one.includes('"nodeName"'))
+      ? undefined
+      : 'That pod was `Pending`, so every running pod is still there. Delete one of those.';
+  },
+  sent('delete', 'pods/shop-*'),
+);
+
+/** Listing the pods is how a reader finds a name, so it isn't a mistake. */
+export const deletedOne: RunCheck = {
+  ...oneRunningPod,
+  judgeRun: (program, view) =>
+    ran(program, /kubectl (get|describe|wait) /)
+      ? miss('Delete one of the `Running` pods, by its full name.')
+      : oneRunningPod.judgeRun(program, view),
 };
 
-function checkCaughtUp(view: LabView): string | undefined {
-  // Capped, because a very large number of replicas wouldn't fit on the nodes.
-  const wanted = Math.min(desiredReplicas(view, 'shop') ?? 0, 4);
-  return countShop(view) >= wanted ? undefined : NOT_YET;
-}
+const hasApi = ({ machines }: Scene): boolean =>
+  machines.some((host) => statusOf(host, 'kube-apiserver') === 'running');
+
+export const curledPod = advising(
+  ({ scene }) =>
+    hasApi(scene)
+      ? undefined
+      : 'The API server is already stopped. Select a `shop` pod under Workloads to see its IP.',
+  request({
+    to: toPod('pods/shop-*', 'the IP of a `shop` pod'),
+    otherwise: 'That request failed. nginx serves plain HTTP, on port 80.',
+  }),
+);
+
+export const curledSamePod = request({
+  to: toPod('pods/shop-*', 'the pod that you curled before', ({ status }, { programs }) => {
+    const earlier = programs
+      .filter((one) => ran(one, HTTP_CLIENT) && hasApi(one.scene))
+      .flatMap(({ addresses }) => addresses.filter((one) => one.startsWith('10.244.')));
+    return earlier.length === 0 || earlier.includes(status?.podIP ?? '');
+  }),
+  otherwise: 'That request failed. nginx serves plain HTTP, on port 80.',
+});
+
+export const allStarted = goal((view, since) => {
+  const verdicts = COMPONENTS.map((name) => component(name, 'running', 'cp-1').judge(view, since));
+  const stopped = COMPONENTS.filter((_, at) => verdicts[at] === undefined);
+  if (stopped.length === COMPONENTS.length) return '';
+  if (stopped.length > 0) return `\`${stopped[0]}\` is still stopped.`;
+  return verdicts.find((one): one is Miss => one !== 'done');
+});

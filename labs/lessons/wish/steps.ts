@@ -1,6 +1,33 @@
-import { checklistStep, typed } from '../kit/checklists/steps.ts';
-import { manifestTask, shown } from '../kit/checklists/task-text.ts';
-import type { LessonText } from '../kit/definition/steps.ts';
+import { withoutDeployment } from '../kit/checks/api-objects.ts';
+import { desiredReplicas } from '../kit/checks/checks.ts';
+import { asSpecified, deploymentSpec, keptIfWorking } from '../kit/starts/specs.ts';
+import { ensure, keyExists, manifestMoved } from '../kit/starts/starts.ts';
+import {
+  apiFails,
+  component,
+  condition,
+  declareLab,
+  deployment,
+  exists,
+  goal,
+  look,
+  manifestTask,
+  replicas,
+  shown,
+  typed,
+} from '../kit/tasks/index.ts';
+import { edited, statusSeen, written } from './manifest.ts';
+import {
+  allStarted,
+  countShop,
+  curledPod,
+  curledSamePod,
+  deletedOne,
+  number,
+  pending,
+  seenRunning,
+} from './outages.ts';
+import { checkYourTurn } from './your-turn.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests';
 const LIST = 'kubectl get pods -l app=shop';
@@ -9,7 +36,32 @@ const SAVE_IP = `ip=$(${RUNNING} -o jsonpath='{.items[0].status.podIP}')`;
 const WRITE_BLOG =
   'kubectl create deployment blog --image=nginx --dry-run=client -o yaml > blog.yaml';
 
-export const words: LessonText = {
+const CREATE = 'kubectl create deployment shop --image=nginx --replicas=3';
+const START_ALL = `ssh cp-1 'mv /root/kube-*.yaml ${MANIFESTS}/'`;
+
+const spec = deploymentSpec('shop', 'nginx', 3);
+const shop = [keptIfWorking(spec), keyExists(spec.key, `${CREATE}; sleep 10`)];
+const scheduler = manifestMoved('cp-1', 'kube-scheduler');
+const manager = manifestMoved('cp-1', 'kube-controller-manager');
+const schedulerStopped = component('kube-scheduler', 'stopped', 'cp-1');
+
+/** With more replicas, the step's scale-up wouldn't add a pod. */
+const three = ensure(
+  (view) => desiredReplicas(view, 'shop') === 3,
+  'kubectl scale deployment shop --replicas=3; sleep 5',
+);
+const hasThree = condition(
+  'the Deployment `shop` at three replicas',
+  (view) => desiredReplicas(view, 'shop') === 3,
+  'deployments/shop',
+);
+
+/** Only the control plane can replace the pods, if the reader has deleted too many. */
+const running = (count: number) =>
+  ensure((view) => countShop(view) >= count, `${START_ALL}; sleep 60`);
+const hasPod = condition('a running `shop` pod', (view) => countShop(view) > 0);
+
+export const lab = declareLab({
   id: 'wish',
   title: 'Stop the control plane',
   summary:
@@ -19,166 +71,213 @@ export const words: LessonText = {
   profile: 'kubernetes',
   firstTerminal: 'workstation',
   steps: [
-    checklistStep({
+    {
       id: 'wish',
       title: 'Create a Deployment',
       view: 'workloads',
       highlight: ['Deployment/shop'],
+      starts: [asSpecified(spec)],
       tasks: [
         {
-          ...shown(
-            'Ask for three replicas',
-            'kubectl create deployment shop --image=nginx --replicas=3',
-            5,
-          ),
+          id: 'create',
+          ...shown('Ask for three replicas', CREATE, 5),
           hint: 'Select the command to put it in the terminal, then press Enter.',
           isTraced: true,
+          check: deployment('shop', { image: 'nginx', replicas: 3 }),
         },
         {
+          id: 'list',
           ...shown('Check that they’re running', 'kubectl get pods'),
           hint: 'Read the `STATUS` column.',
           prints: 'shop-',
+          check: seenRunning,
         },
       ],
       done: 'one command, and three pods are running.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'no-node',
       title: 'Stop the scheduler and scale up',
       view: 'workloads',
       highlight: ['kube-scheduler'],
+      starts: [...shop, three],
+      needs: [hasThree],
       tasks: [
         {
+          id: 'stop',
           ...shown('Stop the scheduler', `ssh cp-1 mv ${MANIFESTS}/kube-scheduler.yaml /root/`, 10),
           hint: '`ssh cp-1` runs the rest of the line on the control-plane node.',
+          check: schedulerStopped,
         },
         {
+          id: 'scale',
           ...shown('Scale up', 'kubectl scale deployment shop --replicas=4', 5),
           hint: 'The diagram traces how far the change gets.',
           isTraced: true,
+          check: replicas('deployments/shop', 4),
         },
         {
+          id: 'list',
           text: 'List the pods again.',
           hint: 'Use `kubectl get pods`. `-l app=shop` selects only those with that label.',
           command: LIST,
           prints: 'Pending',
+          check: look('pods/shop-*', pending),
         },
       ],
       done: 'the new pod exists, but it stays `Pending` without a node.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'unnoticed',
       title: 'Stop the controller manager and delete a pod',
       view: 'workloads',
       highlight: ['kube-controller-manager'],
+      starts: [...shop, running(2), scheduler],
+      needs: [exists('deployments/shop'), hasPod, schedulerStopped],
       tasks: [
-        manifestTask(
-          'stop',
-          'kube-controller-manager',
-          'Stop `kube-controller-manager` the same way.',
-        ),
         {
+          id: 'stop',
+          ...manifestTask(
+            'stop',
+            'kube-controller-manager',
+            'Stop `kube-controller-manager` the same way.',
+          ),
+        },
+        {
+          id: 'delete',
           text: 'Delete one of the running `shop` pods.',
           hint: 'Use `kubectl delete pod` with a name from the list. Tab completes it.',
           command: 'kubectl delete pod POD',
           solution: [`kubectl delete $(${RUNNING} -o name | head -n 1)`, 'sleep 5'],
+          check: deletedOne,
         },
         {
+          id: 'count',
           text: 'Count the pods that are left.',
           hint: 'List them again.',
           command: LIST,
           prints: 'Pending',
+          check: look('pods/shop-*', number),
         },
       ],
       done: 'a pod is missing, and nothing replaces it.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'visitor',
       title: 'Stop the API server and curl a pod',
       view: 'architecture',
       highlight: ['kube-apiserver'],
+      starts: [...shop, running(1), scheduler, manager],
+      needs: [hasPod],
       tasks: [
         {
+          id: 'curl',
           text: 'Find a `shop` pod’s IP with `kubectl get pods -o wide`, and `curl` it.',
           hint: 'Run `curl` with an address from the `IP` column.',
           command: 'curl POD_IP',
           solution: [SAVE_IP, 'curl $ip'],
+          check: curledPod,
+          isAdded: true,
         },
-        manifestTask('stop', 'kube-apiserver', 'Stop `kube-apiserver`.'),
+        { id: 'stop', ...manifestTask('stop', 'kube-apiserver', 'Stop `kube-apiserver`.') },
         {
+          id: 'kubectl',
           text: 'See whether `kubectl` still works.',
           hint: 'List the pods.',
           command: 'kubectl get pods',
           fails: 'EOF',
+          check: apiFails(),
         },
         {
+          id: 'curl-again',
           text: 'Curl the same pod again.',
           hint: 'The up arrow brings back earlier commands.',
           command: 'curl POD_IP',
           solution: ['curl $ip'],
           prints: 'Welcome to nginx!',
+          check: curledSamePod,
         },
       ],
       done: '`kubectl` fails, but the pod still serves requests.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'back',
       title: 'Restart all three components',
       view: 'workloads',
       highlight: ['Deployment/shop'],
+      starts: [...shop, scheduler, manager, manifestMoved('cp-1', 'kube-apiserver')],
       tasks: [
         {
+          id: 'start',
           text: 'Move the three manifests back.',
           hint:
             'They belong in `/etc/kubernetes/manifests/`. The steps so far put them ' +
             'in `/root/`.',
-          ...typed(`ssh cp-1 'mv /root/kube-*.yaml ${MANIFESTS}/'`, 60),
+          ...typed(START_ALL, 60),
           waitSeconds: 20,
+          check: allStarted,
         },
         {
+          id: 'count',
           text: 'Count the running pods.',
           hint: 'List them again.',
           command: LIST,
           prints: 'Running',
+          check: seenRunning,
         },
       ],
       done: 'the cluster reconciled by itself, and every replica is running.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'manifest',
       edition: 3,
       title: 'Apply a manifest',
       view: 'workloads',
       highlight: ['Deployment/blog'],
+      starts: [asSpecified(deploymentSpec('blog', 'nginx', 2))],
       tasks: [
         {
+          id: 'write',
           ...shown('Write a manifest', WRITE_BLOG),
           hint: '`--dry-run=client -o yaml` prints the object instead of creating it.',
+          check: written,
         },
         {
+          id: 'edit',
           text: 'Edit `blog.yaml` to ask for two replicas, and save it.',
           hint: 'Change `replicas` under `spec`.',
           command: "sed -i 's/replicas: 1/replicas: 2/' blog.yaml",
+          check: edited,
         },
-        { ...shown('Apply it', 'kubectl apply -f blog.yaml', 5), hint: '`-f` names a file.' },
         {
+          id: 'apply',
+          ...shown('Apply it', 'kubectl apply -f blog.yaml', 5),
+          hint: '`-f` names a file.',
+          check: deployment('blog', { image: 'nginx', replicas: 2 }),
+        },
+        {
+          id: 'status',
           text: 'Get the Deployment back as YAML, and find what Kubernetes added at the end.',
           hint: '`kubectl get` takes `-o yaml` too.',
           command: 'kubectl get deployment blog -o yaml',
           prints: 'readyReplicas: 2',
+          check: statusSeen,
         },
       ],
       done: 'you wrote the spec, and Kubernetes reported the status.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'your-turn',
       edition: 2,
       title: 'Freeze a scale-up',
       isUnguided: true,
       view: 'workloads',
       highlight: ['Deployment/news'],
+      starts: [withoutDeployment('news')],
+      breaks: /kube-(scheduler|controller)/,
       tasks: [
         {
+          id: 'freeze',
           text: 'Get `news` into that state, so that it stays there by itself.',
           hint:
             'Which component creates a pod, and which gives it a node? Each has to stop at ' +
@@ -194,9 +293,12 @@ export const words: LessonText = {
             `ssh cp-1 mv ${MANIFESTS}/kube-controller-manager.yaml /root/; sleep 10`,
             'kubectl scale deployment news --replicas=3; kubectl get pods -l app=news -o wide',
           ],
+          check: goal(checkYourTurn),
         },
       ],
       done: 'each replica got only as far as the running components could take it.',
-    }),
+    },
   ],
-};
+});
+
+export const { words } = lab;
