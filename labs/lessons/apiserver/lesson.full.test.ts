@@ -49,7 +49,7 @@ testMistakes(lesson, [
     command:
       'kubectl create clusterrole node-reader --verb=get --resource=pods; ' +
       'kubectl create clusterrolebinding alice-reads-nodes --clusterrole=node-reader --user=alcie',
-    advice: 'No ClusterRoleBinding gives `alice`',
+    advice: 'both `get` and `list` on `nodes`',
   },
 ]);
 
@@ -57,8 +57,9 @@ test('a create that fails on a duplicate name doesn’t pass the validation step
   const { run } = await openLab(lesson);
   const create = (name: string): string => `kubectl create configmap ${name} --from-literal=A_B=c`;
   const read = 'ssh cp-1 etcdctl get /registry/configmaps --prefix --keys-only';
-  expect(run('checked', create('menu'), create('menu'), read)).toContain('Try an odd name');
-  expect(run('checked', create('Menu'))).toBe('passed');
+  expect(run('checked', create('menu'), create('menu'))).toContain('one that is invalid');
+  expect(run('checked', read)).not.toBe('passed');
+  expect(run('checked', create('Menu'), create('lunch'), create('lunch'))).toBe('passed');
 });
 
 const role = (verbs: string): string =>

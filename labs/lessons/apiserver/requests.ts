@@ -1,114 +1,82 @@
-/* The steps that follow a request through the API server's stages, judged by its response. */
-import type { RoleBinding } from '../../cluster/api/index.ts';
-import { listObjects } from '../kit/checks/api-objects.ts';
-import { ranOnce, setUp, type Checklist, type Task } from '../kit/checklists/index.ts';
-import { added, holds, optional } from '../kit/checklists/tasks.ts';
-import { findObject } from '../kit/checks/checks.ts';
-import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
-import { failed, findStarts, GET_NODES, matches, ran, requested } from '../kit/checks/programs.ts';
+/* Checks for the steps that follow a request through the API server's stages. */
+import { HTTP_CLIENT, matches, requested } from '../kit/checks/programs.ts';
+import type { ProgramRun } from '../kit/definition/lesson.ts';
+import { miss, otherTarget, output, provided, sent, type RunCheck } from '../kit/tasks/index.ts';
 
-/** curl's exit code when it can't verify the server's certificate. */
-const BAD_CERTIFICATE = 60;
-const NOT_FOUND = 404;
-const CONFLICT = 409;
-const INVALID = 422;
-const ASK = /curl .*:6443/;
-const POST_CONFIG_MAP = /^POST .*\/configmaps\b/;
-const AS_OTHER = /kubectl get .*--as=/;
-const WATCH = /kubectl get (cm|configmaps?)\b.*--watch(-only)?=true/;
+/** The exit codes for a server certificate that can't be verified. */
+const BAD_CERTIFICATE = { curl: 60, wget: 5 };
+const NODES = /^GET \/api\/v1\/nodes/;
 
-const sent = (request: RegExp, status?: number): Task =>
-  ranOnce((one) => requested(one, request, status));
-
-function adviseCurl({ programs }: LabView): string | undefined {
-  return programs.findLast((one) => matches(one, ASK))?.code === BAD_CERTIFICATE
-    ? '`curl` can’t verify the API server’s certificate. Add `-k`.'
-    : undefined;
+/** A request for the nodes, without kubectl, got this status. */
+function askedDirectly(status: number, otherwise: string): RunCheck {
+  const check = sent('get', 'nodes', { status });
+  return {
+    ...check,
+    judgeRun(program, view) {
+      if (!matches(program, HTTP_CLIENT)) return undefined;
+      const client = program.command.startsWith('curl') ? 'curl' : 'wget';
+      if (program.code === BAD_CERTIFICATE[client]) {
+        const flag = client === 'curl' ? '-k' : '--no-check-certificate';
+        return miss(`\`${client}\` can’t verify the API server’s certificate. Add \`${flag}\`.`);
+      }
+      const verdict = check.judgeRun(program, view);
+      if (verdict === 'done') return verdict;
+      const isOther = [200, 401, 403].some((other) => requested(program, NODES, other));
+      return miss(isOther ? otherwise : 'That didn’t ask for `https://lb:6443/api/v1/nodes`.');
+    },
+  };
 }
 
-export const stranger: Checklist = {
-  tasks: [
-    optional(ranOnce((one) => ran(one, GET_NODES))),
-    ranOnce((one) => ran(one, ASK) && /system:anonymous|\b403\b/.test(one.output), adviseCurl),
-  ],
-};
+export const anonymous = askedDirectly(403, 'That request had credentials. Send it without any.');
 
-export const wrongProof: Checklist = {
-  tasks: [
-    ranOnce(
-      (one) => matches(one, ASK) && one.output.includes('Unauthorized'),
-      (view) => adviseCurl(view) ?? adviseHeader(view),
-    ),
-    added(ranOnce((one) => ran(one, /kubectl auth whoami/))),
-  ],
-};
+export const badToken = askedDirectly(
+  401,
+  'The API server saw no invalid token in that. Check the header’s spelling and its quotes.',
+);
 
-function adviseHeader({ programs }: LabView): string | undefined {
-  return programs.some((one) => matches(one, /curl .*(-H|--header)/))
-    ? 'That was still an anonymous request. Check the header’s spelling and its quotes.'
-    : undefined;
-}
+export const identity = output({
+  by: /kubectl (auth|config) /,
+  about: [/ whoami/, 'That doesn’t ask the API server who you are. `kubectl auth whoami` does.'],
+  what: 'your own username',
+  shows: /kubernetes-admin/,
+});
 
-export const right: Checklist = {
-  tasks: [
-    optional(ranOnce((one) => failed(one, AS_OTHER))),
-    optional(sent(/^(POST|PATCH) .*\/clusterroles\b/)),
-    setUp(checkBound),
-    ranOnce((one) => ran(one, AS_OTHER), adviseStillForbidden),
-  ],
-};
-
-function checkBound(view: LabView): string | undefined {
-  const hers = listObjects<RoleBinding>(view, '/registry/clusterrolebindings/').filter(
-    ({ subjects }) => subjects?.some(({ name }) => name === 'alice'),
+const namesPosted = ({ requests }: ProgramRun, status: number): string[] =>
+  requests.flatMap((one) =>
+    one.method === 'POST' && one.status === status
+      ? (/"name":"(.+?)"/.exec(one.body)?.[1] ?? [])
+      : [],
   );
-  if (hers.some(({ roleRef }) => findObject(view, `/registry/clusterroles/${roleRef.name}`)))
-    return undefined;
-  return view.programs.some((one) => requested(one, /^POST .*rolebindings\b/))
-    ? 'No ClusterRoleBinding gives `alice` a role that exists. To fix one, delete it first.'
-    : '';
-}
 
-function adviseStillForbidden({ programs }: LabView): string | undefined {
-  const bound = programs.findLastIndex((one) => requested(one, /rolebindings\b/));
-  return programs.slice(bound).some((one) => failed(one, AS_OTHER))
-    ? 'She’s still forbidden. Check the role’s verbs and its resource.'
-    : undefined;
-}
+export const duplicate = provided(
+  (program, { programs }) => {
+    const own = programs.flatMap((one) => namesPosted(one, 201));
+    const [name] = namesPosted(program, 409);
+    return name === undefined || own.includes(name)
+      ? undefined
+      : `That was \`${name}\`. Repeat the ConfigMap that you just created.`;
+  },
+  sent('create', 'configmaps', { status: 409 }),
+);
 
-export const checked: Checklist = {
-  tasks: [
-    sent(POST_CONFIG_MAP, INVALID),
-    sent(POST_CONFIG_MAP),
-    added(sent(POST_CONFIG_MAP, CONFLICT)),
-  ],
+export const admitted = output({
+  by: /kubectl (run|create|apply) .*--(dry-run|output)/,
+  what: 'what admission adds to a pod',
+  shows: /serviceAccount/i,
+  tip: 'It takes both `--dry-run=server` and `-o yaml`.',
+});
+
+export const noNamespace: RunCheck = {
+  judgeRun(program) {
+    const post = program.requests.find(({ method }) => method === 'POST');
+    const [, namespace, resource] = /\/namespaces\/([^/]+)\/(\w+)/.exec(post?.path ?? '') ?? [];
+    if (post === undefined || namespace === undefined) return undefined;
+    if (post.status === 404) {
+      return resource === 'configmaps' ? 'done' : otherTarget('That wasn’t a ConfigMap.');
+    }
+    if (resource !== 'configmaps') return undefined;
+    return post.status === 201 || post.status === 409
+      ? miss(`The namespace \`${namespace}\` exists. Use \`-n\` with one that doesn’t.`)
+      : miss('That failed for another reason. Read the error.');
+  },
 };
-
-export const admission: Checklist = {
-  tasks: [
-    ranOnce((one) => ran(one, /kubectl (run|create|apply) .*--dry-run=server/)),
-    sent(/^POST /, NOT_FOUND),
-  ],
-};
-
-const isWatching = (view: LabView): boolean =>
-  view.running?.().some((one) => matches(one, WATCH)) ?? false;
-
-export const watch: Checklist = {
-  tasks: [
-    holds((view) => findStarts(view, WATCH).length > 0),
-    holds(
-      (view) =>
-        view.programs.some((one) => requested(one, POST_CONFIG_MAP) && wasWatched(view, one)),
-      (view) =>
-        isWatching(view) ? undefined : 'The watch has ended. Start it again, with the `&`.',
-    ),
-    added(holds((view) => !isWatching(view))),
-  ],
-};
-
-function wasWatched(view: LabView, { atUs }: ProgramRun): boolean {
-  return findStarts(view, WATCH).some(
-    (one) => one.startedUs < atUs && ((one as Partial<ProgramRun>).atUs ?? Infinity) >= atUs,
-  );
-}

@@ -1,6 +1,22 @@
-import { checklistStep } from '../kit/checklists/steps.ts';
-import { manifestTask, shown } from '../kit/checklists/task-text.ts';
-import type { LessonText, StepText } from '../kit/definition/steps.ts';
+import { withoutConfigMap } from '../kit/checks/api-objects.ts';
+import type { StepText } from '../kit/definition/steps.ts';
+import { asSpecified } from '../kit/starts/specs.ts';
+import { answering, keyExists, manifestMoved } from '../kit/starts/starts.ts';
+import {
+  component,
+  declareLab,
+  exists,
+  goal,
+  look,
+  manifestTask,
+  sent,
+  shown,
+} from '../kit/tasks/index.ts';
+import { answeredAgain, ownConfigMaps, stoppedNginx } from './outage.ts';
+import { allowed, bound, forbidden, roleCreated } from './rbac.ts';
+import { admitted, anonymous, badToken, duplicate, identity, noNamespace } from './requests.ts';
+import { watchEnded, watching } from './watch.ts';
+import { checkYourTurn, yourTurnStarts } from './your-turn.ts';
 
 const NODES = 'https://lb:6443/api/v1/nodes';
 const AS_ALICE = 'kubectl get nodes --as alice';
@@ -13,7 +29,23 @@ const stages: Pick<StepText, 'highlight' | 'showsApiStages' | 'view'> = {
   showsApiStages: true,
 };
 
-export const words: LessonText = {
+const hours = keyExists(
+  '/registry/configmaps/default/opening-hours',
+  'kubectl create configmap opening-hours --from-literal=monday=9-17',
+);
+
+const role = asSpecified({
+  key: '/registry/clusterroles/node-reader',
+  target: 'clusterrole node-reader',
+  fields: { 'rules.0.resources': ['nodes'], 'rules.0.verbs': ['get', 'list'] },
+});
+const binding = asSpecified({
+  key: '/registry/clusterrolebindings/alice-reads-nodes',
+  target: 'clusterrolebinding alice-reads-nodes',
+  fields: { 'roleRef.name': 'node-reader', 'subjects.0.kind': 'User', 'subjects.0.name': 'alice' },
+});
+
+export const lab = declareLab({
   id: 'apiserver',
   title: 'Send requests to the API server',
   summary:
@@ -23,189 +55,245 @@ export const words: LessonText = {
   profile: 'kubernetes',
   firstTerminal: 'workstation',
   steps: [
-    checklistStep({
+    {
       id: 'stranger',
       title: 'Send a request without credentials',
       ...stages,
       tasks: [
         {
+          id: 'kubectl',
           text: 'List the nodes with `kubectl`, and see which stages the request passes.',
           hint: 'Use `kubectl get`.',
           command: 'kubectl get nodes',
+          check: look('nodes'),
+          isOptional: true,
         },
         {
+          id: 'curl',
           ...shown('Send the same request yourself', `curl -k ${NODES}`),
           hint: '`lb` is the load balancer in front of the API server.',
           prints: 'system:anonymous',
+          check: anonymous,
         },
       ],
       done: 'the API server identified you as `system:anonymous` and returned 403.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'wrong-proof',
       title: 'Send an invalid token',
       ...stages,
       tasks: [
         {
+          id: 'token',
           text: 'Repeat the `curl` with a made-up token, and see how far it gets.',
           hint: 'Add the header above, with any word as the token.',
           command: `curl -k -H 'Authorization: Bearer let-me-in' ${NODES}`,
           prints: 'Unauthorized',
+          check: badToken,
         },
         {
+          id: 'whoami',
           ...shown('Find out who `kubectl` authenticates as', 'kubectl auth whoami'),
           hint: 'Permissions can be granted to the username, or to one of the groups.',
           prints: 'kubernetes-admin',
+          check: identity,
+          isAdded: true,
         },
       ],
       done: 'authentication failed, so the API server returned 401.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'right',
       title: 'Grant access with RBAC',
       ...stages,
+      starts: [role, binding],
       tasks: [
         {
+          id: 'impersonate',
           ...shown('Impersonate her, as an administrator can', AS_ALICE),
           hint: 'The error names the verb and the resource that she lacks.',
           fails: 'forbidden',
+          check: forbidden,
+          isOptional: true,
         },
         {
+          id: 'role',
           ...shown(
             'Create a role',
             'kubectl create clusterrole node-reader --verb=get,list --resource=nodes',
           ),
           hint: '`get` reads one object by name, and `list` reads all of them.',
+          check: roleCreated,
         },
         {
+          id: 'bind',
           ...shown(
             'Bind it',
             'kubectl create clusterrolebinding alice-reads-nodes --clusterrole=node-reader ' +
               '--user=alice',
           ),
           hint: 'A role grants nothing until it’s bound.',
+          check: bound,
         },
         {
+          id: 'retry',
           text: 'Try again as Alice, and find the binding that lets her through.',
           hint: 'Repeat the first command, and read the authorization stage.',
           command: AS_ALICE,
           prints: 'worker-1',
+          check: allowed,
         },
       ],
       done: 'the role defines the permission, and the binding grants it to Alice.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'checked',
       title: 'Test validation',
       ...stages,
+      starts: [withoutConfigMap('opening-hours')],
       tasks: [
         {
+          id: 'invalid',
           ...shown('Try an odd name', 'kubectl create configmap Opening_Hours'),
           hint: 'The error says which characters a name can have.',
           fails: 'is invalid',
+          check: sent('create', 'configmaps', { status: 422 }),
         },
         {
+          id: 'valid',
           text: 'Create it with a name that the API server accepts.',
           hint: 'Use lowercase letters and hyphens.',
           command: CREATE_HOURS,
+          check: sent('create', 'configmaps'),
         },
         {
+          id: 'duplicate',
           text: 'Create it a second time, and see which stage rejects that.',
           hint: 'Repeat the command.',
           command: 'kubectl create cm opening-hours',
           fails: 'already exists',
+          check: duplicate,
+          isAdded: true,
         },
       ],
       done: 'the invalid object never reached etcd, and the duplicate did.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'admission',
       edition: 3,
       title: 'See admission at work',
       ...stages,
       tasks: [
         {
+          id: 'dry-run',
           ...shown('See what’s added to a pod', `${RUN_DEMO} | grep -i serviceaccount`),
           hint: 'With `--dry-run=client`, which never asks the API server, none of this appears.',
           prints: 'serviceAccountName: default',
+          check: admitted,
         },
         {
+          id: 'namespace',
           text: 'Create a ConfigMap in a namespace that doesn’t exist. Which plugin rejects it?',
           hint: '`-n NAME` chooses the namespace.',
           command: 'kubectl create configmap lost -n missing',
           fails: 'not found',
+          check: noNamespace,
         },
       ],
       done: 'admission changed one object and rejected another.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'watch',
       title: 'Watch ConfigMaps',
       ...stages,
+      starts: [hours, withoutConfigMap('menu')],
+      needs: [],
       tasks: [
         {
+          id: 'watch',
           ...shown('Watch in the background', 'kubectl get configmaps --watch &', 1),
           hint: 'The `&` gives you the prompt back while the command keeps running.',
+          check: watching,
         },
         {
+          id: 'create',
           text: 'Create another ConfigMap.',
           hint: 'Give it a new name.',
           command: 'kubectl create configmap menu',
           prints: 'menu',
+          check: sent('create', 'configmaps'),
         },
         {
+          id: 'end',
           ...shown('End the watch', 'kill %%', 1),
           hint: '`%%` is the shell’s latest background job.',
+          check: watchEnded,
+          isAdded: true,
         },
       ],
       done: 'the API server streamed the change to your watch.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'shut',
       title: 'Stop the API server, then a container',
       highlight: ['kube-apiserver'],
+      starts: [hours, answering],
+      needs: [exists('pods/web-1')],
       tasks: [
-        manifestTask(
-          'stop',
-          'kube-apiserver',
-          'Stop `kube-apiserver`, by moving its static pod manifest on `cp-1`.',
-        ),
         {
-          ...shown('Stop nginx', "ssh worker-1 'crictl stop $(crictl ps --name nginx -q)'", 25),
-          hint: 'The inner command finds the container’s ID.',
+          id: 'stop',
+          ...manifestTask(
+            'stop',
+            'kube-apiserver',
+            'Stop `kube-apiserver`, by moving its static pod manifest on `cp-1`.',
+          ),
         },
         {
+          id: 'crash',
+          ...shown('Stop nginx', "ssh worker-1 'crictl stop $(crictl ps --name nginx -q)'", 25),
+          hint: 'The inner command finds the container’s ID.',
+          check: stoppedNginx,
+        },
+        {
+          id: 'curl',
           text: 'Find out with `curl` whether `http://worker-1/` answers again.',
           hint: 'The node’s name works as a URL.',
           command: 'curl http://worker-1/',
           prints: 'Hello from worker-1',
+          check: answeredAgain,
         },
       ],
       done: 'the kubelet restarted nginx without the API server.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'open',
       title: 'Restart the API server',
       highlight: ['kube-apiserver'],
+      starts: [hours, manifestMoved('cp-1', 'kube-apiserver')],
+      needs: [component('kube-apiserver', 'stopped', 'cp-1')],
       tasks: [
-        manifestTask('start', 'kube-apiserver', 'Start the API server again.'),
+        { id: 'start', ...manifestTask('start', 'kube-apiserver', 'Start the API server again.') },
         {
+          id: 'list',
           text: 'Check that your ConfigMaps are still there.',
           hint: 'List them.',
           command: 'kubectl get configmaps',
           prints: 'opening-hours',
+          check: look('configmaps', ownConfigMaps, { isAnyEnough: true }),
         },
       ],
       done: 'your ConfigMaps survived, because they’re stored in etcd.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'your-turn',
       edition: 2,
       title: 'Grant least privilege',
       isUnguided: true,
       ...stages,
+      starts: yourTurnStarts,
       tasks: [
         {
+          id: 'grant',
           text: 'Give `bob` the access that his command needs, and no more.',
           hint:
             'Run his command with `--as bob`. Each error names a verb, a resource and ' +
@@ -218,9 +306,12 @@ export const words: LessonText = {
             'kubectl create rolebinding pod-watcher -n kube-system --role=pod-watcher --user=bob',
             'kubectl auth can-i watch pods -n kube-system --as bob',
           ],
+          check: goal(checkYourTurn),
         },
       ],
       done: 'the only thing Bob can do is watch the pods in `kube-system`.',
-    }),
+    },
   ],
-};
+});
+
+export const { words } = lab;
