@@ -1,19 +1,22 @@
-/* The steps that give the API server a key, and rewrite a Secret with it. */
+/* Checks for the steps that give the API server a key, and rewrite the Secrets with it. */
 import type { ObjectSnapshot } from '../../observers/scene-shape.ts';
-import { manifestPath } from '../../topology/static-pods.ts';
-import { wallSecondsOf } from '../kit/checks/api-objects.ts';
-import { setUp, type Checklist } from '../kit/checklists/index.ts';
-import { holds, needsObject, see } from '../kit/checklists/tasks.ts';
-import { countServing } from '../kit/checks/checks.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import { ran as hasRun } from '../kit/checks/programs.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
-import { ran, wasRun } from '../kit/checks/programs.ts';
 import { fieldOf } from '../kit/starts/specs.ts';
-import { addFlag, parseValue } from './flag.ts';
+import {
+  condition,
+  otherTarget,
+  provided,
+  ran,
+  type Miss,
+  type Since,
+} from '../kit/tasks/index.ts';
+import { parseValue } from './flag.ts';
 import { GET_KEY, SAFE } from './keys.ts';
 
 export const CONFIG = '/etc/kubernetes/pki/enc.yaml';
 export const PROVIDER_FLAG = `--encryption-provider-config=${CONFIG}`;
-const MANIFEST = manifestPath('kube-apiserver');
 /** 32 bytes in base64. */
 const KEY = /[\w+/]{43}=/;
 
@@ -24,19 +27,18 @@ export function hasKey(config = ''): boolean {
   );
 }
 
-export function isEncrypted(view: LabView): boolean {
-  return view.history?.(SAFE).at(-1)?.startsWith('k8s:enc:') ?? false;
+export function isEncrypted(view: LabView, key = SAFE): boolean {
+  return view.history?.(key).at(-1)?.startsWith('k8s:enc:') ?? false;
 }
 
-export const encryptionKey: Checklist = {
-  tasks: [
-    setUp((view) => (wasRun(view, /head .*random|openssl rand/) ? undefined : '')),
-    setUp(checkSaved),
-    holds((view) => hasKey(view.file?.('cp-1', CONFIG))),
-  ],
-};
+/** Goes by the program's own output, since the key may have gone into a variable or a file. */
+export const generated = provided(
+  ({ output }) =>
+    /^[\w+/]{43}=$/.test(output.trim()) ? undefined : 'That isn’t 32 bytes in base64.',
+  ran({ by: /base64\b|openssl rand/ }),
+);
 
-function checkSaved(view: LabView): string | undefined {
+export function checkSaved(view: LabView): string | undefined {
   const config = view.file?.('workstation', '/root/enc.yaml');
   if (!config) return '';
   if (hasKey(config)) return undefined;
@@ -45,28 +47,34 @@ function checkSaved(view: LabView): string | undefined {
     : '`enc.yaml` needs the whole key after `secret:`, all 44 characters.';
 }
 
-export const encrypt: Checklist = {
-  requires: (view) =>
-    hasKey(view.file?.('cp-1', CONFIG))
-      ? needsObject(SAFE, 'the Secret `safe`')(view)
-      : 'The API server won’t start without `enc.yaml` on `cp-1`. Do the previous step first.',
-  tasks: [
-    addFlag('kube-apiserver', PROVIDER_FLAG),
-    setUp((view) => (wasReadSinceRestart(view) ? undefined : '')),
-    holds(isEncrypted),
-    see(GET_KEY, /k8s:enc:/),
-  ],
-};
+export function checkCopied(view: LabView, { programs }: Since): string | undefined {
+  if (hasKey(view.file?.('cp-1', CONFIG))) return undefined;
+  const hasTried = programs.some(({ command }) => /^s?cp /.test(command));
+  return hasTried ? `Your file isn’t at \`${CONFIG}\` on \`cp-1\` yet. Check the destination.` : '';
+}
 
-function wasReadSinceRestart(view: LabView): boolean {
-  if (!view.file?.('cp-1', MANIFEST)?.includes(PROVIDER_FLAG)) return false;
-  // The old API server closes its port within a few seconds of the edit.
-  const closed = view.modifiedAt!('cp-1', MANIFEST)! + 10;
-  return view.programs.some(
-    (one) =>
-      ran(one, GET_KEY) &&
-      one.output.includes(SAFE) &&
-      wallSecondsOf(one.scene) > closed &&
-      countServing(one.scene, 'kube-apiserver') > 0,
+export const needs = [
+  condition('the key in `enc.yaml` on `cp-1`', (view) => hasKey(view.file?.('cp-1', CONFIG))),
+  condition('the Secret `safe`', (view) => isEncrypted(view) || !!findObject(view, SAFE)),
+];
+
+export function checkRewritten(view: LabView, { programs }: Since): string | Miss | undefined {
+  if (!isEncrypted(view)) {
+    const hasRead = programs.some((one) => hasRun(one, /kubectl (get|replace|apply) /));
+    return hasRead ? 'etcd still has `safe` unencrypted, so it hasn’t been written back.' : '';
+  }
+  const left = view
+    .objects?.('/registry/secrets/')
+    .find(
+      ({ metadata: { name, namespace } }) =>
+        !isEncrypted(view, `/registry/secrets/${namespace}/${name}`),
+    );
+  return (
+    left &&
+    otherTarget(`\`${left.metadata.name}\` is still unencrypted. Add \`-A\` to get every Secret.`)
   );
+}
+
+export function wasSeenEncrypted({ programs }: LabView): boolean {
+  return programs.some((one) => hasRun(one, GET_KEY) && one.output.includes('k8s:enc:'));
 }

@@ -13,6 +13,7 @@ import { testAttempts } from '../../../tests/lessons/your-turn.ts';
 import { shell } from '../../../tests/observers/observed-lab.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
+import { CREATE_SHOP } from './commands.ts';
 import { lesson } from './lesson.ts';
 
 const solutionOf = (step: string): string[] =>
@@ -55,9 +56,7 @@ test('reading or deleting a misspelled key doesn’t pass the step', async () =>
   const { run } = await openLab(lesson);
   const etcdctl = (verb: string, name: string): string =>
     `ssh cp-1 etcdctl ${verb} /registry/configmaps/default/${name}`;
-  expect(run('find', 'kubectl create cm shop', etcdctl('get', 'shpo'))).toContain(
-    'No key has that name',
-  );
+  expect(run('find', CREATE_SHOP, etcdctl('get', 'shpo'))).toContain('No key has that name');
   expect(run('delete-key', etcdctl('del', 'shpo'), 'kubectl get cm')).toContain(
     'no key was deleted',
   );
@@ -127,9 +126,7 @@ test('the card explains the wrong host, a misplaced line and an early read', asy
   const { run } = await openLab(lesson);
 
   expect(run('make-room', 'etcdctl defrag')).toContain('starts with a full database');
-  expect(run('find', 'kubectl create cm shop', 'etcdctl get /')).toContain(
-    'isn’t on your workstation',
-  );
+  expect(run('find', CREATE_SHOP, 'etcdctl get /')).toContain('isn’t on your workstation');
   const [key = '', write = '', copy = ''] = solutionOf('encryption-key');
   const flat = write.replace('aescbc: {keys:', 'aescbc: null, {keys:');
   expect(run('encryption-key', key, 'ssh cp-1 etcdctl version', flat)).toContain(

@@ -1,8 +1,6 @@
 /* The task: remove a leaked password from a ConfigMap, and from the versions that etcd keeps. */
 import type { ConfigMap } from '../../cluster/api/index.ts';
 import { listObjects, readObject } from '../kit/checks/api-objects.ts';
-import type { Checklist } from '../kit/checklists/index.ts';
-import { holds } from '../kit/checklists/tasks.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import { ensure, type Start } from '../kit/starts/starts.ts';
 
@@ -33,14 +31,14 @@ export const leaked: Start = ensure(
     `--from-literal=host=${HOST} --from-literal=password=${PASSWORD}`,
 );
 
-export const yourTurn: Checklist = { tasks: [holds(wasLeaked), { check: checkErased }] };
-
-function wasLeaked(view: LabView): boolean {
-  const sent = view.programs.flatMap(({ requests }) => requests.map(({ body }) => body));
-  return [...sent, ...(view.history?.(KEY) ?? [])].some(hasPassword);
+export function checkLeaked(view: LabView): string | undefined {
+  if (view.history?.(KEY).some(hasPassword)) return undefined;
+  return readObject(view, KEY)
+    ? `\`mailer\` doesn’t have \`password=${PASSWORD}\`. Delete it, and create it again.`
+    : '';
 }
 
-function checkErased(view: LabView): string | undefined {
+export function checkErased(view: LabView): string | undefined {
   const mailer = readObject<ConfigMap>(view, KEY);
   if (hasPassword(JSON.stringify(mailer ?? {}))) {
     return 'The ConfigMap `mailer` still contains the password.';
