@@ -29,7 +29,8 @@ testValidSolutions(lesson, [
     step: 'by-hand',
     runs: type(
       stopComponent('scheduler'),
-      `printf 'apiVersion: v1\\nkind: Pod\\nmetadata: { name: p }\\n${PINNED_SPEC}\\n' > p.yaml`,
+      `printf 'apiVersion: v1\\nkind: Pod\\nmetadata: { name: placed }\\n${PINNED_SPEC}\\n' ` +
+        '> p.yaml',
       'kubectl apply -f p.yaml; sleep 5',
       'kubectl get pods',
     ),
@@ -47,6 +48,10 @@ testValidSolutions(lesson, [
 
 const runOnNode = (machine: string, image: string): string =>
   `kubectl run placed --image=${image} --overrides='{"spec":{"nodeName":"${machine}"}}'`;
+const RESTART = [
+  stopComponent('scheduler'),
+  'ssh cp-1 mv /root/kube-scheduler.yaml /etc/kubernetes/manifests/; sleep 40',
+];
 const SSD_SELECTOR = '{"spec":{"nodeSelector":{"disk":"ssd"}}}';
 const RUN_PICKY = `kubectl run picky --image=nginx --overrides='${SSD_SELECTOR}'`;
 
@@ -70,7 +75,11 @@ testWrongSolutions(lesson, [
   {
     what: 'a misspelled node label',
     step: 'picky',
-    runs: type(RUN_PICKY, 'kubectl label node worker-2 disc=ssd; sleep 5; kubectl get pods'),
+    runs: type(
+      ...RESTART,
+      `${RUN_PICKY}; sleep 2; kubectl describe pod picky`,
+      'kubectl label node worker-2 disc=ssd; sleep 5; kubectl get pods',
+    ),
   },
   {
     what: 'replicas that all fit',
@@ -128,20 +137,26 @@ test('steps "stays" and "full" name each thing that their task still needs', asy
   const scale = 'kubectl scale deployment small --replicas=4';
   expect(run('stays', scale, 'kubectl get pods -o wide')).toContain('wasn’t cordoned');
   const again = ['kubectl cordon worker-1', 'kubectl rollout restart deployment small'];
-  expect(run('stays', ...again)).toContain('Now run `kubectl uncordon worker-1`');
+  expect(run('stays', ...again)).toContain('Uncordon `worker-1`');
+  expect(run('stays', 'kubectl get pods')).toContain('Now run `kubectl uncordon worker-1`');
   expect(run('stays', uncordon, 'kubectl get pods')).toContain('Add `-o wide`');
   expect(run('stays', 'kubectl describe pods -l app=small')).toContain('on both workers');
   const resize = 'kubectl scale deployment small --replicas=';
   expect(run('stays', `${resize}0`)).toContain('has no replicas');
   expect(run('stays', `${resize}2`)).toBe('passed');
   const request = 'kubectl set resources deployment small --requests=cpu=1; kubectl get pods';
-  expect(run('full', request)).toContain('no Deployment `big`');
+  expect(run('full', request)).toContain('not the Deployment `big`');
 });
 
 test('step "stays" passes only once both workers are uncordoned', async () => {
   const { run } = await openLab(lesson);
   expect(run('stays', 'kubectl cordon worker-1 worker-2')).toContain('Both workers are cordoned');
-  run('stays', createDeployment('small', 4));
+  run(
+    'stays',
+    'kubectl uncordon worker-2',
+    createDeployment('small', 4),
+    'kubectl cordon worker-2',
+  );
   const reopen = (node: string) => run('stays', `kubectl uncordon ${node}; kubectl get po -owide`);
   expect(reopen('worker-1')).toContain('still cordoned. Now run `kubectl uncordon worker-2`');
   expect(reopen('worker-2')).toContain('on both workers');
@@ -151,7 +166,7 @@ test('step "stays" passes only once both workers are uncordoned', async () => {
 test('the selector and request steps explain a near miss, and accept other ways', async () => {
   const { run } = await openLab(lesson);
   const label = (node: string): string => `kubectl label node ${node} disk=ssd`;
-  expect(run('picky', 'kubectl run picky --image=nginx')).toContain('no node selector');
+  expect(run('picky', ...RESTART, 'kubectl run picky --image=nginx')).toContain('no node selector');
   const again = ['kubectl delete pod picky', RUN_PICKY, 'sleep 2; kubectl get events'];
   expect(run('picky', ...again, label('cp-1'))).toContain('its taint');
   const patch = `kubectl patch node worker-1 -p '{"metadata":{"labels":{"disk":"ssd"}}}'`;

@@ -1,109 +1,58 @@
-/* The first three steps: a pod with a scheduler, a pod without one, and a pod that needs none. */
+/* Checks for a pod without a scheduler, and a pod that needs none. */
+import type { Pod } from '../../cluster/api/index.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
-import { findPod } from '../kit/checks/api-objects.ts';
-import { ranOnce, setUp, type Checklist } from '../kit/checklists/index.ts';
+import { findPod, isReady, livePods } from '../kit/checks/api-objects.ts';
 import { podsNamed } from '../kit/checks/checks.ts';
-import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
-import { GET_PODS, kubectlOn, ran } from '../kit/checks/programs.ts';
-import { CREATE, DESCRIBE, findWritten } from './programs.ts';
+import { GET_PODS, ran, requested } from '../kit/checks/programs.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { exists, facts, look, miss, once, otherTarget, type RunCheck } from '../kit/tasks/index.ts';
+import { CREATE, findWritten } from './programs.ts';
 
-/** Captures the node name. */
-const NODE_NAME = /\bnodeName\W+([\w.-]+)/;
-const DESCRIBE_PODS = kubectlOn('describe', 'po|pods?');
-const NEEDS_STOP = 'This step needs the scheduler stopped. Move its manifest out on `cp-1`.';
+const again = (pod: string): string =>
+  `Remove it with \`kubectl delete pod ${pod}\` and create it again.`;
 
 export const isGone = (scene: Scene): boolean => podsNamed(scene, 'kube-scheduler').length === 0;
 
-export function hasNode(view: LabView, pod: string): boolean {
-  return Boolean(findPod(view, pod)?.spec.nodeName);
-}
+export const unscheduled = exists<Pod>('pods/lonely', ({ spec }) =>
+  spec.nodeName ? `The pod already has a node. ${again('lonely')}` : undefined,
+);
 
-export const cycle: Checklist = {
-  tasks: [
-    setUp((view) => (hasNode(view, 'first') ? undefined : '')),
-    ranOnce((one) => ran(one, DESCRIBE) && one.output.includes('assigned default/first to')),
-  ],
+const described = look('pods/lonely', facts.event('its events', /Events:/));
+
+/** There are no events, so a list that would have had them counts although it shows nothing. */
+export const noEvents: RunCheck = {
+  ...described,
+  judgeRun(program, view) {
+    if (!ran(program, /kubectl (get )?(ev|events?)\b/)) return described.judgeRun(program, view);
+    if (/--(for|field-selector)=(?!\S*\blonely\b)/.test(program.command)) {
+      return miss('That doesn’t ask about `lonely`.');
+    }
+    return requested(program, /^GET .*\/v1(\/namespaces\/default)?\/events/)
+      ? 'done'
+      : miss('That was another namespace. Leave out `-n`.');
+  },
 };
 
-export const nobodyLooks: Checklist = {
-  breaks: /kube-scheduler/,
-  tasks: [setUp(checkStopped), setUp(checkCreatedAlone), { check: checkDescribed }],
-};
+export const placed = exists<Pod>('pods/placed', ({ spec: { nodeName } }, { scene }) => {
+  if (nodeName === 'worker-1') return undefined;
+  if (!nodeName) return `\`placed\` doesn’t name a node. ${again('placed')}`;
+  return scene.machines.some(({ name }) => name === nodeName)
+    ? otherTarget(`\`placed\` names \`${nodeName}\`, not \`worker-1\`. ${again('placed')}`)
+    : `There is no node named \`${nodeName}\`. ${again('placed')}`;
+});
 
-export const byHand: Checklist = {
-  breaks: /kube-scheduler/,
-  tasks: [{ check: checkPlaced }, { check: checkPlacedRuns }],
-  formerGoal: (view) =>
-    checkPlaced(view) === undefined &&
-    findLooks(view).length > 0 &&
-    [...findLooks(view), view].some(({ scene }) => isPlacedRunning(view, scene)),
-};
+export const seenRunning = once(
+  (view) => isReady(findPod(view, 'placed')),
+  'It has a node, but it wasn’t running yet. Look again.',
+  look('pods/placed', { ...facts.podStatus, shows: /\bRunning\b|condition met/ }),
+);
 
-function checkStopped({ scene }: LabView): string | undefined {
-  if (isGone(scene)) return undefined;
-  const isStopping = podsNamed(scene, 'kube-scheduler').some(({ hasManifest }) => !hasManifest);
-  return isStopping ? 'It’s shutting down.' : '';
-}
-
-/** The programs that ran without a scheduler, from the first one that created a pod. */
-function sinceCreatedAlone({ programs }: LabView): ProgramRun[] {
-  const alone = programs.filter((program) => isGone(program.scene));
-  const created = alone.findIndex((program) => ran(program, CREATE));
-  return created === -1 ? [] : alone.slice(created);
-}
-
-function adviseScheduled(view: LabView): string | undefined {
-  const names = view.programs.flatMap(
-    ({ command }) => /^kubectl run (?!first\b)(\w\S*)/.exec(command)?.[1] ?? [],
+export function wasPlacedAndListed(view: LabView): boolean {
+  const { programs } = view;
+  const at = programs.findLastIndex(
+    (one) => ran(one, CREATE) && findWritten(one, /nodeName/) && isGone(one.scene),
   );
-  if (!isGone(view.scene) || names.length === 0) return undefined;
-  if (!names.every((pod) => hasNode(view, pod))) return undefined;
-  const how = `\`kubectl delete pod ${names.at(-1)}\``;
-  return `The pod already has a node. Remove it with ${how} and create it again.`;
-}
-
-function checkCreatedAlone(view: LabView): string | undefined {
-  const isCreated = isGone(view.scene) && sinceCreatedAlone(view).length > 0;
-  return adviseScheduled(view) ?? (isCreated ? undefined : '');
-}
-
-function checkDescribed(view: LabView): string | undefined {
-  const isSeen = sinceCreatedAlone(view).some((program) => ran(program, DESCRIBE));
-  return adviseScheduled(view) ?? (isSeen ? undefined : '');
-}
-
-function findPlaced({ programs }: LabView): number {
-  return programs.findLastIndex(
-    (program) => ran(program, CREATE) && findWritten(program, NODE_NAME) && isGone(program.scene),
-  );
-}
-
-function nodeNamedBy(program: ProgramRun): string {
-  return NODE_NAME.exec(findWritten(program, NODE_NAME)!)![1]!;
-}
-
-function checkPlaced(view: LabView): string | undefined {
-  const { programs, scene } = view;
-  const placed = programs[findPlaced(view)];
-  if (placed === undefined) return isGone(scene) ? '' : NEEDS_STOP;
-  const named = nodeNamedBy(placed);
-  return scene.machines.some(({ name }) => name === named)
-    ? undefined
-    : `There is no node named \`${named}\`. Delete the pod, and create it on \`worker-1\`.`;
-}
-
-function findLooks(view: LabView): ProgramRun[] {
-  const since = view.programs.slice(findPlaced(view));
-  return since.filter((one) => ran(one, GET_PODS) || ran(one, DESCRIBE_PODS));
-}
-
-function isPlacedRunning(view: LabView, { machines }: Scene): boolean {
-  const node = machines.find(({ name }) => name === nodeNamedBy(view.programs[findPlaced(view)]!));
-  return node?.userPods?.some(({ name }) => name !== 'first') === true;
-}
-
-function checkPlacedRuns(view: LabView): string | undefined {
-  const looks = findLooks(view);
-  if (looks.some(({ scene }) => isPlacedRunning(view, scene))) return undefined;
-  return looks.length > 0 ? 'It has a node, but it wasn’t running yet. Look again.' : '';
+  if (at === -1 || !programs.slice(at).some((one) => ran(one, GET_PODS))) return false;
+  const body = findWritten(programs[at]!, /nodeName/)!;
+  return livePods(view, '').some((pod) => isReady(pod) && body.includes(`"${pod.metadata.name}"`));
 }

@@ -1,8 +1,7 @@
-/* What the reader's programs asked the scheduler for, and what they looked at. */
+/* What the reader's programs asked the scheduler for. */
 import type { ProgramRun } from '../kit/definition/lesson.ts';
 
 export const CREATE = /kubectl (run|apply|create (deployment|--filename))\b/;
-export const DESCRIBE = /kubectl (describe|(get )?events?)\b/;
 
 /** Finds a field in what the program wrote to the API, and returns that request's body. */
 export function findWritten({ requests }: ProgramRun, field: RegExp): string | undefined {

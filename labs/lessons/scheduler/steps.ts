@@ -1,5 +1,21 @@
-import { checklistStep, typed } from '../kit/checklists/steps.ts';
-import type { LessonText } from '../kit/definition/steps.ts';
+import { findPod, withoutDeployment } from '../kit/checks/api-objects.ts';
+import { asSpecified, deploymentSpec, podSpec } from '../kit/starts/specs.ts';
+import { ensure, keyExists, manifestMoved } from '../kit/starts/starts.ts';
+import {
+  component,
+  declareLab,
+  deployment,
+  facts,
+  goal,
+  look,
+  pod,
+  typed,
+} from '../kit/tasks/index.ts';
+import * as cordon from './cordon.ts';
+import * as alone from './no-scheduler.ts';
+import * as selector from './node-selector.ts';
+import * as cpu from './requests.ts';
+import { checkManifest, checkPlacement, yourTurnStarts } from './your-turn.ts';
 
 const STOP = 'ssh cp-1 mv /etc/kubernetes/manifests/kube-scheduler.yaml /root/';
 const START = 'ssh cp-1 mv /root/kube-scheduler.yaml /etc/kubernetes/manifests/';
@@ -7,8 +23,8 @@ const NODE_NAME = '{"spec":{"nodeName":"worker-1"}}';
 const RUN_PLACED = `kubectl run placed --image=nginx --overrides='${NODE_NAME}'`;
 const SELECTOR = '{"spec":{"nodeSelector":{"disk":"ssd"}}}';
 const RUN_PICKY = `kubectl run picky --image=nginx --overrides='${SELECTOR}'`;
-const request = (cpu: string): string =>
-  `kubectl set resources deployment big --requests=cpu=${cpu}`;
+const request = (amount: string): string =>
+  `kubectl set resources deployment big --requests=cpu=${amount}`;
 const RUNNING_BIG = 'kubectl get pods -l app=big --field-selector=status.phase=Running -o name';
 const WRITE_AUDIT =
   'kubectl create deployment audit --image=nginx --dry-run=client -o yaml > audit.yaml';
@@ -16,7 +32,16 @@ const PLACEMENT =
   '"nodeSelector":{"kubernetes.io/hostname":"cp-1"},' +
   '"tolerations":[{"key":"node-role.kubernetes.io/control-plane","effect":"NoSchedule"}]';
 
-export const words: LessonText = {
+const noScheduler = [
+  keyExists('/registry/pods/default/lonely', 'kubectl run lonely --image=nginx'),
+  manifestMoved('cp-1', 'kube-scheduler'),
+];
+const stopped = component('kube-scheduler', 'stopped', 'cp-1');
+const placedSpec = podSpec('placed', 'nginx', { 'spec.nodeName': 'worker-1' });
+const pickySpec = podSpec('picky', 'nginx', { 'spec.nodeSelector': { disk: 'ssd' } });
+const decision = facts.event('the scheduler’s decision', /assigned default\/first to/);
+
+export const lab = declareLab({
   id: 'scheduler',
   title: 'Debug Pending pods',
   summary:
@@ -26,177 +51,240 @@ export const words: LessonText = {
   profile: 'kubernetes',
   firstTerminal: 'workstation',
   steps: [
-    checklistStep({
+    {
       id: 'cycle',
       edition: 3,
       title: 'Watch a scheduling cycle',
       view: 'scheduler',
       highlight: ['Pod/first'],
+      starts: [
+        asSpecified(podSpec('first', 'nginx')),
+        ensure((view) => !findPod(view, 'first'), 'kubectl delete pod first'),
+      ],
       tasks: [
         {
+          id: 'create',
           text: 'Create an nginx pod named `first`, and see how its node is chosen.',
           hint: 'Use `kubectl run`, with `--image`.',
           ...typed('kubectl run first --image=nginx', 5),
+          check: pod('first', { image: 'nginx' }),
         },
         {
+          id: 'events',
           text: 'Find that decision among the pod’s events: `kubectl describe pod first`.',
           hint: 'They’re at the end of the output, and `From` names the component.',
           command: 'kubectl describe pod first',
           prints: 'Successfully assigned',
+          check: look('pods/first', decision),
         },
       ],
       done: 'the scheduler filtered the nodes, scored them and bound the pod to one.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'nobody-looks',
       title: 'Create a pod without a scheduler',
       view: 'workloads',
       highlight: ['kube-scheduler'],
+      starts: [
+        asSpecified(podSpec('lonely', 'nginx')),
+        ensure((view) => !findPod(view, 'lonely')?.spec.nodeName, 'kubectl delete pod lonely'),
+      ],
       tasks: [
         {
+          id: 'stop',
           text: `Stop the scheduler: \`${STOP}\`.`,
           hint: '`ssh cp-1` runs the rest of the line on the control-plane node.',
           ...typed(STOP, 10),
+          check: stopped,
         },
         {
+          id: 'create',
           text: 'Create a pod named `lonely`.',
           hint: 'Use `kubectl run` again.',
           ...typed('kubectl run lonely --image=nginx', 5),
+          check: alone.unscheduled,
         },
         {
+          id: 'events',
           text: 'Read its events.',
           hint: '`kubectl describe pod` ends with them.',
           command: 'kubectl describe pod lonely',
           prints: 'Events:',
+          check: alone.noEvents,
         },
       ],
       done: 'the pod is `Pending`, with no events.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'by-hand',
       title: 'Assign a node yourself',
       view: 'workloads',
       highlight: ['Pod/placed'],
+      starts: [asSpecified(placedSpec), ...noScheduler],
+      needs: [stopped],
+      formerGoal: alone.wasPlacedAndListed,
       tasks: [
         {
+          id: 'create',
           text: `Create a pod that names its node: \`${RUN_PLACED}\`.`,
           hint: '`--overrides` sets fields that `kubectl run` has no flag for.',
           ...typed(RUN_PLACED, 5),
+          check: alone.placed,
         },
         {
+          id: 'status',
           text: 'Use `kubectl` to find out whether it runs.',
           hint: 'List the pods, and read the `STATUS` column.',
           command: 'kubectl get pods',
           prints: 'placed',
+          check: alone.seenRunning,
         },
       ],
       done: 'the kubelet started the pod without a scheduler.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'picky',
       title: 'Satisfy a node selector',
       view: 'scheduler',
       highlight: ['Pod/picky'],
+      starts: [asSpecified(pickySpec), ...noScheduler],
+      needs: [stopped],
+      formerGoal: selector.wasLabeledAndListed,
       tasks: [
         {
+          id: 'start',
           text: 'Start the scheduler again.',
           hint: 'Its manifest is in `/root/` on `cp-1`. Move it back to where it was.',
           ...typed(START, 30),
           waitSeconds: 20,
+          check: component('kube-scheduler', 'running', 'cp-1'),
         },
         {
+          id: 'create',
           text: `Create a pod that needs an SSD: \`${RUN_PICKY}\`.`,
           hint: 'This sets the pod’s `spec.nodeSelector`.',
           ...typed(RUN_PICKY, 5),
+          check: selector.created,
         },
         {
+          id: 'events',
           text: 'Find out from its events why it’s `Pending`.',
           hint: 'Describe the pod.',
           command: 'kubectl describe pod picky',
           prints: 'FailedScheduling',
+          check: look('pods/picky', selector.reason),
         },
         {
+          id: 'label',
           text: 'Get it running, without recreating it.',
           hint: 'You can’t change a pod’s selector, so change a node.',
           moreHints: ['Give a worker the label that the pod asks for.'],
           command: 'kubectl label node worker-2 disk=ssd',
           solution: ['kubectl label node worker-2 disk=ssd --overwrite', 'sleep 10'],
+          check: selector.scheduled,
         },
       ],
       done: 'a node matches the selector, so the pod was scheduled.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'full',
       title: 'Request a whole CPU per pod',
       view: 'scheduler',
       highlight: ['worker-1', 'worker-2'],
+      starts: [asSpecified(deploymentSpec('big', 'nginx', 5))],
+      formerGoal: cpu.wasFilledAndListed,
       tasks: [
         {
+          id: 'create',
           text: 'Create a Deployment `big` with five nginx replicas.',
           hint: 'Use `kubectl create deployment`, with `--image` and `--replicas`.',
           ...typed('kubectl create deployment big --image=nginx --replicas=5', 5),
+          check: deployment('big', { image: 'nginx', replicas: 5 }),
         },
         {
+          id: 'request',
           text: `Give each one a request: \`${request('1')}\`.`,
           hint: 'The Deployment replaces its pods with ones that have the request.',
           ...typed(request('1'), 20),
+          check: cpu.filled,
         },
         {
+          id: 'count',
           text: 'Count how many are running.',
           hint: 'List the pods. `-l app=big` selects only these.',
           command: 'kubectl get pods -l app=big',
           prints: 'Pending',
+          check: cpu.counted,
         },
       ],
       done: 'the workers are idle, but all their CPU is requested.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'fit',
       edition: 3,
       title: 'Make five replicas fit',
       view: 'workloads',
       inside: 'scheduler',
       highlight: ['Deployment/big'],
+      starts: cpu.fitStarts,
+      needs: [cpu.tooBig],
       tasks: [
         {
+          id: 'lower',
           text: 'Lower the request to `500m`.',
           hint: 'Use `kubectl set resources` again.',
           ...typed(request('500m'), 20),
+          check: cpu.lowered,
         },
         {
+          id: 'list',
           text: 'List the pods to see how far the rollout gets.',
           hint: 'The new pods have a different hash in the middle of their names.',
           command: 'kubectl get pods -l app=big',
           prints: 'Pending',
+          check: look('pods/big-*', facts.podStatus),
         },
         {
+          id: 'unblock',
           text: 'It’s stuck. Get five of the new pods running on the two workers.',
           isSpoiler: true,
           hint: 'The new pods are waiting for CPU that the old pods have requested.',
           moreHints: ['Free some of it. Deleting one running pod is enough.'],
           command: 'kubectl delete pod POD',
           solution: [`kubectl delete $(${RUNNING_BIG} | head -n 1)`, 'sleep 30'],
+          check: goal(cpu.checkAllRunning),
         },
       ],
       done: 'the rollout needed free CPU before it could replace a pod.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'stays',
       title: 'Cordon and uncordon a node',
       view: 'workloads',
       highlight: ['worker-1'],
+      starts: [
+        withoutDeployment('big'),
+        asSpecified(deploymentSpec('small', 'nginx', 4)),
+        ...cordon.starts,
+      ],
+      formerGoal: cordon.wasSeenCrowded,
       tasks: [
         {
+          id: 'cordon',
           text: 'Cordon a worker: `kubectl cordon worker-1`.',
           hint: '`kubectl get nodes` then shows it as `SchedulingDisabled`.',
           command: 'kubectl cordon worker-1',
+          check: cordon.cordoned,
         },
         {
+          id: 'create',
           text: 'Create a Deployment `small` with four nginx replicas.',
           hint: 'Use `kubectl create deployment` again.',
           ...typed('kubectl create deployment small --image=nginx --replicas=4', 10),
+          check: cordon.crowded,
         },
         {
+          id: 'uncordon',
           text: 'Uncordon `worker-1`, then check which nodes the pods are on.',
           hint: 'Run `kubectl uncordon worker-1`. `-o wide` adds each pod’s node to a list.',
           command: 'kubectl get pods -l app=small -o wide',
@@ -206,31 +294,38 @@ export const words: LessonText = {
             'kubectl get pods -l app=small -o wide',
           ],
           prints: 'worker-2',
+          check: [goal(cordon.checkUncordoned), look('pods/small-*', facts.podNodes)],
         },
         {
+          id: 'rebalance',
           text: 'Get `small` running on both workers.',
           isSpoiler: true,
           hint: 'The scheduler only places new pods.',
           moreHints: ['Delete a pod or two, or replace them all with `kubectl rollout restart`.'],
           ...typed('kubectl rollout restart deployment small', 20),
+          check: goal(cordon.checkRebalanced),
         },
       ],
       done: 'a scheduled pod stays on its node, so you rebalance by replacing pods.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'your-turn',
       edition: 2,
       title: 'Schedule onto the control plane',
       isUnguided: true,
       view: 'scheduler',
       highlight: ['cp-1'],
+      starts: yourTurnStarts,
       tasks: [
         {
+          id: 'generate',
           text: `Generate a manifest: \`${WRITE_AUDIT}\`.`,
           hint: '`--dry-run=client -o yaml` prints the object instead of creating it.',
           command: WRITE_AUDIT,
+          check: goal(checkManifest),
         },
         {
+          id: 'place',
           text:
             'Edit it under Files, and run `kubectl apply -f audit.yaml`. The pod must run on ' +
             '`cp-1`, and never on a worker.',
@@ -245,9 +340,12 @@ export const words: LessonText = {
             `kubectl patch deployment audit -p '{"spec":{"template":{"spec":{${PLACEMENT}}}}}'`,
             'kubectl rollout status deployment audit --timeout=1m',
           ],
+          check: goal(checkPlacement),
         },
       ],
       done: 'a toleration lets the pod onto `cp-1`, and a placement rule keeps it off the workers.',
-    }),
+    },
   ],
-};
+});
+
+export const { words } = lab;

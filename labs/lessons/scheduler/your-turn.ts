@@ -14,7 +14,6 @@ import {
   readObject,
   withoutDeployment,
 } from '../kit/checks/api-objects.ts';
-import { setUp, type Checklist } from '../kit/checklists/index.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import { ensure, type Start } from '../kit/starts/starts.ts';
 
@@ -28,14 +27,15 @@ export const yourTurnStarts: readonly Start[] = [
   ensure((view) => !findControlPlane(view)?.spec?.unschedulable, 'kubectl uncordon cp-1'),
 ];
 
-export const yourTurn: Checklist = { tasks: [setUp(checkManifest), { check: checkPlacement }] };
-
-function checkManifest(view: LabView): string | undefined {
-  const isBegun = view.file?.('workstation', '/root/audit.yaml') ?? readObject(view, AUDIT);
-  return isBegun ? undefined : '';
+export function checkManifest(view: LabView): string | undefined {
+  const text = view.file?.('workstation', '/root/audit.yaml');
+  if (readObject(view, AUDIT) || /name"?: "?audit\b/.test(text ?? '')) return undefined;
+  return text === undefined
+    ? ''
+    : '`audit.yaml` doesn’t hold a manifest for `audit`. Check the command.';
 }
 
-function checkPlacement(view: LabView): string | undefined {
+export function checkPlacement(view: LabView): string | undefined {
   if (!isTainted(view)) {
     return `Without its taint, \`cp-1\` is open to every pod. Restore \`${TAINT}:NoSchedule\`.`;
   }
