@@ -62,7 +62,7 @@ export function objectOfKey(key: string): string | undefined {
   const resource = kinds.find((one) => key.startsWith(prefixOf(one)));
   if (resource === undefined) return undefined;
   const [name, namespace] = key.slice(prefixOf(resource).length).split('/').toReversed();
-  return `${namespace ? `${namespace}:` : ''}${resource}/${name}`;
+  return `${namespace && namespace !== 'default' ? `${namespace}:` : ''}${resource}/${name}`;
 }
 
 /** Such as “the Deployment `shop`”, “the `shop` pods” or “the nodes”. */
