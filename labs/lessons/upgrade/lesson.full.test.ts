@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { run } from '../../../tests/host/records/terminal.ts';
 import { openAt } from '../../../tests/lessons/step-cases.ts';
 import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { playStep } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
 import { words } from './steps.ts';
 
@@ -33,7 +34,8 @@ test('the plan prints the command that the next step asks for', async () => {
 });
 
 test('a drain that fails isn’t ticked off', async () => {
-  const session = await openAt(lesson, 'kubelets');
+  const session = await openAt(lesson, 'control-plane');
+  playStep(session, 'control-plane');
   expect(attempt(session, 'kubelets', ['kubectl drain cp-1'])).toContain('The drain stopped');
   expect(attempt(session, 'kubelets', ['kubectl drain cp-1 --ignore-daemonsets'])).toContain(
     'restart its kubelet',

@@ -1,48 +1,315 @@
-import { checklistStep, typed } from '../kit/checklists/steps.ts';
-import { shown } from '../kit/checklists/task-text.ts';
-import type { LessonText } from '../kit/definition/steps.ts';
+import { findObject } from '../kit/checks/checks.ts';
+import type { Check, LabView } from '../kit/definition/lesson.ts';
+import { doneBy, ensure, type Start } from '../kit/starts/starts.ts';
+import {
+  briefly,
+  condition,
+  declareLab,
+  goal,
+  ran,
+  shown,
+  solutionOf,
+  typed,
+  type Step,
+} from '../kit/tasks/index.ts';
+import { COUNT_RESULTS, drain, install, KUBEADM_HINT, LIST_IMAGES } from './commands.ts';
+import { replaceKubelet, SWITCH_REPOSITORY, upgradeKubelet } from './commands.ts';
+import { upgradeNode, upgradeWorker } from './commands.ts';
+import { checkKubelet, checkPackage } from './nodes.ts';
+import { applies, checkApply, checkControlPlane, checkDrainedWorker } from './procedure.ts';
+import { checkKubelets, configuresWorker, drains, finishesControlPlane } from './procedure.ts';
+import { finishesKubelets, installsKubeadm, isCordoned, isSwitched } from './procedure.ts';
+import { readsTrafficLog, seesKubeletVersions, seesServerVersions } from './procedure.ts';
+import {
+  switchesRepository,
+  uncordons,
+  upgradesControlPlane,
+  upgradesKubelet,
+} from './procedure.ts';
+import { DEPLOY_SHOP, isTrafficRunning, START_TRAFFIC } from './shop.ts';
+import { checkLastWorker, isAllOnLastWorker, RETRY } from './your-turn.ts';
 
-const SWITCH_REPOSITORY =
-  'for n in cp-{1,2,3} worker-{1,2}; do ssh $n ' +
-  "'sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list && apt-get update'; done";
+const after = ({ tasks }: Step, check: Check): Start =>
+  doneBy((view) => check(view) === undefined, tasks.flatMap(solutionOf).map(String));
 
-const LIST_IMAGES =
-  'kubectl get pods -n kube-system -l component=kube-apiserver ' +
-  '-o custom-columns=NAME:.metadata.name,IMAGE:.spec.containers[0].image';
+const plan: Step = {
+  id: 'plan',
+  title: 'Plan the upgrade',
+  highlight: ['cp-1'],
+  tasks: [
+    {
+      id: 'repository',
+      ...shown('Point every node at the 1.36 repository', SWITCH_REPOSITORY),
+      hint: 'Each minor version has its own. This installs nothing yet.',
+      check: switchesRepository,
+    },
+    {
+      id: 'kubeadm',
+      ...shown('Upgrade kubeadm on `cp-1`', install('cp-1', 'kubeadm')),
+      hint: 'The packages are on hold, so that a routine OS update can’t change them.',
+      check: installsKubeadm('cp-1'),
+    },
+    {
+      id: 'plan',
+      text: 'Ask kubeadm on `cp-1` for an upgrade plan.',
+      hint: 'See what `kubeadm upgrade` can do.',
+      command: 'ssh cp-1 kubeadm upgrade plan',
+      check: ran({ by: /kubeadm .*\bupgrade plan\b/, on: 'cp-1' }),
+    },
+  ],
+  done: 'kubeadm can upgrade the control plane. The kubelets are up to you.',
+};
 
-function install(node: string, ...packages: readonly string[]): string {
-  const names = packages.join(' ');
-  const versions = packages.map((name) => `${name}=1.36.3-1.1`).join(' ');
-  return (
-    `ssh ${node} 'apt-mark unhold ${names} && apt-get install -y ${versions} && ` +
-    `apt-mark hold ${names}'`
-  );
-}
+const hasKubeadm = (view: LabView): boolean => !checkPackage(view, 'cp-1', 'kubeadm');
+const planned = [
+  ensure(isSwitched, SWITCH_REPOSITORY),
+  ensure(hasKubeadm, install('cp-1', 'kubeadm')),
+];
 
-function upgradeKubelet(node: string): string[] {
-  return [
-    `kubectl drain ${node} --ignore-daemonsets --timeout=2m`,
-    install(node, 'kubelet', 'kubectl'),
-    `ssh ${node} 'systemctl daemon-reload && systemctl restart kubelet'`,
-    `kubectl uncordon ${node}`,
-  ];
-}
+const apply: Step = {
+  id: 'apply',
+  title: 'Upgrade the first node',
+  highlight: ['cp-1'],
+  starts: planned,
+  needs: [condition('the new kubeadm on `cp-1`', hasKubeadm)],
+  tasks: [
+    {
+      id: 'diff',
+      ...shown('Preview the new manifests', 'ssh cp-1 kubeadm upgrade diff v1.36.3'),
+      hint: 'Look for any flag that would be removed.',
+      prints: 'kube-apiserver:v1.36.3',
+      check: ran({ by: /kubeadm .*\bupgrade diff\b/, on: 'cp-1' }),
+      isOptional: true,
+    },
+    {
+      id: 'apply',
+      text: 'Upgrade `cp-1` with the command from the plan, and watch the diagram.',
+      hint: '`--yes` skips the confirmation.',
+      command: 'ssh cp-1 kubeadm upgrade apply v1.36.3 --yes',
+      prints: 'SUCCESS!',
+      waitSeconds: 30,
+      check: applies,
+    },
+    {
+      id: 'traffic',
+      text: 'Check `traffic.log` for failed requests.',
+      hint: 'Each line ends in `ok` or `FAILED`.',
+      command: COUNT_RESULTS,
+      prints: 'ok',
+      check: readsTrafficLog,
+      isAdded: true,
+    },
+  ],
+  done: 'one node’s static pods run 1.36.',
+};
 
-function upgradeNode(node: string): string[] {
-  return [install(node, 'kubeadm'), `ssh ${node} kubeadm upgrade node`];
-}
+const applied = [...planned, after(apply, checkApply)];
+const firstUpgraded = briefly(condition('`cp-1` upgraded', (view) => !checkApply(view)));
 
-function upgradeWorker(node: string): string[] {
-  return [...upgradeNode(node), ...upgradeKubelet(node)];
-}
+const skew: Step = {
+  id: 'skew',
+  title: 'Compare the versions',
+  highlight: ['cp-1/kube-apiserver', 'cp-1/kubelet'],
+  starts: applied,
+  needs: [firstUpgraded],
+  tasks: [
+    {
+      id: 'nodes',
+      text: 'List the nodes, and read `VERSION`.',
+      hint: 'Use `kubectl get`.',
+      command: 'kubectl get nodes',
+      prints: 'v1.35.7',
+      check: seesKubeletVersions,
+    },
+    {
+      id: 'servers',
+      text: 'Find out which version each API server runs.',
+      isSpoiler: true,
+      hint: 'Look at the images of the pods labeled `component=kube-apiserver`, in `kube-system`.',
+      command: LIST_IMAGES,
+      prints: 'kube-apiserver:v1.36.3',
+      check: seesServerVersions,
+      isAdded: true,
+    },
+  ],
+  done: 'the `VERSION` column is the kubelet’s version, not the control plane’s.',
+};
 
-const COUNT_RESULTS = "cut -d' ' -f2 traffic.log | sort | uniq -c";
-const KUBEADM_HINT = 'Release the hold, install `kubeadm=1.36.3-1.1`, and hold it again.';
+const otherNodes: Step = {
+  id: 'control-plane',
+  title: 'Upgrade cp-2 and cp-3',
+  highlight: ['cp-2', 'cp-3'],
+  starts: applied,
+  needs: [firstUpgraded, condition('every node on the new repository', isSwitched)],
+  tasks: [
+    {
+      id: 'kubeadm',
+      text: 'Upgrade the kubeadm package on `cp-2`.',
+      hint: KUBEADM_HINT,
+      command: install('cp-2', 'kubeadm'),
+      check: installsKubeadm('cp-2'),
+    },
+    {
+      id: 'second',
+      ...shown('Upgrade its control plane', 'ssh cp-2 kubeadm upgrade node'),
+      hint: 'Only the first node uses `upgrade apply`.',
+      prints: 'Skipping upgrade of addons',
+      check: upgradesControlPlane('cp-2'),
+    },
+    {
+      id: 'third',
+      text: 'Do both on `cp-3`. What’s different in the output?',
+      hint: 'Compare the lines about add-ons.',
+      command: upgradeNode('cp-3').join('; '),
+      prints: 'Applied essential addon: kube-proxy',
+      solution: [
+        upgradeNode('cp-3').join('; '),
+        'kubectl rollout status daemonset/kube-proxy -n kube-system --timeout=2m',
+      ],
+      check: finishesControlPlane,
+    },
+  ],
+  done: 'all three API servers run 1.36, so kubeadm has upgraded kube-proxy too.',
+};
 
-const drain = (node: string): string => upgradeKubelet(node)[0]!;
-const replaceKubelet = (node: string): string => upgradeKubelet(node).slice(1, 3).join(' && ');
+const controlPlaneDone = [...applied, after(otherNodes, checkControlPlane)];
+const allUpgraded = briefly(
+  condition('the control plane upgraded on all three nodes', (view) => !checkControlPlane(view)),
+);
 
-export const words: LessonText = {
+const kubelets: Step = {
+  id: 'kubelets',
+  title: 'Upgrade the kubelets',
+  highlight: ['cp-1/kubelet'],
+  starts: controlPlaneDone,
+  needs: [allUpgraded],
+  tasks: [
+    {
+      id: 'drain',
+      text: 'Drain `cp-1`.',
+      hint: '`kubectl drain` needs `--ignore-daemonsets`.',
+      command: drain('cp-1'),
+      check: drains('cp-1'),
+      isOptional: true,
+    },
+    {
+      id: 'upgrade',
+      ...shown('Upgrade and restart its kubelet', replaceKubelet('cp-1'), 5),
+      hint: 'The node reports the new version a moment after the restart.',
+      waitSeconds: 10,
+      check: upgradesKubelet('cp-1'),
+    },
+    {
+      id: 'uncordon',
+      text: 'Make `cp-1` schedulable again.',
+      hint: 'Use `kubectl uncordon`.',
+      command: 'kubectl uncordon cp-1',
+      check: uncordons('cp-1'),
+    },
+    {
+      id: 'others',
+      text: 'Do all three on `cp-2`, and then on `cp-3`.',
+      hint: 'A `for` loop saves typing. Make it stop at the first error.',
+      ...typed(`for n in cp-2 cp-3; do ${upgradeKubelet('$n').join(' && ')} || break; done`, 10),
+      check: finishesKubelets,
+    },
+  ],
+  done: 'the three control-plane nodes report 1.36.',
+};
+
+const kubeletsDone = [
+  ...controlPlaneDone,
+  after(kubelets, checkKubelets),
+  ensure(
+    (view) => findObject(view, '/registry/services/specs/default/shop') !== undefined,
+    DEPLOY_SHOP,
+  ),
+  ensure(({ scene }) => isTrafficRunning(scene), START_TRAFFIC),
+  ensure(
+    (view) => !view.objects?.('/registry/poddisruptionbudgets/default/').length,
+    'kubectl delete pdb --all',
+  ),
+  ensure((view) => !isCordoned(view, 'worker-2'), 'kubectl uncordon worker-2'),
+];
+
+const worker: Step = {
+  id: 'worker',
+  title: 'Upgrade a worker',
+  view: 'workloads',
+  highlight: ['worker-1', 'Deployment/shop'],
+  starts: kubeletsDone,
+  needs: [allUpgraded],
+  tasks: [
+    {
+      id: 'kubeadm',
+      text: 'On `worker-1`, upgrade kubeadm and run `kubeadm upgrade node`.',
+      hint: KUBEADM_HINT,
+      command: upgradeNode('worker-1').join('; '),
+      check: configuresWorker('worker-1'),
+    },
+    {
+      id: 'drain',
+      text: 'Drain it, and watch the `shop` pods.',
+      hint: '`kubectl drain` needs `--ignore-daemonsets`.',
+      command: drain('worker-1'),
+      prints: 'evicting pod default/shop',
+      check: drains('worker-1'),
+      isOptional: true,
+    },
+    {
+      id: 'upgrade',
+      text: 'Upgrade and restart its kubelet.',
+      hint: 'It’s the same as on `cp-1`.',
+      ...typed(replaceKubelet('worker-1'), 15),
+      waitSeconds: 10,
+      check: upgradesKubelet('worker-1'),
+    },
+    {
+      id: 'uncordon',
+      text: 'Let pods back on.',
+      hint: 'Use `kubectl uncordon`.',
+      command: 'kubectl uncordon worker-1',
+      check: uncordons('worker-1', checkDrainedWorker),
+    },
+  ],
+  done: '`worker-1` runs 1.36 and accepts pods again.',
+};
+
+const yourTurn: Step = {
+  id: 'your-turn',
+  title: 'Finish without an outage',
+  isUnguided: true,
+  view: 'network',
+  highlight: ['worker-2'],
+  starts: [
+    ...kubeletsDone,
+    after(worker, (view) => checkKubelet(view, 'worker-1')),
+    ensure(({ scene }) => isAllOnLastWorker(scene), RETRY),
+  ],
+  needs: [allUpgraded],
+  tasks: [
+    {
+      id: 'upgrade',
+      text: 'Upgrade `worker-2` without a single new failure in `traffic.log`.',
+      hint: 'Look at where the `shop` pods run. What will a drain do to them?',
+      moreHints: [
+        'A drain evicts all pods at once, unless a PodDisruptionBudget makes it wait.',
+        'Run `kubectl create pdb shop --selector=app=shop --min-available=1`, ' +
+          'then repeat the ' +
+          'commands for `worker-1` on `worker-2`.',
+      ],
+      solution: [
+        'kubectl create pdb shop --selector=app=shop --min-available=1',
+        ...upgradeWorker('worker-2'),
+        'sleep 15; kubectl get nodes',
+      ],
+      check: goal(checkLastWorker),
+    },
+  ],
+  done: 'every node runs 1.36, and the shop stayed up while you drained the last one.',
+};
+
+export const lab = declareLab({
   id: 'upgrade',
   title: 'Upgrade a cluster',
   summary:
@@ -51,191 +318,7 @@ export const words: LessonText = {
   minutes: 45,
   profile: 'kubernetes',
   firstTerminal: 'workstation',
-  steps: [
-    checklistStep({
-      id: 'plan',
-      title: 'Plan the upgrade',
-      highlight: ['cp-1'],
-      tasks: [
-        {
-          ...shown('Point every node at the 1.36 repository', SWITCH_REPOSITORY),
-          hint: 'Each minor version has its own. This installs nothing yet.',
-        },
-        {
-          ...shown('Upgrade kubeadm on `cp-1`', install('cp-1', 'kubeadm')),
-          hint: 'The packages are on hold, so that a routine OS update can’t change them.',
-        },
-        {
-          text: 'Ask kubeadm on `cp-1` for an upgrade plan.',
-          hint: 'See what `kubeadm upgrade` can do.',
-          command: 'ssh cp-1 kubeadm upgrade plan',
-        },
-      ],
-      done: 'kubeadm can upgrade the control plane. The kubelets are up to you.',
-    }),
-    checklistStep({
-      id: 'apply',
-      title: 'Upgrade the first node',
-      highlight: ['cp-1'],
-      tasks: [
-        {
-          ...shown('Preview the new manifests', 'ssh cp-1 kubeadm upgrade diff v1.36.3'),
-          hint: 'Look for any flag that would be removed.',
-          prints: 'kube-apiserver:v1.36.3',
-        },
-        {
-          text: 'Upgrade `cp-1` with the command from the plan, and watch the diagram.',
-          hint: '`--yes` skips the confirmation.',
-          command: 'ssh cp-1 kubeadm upgrade apply v1.36.3 --yes',
-          prints: 'SUCCESS!',
-          waitSeconds: 30,
-        },
-        {
-          text: 'Check `traffic.log` for failed requests.',
-          hint: 'Each line ends in `ok` or `FAILED`.',
-          command: COUNT_RESULTS,
-          prints: 'ok',
-        },
-      ],
-      done: 'one node’s static pods run 1.36.',
-    }),
-    checklistStep({
-      id: 'skew',
-      title: 'Compare the versions',
-      highlight: ['cp-1/kube-apiserver', 'cp-1/kubelet'],
-      tasks: [
-        {
-          text: 'List the nodes, and read `VERSION`.',
-          hint: 'Use `kubectl get`.',
-          command: 'kubectl get nodes',
-          prints: 'v1.35.7',
-        },
-        {
-          text: 'Find out which version each API server runs.',
-          isSpoiler: true,
-          hint:
-            'Look at the images of the pods labeled `component=kube-apiserver`, in ' +
-            '`kube-system`.',
-          command: LIST_IMAGES,
-          prints: 'kube-apiserver:v1.36.3',
-        },
-      ],
-      done: 'the `VERSION` column is the kubelet’s version, not the control plane’s.',
-    }),
-    checklistStep({
-      id: 'control-plane',
-      title: 'Upgrade cp-2 and cp-3',
-      highlight: ['cp-2', 'cp-3'],
-      tasks: [
-        {
-          text: 'Upgrade the kubeadm package on `cp-2`.',
-          hint: KUBEADM_HINT,
-          command: install('cp-2', 'kubeadm'),
-        },
-        {
-          ...shown('Upgrade its control plane', 'ssh cp-2 kubeadm upgrade node'),
-          hint: 'Only the first node uses `upgrade apply`.',
-          prints: 'Skipping upgrade of addons',
-        },
-        {
-          text: 'Do both on `cp-3`. What’s different in the output?',
-          hint: 'Compare the lines about add-ons.',
-          command: upgradeNode('cp-3').join('; '),
-          prints: 'Applied essential addon: kube-proxy',
-          solution: [
-            upgradeNode('cp-3').join('; '),
-            'kubectl rollout status daemonset/kube-proxy -n kube-system --timeout=2m',
-          ],
-        },
-      ],
-      done: 'all three API servers run 1.36, so kubeadm has upgraded kube-proxy too.',
-    }),
-    checklistStep({
-      id: 'kubelets',
-      title: 'Upgrade the kubelets',
-      highlight: ['cp-1/kubelet'],
-      tasks: [
-        {
-          text: 'Drain `cp-1`.',
-          hint: '`kubectl drain` needs `--ignore-daemonsets`.',
-          command: drain('cp-1'),
-        },
-        {
-          ...shown('Upgrade and restart its kubelet', replaceKubelet('cp-1'), 5),
-          hint: 'The node reports the new version a moment after the restart.',
-          waitSeconds: 10,
-        },
-        {
-          text: 'Make `cp-1` schedulable again.',
-          hint: 'Use `kubectl uncordon`.',
-          command: 'kubectl uncordon cp-1',
-        },
-        {
-          text: 'Do all three on `cp-2`, and then on `cp-3`.',
-          hint: 'A `for` loop saves typing. Make it stop at the first error.',
-          ...typed(
-            `for n in cp-2 cp-3; do ${upgradeKubelet('$n').join(' && ')} || break; done`,
-            10,
-          ),
-        },
-      ],
-      done: 'the three control-plane nodes report 1.36.',
-    }),
-    checklistStep({
-      id: 'worker',
-      title: 'Upgrade a worker',
-      view: 'workloads',
-      highlight: ['worker-1', 'Deployment/shop'],
-      tasks: [
-        {
-          text: 'On `worker-1`, upgrade kubeadm and run `kubeadm upgrade node`.',
-          hint: KUBEADM_HINT,
-          command: upgradeNode('worker-1').join('; '),
-        },
-        {
-          text: 'Drain it, and watch the `shop` pods.',
-          hint: '`kubectl drain` needs `--ignore-daemonsets`.',
-          command: drain('worker-1'),
-          prints: 'evicting pod default/shop',
-        },
-        {
-          text: 'Upgrade and restart its kubelet.',
-          hint: 'It’s the same as on `cp-1`.',
-          ...typed(replaceKubelet('worker-1'), 15),
-          waitSeconds: 10,
-        },
-        {
-          text: 'Let pods back on.',
-          hint: 'Use `kubectl uncordon`.',
-          command: 'kubectl uncordon worker-1',
-        },
-      ],
-      done: '`worker-1` runs 1.36 and accepts pods again.',
-    }),
-    checklistStep({
-      id: 'your-turn',
-      title: 'Finish without an outage',
-      isUnguided: true,
-      view: 'network',
-      highlight: ['worker-2'],
-      tasks: [
-        {
-          text: 'Upgrade `worker-2` without a single new failure in `traffic.log`.',
-          hint: 'Look at where the `shop` pods run. What will a drain do to them?',
-          moreHints: [
-            'A drain evicts all pods at once, unless a PodDisruptionBudget makes it wait.',
-            'Run `kubectl create pdb shop --selector=app=shop --min-available=1`, ' +
-              'then repeat the ' +
-              'commands for `worker-1` on `worker-2`.',
-          ],
-          solution: [
-            'kubectl create pdb shop --selector=app=shop --min-available=1',
-            ...upgradeWorker('worker-2'),
-            'sleep 15; kubectl get nodes',
-          ],
-        },
-      ],
-      done: 'every node runs 1.36, and the shop stayed up while you drained the last one.',
-    }),
-  ],
-};
+  steps: [plan, apply, skew, otherNodes, kubelets, worker, yourTurn],
+});
+
+export const { words } = lab;
