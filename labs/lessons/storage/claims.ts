@@ -1,124 +1,82 @@
-/* The steps that lose a container's data, and keep it in a claim and in a StatefulSet's claims. */
-import { parseTimestamp } from '../../cluster/api/index.ts';
-import { findPod, livePods, wallSecondsOf } from '../kit/checks/api-objects.ts';
-import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
-import { added, exists, holds, needsObject, run, see } from '../kit/checklists/tasks.ts';
+/* The checks for claims, and for the volumes that the provisioner creates for them. */
+import { isReady, livePods } from '../kit/checks/api-objects.ts';
 import { findObject } from '../kit/checks/checks.ts';
-import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
-import { kubectlOn, matches, ran, requested } from '../kit/checks/programs.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import {
+  briefly,
+  condition,
+  exists,
+  facts,
+  goal,
+  miss,
+  replicas,
+  waiting,
+  type Fact,
+  type StateCheck,
+} from '../kit/tasks/index.ts';
 import { countStarts } from './pod-events.ts';
-import { CACHE_CLAIM, DB, isProvisionerUp } from './starts.ts';
 import { findClaim, findVolumeOf } from './volumes.ts';
 
-const STOP_SCRATCH = /kubectl (exec .*\bscratch\b.*\b(kill|shutdown)|delete .*\bscratch)\b/i;
-const EVENTS = /kubectl (describe|(get )?events?)\b/;
-const PROVISIONER_DOWN =
-  'The provisioner isn’t running. Scale `lab-provisioner` in `kube-system` back to one replica.';
+export const CACHE_DATA = 'persistentvolumeclaims/cache-data';
 
-/** Matches `redis-cli` commands in a pod. An interactive session could have run any of them. */
-export function redisIn(pod: string, commands: string): RegExp {
-  return new RegExp(
-    String.raw`kubectl exec .*\b${pod}\b.*(\b(${commands})\b|\b((ba)?sh|redis-cli)$)`,
-    'i',
+export const defaultClass: Fact = {
+  what: 'which one is the default',
+  shows: /\(default\)|IsDefaultClass: +Yes|is-default-class/,
+  field: /annotations/,
+};
+
+/** A reader who comes back to this step finds the claim bound, and its events may have expired. */
+export const waitsForPod = facts.event(
+  'why it has no volume',
+  /WaitForFirstConsumer|waiting for first consumer|^Status: +Bound/m,
+);
+
+export const waitsForProvisioner = facts.event(
+  'what it’s waiting for now',
+  /ExternalProvisioning|external provisioner/,
+);
+
+export const location: Fact = {
+  what: 'where the data is',
+  shows: /\bworker-\d|\/var\/lib\/lab-storage/,
+  tip: '`kubectl describe` has `Node Affinity` and `Path`.',
+};
+
+const isProvisionerWanted = (view: LabView): boolean =>
+  Boolean(
+    findObject(view, '/registry/deployments/kube-system/lab-provisioner')?.spec?.['replicas'],
   );
-}
 
-const deletedPod =
-  (name: string) =>
-  (program: ProgramRun): boolean =>
-    requested(program, new RegExp(`^DELETE .*/pods/${name}`));
-const sawEvent = (reason: string) =>
-  ranOnce((one) => ran(one, EVENTS) && one.output.includes(reason));
+const scaledToZero = replicas('kube-system:deployments/lab-provisioner', 0);
+const TOO_LATE = miss(
+  'The provisioner has already done its job. To see a claim wait, start again with ' +
+    '`kubectl delete -f cache.yaml -f claim.yaml; kubectl apply -f claim.yaml`.',
+);
 
-export const noVolume: Checklist = {
-  tasks: [
-    holds((view) => countStarts(view, 'scratch.') > 0),
-    run(redisIn('scratch', 'm?set|incr')),
-    { isProgram: (one) => matches(one, STOP_SCRATCH) },
-    see(
-      redisIn('scratch', 'get|keys'),
-      ({ code, output }) => code === 0 && !output.includes('hello'),
-      'It hasn’t restarted yet. Try again in a few seconds.',
-    ),
-  ],
+export const provisionerStopped: StateCheck = {
+  ...scaledToZero,
+  what: '`lab-provisioner` scaled to zero',
+  judge: (view, since) =>
+    findVolumeOf(view, 'cache-data') ? TOO_LATE : scaledToZero.judge(view, since),
 };
 
-export const pendingClaim: Checklist = {
-  tasks: [
-    holds((view) => !findPod(view, 'scratch')),
-    ranOnce((one) => ran(one, kubectlOn('get|describe', 'sc|storageclass(es)?'))),
-    exists(CACHE_CLAIM),
-    ranOnce(
-      (one) =>
-        ran(one, EVENTS) &&
-        /WaitForFirstConsumer|Bound/.test(one.output) &&
-        /pvc|claim|cache-data/i.test(one.command + one.output),
-    ),
-  ],
-};
-
-export const claim: Checklist = {
-  requires: needsObject(CACHE_CLAIM, 'the claim in `claim.yaml`'),
-  tasks: [
-    added(holds(hasScaledProvisioner, adviseStartOver)),
-    holds((view) => livePods(view, 'cache-').length > 0),
-    added(sawEvent('ExternalProvisioning')),
-    { check: checkBound, isWaiting: (_, view) => isProvisionerUp(view) },
-  ],
-};
-
-/** Whether the claim got no volume before the reader scaled the provisioner. */
-function hasScaledProvisioner(view: LabView): boolean {
-  const scaled = view.programs.find((one) => requested(one, /^(PATCH|PUT) .*\/lab-provisioner\b/));
-  const provisioned = parseTimestamp(findVolumeOf(view, 'cache-data')?.metadata.creationTimestamp);
-  return scaled !== undefined && (provisioned ?? Infinity) >= wallSecondsOf(scaled.scene);
-}
-
-function adviseStartOver(view: LabView): string | undefined {
-  return findVolumeOf(view, 'cache-data')
-    ? 'The provisioner has already done its job. To see a claim wait, start again with ' +
-        '`kubectl delete -f cache.yaml -f claim.yaml; kubectl apply -f claim.yaml`.'
-    : undefined;
-}
-
-function checkBound(view: LabView): string | undefined {
+export const cacheStarted = goal((view, { programs }) => {
   const isBound = findClaim(view, 'cache-data')?.status?.phase === 'Bound';
   if (isBound && countStarts(view, 'cache-') > 0) return undefined;
-  return isProvisionerUp(view) ? 'The provisioner is back. Wait for the volume and the pod.' : '';
-}
+  if (isProvisionerWanted(view)) {
+    return waiting('The provisioner is back. Wait for the volume and the pod.');
+  }
+  const hasTried = programs.some(({ requests }) => requests.some(({ method }) => method !== 'GET'));
+  return hasTried ? 'The pod needs its volume, and nothing is there to create one.' : '';
+});
 
-export const outlive: Checklist = {
-  requires: needsObject('/registry/deployments/default/cache', 'the Deployment in `cache.yaml`'),
-  tasks: [
-    run(redisIn('cache', 'set|incr')),
-    {
-      isProgram: (one) =>
-        deletedPod('cache-')(one) || ran(one, /kubectl rollout restart .*\bcache\b/),
-    },
-    see(
-      redisIn('cache', 'get|incr|keys'),
-      ({ code, output }) => code === 0 && /\w/.test(output.replace('(nil)', '')),
-      'That found nothing. Use the key that you set, once the new pod is running.',
-    ),
-    added(
-      ranOnce(
-        (one) =>
-          ran(one, kubectlOn('describe|get', 'pv|persistentvolumes?')) &&
-          one.output.includes('worker-1'),
-      ),
-    ),
-  ],
-};
+export const cacheRunning = briefly(
+  condition('the `cache` pod running', (view) => livePods(view, 'cache-').some(isReady)),
+);
 
-export const statefulSet: Checklist = {
-  tasks: [
-    holds(
-      (view) => countStarts(view, 'db-0.') > 0,
-      (view) =>
-        findObject(view, DB) && (isProvisionerUp(view) ? '`db-0` is starting.' : PROVISIONER_DOWN),
-    ),
-    run(redisIn('db-0', 'incr')),
-    { isProgram: deletedPod('db-0') },
-    run(redisIn('db-0', 'incr|get')),
-  ],
-};
+export const dbStarted = exists('statefulsets/db', (_, view) => {
+  if (countStarts(view, 'db-0.') > 0) return undefined;
+  return isProvisionerWanted(view)
+    ? waiting('`db-0` is starting.')
+    : 'The provisioner isn’t running. Scale `lab-provisioner` in `kube-system` to one replica.';
+});

@@ -1,40 +1,85 @@
-/* The steps that delete the claims with one volume retained, and restore the database from it. */
+/* The checks for deleting the claims with one volume retained, and restoring from it. */
 import { claimNamesOf, type PersistentVolume } from '../../cluster/api/index.ts';
 import { findPod, isReady } from '../kit/checks/api-objects.ts';
-import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
-import { holds, optional } from '../kit/checklists/tasks.ts';
 import { findObject } from '../kit/checks/checks.ts';
+import { requested } from '../kit/checks/programs.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
-import { GET, ran } from '../kit/checks/programs.ts';
+import {
+  briefly,
+  condition,
+  gone,
+  look,
+  miss,
+  once,
+  otherTarget,
+  waiting,
+  type Miss,
+  type StateCheck,
+  type Verdict,
+} from '../kit/tasks/index.ts';
 import { DB } from './starts.ts';
 import { findClaim, findVolumeOf, hasOrders, oldVolumes, oldVolumesWithOrders } from './volumes.ts';
 
+export const DB_CLAIMS = 'persistentvolumeclaims/data-db-*';
+
 const isKept = ({ spec }: PersistentVolume): boolean =>
   spec.persistentVolumeReclaimPolicy === 'Retain';
-const isReleased = (view: LabView): boolean => oldVolumesWithOrders(view).some(isKept);
+const keptVolumes = (view: LabView): PersistentVolume[] =>
+  oldVolumesWithOrders(view).filter(isKept);
 
-export const reclaim: Checklist = {
-  tasks: [
-    { check: checkRetained },
-    optional(holds((view) => !findObject(view, DB))),
-    holds(isReleased),
-    ranOnce((one) => ran(one, GET) && one.output.includes('Released')),
-  ],
-};
-
-function checkRetained(view: LabView): string | undefined {
-  if (isReleased(view)) return undefined;
+/** The volume of `db-0`, before or after its claim is deleted. */
+function findOrders(view: LabView): PersistentVolume | undefined {
   const volume = findVolumeOf(view, 'data-db-0');
-  if (!volume) return 'There is no volume for `db-0` to retain. Apply `db.yaml` first.';
-  if (!hasOrders(view, volume)) {
-    return '`db-0` has no data to keep yet. Run `kubectl exec db-0 -- redis-cli incr orders`.';
-  }
-  return isKept(volume) ? undefined : '';
+  return keptVolumes(view)[0] ?? (volume && hasOrders(view, volume) ? volume : undefined);
 }
 
-export const yourTurn: Checklist = { tasks: [{ check: checkRestored }] };
+export const ordersSaved = condition(
+  'an order number saved on the volume of `db-0`',
+  (view) => findOrders(view) !== undefined,
+);
 
-function checkRestored(view: LabView): string | undefined {
+export const ordersRetained = briefly(
+  condition('a retained volume that has the old orders', (view) => keptVolumes(view).length > 0),
+);
+
+function judgeRetained(view: LabView): Verdict {
+  const volume = findOrders(view);
+  return volume && isKept(volume) ? 'done' : undefined;
+}
+
+export const retained: StateCheck = {
+  what: 'the volume of `db-0` retained',
+  holds: judgeRetained,
+  judge: (view, { programs }) =>
+    judgeRetained(view) ??
+    (programs.some((one) => requested(one, /^(PATCH|PUT) .*\/persistentvolumes\//))
+      ? miss('The volume of the claim `data-db-0` still has the reclaim policy `Delete`.')
+      : undefined),
+};
+
+const allGone = gone(DB_CLAIMS);
+
+export const claimsDeleted: StateCheck = {
+  ...allGone,
+  judge(view, since) {
+    const [first, second] = ['data-db-0', 'data-db-1'].map((name) => findClaim(view, name));
+    if (!first && second && !second.metadata.deletionTimestamp) {
+      return otherTarget('`data-db-1` is still there. Delete it too.');
+    }
+    if (!second && first && !first.metadata.deletionTimestamp) {
+      return miss('`data-db-0` is still there. Delete it too.');
+    }
+    return allGone.judge(view, since);
+  },
+};
+
+export const volumesLeft = once(
+  (view) => keptVolumes(view).some(({ status }) => status?.phase === 'Released'),
+  'The volume hasn’t been released yet. Look again in a few seconds.',
+  look('persistentvolumes', { what: 'their status', shows: /Released/ }, { isAnyEnough: true }),
+);
+
+export function checkRestored(view: LabView): string | Miss | undefined {
   const old = oldVolumesWithOrders(view).map(({ metadata }) => metadata.name);
   if (old.length === 0) {
     return (
@@ -60,5 +105,5 @@ function checkRestored(view: LabView): string | undefined {
       'claim before you try again.'
     );
   }
-  return isReady(pod) ? undefined : '`db-0` has its old volume, but isn’t ready yet.';
+  return isReady(pod) ? undefined : waiting('`db-0` has its old volume, but isn’t ready yet.');
 }

@@ -13,11 +13,11 @@ import {
 } from './volumes.ts';
 
 export const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
-export const CACHE_CLAIM = '/registry/persistentvolumeclaims/default/cache-data';
+const CACHE_CLAIM = '/registry/persistentvolumeclaims/default/cache-data';
 export const DB = '/registry/statefulsets/default/db';
 
 const APPLY_DB = 'kubectl apply -f db.yaml; sleep 5; kubectl rollout status sts db --timeout=2m';
-const ADD_ORDER = 'kubectl exec db-0 -- redis-cli incr orders';
+export const TAKE_ORDER = 'kubectl exec db-0 -- redis-cli incr orders';
 const DELETE_DB =
   'kubectl delete sts db --ignore-not-found; ' +
   'kubectl delete pvc data-db-0 data-db-1 --ignore-not-found --timeout=2m; sleep 5';
@@ -42,7 +42,7 @@ function schedulable(node: string): Start {
 }
 
 /** The starting conditions that all steps share. */
-const working: readonly Start[] = [
+export const working: readonly Start[] = [
   ensure((view) => !isOutOfService(view), `kubectl taint node worker-1 ${OUT_OF_SERVICE}-`),
   schedulable('worker-1'),
   ensure(
@@ -63,7 +63,7 @@ const dbRunning = ensure((view) => isReady(findPod(view, 'db-0')), APPLY_DB);
 /**
  * Starting state: the named pods are on worker-1, running or evicted, and worker-2 is schedulable.
  */
-function onWorker1(...names: string[]): Start[] {
+export function onWorker1(...names: string[]): Start[] {
   const isThere = (view: LabView, name: string): boolean => {
     const pod = findPod(view, name);
     return pod?.spec.nodeName === 'worker-1' && pod.status?.phase === 'Running';
@@ -78,7 +78,7 @@ function onWorker1(...names: string[]): Start[] {
   ];
 }
 
-function evicted(name: string): Start[] {
+export function evicted(name: string): Start[] {
   return [
     ...onWorker1(name),
     stopped('worker-1', 'kubelet'),
@@ -92,7 +92,7 @@ function evicted(name: string): Start[] {
 const ordersSaved = ensure((view) => {
   const volume = findVolumeOf(view, 'data-db-0');
   return volume !== undefined && hasOrders(view, volume);
-}, ADD_ORDER);
+}, TAKE_ORDER);
 
 /**
  * Releases any volume that the reader reserved for `data-db-0`, since the new claim could bind to
@@ -111,37 +111,34 @@ const retained = ensure(
   (view) => oldVolumesWithOrders(view).length > 0,
   [
     APPLY_DB,
-    ADD_ORDER,
+    TAKE_ORDER,
     "kubectl patch pv $(kubectl get pvc data-db-0 -o jsonpath='{.spec.volumeName}') " +
       `-p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`,
     DELETE_DB,
   ].join('; '),
 );
 
-export const starts: Readonly<Record<string, readonly Start[]>> = {
-  'no-volume': [
-    ...working,
-    ensure((view) => !findPod(view, 'scratch'), 'kubectl delete pod scratch'),
-  ],
-  'pending-claim': working,
-  claim: [
-    ...working,
-    ensure(
-      (view) => !findVolumeOf(view, 'cache-data'),
-      'kubectl delete -f cache.yaml -f claim.yaml --ignore-not-found',
-    ),
-    keyExists(CACHE_CLAIM, 'kubectl apply -f claim.yaml'),
-  ],
-  outlive: [...working, cacheRunning],
-  statefulset: working,
-  unreachable: onWorker1('db-0', 'db-1'),
-  'force-delete': evicted('db-0'),
-  'out-of-service': evicted('db-1'),
-  reclaim: [...working, dbRunning, ordersSaved],
-  'your-turn': [
-    ...working,
-    ensure((view) => !findObject(view, DB) && !findClaim(view, 'data-db-0'), DELETE_DB),
-    noneReserved,
-    retained,
-  ],
-};
+export const noVolume = [
+  ...working,
+  ensure((view) => !findPod(view, 'scratch'), 'kubectl delete pod scratch'),
+];
+
+export const claim = [
+  ...working,
+  ensure(
+    (view) => !findVolumeOf(view, 'cache-data'),
+    'kubectl delete -f cache.yaml -f claim.yaml --ignore-not-found',
+  ),
+  keyExists(CACHE_CLAIM, 'kubectl apply -f claim.yaml'),
+];
+
+export const outlive = [...working, cacheRunning];
+
+export const reclaim = [...working, dbRunning, ordersSaved];
+
+export const yourTurn = [
+  ...working,
+  ensure((view) => !findObject(view, DB) && !findClaim(view, 'data-db-0'), DELETE_DB),
+  noneReserved,
+  retained,
+];
