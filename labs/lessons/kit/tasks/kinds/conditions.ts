@@ -76,11 +76,14 @@ export function undoing<T extends TaskCheck>(check: T, topic = '*'): T {
 
 /** Counts a program only if `isSo` is true when it ends. Until then, the reader can skip ahead. */
 export function once(isSo: (view: LabView) => boolean, tooSoon: string, check: RunCheck): RunCheck {
+  // A program is judged again when the screen changes, and by then `isSo` may have become true.
+  const wasSo = new WeakMap<ProgramRun, boolean>();
   return {
     ...check,
     judgeRun(program, view) {
+      if (!wasSo.has(program)) wasSo.set(program, isSo(view));
       const verdict = check.judgeRun(program, view);
-      return verdict === undefined || isSo(view) ? verdict : miss(tooSoon);
+      return verdict === undefined || wasSo.get(program) ? verdict : miss(tooSoon);
     },
     advise: (view) => (isSo(view) ? check.advise?.(view) : waiting()),
   };
