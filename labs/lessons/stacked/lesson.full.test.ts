@@ -8,21 +8,25 @@ import { lesson } from './lesson.ts';
 
 test('each step says what is missing after an early look or a skipped task', async () => {
   const { run, session } = await openLab(lesson);
-  expect(run('look', GET_NODES, 'kubectl get pods')).toContain('`kube-system`');
+  expect(run('look', GET_NODES, 'kubectl get pods')).toContain('Add `-n kube-system`');
   // The load balancer could still pick cp-2, where the request would time out.
   const lookEarly = `${GET_NODES} --server https://cp-1:6443`;
-  expect(run('member', `ssh cp-2 mv ${MANIFESTS}/etcd.yaml /root/`, lookEarly)).toContain('soon');
-  expect(run('member', 'sleep 45')).toBe('List them again.');
+  expect(run('member', `ssh cp-2 mv ${MANIFESTS}/etcd.yaml /root/; sleep 15`, lookEarly)).toContain(
+    'soon',
+  );
+  expect(run('member', 'sleep 45')).toContain('list the nodes');
   expect(run('member', lookEarly)).toBe('passed');
   // By now, the liveness probe has stopped the API server on cp-2 too.
   const restore = `sleep 50; ssh cp-2 mv /root/etcd.yaml ${MANIFESTS}/`;
   const look = `${restore}; ${GET_NODES}`;
-  expect(run('member-back', look, 'sleep 90')).toBe('passed');
+  expect(run('member-back', look)).not.toBe('passed');
+  expect(run('member-back', 'sleep 90', GET_NODES)).toBe('passed');
   expect(session.isDone('server')).toBe(false);
   const stopServer = `ssh cp-1 mv ${MANIFESTS}/kube-apiserver.yaml /root/`;
-  expect(run('server', stopServer, GET_NODES)).toContain('Check etcd');
+  expect(run('server', stopServer, 'sleep 10', GET_NODES)).toContain('a later task');
   expect(run('server', 'ssh cp-2 etcdctl endpoint health')).toContain('`--cluster`');
-  expect(run('server', 'ssh cp-2 etcdctl member list')).toBe('passed');
+  expect(run('server', 'ssh cp-2 etcdctl member list')).toContain('who’s healthy');
+  expect(run('server', 'ssh cp-2 etcdctl endpoint status --cluster')).toBe('passed');
   // The reader forgets to restart that API server.
   const loseNode = [{ kind: 'power-off', machine: 'cp-3' } as const, 'sleep 30', GET_NODES];
   expect(run('machine', ...loseNode)).toContain('Restart the stopped API server first. On `cp-1`');
@@ -30,13 +34,16 @@ test('each step says what is missing after an early look or a skipped task', asy
     ['cp-2', 'cp-3'].map((machine) => ({ kind, machine }));
   expect(run('two-machines', ...power('power-off'), 'sleep 20', GET_NODES)).toContain('web server');
   const status = 'ssh cp-1 etcdctl endpoint status -w';
-  expect(run('two-machines', `${status} table`, 'curl worker-2')).toContain('as shown');
+  expect(run('two-machines', 'curl worker-2')).toContain('on `worker-1`');
+  expect(run('two-machines', 'curl worker-1', 'ssh cp-1 etcdctl endpoint health')).toContain(
+    'as shown',
+  );
   expect(run('two-machines', `${status} fields`)).toBe('passed');
   expect(run('back', ...power('power-on'), 'sleep 60', GET_NODES)).toContain(
-    'On `cp-1`, `kube-apiserver.yaml` is missing',
+    '`kube-apiserver` on `cp-1` is stopped',
   );
   const restart = `ssh cp-1 mv /root/kube-apiserver.yaml ${MANIFESTS}/`;
-  expect(run('machine', restart)).toContain('power it off');
+  expect(run('machine', restart, 'sleep 30')).toContain('power it off');
   expect(run('machine', ...loseNode)).toContain('only read');
   expect(run('machine', 'kubectl label node worker-1 a=b')).toBe('passed');
 });
@@ -58,7 +65,7 @@ test('powering a node off and on doesn’t count as moving a manifest back', asy
     'sleep 60',
     GET_NODES,
   ];
-  expect(run('member-back', ...cycle)).toBe('No member has been stopped yet.');
+  expect(run('member-back', ...cycle)).toBe('This step starts with `etcd` stopped on `cp-2`.');
 
   // On the same cluster: a member that is added first costs the quorum, which Solve restores.
   const add = 'ssh cp-1 etcdctl member add cp-4 --peer-urls=https://10.0.0.24:2380';

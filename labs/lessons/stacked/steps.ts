@@ -1,15 +1,61 @@
-import { checklistStep, powerTask, typed } from '../kit/checklists/steps.ts';
-import type { LessonText } from '../kit/definition/steps.ts';
+import {
+  countInRotation,
+  countPoweredOff,
+  countServing,
+  findObject,
+} from '../kit/checks/checks.ts';
+import { isNodeReady } from '../kit/checks/node-status.ts';
+import { ensure, manifestMoved, off } from '../kit/starts/starts.ts';
+import {
+  anyAnswer,
+  anyWrite,
+  apiFails,
+  component,
+  condition,
+  declareLab,
+  facts,
+  look,
+  once,
+  output,
+  power,
+  powerTask,
+  request,
+  toHost,
+  typed,
+} from '../kit/tasks/index.ts';
+import {
+  controlPlanePods,
+  etcdHealth,
+  listedWithMemberBack,
+  listedWithoutMember,
+  listedWithoutServer,
+  lookDuringFailover,
+} from './components.ts';
+import {
+  allBack,
+  failedWithTwoOff,
+  listedWithBothBack,
+  listedWithOneOff,
+  memberAdded,
+  memberRemoved,
+  membersListed,
+  NEW_PEER,
+  nodeDeleted,
+  noFourthVoter,
+  noWrongPeer,
+  serverBack,
+} from './nodes.ts';
+import { yourTurn } from './your-turn.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests/';
 const STOP_ETCD = `ssh cp-2 mv ${MANIFESTS}etcd.yaml /root/`;
 const NODES = 'kubectl get nodes';
 const HEALTH = 'ssh cp-1 etcdctl endpoint health --cluster';
 const MEMBERS = 'ssh cp-1 etcdctl member list';
-const ADD = 'ssh cp-1 etcdctl member add cp-4 --peer-urls=https://10.0.0.24:2380';
+const ADD = `ssh cp-1 etcdctl member add cp-4 --peer-urls=${NEW_PEER}`;
 const LIST_HINT = 'Use `kubectl get`.';
 
-export const words: LessonText = {
+export const lab = declareLab({
   id: 'stacked',
   title: 'Break a stacked control plane',
   summary:
@@ -19,54 +65,79 @@ export const words: LessonText = {
   profile: 'kubernetes',
   firstTerminal: 'workstation',
   steps: [
-    checklistStep({
+    {
       id: 'look',
       title: 'Inspect the cluster',
       highlight: ['kube-apiserver', 'etcd'],
       tasks: [
-        { text: 'List the nodes.', hint: LIST_HINT, command: NODES, prints: 'Ready' },
         {
+          id: 'nodes',
+          text: 'List the nodes.',
+          hint: LIST_HINT,
+          command: NODES,
+          prints: 'Ready',
+          check: look('nodes'),
+        },
+        {
+          id: 'pods',
           text: 'List the control plane’s pods, which are in the `kube-system` namespace.',
           hint: '`-n` selects a namespace.',
           command: 'kubectl get pods -n kube-system',
           prints: 'etcd-cp-3',
+          check: controlPlanePods,
         },
       ],
       done: 'each control-plane node runs its own API server and etcd member.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'member',
       title: 'Stop one etcd member',
       highlight: ['cp-2/etcd'],
+      formerGoal: listedWithoutMember,
       tasks: [
         {
+          id: 'stop',
           text: `Stop etcd on \`cp-2\`: \`${STOP_ETCD}\`.`,
           hint: 'The kubelet stops a static pod when its manifest is gone.',
           command: STOP_ETCD,
+          waitSeconds: 10,
+          check: component('etcd', 'stopped', 'cp-2'),
         },
         {
+          id: 'list',
           text: 'Watch `cp-2` for a minute, then list the nodes.',
           hint: 'If `kubectl` fails just after the member stops, run it again.',
           command: NODES,
           prints: 'NotReady',
           waitSeconds: 60,
           solution: ['sleep 65', NODES],
+          check: once(
+            (view) => !isNodeReady(view, 'cp-2'),
+            'That was too soon. Give it a minute, then list them again.',
+            lookDuringFailover('nodes/cp-2', facts.nodeStatus),
+          ),
         },
       ],
       done: 'one member and its API server are down, and the other two still serve requests.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'member-back',
       title: 'Restart the member',
       highlight: ['cp-2/etcd'],
       inside: 'etcd',
+      starts: [manifestMoved('cp-2', 'etcd')],
+      formerGoal: listedWithMemberBack,
       tasks: [
         {
+          id: 'start',
           text: 'Start etcd on `cp-2` again.',
-          hint: 'Move its manifest back from `/root/`. If you froze it instead, unfreeze it.',
+          hint: 'Move its manifest back from `/root/`.',
           command: `ssh cp-2 mv /root/etcd.yaml ${MANIFESTS}`,
+          waitSeconds: 10,
+          check: component('etcd', 'running', 'cp-2'),
         },
         {
+          id: 'list',
           text: 'When all three API servers are back, list the nodes.',
           hint: 'The load balancer in the diagram counts them.',
           command: NODES,
@@ -77,108 +148,182 @@ export const words: LessonText = {
             'sleep 10',
             NODES,
           ],
+          check: once(
+            ({ scene }) => countServing(scene, 'kube-apiserver') === 3,
+            'That was too soon. List them again once all three API servers are back.',
+            look('nodes'),
+          ),
         },
       ],
       done: 'the member has caught up, and all three API servers are serving again.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'server',
       title: 'Stop one API server',
       highlight: ['cp-1/kube-apiserver'],
+      formerGoal: listedWithoutServer,
       tasks: [
         {
+          id: 'stop',
           text: 'Stop the API server on `cp-1`.',
           hint: 'It’s a static pod too. Its manifest is `kube-apiserver.yaml`.',
           ...typed(`ssh cp-1 mv ${MANIFESTS}kube-apiserver.yaml /root/`, 10),
+          check: component('kube-apiserver', 'stopped', 'cp-1'),
         },
         {
+          id: 'health',
           text: `Check etcd: \`${HEALTH}\`.`,
           hint: '`--cluster` asks every member.',
           command: HEALTH,
           prints: 'is healthy',
+          check: etcdHealth,
         },
         {
+          id: 'kubectl',
           text: 'Check whether `kubectl` still works.',
           hint: LIST_HINT,
           command: NODES,
           prints: 'Ready',
+          check: anyAnswer,
         },
       ],
       done: 'one API server is down, and etcd still has all three members.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'machine',
       title: 'Power off a control-plane node',
       highlight: ['cp-3'],
       inside: 'etcd',
+      starts: [
+        ensure(
+          (view) => !findObject(view, '/registry/configmaps/default/proof'),
+          'kubectl delete configmap proof',
+        ),
+        manifestMoved('cp-1', 'kube-apiserver'),
+      ],
+      formerGoal: listedWithOneOff,
       tasks: [
         {
+          id: 'start',
           text: 'Start the API server on `cp-1` again.',
           hint: 'Move its manifest back from `/root/`.',
           ...typed(`ssh cp-1 mv /root/kube-apiserver.yaml ${MANIFESTS}`, 40),
           waitSeconds: 30,
+          check: serverBack,
         },
-        powerTask('off', ['cp-3'], 'Select `cp-3` in the diagram, and power it off.'),
         {
+          id: 'off',
+          ...powerTask('off', ['cp-3'], 'Select `cp-3` in the diagram, and power it off.'),
+        },
+        {
+          id: 'write',
           text: 'Prove that the cluster still accepts changes.',
           hint: 'Create any object. If that fails just after the power cut, try again.',
           command: 'kubectl create configmap proof',
           prints: 'created',
+          check: anyWrite,
         },
       ],
       done: 'a whole node is down, and the API still works.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'two-machines',
       title: 'Power off a second node',
       highlight: ['cp-2'],
       inside: 'etcd',
+      starts: [off('cp-3')],
+      // Its own topic, so that it has to last while the second node is off.
+      needs: [{ ...power('off', 'cp-3'), topic: 'cp-3' }],
+      breaks: /kube-apiserver$/,
+      formerGoal: failedWithTwoOff,
       tasks: [
-        powerTask('off', ['cp-2'], 'Power off `cp-2` as well.'),
-        { text: 'Try `kubectl`.', hint: LIST_HINT, command: NODES, fails: 'EOF' },
+        { id: 'off', ...powerTask('off', ['cp-2'], 'Power off `cp-2` as well.') },
         {
+          id: 'kubectl',
+          text: 'Try `kubectl`.',
+          hint: LIST_HINT,
+          command: NODES,
+          fails: 'EOF',
+          check: apiFails(),
+        },
+        {
+          id: 'curl',
           text: 'Try the web server: `curl worker-1`.',
           hint: 'Each worker runs one.',
           command: 'curl worker-1',
           prints: 'Hello from worker-1',
+          check: request({ to: toHost('worker-1', 80) }),
         },
         {
+          id: 'status',
           text: 'Ask the last etcd member: `ssh cp-1 etcdctl endpoint status`.',
           hint: 'Its errors are near the end.',
           command: 'ssh cp-1 etcdctl endpoint status',
           prints: 'no leader',
+          check: output({
+            by: /etcdctl /,
+            on: 'cp-1',
+            what: 'why the member can’t serve',
+            shows: /no leader/,
+            tip: 'Run it as shown, and read its errors.',
+          }),
         },
       ],
       done: 'one member of three isn’t a quorum, so the API is down.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'back',
       title: 'Power both nodes back on',
       highlight: ['cp-2', 'cp-3'],
+      starts: [off('cp-2'), off('cp-3')],
+      needs: [
+        condition(
+          'two control-plane nodes off',
+          ({ scene }) => countPoweredOff(scene) >= 2,
+          'power',
+        ),
+      ],
+      breaks: /^cp-\d$/,
+      formerGoal: listedWithBothBack,
       tasks: [
-        powerTask('on', ['cp-2'], 'Power on one of the two nodes.'),
         {
+          id: 'first',
+          ...powerTask('on', ['cp-2'], 'Power on one of the two nodes.'),
+          check: condition('two nodes on', ({ scene }) => countPoweredOff(scene) < 2, 'power'),
+        },
+        {
+          id: 'kubectl',
           text: 'Give it time to boot, then try `kubectl`.',
           hint: 'Booting takes a minute or two. You can skip ahead.',
           command: NODES,
           waitSeconds: 30,
           prints: 'cp-1',
           solution: [`until ${NODES}; do sleep 10; done`, NODES],
+          check: once(
+            ({ scene }) => countInRotation(scene) > 0,
+            'No API server was ready yet. Give it time, then try again.',
+            anyAnswer,
+          ),
         },
         {
+          id: 'second',
           ...powerTask('on', ['cp-3'], 'Power on the other, and wait for all three API servers.'),
           waitSeconds: 30,
+          check: allBack,
         },
       ],
       done: 'the control plane recovered by itself.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'replace',
       edition: 2,
       title: 'Replace a failed node',
       highlight: ['cp-3'],
+      starts: [noFourthVoter, noWrongPeer],
+      breaks: /^cp-3/,
       tasks: [
         {
+          id: 'delete',
           text: 'Power off `cp-3` again, and delete its Node object.',
           hint: 'Power it off in the diagram, then use `kubectl delete node`.',
           select: 'cp-3',
@@ -188,14 +333,19 @@ export const words: LessonText = {
             'sleep 20',
             'kubectl delete node cp-3',
           ],
+          check: [power('off', 'cp-3'), nodeDeleted],
         },
         {
+          id: 'members',
           text: `List etcd’s members: \`${MEMBERS}\`.`,
           hint: 'The first column is each member’s ID.',
           command: MEMBERS,
           prints: 'cp-3',
+          check: membersListed,
+          isOptional: true,
         },
         {
+          id: 'remove',
           text: 'Remove the failed member from etcd.',
           isSpoiler: true,
           hint: '`etcdctl member remove` takes the ID in the list’s first column.',
@@ -203,47 +353,22 @@ export const words: LessonText = {
           // A member that was removed and added again has another ID.
           solution: [`ssh cp-1 etcdctl member remove $(${MEMBERS} | grep cp-3 | cut -d, -f1)`],
           prints: 'removed',
+          check: memberRemoved,
         },
         {
+          id: 'add',
           text: `Add its replacement: \`${ADD}\`.`,
           isSpoiler: true,
           hint: 'The peer URL is where the other members will reach it.',
           command: ADD,
           prints: 'ETCD_INITIAL_CLUSTER',
+          check: memberAdded,
         },
       ],
       done: 'you removed the failed member first, so etcd kept its quorum.',
-    }),
-    checklistStep({
-      id: 'your-turn',
-      edition: 3,
-      title: 'Rejoin the repaired node',
-      isUnguided: true,
-      highlight: ['cp-3'],
-      tasks: [
-        {
-          text: 'Get back to three healthy etcd members out of three, with every node `Ready`.',
-          hint: 'Compare `etcdctl member list` with the hosts that you have, and read etcd’s log.',
-          moreHints: [
-            'Replace the member `cp-4` with one for `cp-3`, at `https://10.0.0.23:2380`.',
-            'On `cp-3`, move `etcd.yaml` out, delete `/var/lib/etcd/member`, set ' +
-              '`--initial-cluster-state=existing`, move the manifest back and restart the kubelet.',
-          ],
-          solution: [
-            "for id in $(ssh cp-1 etcdctl member list | grep -v 'cp-[12]' | cut -d, -f1); do ssh " +
-              'cp-1 etcdctl member remove $id; done',
-            { kind: 'power-on', machine: 'cp-3' },
-            'until ssh cp-3 true; do sleep 5; done',
-            "ssh cp-3 'mv /etc/kubernetes/manifests/etcd.yaml /root/; sleep 10; rm -rf " +
-              "/var/lib/etcd/member'",
-            'ssh cp-1 etcdctl member add cp-3 --peer-urls=https://10.0.0.23:2380',
-            "ssh cp-3 'sed -i s/cluster-state=new/cluster-state=existing/ etcd.yaml; " +
-              "mv etcd.yaml /etc/kubernetes/manifests/; systemctl restart kubelet'",
-            'sleep 60; kubectl get nodes',
-          ],
-        },
-      ],
-      done: '`cp-3` joined as a new member, so the cluster can survive a failure again.',
-    }),
+    },
+    yourTurn,
   ],
-};
+});
+
+export const { words } = lab;
