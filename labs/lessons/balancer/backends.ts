@@ -1,105 +1,88 @@
-/* The steps that stop and freeze API servers behind a working load balancer. */
-import type { Scene } from '../../observers/scene-shape.ts';
-import { hasFrozenServer, resumeServer } from '../kit/checklists/frozen-server.ts';
-import { ranOnce, setUp, type Checklist } from '../kit/checklists/index.ts';
-import { holds } from '../kit/checklists/tasks.ts';
-import { writeWhile } from '../kit/checklists/writes.ts';
-import {
-  controlPlane,
-  countInRotation,
-  countPoweredOff,
-  findObject,
-  inspectedThenReached,
-  listScenes,
-  staticPods,
-} from '../kit/checks/checks.ts';
-import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+/* Checks for the steps that stop and freeze API servers behind a working load balancer. */
+import { countInRotation, countPoweredOff, inspectedThenReached } from '../kit/checks/checks.ts';
+import { findFreeze, hasFrozenServer } from '../kit/checks/frozen-api-server.ts';
+import { isNodeReady } from '../kit/checks/node-status.ts';
 import { GET_NODES, ran } from '../kit/checks/programs.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import {
+  advising,
+  anyOf,
+  component,
+  facts,
+  look,
+  miss,
+  once,
+  output,
+  waiting,
+} from '../kit/tasks/index.ts';
+import type { RunCheck, StateCheck, TaskCheck } from '../kit/tasks/index.ts';
 
-const breaks = /^cp-\d/;
-const STATS = /(curl|wget) .*:8404/;
+const SERVER = 'kube-apiserver';
+const TWO = ['cp-1', 'cp-2'];
+const twoStopped = component(SERVER, 'stopped', TWO);
 
-const countStarted = (scene: Scene): number =>
-  staticPods(scene, 'kube-apiserver').filter(
-    ({ hasManifest, isFrozen }) => hasManifest && !isFrozen,
-  ).length;
-const isAlone = (scene: Scene): boolean =>
-  countStarted(scene) === 1 && countPoweredOff(scene) === 0;
-const isEarlyLook = (one: ProgramRun): boolean => ran(one, GET_NODES) && hasFrozenServer(one.scene);
-const showsUnready = ({ output }: ProgramRun): boolean => /NotReady|Unknown/.test(output);
-
-export const oneLeft: Checklist = {
-  breaks,
-  tasks: [
-    setUp(({ scene }) => {
-      if (isAlone(scene)) return undefined;
-      if (countPoweredOff(scene) > 0)
-        return (
-          'Powering off a node also stops its etcd member. Power it on, and stop only the ' +
-          'API servers.'
-        );
-      return countStarted(scene) === 0 ? 'Leave one API server running.' : '';
-    }),
-    writeWhile(isAlone),
-  ],
+export const onlyTwoStopped: StateCheck = {
+  ...twoStopped,
+  judge(view, since) {
+    if (countPoweredOff(view.scene) > 0) {
+      return miss(
+        'Powering off a node also stops its etcd member. Power it on, and stop only the ' +
+          'API servers.',
+      );
+    }
+    const verdict = twoStopped.judge(view, since);
+    const [other] = view.scene.machines.flatMap(({ name: host, pods }) =>
+      pods
+        .filter(({ hasManifest, name }) => !hasManifest && !(name === SERVER && TWO.includes(host)))
+        .map(({ name }) => `\`${name}\` on \`${host}\``),
+    );
+    return verdict === 'done' && other
+      ? miss(`You also stopped ${other}. Start it again.`)
+      : verdict;
+  },
 };
 
-export const list: Checklist = {
-  breaks,
-  tasks: [
-    setUp(
-      (view) => {
-        if (!listScenes(view).some((at) => countStarted(at) < 3))
-          return 'No API server has been stopped yet.';
-        return countStarted(view.scene) === 3 && countInRotation(view.scene) === 3 ? undefined : '';
-      },
-      (scene) => countStarted(scene) === 3,
+const showsBackends = (text: string): boolean =>
+  [1, 2, 3].every((n) => new RegExp(`cp-${n}\\b.*\\b\\d+\\b.*UP`).test(text));
+
+export const backends: RunCheck = anyOf(
+  output({
+    by: /(curl|wget|cat|cut|awk) /,
+    what: 'each backend’s name, connections and status',
+    shows: showsBackends,
+    tip: 'HAProxy serves them on `lb:8404`. Quote the URL, because it has a `;`.',
+  }),
+  {
+    // wget opens /dev/stdout as a file, so what it prints isn't recorded as its output.
+    judgeRun: (program, { latestLine }) =>
+      ran(program, /wget .*:8404/) && showsBackends(latestLine?.shown() ?? '') ? 'done' : undefined,
+  },
+);
+
+export const frozenAndListed: readonly TaskCheck[] = [
+  advising(
+    (view) =>
+      findFreeze(view) && !hasFrozenServer(view.scene)
+        ? 'It’s running again: the kubelet restarts it after a few minutes. Freeze it once more.'
+        : undefined,
+    component(SERVER, 'frozen', 'cp-2'),
+  ),
+  advising(
+    (view) =>
+      isNodeReady(view, 'cp-2') ? waiting('It’s frozen. Give it a minute.') : 'Now list the nodes.',
+    once(
+      (view) => !isNodeReady(view, 'cp-2'),
+      'That was too soon. Give it a minute, then list them again.',
+      look('nodes/cp-2', facts.nodeStatus),
     ),
-    holds((view) => {
-      const lostUs = listScenes(view).find((at) => countStarted(at) < 3)?.atUs ?? Infinity;
-      const isLook = (one: ProgramRun): boolean =>
-        one.atUs >= lostUs && ran(one, STATS) && countStarted(one.scene) === 3;
-      return inspectedThenReached(view, isLook, (at) => countInRotation(at) === 3);
-    }),
-  ],
-};
+  ),
+];
 
-export const frozenServer: Checklist = {
-  breaks,
-  tasks: [
-    {
-      ...ranOnce((one) => isEarlyLook(one) && showsUnready(one), adviseOnFreeze),
-      isWaiting: (scene, view) => hasFrozenServer(scene) && !hasUnknownNode(view),
-    },
-    resumeServer,
-    {
-      ...holds(({ programs }) => {
-        const seen = programs.findIndex((one) => isEarlyLook(one) && showsUnready(one));
-        return programs
-          .slice(seen)
-          .some((one) => seen !== -1 && ran(one, GET_NODES) && !showsUnready(one));
-      }),
-      isWaiting: (_, view) => hasUnknownNode(view),
-    },
-  ],
-  formerGoal: (view) =>
-    inspectedThenReached(
-      view,
-      isEarlyLook,
-      (at) => hasFrozenServer(at) && countInRotation(at) === 2,
-    ),
-};
-
-function hasUnknownNode(view: LabView): boolean {
-  return controlPlane(view.scene).some(({ name }) =>
-    JSON.stringify(findObject(view, `/registry/minions/${name}`)?.status ?? '').includes('Unknown'),
+/** The goal that the step had before it was a checklist. */
+export function listedWhileFrozen(view: LabView): boolean {
+  return inspectedThenReached(
+    view,
+    (one) => ran(one, GET_NODES) && hasFrozenServer(one.scene),
+    (at) => hasFrozenServer(at) && countInRotation(at) === 2,
   );
-}
-
-function adviseOnFreeze(view: LabView): string {
-  if (hasFrozenServer(view.scene))
-    return hasUnknownNode(view) ? 'Now list the nodes.' : 'It’s frozen. Give it a minute.';
-  return listScenes(view).some(hasFrozenServer)
-    ? 'It’s running again: the kubelet restarts it after a few minutes. Freeze it once more.'
-    : '';
 }

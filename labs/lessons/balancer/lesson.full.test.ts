@@ -1,14 +1,12 @@
 import { expect, test } from 'vitest';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
 import {
+  openLab,
   testNearMisses,
   testSolveAfter,
   testValidSolutions,
   type,
 } from '../../../tests/lessons/step-cases.ts';
-import { SECOND } from '../../cluster/kernel/index.ts';
-import { openSession } from '../../host/open-session.ts';
-import type { ProgramRun } from '../kit/definition/lesson.ts';
 import { lesson } from './lesson.ts';
 
 testValidSolutions(lesson, [
@@ -37,23 +35,16 @@ testNearMisses(lesson, [
   {
     step: 'dark',
     poweredOff: ['lb'],
-    command: 'kubectl -s https://cp-1:6443 get nodes',
+    command: 'kubectl get nodes --request-timeout=5s; kubectl -s https://cp-1:6443 get nodes',
     advice: 'were still `Ready`',
   },
 ]);
 
 test('step "returned" doesn’t pass while the website still responds', async () => {
-  const session = await openSession({ lesson });
-  const runAfter = (kind: 'power-on' | 'power-off', command: string): ProgramRun => {
-    session.input({ type: 'fault', fault: { kind, machine: 'lb' } });
-    session.advance(session.nowUs + SECOND, Number.MAX_SAFE_INTEGER);
-    const when = { startedUs: session.nowUs, atUs: session.nowUs, scene: session.takeScene() };
-    const activity = { output: '', addresses: ['10.0.0.31'], requests: [] };
-    return { ...when, ...activity, machine: 'workstation', command, code: 0 };
-  };
-  const programs = [runAfter('power-off', 'date'), runAfter('power-on', 'curl http://worker-1/')];
-  const view = { scene: session.takeScene(), commands: [], programs };
-  expect(lesson.checks.returned?.(view)).toContain('still responds');
+  const { run } = await openLab(lesson);
+  const lb = (kind: 'power-on' | 'power-off') => ({ kind, machine: 'lb' });
+  const lines = [lb('power-off'), 'sleep 380', lb('power-on'), 'curl http://worker-1/'];
+  expect(run('returned', ...lines)).toContain('still responds');
 });
 
 testKeyMoment(lesson, {

@@ -1,98 +1,100 @@
 /*
- * The steps with the load balancer off. `curl` shows whether the application still runs, whatever
- * the API says.
+ * Checks for the steps with the load balancer off. `curl` shows whether the application still runs,
+ * whatever the API says.
  */
-import type { Scene } from '../../observers/scene-shape.ts';
-import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
-import { holds, KUBECTL_READ, optional } from '../kit/checklists/tasks.ts';
-import {
-  EARLIEST_EVICTION_US,
-  findLostSite,
-  isLostSite,
-  listScenes,
-} from '../kit/checks/checks.ts';
+import { findLostSite, isLostSite } from '../kit/checks/checks.ts';
+import { isNodeReady } from '../kit/checks/node-status.ts';
+import { GET_NODES, matches, ran } from '../kit/checks/programs.ts';
 import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
-import { GET_NODES, GET_PODS, matches, ran, visitedWorkers } from '../kit/checks/programs.ts';
+import {
+  advising,
+  anyOf,
+  apiFails,
+  explainFailure,
+  facts,
+  look,
+  miss,
+  once,
+  request,
+  secondsDown,
+  toHost,
+  waiting,
+} from '../kit/tasks/index.ts';
+import type { RunCheck } from '../kit/tasks/index.ts';
 
 /** The node-monitor-grace-period of 50 s, plus tolerationSeconds of 300 s. */
-export const EVICTION_US = 350_000_000;
+const EVICTION_SECONDS = 350;
 /** The earliest a worker becomes `NotReady`, since its last heartbeat may already be 10 s old. */
-const SILENT_US = 40_000_000;
-const breaks = /^lb/;
+const SILENT_SECONDS = 40;
+const TOO_SOON = 'That was too soon. Try again once `lb` has been off for six minutes.';
+const PODS_GONE =
+  'The pods are gone. With `lb` on, run `kubectl apply -f web.yaml`. Then power it off again.';
+/** The tests' other formats would go through the load balancer. */
+const DIRECT_ONLY = { formats: [] };
+const website = toHost('worker-1', 80);
 
-const isListed = (one: ProgramRun): boolean => ran(one, GET_NODES) && !hasBalancer(one.scene);
-const isLate = ({ scene }: ProgramRun): boolean => offForUs(scene) >= EARLIEST_EVICTION_US;
-const wasOff = (view: LabView): boolean => listScenes(view).some((at) => !hasBalancer(at));
+export const isLate = ({ scene }: LabView): boolean => secondsDown(scene, 'lb') >= EVICTION_SECONDS;
 
-export const dark: Checklist = {
-  breaks,
-  tasks: [
-    optional(holds(({ scene }) => !hasBalancer(scene))),
-    optional(ranOnce((one) => matches(one, KUBECTL_READ) && !hasBalancer(one.scene))),
-    {
-      ...ranOnce(
-        (one) =>
-          isListed(one) && offForUs(one.scene) >= SILENT_US && !/worker-\d +Ready/.test(one.output),
-        ({ programs }) =>
-          programs.some(isListed) ? 'The workers were still `Ready`. Give it a minute.' : '',
-      ),
-      isWaiting: (scene) => offForUs(scene) < SILENT_US * 1.5,
-    },
-  ],
-  formerGoal: ({ programs }) =>
-    programs.some((one) => isListed(one) && offForUs(one.scene) >= SILENT_US),
+const isDirect = ({ addresses, scene }: ProgramRun): boolean =>
+  scene.machines.some(
+    ({ address, role }) => role === 'control-plane' && addresses.includes(address),
+  );
+
+const fails = apiFails();
+
+export const kubectlFails: RunCheck = {
+  ...fails,
+  judgeRun: (program, view) =>
+    matches(program, /kubectl /) && isDirect(program)
+      ? miss('That bypassed the load balancer. Try it without `--server` first.')
+      : fails.judgeRun(program, view),
 };
 
-export const givenUp: Checklist = {
-  breaks,
-  tasks: [
-    {
-      ...optional(ranOnce((one) => ran(one, GET_PODS) && isLate(one), adviseOnWait)),
-      isWaiting: (scene) => !hasBalancer(scene) && offForUs(scene) < EVICTION_US,
-    },
-    ranOnce((one) => one.code === 0 && isVisit(one) && isLate(one), adviseOnWait),
-  ],
+const needsBypass: RunCheck = {
+  judgeRun: (program) =>
+    explainFailure(program) && !isDirect(program)
+      ? miss('That didn’t reach an API server. Add `--server=https://cp-1:6443`.')
+      : undefined,
 };
 
-export const returned: Checklist = {
-  breaks,
-  tasks: [
-    {
-      check: (view) =>
-        wasOff(view) ? (hasBalancer(view.scene) ? undefined : '') : 'Power off `lb` first.',
-    },
-    { check: checkSiteLost, isWaiting: (scene) => findLostSite(scene) === undefined },
-  ],
-};
+export const silentWorkers: RunCheck = anyOf(
+  once(
+    (view) => !isNodeReady(view, 'worker-1') && !isNodeReady(view, 'worker-2'),
+    'The workers were still `Ready`. Give it a minute.',
+    look('nodes', { ...facts.nodeStatus, ...DIRECT_ONLY }),
+  ),
+  needsBypass,
+);
 
-function adviseOnWait({ scene }: LabView): string {
-  if (findLostSite(scene))
-    return (
-      'The pods are gone. With `lb` on, run `kubectl apply -f web.yaml`. Then power ' +
-      'it off again.'
-    );
-  return hasBalancer(scene) ? 'This step needs `lb` off.' : '';
-}
+export const evictedPods: RunCheck = anyOf(
+  once(isLate, TOO_SOON, look('pods', { ...facts.podStatus, ...DIRECT_ONLY })),
+  needsBypass,
+);
 
-function checkSiteLost({ programs }: LabView): string | undefined {
-  const off = programs.findIndex((one) => !hasBalancer(one.scene));
-  const visits = programs
-    .slice(off)
-    .filter((one) => off !== -1 && isVisit(one) && hasBalancer(one.scene));
-  if (visits.some((one) => visitedWorkers(one).some(isLostSite))) return undefined;
-  return visits.length > 0 ? 'The website still responds. Wait a minute, and try again.' : '';
-}
+export const siteResponds: RunCheck = once(
+  isLate,
+  TOO_SOON,
+  advising(
+    ({ scene }) => findLostSite(scene) && PODS_GONE,
+    request({ to: website, otherwise: PODS_GONE }),
+  ),
+);
 
-function hasBalancer({ machines }: Scene): boolean {
-  return machines.some(({ role, isOn }) => role === 'balancer' && isOn);
-}
+export const siteLost: RunCheck = advising(
+  ({ scene }) =>
+    scene.machines.some((host) => host.name === 'worker-1' && isLostSite(host))
+      ? undefined
+      : waiting(),
+  request({
+    to: website,
+    outcome: 'fails',
+    otherwise: 'The website still responds. Wait a minute, and try again.',
+  }),
+);
 
-function isVisit(program: ProgramRun): boolean {
-  return visitedWorkers(program).length > 0;
-}
-
-/** How many microseconds the load balancer has been off, or 0 if it's on. */
-export function offForUs({ atUs, machines }: Scene): number {
-  const { lostPowerUs = atUs } = machines.find(({ role }) => role === 'balancer') ?? {};
-  return atUs - lostPowerUs;
+/** The goal that the step had before it was a checklist. */
+export function listedAfterSilence({ programs }: LabView): boolean {
+  return programs.some(
+    (one) => ran(one, GET_NODES) && secondsDown(one.scene, 'lb') >= SILENT_SECONDS,
+  );
 }
