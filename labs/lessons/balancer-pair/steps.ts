@@ -1,9 +1,22 @@
-import { checklistStep, powerTask } from '../kit/checklists/steps.ts';
-import type { LessonText } from '../kit/definition/steps.ts';
+import { wasRun } from '../kit/checks/programs.ts';
+import {
+  anyAnswer,
+  declareLab,
+  goal,
+  output,
+  power,
+  powerTask,
+  provided,
+} from '../kit/tasks/index.ts';
+import { holderOff } from './failover.ts';
+import { checkOutOfRotation } from './your-turn.ts';
 
 const NODES = 'kubectl get nodes';
 
-export const words: LessonText = {
+const BALANCERS = ['lb-1', 'lb-2'];
+const ADDRESSES = /ip (.* )?(a|addr|address)\b|hostname (-I|--all-ip)/;
+
+export const lab = declareLab({
   id: 'balancer-pair',
   title: 'Fail over a virtual IP',
   summary:
@@ -13,51 +26,76 @@ export const words: LessonText = {
   profile: 'kubernetes-vip',
   firstTerminal: 'workstation',
   steps: [
-    checklistStep({
+    {
       id: 'holder',
       title: 'Find the virtual IP',
       highlight: ['lb-1', 'lb-2'],
+      formerGoal: (view) => wasRun(view, ADDRESSES),
       tasks: [
         {
+          id: 'address',
           text: 'Confirm, on the host itself, which load balancer has the address `10.0.0.10`.',
           hint: '`ip addr` lists a host’s IP addresses.',
           command: 'ssh lb-1 ip addr show eth0',
           prints: '10.0.0.10',
+          check: output({
+            by: ADDRESSES,
+            on: BALANCERS,
+            what: '`10.0.0.10`',
+            shows: /\b10\.0\.0\.10\b/,
+            tip: 'Only one of the two hosts has it.',
+          }),
         },
       ],
       done: 'one load balancer holds the virtual IP, and the other is on standby.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'taken-over',
       title: 'Power off the active load balancer',
       highlight: ['lb-1'],
       tasks: [
-        powerTask('off', ['lb-1'], 'Power off the host that holds the virtual IP.'),
         {
+          id: 'off',
+          ...powerTask('off', ['lb-1'], 'Power off the host that holds the virtual IP.'),
+          check: holderOff,
+        },
+        {
+          id: 'kubectl',
           text: 'Check whether `kubectl` still works.',
           hint: 'List the nodes.',
           command: NODES,
           prints: 'Ready',
           solution: ['sleep 60', NODES],
+          check: provided(
+            ({ addresses }) =>
+              addresses.includes('10.0.0.10')
+                ? undefined
+                : 'That bypassed the virtual IP. Leave out `--server`.',
+            anyAnswer,
+          ),
         },
       ],
       done: 'the virtual IP failed over, and the API stayed available.',
-    }),
-    checklistStep({
+    },
+    {
       id: 'your-turn',
       edition: 2,
       title: 'Take an API server out of rotation',
       isUnguided: true,
       highlight: ['cp-3/kube-apiserver'],
+      breaks: /^(lb-|cp-3)/,
       tasks: [
         {
+          id: 'on',
           ...powerTask('on', ['lb-1'], 'Power `lb-1` back on.'),
           solution: [
             { kind: 'power-on', machine: 'lb-1' },
             'until ssh lb-1 systemctl is-active haproxy; do sleep 5; done',
           ],
+          check: power('on', BALANCERS),
         },
         {
+          id: 'drain',
           text: 'Keep new connections to the virtual IP away from `cp-3`, even after a failover.',
           hint: 'keepalived moves an IP address between the two hosts. What doesn’t it move?',
           moreHints: [
@@ -73,11 +111,14 @@ export const words: LessonText = {
               'cp- | cut -d, ' +
               '-f2,18; done',
           ],
+          check: goal(checkOutOfRotation),
         },
       ],
       done:
         'neither HAProxy uses `cp-3`, so it stays out of rotation wherever the ' +
         'virtual IP goes.',
-    }),
+    },
   ],
-};
+});
+
+export const { words } = lab;
