@@ -14,6 +14,8 @@ const PROGRAMS_SHOWN = 48;
 /** These pass on an earlier program's output, even from a file. */
 const FILTER = /^(e?grep|cat|head|tail|less|more|jq|yq|awk|cut|sed|sort|uniq|tr|tee|wc|column)$/;
 const ESCAPE_SEQUENCE = /\u001b\[[?\d;]*[a-zA-Z]|\r/g;
+/** The shell prints its prompt just before it says that it's at one. */
+const PROMPT = /(?:^\w+|root)@[\w-]+:[^\s#$]*[#$] /gm;
 
 class Excerpt {
   #raw = '';
@@ -29,7 +31,8 @@ class Excerpt {
     this.#raw = this.#text = '';
   }
 
-  readonly read = (): string => (this.#text ??= this.#raw.replace(ESCAPE_SEQUENCE, ''));
+  readonly read = (): string =>
+    (this.#text ??= this.#raw.replace(ESCAPE_SEQUENCE, '').replace(PROMPT, '\n'));
 }
 
 export interface ShownLine {

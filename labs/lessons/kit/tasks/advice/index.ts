@@ -76,7 +76,11 @@ function explainNoEffect(
   );
   if (isRunCheck(check)) return attempts.length > 0 ? 'That isn’t what this task asks for.' : '';
   const hasChanged = attempts.some((one) => one.code !== 0 || !matches(one, READS));
-  return what && hasChanged ? `That didn’t do it. This task needs ${what}.` : '';
+  if (!what || !hasChanged) return '';
+  // An object that exists may still lack what the task asks for.
+  return check.holds?.(view) === 'done'
+    ? `That didn’t make the change that this task asks for, to ${what}.`
+    : `That didn’t do it. This task needs ${what}.`;
 }
 
 /** Explains a command that would have done one of the step's later tasks. */
