@@ -61,6 +61,7 @@ export const lab = declareLab({
       view: 'etcd',
       highlight: ['etcd'],
       starts: [shopAsSpecified],
+      formerGoal: keys.wasShopRead,
       tasks: [
         {
           id: 'create',
