@@ -1,85 +1,96 @@
-/* The steps on the etcd hosts. */
+/* The checks for the steps on the etcd hosts. */
 import { decodeCertificates, isValidFor } from '../../cluster/api/index.ts';
 import type { EtcdSnapshot, MachineSnapshot, Scene } from '../../observers/scene-shape.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
-import { ranOnce, type Checklist, type Task } from '../kit/checklists/index.ts';
-import { holds, optional } from '../kit/checklists/tasks.ts';
-import { countServing } from '../kit/checks/checks.ts';
-import type { Check, LabView } from '../kit/definition/lesson.ts';
-import { matches, ran } from '../kit/checks/programs.ts';
 import { findJoinObstacle } from '../kit/checks/rejoin.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import {
+  anyOf,
+  output,
+  ran,
+  reached,
+  waiting,
+  type Miss,
+  type RunCheck,
+} from '../kit/tasks/index.ts';
 import { addressOf, MEMBERS } from './files.ts';
 
 const PKI = '/etc/kubernetes/pki/etcd';
-const MEMBER_LIST = /etcdctl member list\b/;
-/** Hosts start out empty, and the checks say what each one lacks. */
-export const breaks = /./;
+const DROP_IN = '/etc/systemd/system/kubelet.service.d/20-etcd-service-manager.conf';
 
-const issued = (member: string): Task =>
-  optional(ranOnce((one) => ran(one, new RegExp(`kubeadm .*certs etcd-server.*${member}\\.yaml`))));
-const hasManifest = (view: LabView, host: string): boolean =>
-  view.file?.(host, manifestPath('etcd')) !== undefined;
+const manifestOn = (view: LabView, host: string): string | undefined =>
+  view.file?.(host, manifestPath('etcd'));
 
-export const kubelets: Checklist = {
-  breaks,
-  tasks: [
-    optional(ranOnce(({ command }) => command.includes('20-etcd-service-manager'))),
-    { check: untilFormed(checkKubelets) },
-  ],
-};
+const scenesOf = ({ programs, scene }: LabView): Scene[] => [
+  ...programs.map((one) => one.scene),
+  scene,
+];
 
-export const certificates: Checklist = {
-  breaks,
-  tasks: [
-    optional(holds((view) => view.file?.('etcd-1', `${PKI}/ca.key`) !== undefined)),
-    issued('etcd-2'),
-    issued('etcd-3'),
-    { check: untilFormed(checkCertificates) },
-  ],
-};
+export const hasDropIns = (view: LabView): boolean =>
+  MEMBERS.every((host) => view.file?.(host, DROP_IN));
 
-export const members: Checklist = {
-  breaks,
-  tasks: [
-    optional(holds((view) => hasManifest(view, 'etcd-1'))),
-    optional(
-      ranOnce(
-        (one) => matches(one, /etcdctl endpoint /) && MEMBERS.some((host) => host === one.machine),
-      ),
-    ),
-    {
-      check: untilFormed(checkMembers),
-      isWaiting: (_, view) => MEMBERS.every((host) => hasManifest(view, host)),
-    },
-  ],
-};
+/** Two are enough, since the last steps wipe `etcd-3`. */
+export const hasMembers = (view: LabView): boolean =>
+  MEMBERS.filter((host) => manifestOn(view, host)).length >= 2;
 
-export const reset: Checklist = {
-  breaks,
-  tasks: [optional(holds(({ scene }) => isWiped(scene))), { check: checkReset }],
-};
+export const hasCertificates = (view: LabView): boolean =>
+  hasMembers(view) || MEMBERS.every((host) => !findCertificateProblem(view, host));
 
-export const yourTurn: Checklist = { breaks, tasks: [{ check: checkReplaced }] };
+export const hasFormed = (view: LabView): boolean => scenesOf(view).some(isOneCluster);
 
-function isWiped(scene: Scene): boolean {
-  return hostOf(scene, 'etcd-3').isEmpty === true && memberOn(scene, 'etcd-1') !== undefined;
+/** `etcd-3` is also empty before the cluster has formed. */
+export function wasWiped(view: LabView): boolean {
+  const scenes = scenesOf(view);
+  const formed = scenes.findIndex(isOneCluster);
+  return formed !== -1 && scenes.slice(formed).some((one) => hostOf(one, 'etcd-3').isEmpty);
 }
 
-/**
- * Makes a check pass for good once the etcd cluster has formed, since a later step wipes etcd-3.
- */
-function untilFormed(check: Check): Check {
-  return (view) =>
-    view.programs.some(({ scene }) => isOneCluster(scene)) ? undefined : check(view);
+export const readsDropIn = anyOf(
+  output({
+    by: /(cat|tail|head|grep|sed|awk) /,
+    about: [/20-etcd-service-manager/, 'That’s another file. Read the one that the task names.'],
+    what: 'how it starts the kubelet',
+    shows: /ExecStart/,
+  }),
+  ran({ by: /(less|more|vim?|view|nano) .*20-etcd-service-manager/ }),
+);
+
+export function issued(member: string): RunCheck {
+  return ran({
+    by: /kubeadm init phase certs /,
+    on: 'etcd-1',
+    about: [
+      new RegExp(`etcd-server .*${member}\\.yaml`),
+      `Run the phase \`etcd-server\` with \`--config ${member}.yaml\`.`,
+    ],
+  });
 }
 
-function checkKubelets({ scene }: LabView): string | undefined {
-  const failing = MEMBERS.find((host) => !hasKubelet(hostOf(scene, host)));
-  if (!MEMBERS.some((host) => hasKubelet(hostOf(scene, host)))) return '';
-  return failing && `The kubelet on \`${failing}\` isn’t running.`;
+export const hasAuthority = reached(
+  (view) => (view.file?.('etcd-1', `${PKI}/ca.key`) ? undefined : ''),
+  ran({
+    by: /kubeadm init phase certs /,
+    on: 'etcd-1',
+    about: [/etcd-ca/, 'That’s another phase. etcd’s CA is `etcd-ca`.'],
+  }),
+);
+
+export const firstMember = reached(
+  (view) => (manifestOn(view, 'etcd-1') ? findWrongManifest(view, 'etcd-1') : ''),
+  ran({ by: /kubeadm init phase etcd /, on: 'etcd-1' }),
+);
+
+export function checkKubelets(view: LabView): string | undefined {
+  if (hasFormed(view)) return undefined;
+  const lacking = MEMBERS.filter((host) => !view.file?.(host, DROP_IN));
+  if (lacking.length === MEMBERS.length) return '';
+  if (lacking[0]) return `\`${lacking[0]}\` doesn’t have the drop-in in \`kubelet.service.d\` yet.`;
+  const failing = MEMBERS.find((host) => !hasKubelet(hostOf(view.scene, host)));
+  return failing && `The kubelet on \`${failing}\` isn’t running. Reload systemd, and restart it.`;
 }
 
 export function checkCertificates(view: LabView): string | undefined {
+  if (hasFormed(view)) return undefined;
   if (!MEMBERS.some((host) => view.file?.(host, `${PKI}/ca.key`))) return 'There’s no etcd CA.';
   const problem = MEMBERS.map((host) => findCertificateProblem(view, host)).find(Boolean);
   return problem ?? findCopiedKey(view);
@@ -110,26 +121,31 @@ function findCopiedKey(view: LabView): string | undefined {
   return second && `\`${second}\` has a copy of \`ca.key\`, which it doesn’t need. Delete it.`;
 }
 
-function checkMembers({ scene }: LabView): string | undefined {
-  const missing = MEMBERS.find((host) => !memberOn(scene, host));
-  if (missing) return `etcd isn’t running on \`${missing}\`.`;
-  return isOneCluster(scene) ? undefined : 'The three members haven’t formed one cluster.';
-}
-
-function checkReset({ scene, programs }: LabView): string | undefined {
-  // Search the command history rather than the current state. A replay runs the checks only when it
-  // ends, and by then `etcd-3` may have rejoined.
-  const built = programs.findIndex(
-    ({ scene: at }) => memberOn(at, 'etcd-3') && countServing(at, 'kube-apiserver') > 0,
+function findWrongManifest(view: LabView, host: string): string | undefined {
+  const manifest = manifestOn(view, host);
+  const flags = [`--name=${host}`, ...MEMBERS.map((one) => `https://${addressOf(one)}:2380`)];
+  if (manifest === undefined || flags.every((flag) => manifest.includes(flag))) return undefined;
+  return (
+    `The manifest on \`${host}\` isn’t from \`${host}.yaml\`. Delete it and \`/var/lib/etcd\`, ` +
+    'then run the phase with that file.'
   );
-  const isListed = programs
-    .slice(built + 1)
-    .some((program) => isWiped(program.scene) && ran(program, MEMBER_LIST));
-  if (isListed && (built >= 0 || isWiped(scene))) return undefined;
-  return '';
 }
 
-function checkReplaced(view: LabView): string | undefined {
+export function checkMembers(view: LabView): string | Miss | undefined {
+  if (hasFormed(view)) return undefined;
+  const wrong = MEMBERS.map((host) => findWrongManifest(view, host)).find(Boolean);
+  if (wrong) return wrong;
+  const lacking = MEMBERS.filter((host) => !manifestOn(view, host));
+  if (lacking[0]) return lacking.length > 1 ? '' : `\`${lacking[0]}\` has no etcd manifest yet.`;
+  const missing = MEMBERS.find((host) => !memberOn(view.scene, host));
+  return waiting(
+    missing
+      ? `etcd isn’t running on \`${missing}\`.`
+      : 'The three members haven’t formed one cluster.',
+  );
+}
+
+export function checkReplaced(view: LabView): string | undefined {
   const { programs, scene } = view;
   if (isOneCluster(scene)) return findCopiedKey(view);
   const old = programs.map((one) => memberOn(one.scene, 'etcd-3')).find(Boolean)?.memberId;

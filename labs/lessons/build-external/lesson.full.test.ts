@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
-import { openAt } from '../../../tests/lessons/step-cases.ts';
 import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { openSession } from '../../host/open-session.ts';
+import { playStep, playUpTo } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
 
 const issue = 'ssh etcd-1 bash issue-certs.sh etcd-3';
@@ -50,13 +51,15 @@ testAttempts(lesson, [
 ]);
 
 test('a health check on the wrong host, and a copy to a missing folder, get advice', async () => {
-  const session = await openAt(lesson, 'members');
+  const session = await openSession({ lesson });
+  playUpTo(session, 'members', () => undefined);
   const startFirst = 'ssh etcd-1 kubeadm init phase etcd local --config etcd-1.yaml';
   attempt(session, 'members', [startFirst, 'etcdctl endpoint health']);
   expect(session.checkSteps().find((step) => step.id === 'members')).toMatchObject({
     tasksDone: 1,
     why: expect.stringContaining('isn’t on your workstation'),
   });
+  playStep(session, 'members');
   const lines = [
     'ssh cp-1 kubeadm init --config kubeadm-config.yaml',
     'scp cni.yaml cp-1:/etc/kubernetes/pki/etcd/',
