@@ -1,146 +1,224 @@
 /* The steps that let the certificates expire, and recover from that. */
-import { DAY } from '../../cluster/kernel/index.ts';
-import type { Scene } from '../../observers/scene-shape.ts';
-import { manifestPath } from '../../topology/static-pods.ts';
-import { ranOnce, type Checklist, type Task } from '../kit/checklists/index.ts';
-import { holds, optional } from '../kit/checklists/tasks.ts';
-import { controlPlane, findLoss, withManifestHint } from '../kit/checks/checks.ts';
-import type { Check, LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import type { Deployment } from '../../cluster/api/index.ts';
+import { wasRun } from '../kit/checks/programs.ts';
+import type { LabView } from '../kit/definition/lesson.ts';
+import { answering, doneBy, jumped, outage } from '../kit/starts/starts.ts';
 import {
-  GET,
-  kubectlOn,
-  matches,
+  advising,
+  anyAnswer,
+  anyOf,
+  apiFails,
+  briefly,
+  condition,
+  exists,
+  look,
+  otherTarget,
+  output,
+  provided,
   ran,
-  requested,
-  visitedWorkers,
-  wasRun,
-} from '../kit/checks/programs.ts';
-import { findExpired, PKI, readCertificates } from './pki.ts';
+  reached,
+  request,
+  sent,
+  solutionOf,
+  toHost,
+  toPod,
+  typed,
+  type Fact,
+  type Step,
+} from '../kit/tasks/index.ts';
+import { findExpired, isNextYear, isRenewed, MANIFESTS, YEAR_DAYS } from './pki.ts';
+import { checkRestart, RENEW } from './recovery.ts';
 
-export const YEAR_DAYS = 366;
-const RENEW = /kubeadm .*\brenew\b/;
-/** The step of renew-by-hand.sh that breaks the certificate. */
-const SIGN_BY_HAND = /openssl x509 .*-out \S*apiserver-etcd-client\.crt/;
-const breaks = /^cp-\d\//;
+/** Ends the processes itself: a kubelet that restarted after the expiry may stop no pods. */
+const STOP = 'while pkill "^(etcd|kube-(api|contr|sched))"; do sleep 5; done';
+const RESTART = `systemctl stop kubelet; ${STOP}; systemctl start kubelet`;
+/** The restart returns before etcd is back, and going straight on would stop a second member. */
+const WAIT =
+  'until etcdctl endpoint health --cluster && kubectl --kubeconfig /etc/kubernetes/admin.conf ' +
+  '--server https://$(hostname):6443 get --raw /readyz; do sleep 5; done';
 
-export const isRenewed = (view: LabView): boolean => findExpired(view) === undefined;
+const NODES = 'kubectl get nodes';
+const HELLO = 'kubectl get deployment hello';
+const CREATE_HELLO = 'kubectl create deployment hello --image nginx';
 
-const afterJump = (isMatch: (program: ProgramRun) => boolean): Task =>
-  holds((view) => sinceJump(view).some(isMatch));
-const requires: Check = ({ scene }) =>
-  isNextYear(scene) ? undefined : 'The certificates haven’t expired yet.';
+const RENEWED = 'The certificates were renewed, so they haven’t expired. Jump ahead again.';
 
-export const expire: Checklist = {
-  tasks: [
-    holds(({ scene }) => isNextYear(scene)),
-    { check: checkLockedOut },
-    afterJump((one) => one.code === 0 && visitedWorkers(one).length > 0),
-  ],
+export const linesOf = ({ tasks }: Step): string[] =>
+  tasks.flatMap(solutionOf).filter((line) => typeof line === 'string');
+
+const isRejected = output({
+  by: /kubectl /,
+  what: 'the new error',
+  shows: /must be logged in|provide credentials/,
+  tip: 'List the nodes from your workstation. The API server needs a moment to load its files.',
+});
+
+const readyPods: Fact = {
+  what: 'whether it has a pod',
+  shows: /\d\/\d|[rR]eplicas/,
+  field: /status/,
 };
 
-export const renew: Checklist = {
-  breaks,
+const hello = exists<Deployment>('deployments/hello', ({ spec }) => {
+  const image = spec.template.spec.containers[0]?.image ?? '';
+  if (/(^|\/)nginx(:|$)/.test(image)) return undefined;
+  return otherTarget(`\`hello\` runs \`${image}\`, not \`nginx\`. Delete it, and create it again.`);
+});
+
+export const expire: Step = {
+  id: 'expire',
+  title: 'Let the certificates expire',
+  highlight: ['kube-apiserver'],
+  starts: [answering],
   tasks: [
     {
-      check: (view) =>
-        requires(view) ?? (wasRun(view, RENEW) || isRenewed(view) ? findExpired(view) : ''),
+      id: 'jump',
+      text: 'Open the lab’s clock, and jump 366 days ahead.',
+      hint: 'The clock is above the diagram. Under “Calendar”, choose “+366 days”.',
+      solution: [{ kind: 'jump-calendar', days: 366 }, 'sleep 20'],
+      check: reached(checkExpired),
     },
-    optional(afterJump(({ output }) => output.includes('You must be logged in'))),
-    afterJump((one) => ran(one, GET)),
+    {
+      id: 'kubectl',
+      text: 'Try `kubectl`.',
+      hint: 'List the nodes.',
+      command: NODES,
+      fails: 'certificate has expired',
+      check: advising(
+        (view) => (isRenewed(view) ? RENEWED : undefined),
+        anyOf(apiFails(), isRejected),
+      ),
+    },
+    {
+      id: 'curl',
+      text: 'Try the web server on `worker-1`.',
+      hint: 'Use `curl` with the node’s name.',
+      command: 'curl worker-1',
+      prints: 'Hello from worker-1',
+      check: anyOf(
+        request({ to: toHost('worker-1', 80) }),
+        request({ to: toPod('pods/web-1', 'the pod `web-1`') }),
+      ),
+    },
   ],
+  done: 'nobody can use the API, but the application is still serving.',
 };
 
-export const restart: Checklist = {
-  breaks,
-  requires,
+export const renew: Step = {
+  id: 'renew',
+  title: 'Renew the certificates',
+  highlight: ['kube-apiserver'],
+  starts: [jumped(YEAR_DAYS), outage],
+  needs: [condition('the calendar a year ahead', ({ scene }) => isNextYear(scene))],
+  breaks: /^cp-\d\//,
   tasks: [
-    optional(afterJump((one) => requested(one, /^POST .*\/deployments/))),
-    optional(
-      afterJump((one) => ran(one, kubectlOn('get|describe', 'deploy(ments?)?|po|pods?|all|rs'))),
+    {
+      id: 'renew',
+      text: 'Run `kubeadm certs renew all` on each control-plane node.',
+      hint: 'It changes only the node that it runs on.',
+      ...typed('for n in 1 2 3; do ssh cp-$n kubeadm certs renew all; done', 2),
+      check: reached(checkRenewed, ran({ by: RENEW })),
+    },
+    {
+      id: 'kubectl',
+      text: 'Try `kubectl`. Is the error the same?',
+      hint: 'List the nodes.',
+      command: NODES,
+      fails: 'You must be logged in',
+      check: isRejected,
+      isOptional: true,
+    },
+    {
+      id: 'kubeconfig',
+      text: 'Get `kubectl` working.',
+      hint: 'Your kubeconfig is a copy of the old `/etc/kubernetes/admin.conf`.',
+      command: `scp cp-1:/etc/kubernetes/admin.conf ~/.kube/config; ${NODES}`,
+      prints: 'cp-1',
+      check: provided(
+        ({ machine }) =>
+          machine === 'workstation'
+            ? undefined
+            : `That ran on \`${machine}\`. Fix it on your workstation.`,
+        anyAnswer,
+      ),
+    },
+  ],
+  done: '`kubectl` works again, but the repair isn’t finished.',
+};
+
+export const restart: Step = {
+  id: 'restart',
+  title: 'Restart the control plane',
+  highlight: ['kube-controller-manager', 'kube-scheduler'],
+  starts: [jumped(YEAR_DAYS), doneBy(isRenewed, linesOf(renew)), outage],
+  needs: [
+    briefly(
+      condition(
+        'certificates that have expired and been renewed',
+        (view) => isNextYear(view.scene) && isRenewed(view),
+      ),
     ),
+  ],
+  breaks: /^cp-\d\//,
+  tasks: [
     {
-      check: checkRestart,
-      isWaiting: (scene) => findLoss(scene) !== undefined || isStopping(scene),
+      id: 'create',
+      text: 'Create a Deployment `hello` that runs nginx.',
+      hint: 'Use `kubectl create deployment`.',
+      command: CREATE_HELLO,
+      solution: [`kubectl delete deployment hello --ignore-not-found; ${CREATE_HELLO}`, 'sleep 10'],
+      check: briefly(hello),
+      isOptional: true,
+    },
+    {
+      id: 'pod',
+      text: 'Check whether it gets a pod.',
+      hint: 'List the Deployments or the pods.',
+      command: HELLO,
+      prints: '0/1',
+      check: anyOf(
+        look('deployments/hello', readyPods),
+        sent('get', 'pods/hello-*'),
+        sent('get', 'replicasets/hello-*'),
+      ),
+      isOptional: true,
+    },
+    {
+      id: 'restart',
+      text:
+        'Restart all four static pods on each control-plane node. Let etcd and the API ' +
+        'server recover before you move to the next node.',
+      isSpoiler: true,
+      hint:
+        `Move the files in \`${MANIFESTS}\` away, wait about 30 seconds for the processes ` +
+        'to exit, and move them back. Go on once `etcdctl endpoint health --cluster` shows ' +
+        'three healthy members, and that node’s API server is ready.',
+      waitSeconds: 30,
+      solution: [
+        `for n in 1 2 3; do ssh cp-$n '${RESTART}'; ` +
+          `timeout 180 ssh cp-$n '${WAIT}' || break; done`,
+        'sleep 30',
+      ],
+      check: reached(checkRestart),
     },
   ],
+  done: 'every component is using its new certificate.',
 };
 
-export const yourTurn: Checklist = {
-  breaks,
-  tasks: [ranOnce((one) => ran(one, SIGN_BY_HAND)), { check: checkRepair }],
-};
+/** Renews the certificates if the reader let them expire before a step that needs the cluster. */
+export const valid = doneBy(isRenewed, [...linesOf(renew), ...linesOf(restart)]);
 
-function isNextYear({ skippedUs = 0 }: Scene): boolean {
-  return skippedUs >= (YEAR_DAYS - 1) * DAY;
+export const unexpired = condition(
+  'certificates that haven’t expired',
+  (view) => !isNextYear(view.scene) || isRenewed(view),
+);
+
+function checkExpired(view: LabView): string | undefined {
+  if (isNextYear(view.scene)) return isRenewed(view) ? RENEWED : undefined;
+  return view.scene.skippedUs ? 'The certificates last a year, so jump further ahead.' : '';
 }
 
-function sinceJump({ programs }: LabView): ProgramRun[] {
-  return programs.filter(({ scene }) => isNextYear(scene));
-}
-
-function isStopping(scene: Scene): boolean {
-  return controlPlane(scene).some(({ pods }) =>
-    pods.some(({ hasManifest, state }) => !hasManifest && state === 'running'),
-  );
-}
-
-function checkLockedOut(view: LabView): string | undefined {
-  const tried = sinceJump(view).filter((one) => matches(one, /kubectl /));
-  if (isRenewed(view) && tried.every(({ code }) => code === 0)) {
-    return 'The certificates were renewed, so they haven’t expired. Jump ahead again.';
-  }
-  return tried.length === 0 ? '' : undefined;
-}
-
-function checkRestart(view: LabView): string | undefined {
-  const { programs, scene } = view;
-  const renewal = programs.findIndex((one) => matches(one, RENEW) && isNextYear(one.scene));
-  const before = programs[Math.max(0, renewal - 1)]?.scene;
-  if (!isNextYear(scene) || before === undefined) return 'The certificates aren’t renewed yet.';
-  // The next task breaks the control plane again, so accept any earlier moment when it worked.
-  const wasDone = sinceJump(view).some((one) => findUnrestarted(one.scene, before) === undefined);
-  return findExpired(view) ?? (wasDone ? undefined : findUnrestarted(scene, before));
-}
-
-function findUnrestarted(scene: Scene, before: Scene): string | undefined {
-  for (const [at, { name, pods }] of controlPlane(scene).entries()) {
-    const oldPids = new Set(controlPlane(before)[at]?.pods.map(({ pid }) => pid));
-    const old = pods.find(({ pid }) => pid !== undefined && oldPids.has(pid));
-    if (old) return `\`${old.name}\` on \`${name}\` hasn’t restarted since the renewal.`;
-  }
-  return findOutage(scene);
-}
-
-/** Returns a message if any part of the control plane is down. */
-function findOutage(scene: Scene): string | undefined {
-  const loss = findLoss(scene);
-  if (loss !== undefined) return loss;
-  const pods = controlPlane(scene).flatMap((node) => node.pods);
-  const stopped = pods.find(({ state }) => state !== 'running');
-  if (stopped)
-    return withManifestHint(`One \`${stopped.name}\` isn’t running yet.`, scene, stopped.name);
-  if (!pods.some(({ manager }) => manager?.isLeader))
-    return 'No controller manager is leading yet.';
-  return pods.some(({ scheduler }) => scheduler?.isLeader)
-    ? undefined
-    : 'No scheduler is leading yet.';
-}
-
-function checkRepair(view: LabView): string | undefined {
-  const [clusterCa] = readCertificates(view, 'cp-2', `${PKI}/ca.crt`);
-  const [client] = readCertificates(view, 'cp-2', `${PKI}/apiserver-etcd-client.crt`);
-  const trusted = readCertificates(view, 'cp-2', `${PKI}/etcd/ca.crt`);
-  const manifest = view.file?.('cp-2', manifestPath('etcd'));
-  if (
-    trusted.some(({ keyId }) => keyId === clusterCa?.keyId) ||
-    manifest?.includes(`--trusted-ca-file=${PKI}/etcd/ca.crt`) === false
-  ) {
-    return 'You changed what etcd trusts, which could let any cluster user bypass RBAC. Undo that.';
-  }
-  const isFixed = trusted.some(({ keyId }) => keyId === client?.authorityKeyId);
-  if (!isFixed) return 'A certificate on `cp-2` is still wrong.';
-  const { pods } = controlPlane(view.scene).find(({ name }) => name === 'cp-2')!;
-  return pods.some(({ apiserver }) => apiserver?.isReady)
-    ? findOutage(view.scene)
-    : 'etcd trusts the certificate now. The API server on `cp-2` needs a restart to load it.';
+function checkRenewed(view: LabView): string | undefined {
+  const expired = findExpired(view);
+  return expired && (wasRun(view, RENEW) ? expired : '');
 }

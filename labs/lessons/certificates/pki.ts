@@ -1,10 +1,13 @@
 /* Reads the certificates on the control-plane nodes, for this lesson's checks. */
 import { decodeBase64, decodeCertificates, type Certificate } from '../../cluster/api/index.ts';
-import { EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
+import { DAY, EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { controlPlane } from '../kit/checks/checks.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 
 export const PKI = '/etc/kubernetes/pki';
+export const MANIFESTS = '/etc/kubernetes/manifests';
+export const YEAR_DAYS = 366;
 
 const RENEWABLE = [
   ...['apiserver', 'apiserver-etcd-client', 'apiserver-kubelet-client', 'front-proxy-client'],
@@ -34,4 +37,10 @@ export function findExpired(view: LabView): string | undefined {
     }
   }
   return undefined;
+}
+
+export const isRenewed = (view: LabView): boolean => findExpired(view) === undefined;
+
+export function isNextYear({ skippedUs = 0 }: Scene): boolean {
+  return skippedUs >= (YEAR_DAYS - 1) * DAY;
 }

@@ -1,62 +1,167 @@
 /* The steps that add the load balancer's IP address to the API servers' certificates. */
 import { isValidFor, type ConfigMap } from '../../cluster/api/index.ts';
 import { readObject } from '../kit/checks/api-objects.ts';
-import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
-import { holds, optional } from '../kit/checklists/tasks.ts';
 import { controlPlane } from '../kit/checks/checks.ts';
-import type { LabView } from '../kit/definition/lesson.ts';
-import { matches, ran } from '../kit/checks/programs.ts';
+import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { doneBy } from '../kit/starts/starts.ts';
+import {
+  anyAnswer,
+  briefly,
+  condition,
+  output,
+  provided,
+  ran,
+  reached,
+  shown,
+  type Step,
+} from '../kit/tasks/index.ts';
+import { linesOf, unexpired, valid } from './expiry.ts';
 import { PKI, readCertificates } from './pki.ts';
 
 const BALANCER_IP = '10.0.0.10';
-const GET_BY_IP = /kubectl get (?!.*--(insecure|tls-server)).*--server=\S*\b10\.0\.0\.10\b/;
+const BY_IP = 'kubectl --server https://10.0.0.10:6443 get nodes';
+const LISTS_IP = /^apiServer:\s*\{?\s*certSANs:\s*(\[[^\]]*|(-\s*\S+\s+)*-\s*["']?)10\.0\.0\.10\b/m;
 
 const readConfig = (view: LabView, host: string): string =>
   view.file?.(host, '/root/kubeadm.yaml') ?? '';
 
-export const isPrepared = (view: LabView): boolean =>
+const isPrepared = (view: LabView): boolean =>
   readConfig(view, 'workstation').includes(BALANCER_IP) && hasTemplate(view);
 
-export const sanConfig: Checklist = {
+export const sanConfig: Step = {
+  id: 'san-config',
+  edition: 2,
+  title: 'Find a missing SAN',
+  highlight: ['kube-apiserver'],
+  starts: [valid],
+  needs: [unexpired],
   tasks: [
-    optional(ranOnce((one) => matches(one, GET_BY_IP) && one.command.includes(':6443'))),
-    holds((view) => readConfig(view, 'workstation').includes('kind: ClusterConfiguration')),
-    holds(
-      (view) =>
-        /apiServer:\s*\{?\s*certSANs:\s*[[-]\s*["']?10\.0\.0\.10\b/.test(
-          readConfig(view, 'workstation'),
-        ),
-      (view) =>
-        readConfig(view, 'workstation').includes(BALANCER_IP)
-          ? 'It should read `apiServer: {certSANs: [10.0.0.10]}`.'
-          : '',
-    ),
-    holds(hasTemplate),
+    {
+      id: 'by-ip',
+      text: 'List the nodes through the load balancer’s IP address, at `10.0.0.10:6443`.',
+      hint: 'Use `--server`, with HTTPS and port 6443.',
+      command: BY_IP,
+      fails: 'not 10.0.0.10',
+      check: output({
+        by: /(kubectl|curl) /,
+        what: 'the certificate error for that address',
+        shows: /not 10\.0\.0\.10\b|no alternative certificate.*10\.0\.0\.10\b/,
+        tip: 'Use `--server https://10.0.0.10:6443`, and no other flag.',
+      }),
+      isOptional: true,
+    },
+    {
+      id: 'download',
+      ...shown(
+        'Download kubeadm’s configuration',
+        'kubectl -n kube-system get configmap kubeadm-config -o ' +
+          "jsonpath='{.data.ClusterConfiguration}' > kubeadm.yaml",
+      ),
+      hint: 'kubeadm keeps it in a ConfigMap.',
+      check: reached(checkDownloaded),
+    },
+    {
+      id: 'edit',
+      text: 'In `kubeadm.yaml`, give `apiServer` a `certSANs` list with that address.',
+      hint: 'Replace the `{}` after `apiServer` with `{certSANs: [10.0.0.10]}`.',
+      command: "sed -i 's/^apiServer: {}/apiServer: {certSANs: [10.0.0.10]}/' kubeadm.yaml",
+      check: reached(checkEdited),
+    },
+    {
+      id: 'template',
+      ...shown(
+        'Write a template for each node’s own names',
+        "printf '%s\\n' --- 'apiVersion: kubeadm.k8s.io/v1beta4' 'kind: " +
+          "InitConfiguration' 'nodeRegistration: {name: NODE}' 'localAPIEndpoint: " +
+          "{advertiseAddress: ADDRESS}' > node.yaml",
+      ),
+      hint: 'Select the command to put it in the terminal.',
+      check: reached((view) => (hasTemplate(view) ? undefined : '')),
+    },
   ],
+  done: 'the configuration has the new SAN, but the certificates don’t yet.',
 };
 
-export const san: Checklist = {
-  requires: (view) =>
-    isPrepared(view) ? undefined : 'This step needs the two files from the previous one.',
-  tasks: [
-    optional(
-      holds((view) =>
-        controlPlane(view.scene).every(({ name }) => readConfig(view, name).includes(BALANCER_IP)),
-      ),
-    ),
-    { check: checkCertificates },
-    holds(
-      (view) =>
-        readObject<ConfigMap>(view, '/registry/configmaps/kube-system/kubeadm-config')?.data?.[
-          'ClusterConfiguration'
-        ]?.includes(BALANCER_IP) === true,
-    ),
-    ranOnce((one) => ran(one, GET_BY_IP)),
+export const san: Step = {
+  id: 'san',
+  title: 'Add a missing SAN',
+  highlight: ['kube-apiserver'],
+  starts: [valid, doneBy(isPrepared, linesOf(sanConfig))],
+  needs: [
+    unexpired,
+    briefly(condition('`kubeadm.yaml` and `node.yaml` from the previous step', isPrepared)),
   ],
+  tasks: [
+    {
+      id: 'distribute',
+      ...shown(
+        'Give each node its configuration',
+        'for n in 1 2 3; do sed "s/NODE/cp-$n/; s/ADDRESS/10.0.0.2$n/" kubeadm.yaml ' +
+          'node.yaml | ssh cp-$n "cat > kubeadm.yaml"; done',
+      ),
+      hint: 'It joins the two files, and fills in the node’s name and address.',
+      check: reached(checkDistributed),
+      isOptional: true,
+    },
+    {
+      id: 'recreate',
+      ...shown(
+        'Recreate the certificates',
+        "for n in 1 2 3; do ssh cp-$n 'kubeadm config validate --config kubeadm.yaml && " +
+          `mv ${PKI}/apiserver.{crt,key} . && ` +
+          "kubeadm init phase certs apiserver --config kubeadm.yaml'; done",
+      ),
+      hint: 'kubeadm only creates a certificate that isn’t there, so the old one is moved aside.',
+      prints: '10.0.0.10',
+      check: reached(checkCertificates, ran({ by: /kubeadm (config validate|init phase certs)/ })),
+    },
+    {
+      id: 'upload',
+      ...shown(
+        'Store the configuration for future nodes',
+        'ssh cp-1 kubeadm init phase upload-config kubeadm --config kubeadm.yaml',
+        2,
+      ),
+      hint: 'This updates the `kubeadm-config` ConfigMap.',
+      check: reached(checkUploaded, ran({ by: /kubeadm init phase upload-config/ })),
+    },
+    {
+      id: 'by-ip',
+      text: 'Try the IP address again.',
+      hint: 'List the nodes with `--server`.',
+      command: BY_IP,
+      prints: 'Ready',
+      check: provided(onlyByIp, anyAnswer),
+    },
+  ],
+  done: 'every API server’s certificate includes the load balancer’s IP address.',
 };
+
+function checkDownloaded(view: LabView): string | undefined {
+  const config = readConfig(view, 'workstation');
+  if (/^kind: ClusterConfiguration/m.test(config)) return undefined;
+  return config && '`kubeadm.yaml` has to contain only the ConfigMap’s `ClusterConfiguration`.';
+}
+
+function checkEdited(view: LabView): string | undefined {
+  const config = readConfig(view, 'workstation');
+  if (LISTS_IP.test(config)) return undefined;
+  const isTried = /certSAN/i.test(config) || config.includes(BALANCER_IP);
+  return isTried ? 'It should read `apiServer: {certSANs: [10.0.0.10]}`.' : '';
+}
 
 function hasTemplate(view: LabView): boolean {
   return view.file?.('workstation', '/root/node.yaml')?.includes('InitConfiguration') === true;
+}
+
+function checkDistributed(view: LabView): string | undefined {
+  const nodes = controlPlane(view.scene).map(({ name }) => name);
+  if (nodes.every((name) => readConfig(view, name) === '')) return '';
+  const lacking = nodes.find(
+    (name) =>
+      ![BALANCER_IP, `name: ${name}`].every((text) => readConfig(view, name).includes(text)),
+  );
+  return lacking && `\`${lacking}\` needs a \`kubeadm.yaml\` with the SAN and its own name.`;
 }
 
 function checkCertificates(view: LabView): string | undefined {
@@ -69,4 +174,18 @@ function checkCertificates(view: LabView): string | undefined {
   return (
     lacking[0] && `The certificate on \`${lacking[0].name}\` doesn’t include \`${BALANCER_IP}\`.`
   );
+}
+
+function checkUploaded(view: LabView): string | undefined {
+  const stored = readObject<ConfigMap>(view, '/registry/configmaps/kube-system/kubeadm-config');
+  return stored?.data?.['ClusterConfiguration']?.includes(BALANCER_IP) ? undefined : '';
+}
+
+function onlyByIp({ command }: ProgramRun): string | undefined {
+  if (!/--server=\S*\b10\.0\.0\.10\b/.test(command)) {
+    return 'That didn’t use the IP address. Add `--server https://10.0.0.10:6443`.';
+  }
+  return /--(insecure|tls-server)/.test(command)
+    ? 'That flag keeps kubectl from checking the address against the certificate. Leave it out.'
+    : undefined;
 }

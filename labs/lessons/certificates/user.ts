@@ -1,79 +1,196 @@
 /* The steps that give a new user a certificate, and try to take it away again. */
-import { ranOnce, type Checklist } from '../kit/checklists/index.ts';
-import { holds, optional } from '../kit/checklists/tasks.ts';
-import { findObject } from '../kit/checks/checks.ts';
-import type { LabView } from '../kit/definition/lesson.ts';
-import { matches, ran, requested, wasRun } from '../kit/checks/programs.ts';
+import { wasRun } from '../kit/checks/programs.ts';
+import { doneBy } from '../kit/starts/starts.ts';
+import {
+  anyAnswer,
+  anyOf,
+  condition,
+  exists,
+  gone,
+  look,
+  output,
+  provided,
+  ran,
+  reached,
+  shown,
+  typed,
+  type Fact,
+  type Step,
+} from '../kit/tasks/index.ts';
+import { checkApproved, checkCertificate, checkContext, checkGroupAccess } from './access.ts';
+import { checkRequest, hasContext, isIssued, onlyAsKim, REQUEST } from './access.ts';
+import { linesOf, unexpired, valid } from './expiry.ts';
 
-const WRITING_ROLES = ['edit', 'admin', 'cluster-admin'];
-const GET_AS_KIM = /kubectl get .*--(context|user)=kim\b/;
-const SHOW_SUBJECT = /openssl req (?!.*(-new|kim\.csr)).*-(subject|text)\b/;
-const REQUEST = '/registry/certificatesigningrequests/kim';
+const SUBMIT = 'sed "s|REQUEST|$(base64 -w0 kim.csr)|" csr.yaml | kubectl apply -f -';
+const AS_KIM = 'kubectl --context kim get pods';
+const BIND = 'kubectl create rolebinding dev-view --clusterrole view --group dev';
 
-const hasFile = (view: LabView, name: string): boolean =>
-  Boolean(view.file?.('workstation', `/root/${name}`));
-
-export const isIssued = (view: LabView): boolean =>
-  findObject(view, REQUEST)?.status?.['certificate'] !== undefined;
-
-export const hasContext = (view: LabView): boolean =>
-  /^ +user: kim$/m.test(view.file?.('workstation', '/root/.kube/config') ?? '');
-
-export const request: Checklist = {
-  tasks: [
-    optional(holds((view) => hasFile(view, 'kim.csr'))),
-    optional(holds((view) => findObject(view, REQUEST) !== undefined)),
-    optional(ranOnce((one) => /Common Name: +kim/.test(one.output) || ran(one, SHOW_SUBJECT))),
-    ranOnce((one) => ran(one, /kubectl certificate approve /)),
-  ],
+const subject: Fact = {
+  what: 'the name that the request claims',
+  shows: /Common Name: +kim|CN ?= ?kim/,
+  tip: '`kubectl describe` decodes its subject.',
+  formats: ['describe'],
 };
 
-export const user: Checklist = {
-  requires: (view) => (isIssued(view) ? undefined : 'This step needs an approved CSR named `kim`.'),
+export const signingRequest: Step = {
+  id: 'request',
+  edition: 2,
+  title: 'Request a user certificate',
+  highlight: ['kube-controller-manager'],
+  starts: [valid],
+  needs: [unexpired],
   tasks: [
-    optional(holds((view) => hasFile(view, 'kim.crt'))),
-    optional(holds(hasContext)),
-    optional(ranOnce((one) => matches(one, GET_AS_KIM) && one.output.includes('Forbidden'))),
-    { check: (view) => (wasRun(view, GET_AS_KIM) ? checkGroupAccess(view) : '') },
+    {
+      id: 'create',
+      ...shown(
+        'As Kim, create a key and a request',
+        'openssl genrsa -out kim.key 2048; openssl req -new -key kim.key -subj ' +
+          '/O=dev/CN=kim -out kim.csr',
+      ),
+      hint: 'The request has only her subject and her public key.',
+      check: reached(checkRequest, ran({ by: /openssl (genrsa|req) / })),
+      isOptional: true,
+    },
+    {
+      id: 'submit',
+      ...shown('Submit it', SUBMIT),
+      hint:
+        '`csr.yaml` asks for a client certificate that lasts one day, and `sed` fills in ' +
+        'the request.',
+      solution: ['kubectl delete csr kim --ignore-not-found', SUBMIT],
+      check: exists(REQUEST),
+      isOptional: true,
+    },
+    {
+      id: 'subject',
+      text: 'As the administrator, find out whose name the CSR `kim` claims.',
+      isSpoiler: true,
+      hint: 'Describe it, and read `Subject`.',
+      command: 'kubectl describe csr kim',
+      prints: 'Common Name',
+      check: anyOf(
+        look(REQUEST, subject),
+        ran({ by: /openssl req (?!.*(-new|kim\.csr)).*-(subject|text)\b/ }),
+      ),
+      isOptional: true,
+    },
+    {
+      id: 'approve',
+      text: 'Approve it.',
+      isSpoiler: true,
+      hint: 'See what `kubectl certificate` can do.',
+      ...typed('kubectl certificate approve kim', 2),
+      check: reached(
+        checkApproved,
+        ran({
+          by: /kubectl certificate /,
+          about: [/ approve .*\bkim\b/, 'Approve the CSR `kim`.'],
+        }),
+      ),
+    },
   ],
+  done: 'the controller manager signed a certificate for Kim.',
 };
 
-export const revoke: Checklist = {
-  requires: (view) => (hasContext(view) ? undefined : 'This step needs the context `kim`.'),
-  tasks: [
-    holds((view) => findDeletion(view) !== -1),
-    holds(
-      (view) =>
-        findDeletion(view) !== -1 &&
-        view.programs
-          .slice(findDeletion(view))
-          .some((one) => ran(one, /kubectl (?!config).*--(context|user)=kim\b/)),
+const issued = [valid, doneBy(isIssued, linesOf(signingRequest))];
+
+export const user: Step = {
+  id: 'user',
+  title: 'Add a user',
+  highlight: ['kube-apiserver'],
+  inside: 'apiserver',
+  starts: issued,
+  needs: [
+    unexpired,
+    condition(
+      'an approved CSR named `kim`',
+      (view) => isIssued(view) || checkCertificate(view) === undefined,
     ),
   ],
+  tasks: [
+    {
+      id: 'save',
+      ...shown(
+        'Save the certificate',
+        "kubectl get csr kim -o jsonpath='{.status.certificate}' | base64 -d > kim.crt",
+      ),
+      hint: 'The signed certificate is in the CSR’s status.',
+      check: reached(checkCertificate),
+      isOptional: true,
+    },
+    {
+      id: 'context',
+      ...shown(
+        'Add it to your kubeconfig',
+        'kubectl config set-credentials kim --client-key kim.key --client-certificate ' +
+          'kim.crt --embed-certs; kubectl config set-context kim --cluster ' +
+          'kubernetes --user kim',
+      ),
+      hint: 'A context pairs a cluster with a user.',
+      check: reached(checkContext),
+      isOptional: true,
+    },
+    {
+      id: 'forbidden',
+      text: 'List the pods with `--context kim`.',
+      hint: 'The flag selects her context for one command.',
+      command: AS_KIM,
+      fails: 'Forbidden',
+      check: provided(
+        onlyAsKim,
+        output({
+          by: /kubectl (get|describe) /,
+          what: 'what Kim gets when she lists the pods',
+          shows: /User "kim" cannot (list|get) resource "pods"/,
+        }),
+      ),
+      isOptional: true,
+    },
+    {
+      id: 'bind',
+      text: 'Give her group, `dev`, read access in this namespace, and try again.',
+      isSpoiler: true,
+      hint: 'Create a RoleBinding to the ClusterRole `view`, with `--group`.',
+      command: `${BIND}; ${AS_KIM}`,
+      prints: 'web-1',
+      solution: ['kubectl delete rolebinding dev-view --ignore-not-found', `${BIND}; ${AS_KIM}`],
+      check: [reached(checkGroupAccess), provided(onlyAsKim, look('pods'))],
+    },
+  ],
+  done: 'the certificate says who Kim is, and RBAC says what she may do.',
 };
 
-/** Deleting a request only counts once its certificate has been used. */
-function findDeletion({ programs }: LabView): number {
-  const used = programs.findIndex((one) => matches(one, GET_AS_KIM));
-  return programs.findIndex(
-    (one, at) => used !== -1 && at > used && requested(one, /^DELETE .*signingrequests\/kim/),
-  );
-}
-
-interface Binding {
-  readonly roleRef?: { readonly name: string };
-  readonly subjects?: readonly { readonly kind: string; readonly name: string }[];
-}
-
-export function checkGroupAccess(view: LabView): string | undefined {
-  const roles = ['/registry/rolebindings/default/', '/registry/clusterrolebindings/']
-    .flatMap((prefix) => (view.objects?.(prefix) ?? []) as readonly Binding[])
-    .filter(({ subjects }) =>
-      subjects?.some(({ kind, name }) => kind === 'Group' && name === 'dev'),
-    )
-    .map(({ roleRef }) => roleRef?.name ?? '');
-  if (roles.length === 0) return 'Kim has access, but her group `dev` doesn’t. Bind a role to it.';
-  return roles.every((role) => WRITING_ROLES.includes(role))
-    ? `The role \`${roles[0]}\` also lets \`dev\` write. Bind a read-only role instead.`
-    : undefined;
-}
+export const revoke: Step = {
+  id: 'revoke',
+  edition: 2,
+  title: 'Delete the request',
+  highlight: ['kube-apiserver'],
+  inside: 'apiserver',
+  starts: [
+    ...issued,
+    doneBy(
+      (view) =>
+        hasContext(view) && wasRun(view, /kubectl .*--context=kim/) && !checkGroupAccess(view),
+      linesOf(user),
+    ),
+  ],
+  needs: [unexpired, condition('the context `kim`', hasContext)],
+  tasks: [
+    {
+      id: 'delete',
+      text: 'Delete Kim’s CSR.',
+      hint: 'Use `kubectl delete csr`.',
+      command: 'kubectl delete csr kim',
+      check: gone(REQUEST),
+    },
+    {
+      id: 'try',
+      text: 'Check whether her certificate still works.',
+      hint: 'List the pods with her context.',
+      command: AS_KIM,
+      prints: 'web-1',
+      check: anyOf(provided(onlyAsKim, anyAnswer), ran({ by: /curl .*kim\.crt/ })),
+    },
+  ],
+  done: 'a certificate stays valid until it expires.',
+};
