@@ -39,8 +39,11 @@ export function advise({ breaks, findLoss, plan, progress, view }: Situation): A
     const needs = findUnmetNeeds(plan, view).map(({ what }) => what);
     return { why: `This step starts with ${needs.join(', and with ')}.`, needsSetup: true };
   }
-  const { check } = plan.stages[progress.at]!;
-  const own = judgeStage(check, progress, view).verdict as Miss | undefined;
+  const { check, isOptional } = plan.stages[progress.at]!;
+  const missOf = (one: TaskCheck) => judgeStage(one, progress, view).verdict as Miss | undefined;
+  // A reader who skips an optional task is already working on the next one.
+  const next = isOptional ? plan.stages[progress.at + 1]?.check : undefined;
+  const own = missOf(check) ?? (next && missOf(next));
   const isAboutHosts = check.target?.kind === 'power' || check.target?.kind === 'component';
   if (isAboutHosts && own?.why && !own.isWaiting) return own;
   const isNewLine = (view.latestLine?.atUs ?? -1) >= progress.before.atUs;
@@ -74,8 +77,11 @@ function explainNoEffect(
   const attempts = programs.filter(
     (one) => one.atUs >= (view.latestLine?.atUs ?? 0) && !matches(one, NO_ATTEMPT),
   );
-  if (isRunCheck(check)) return attempts.length > 0 ? 'That isn’t what this task asks for.' : '';
   const hasChanged = attempts.some((one) => one.code !== 0 || !matches(one, READS));
+  if (isRunCheck(check)) {
+    const isAttempt = check.isReadOnly ? attempts.length > 0 : hasChanged;
+    return isAttempt ? 'That isn’t what this task asks for.' : '';
+  }
   if (!what || !hasChanged) return '';
   // An object that exists may still lack what the task asks for.
   return check.holds?.(view) === 'done'

@@ -97,7 +97,8 @@ function explainOtherCall(
   const wanted = describeTarget(target);
   if (call === undefined) {
     const [other] = apiCallsOf(program).filter(({ resource }) => resource === target.resource);
-    if (other && !isVerbOf(program, verb)) {
+    // A reader may look a name up first.
+    if (other && (isWrite(other) || !hasSucceeded(other)) && !isVerbOf(program, verb)) {
       return miss(`That request was to ${verbOf(other)} it, and this task is to ${verb} it.`);
     }
     const isEmpty = isVerbOf(program, verb) && /No resources found|no objects/.test(program.output);
