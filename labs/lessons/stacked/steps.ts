@@ -1,9 +1,4 @@
-import {
-  countInRotation,
-  countPoweredOff,
-  countServing,
-  findObject,
-} from '../kit/checks/checks.ts';
+import { countInRotation, countPoweredOff, findObject } from '../kit/checks/checks.ts';
 import { isNodeReady } from '../kit/checks/node-status.ts';
 import { ensure, manifestMoved, off } from '../kit/starts/starts.ts';
 import {
@@ -148,11 +143,15 @@ export const lab = declareLab({
             'sleep 10',
             NODES,
           ],
-          check: once(
-            ({ scene }) => countServing(scene, 'kube-apiserver') === 3,
-            'That was too soon. List them again once all three API servers are back.',
-            look('nodes'),
-          ),
+          // The node reports again a little before the load balancer has its API server back.
+          check: [
+            once(
+              (view) => isNodeReady(view, 'cp-2'),
+              'That was too soon. List them again once all three API servers are back.',
+              look('nodes'),
+            ),
+            allBack,
+          ],
         },
       ],
       done: 'the member has caught up, and all three API servers are serving again.',
