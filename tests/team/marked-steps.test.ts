@@ -22,6 +22,7 @@ const inOrder: Lesson = {
   needs: {},
   starts: {},
   tasksDone: {},
+  needsSetup: {},
   isWaiting: {},
 };
 const check = (passed: readonly string[]) =>

@@ -38,7 +38,8 @@ test('solutions run in turn, and a passed step can be set up without its solutio
 });
 
 test('a failed line of a solution is retried before the final line runs', async () => {
-  const quorum = findLesson('quorum')!;
+  // This lesson has a check of its own, so the solver mustn't follow the declared tasks.
+  const { declared: _, ...quorum } = findLesson('quorum')!;
   const [first] = quorum.words.steps;
   const solution = ['cp /etc/ready /etc/done', 'cat /etc/done'];
   const lesson = {
