@@ -38,7 +38,7 @@ test('each step explains typical mistakes, and passes once they are fixed', asyn
   expect(run('bind', recreate('theirs'))).toBe('passed');
 
   expect(run('filter', 'kubectl apply -f scheduler-tests/filter.yaml')).toContain(
-    'Cordon `worker-1`',
+    'to the node `worker-1`',
   );
   const faults = 'kubectl cordon worker-1; ssh worker-2 systemctl stop kubelet; sleep 60';
   expect(run('filter', faults)).toMatch(/`cp-1`, which has the taint.*before the nodes changed/);
