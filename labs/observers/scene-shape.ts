@@ -136,6 +136,7 @@ export interface LinkSnapshot {
 export interface ObjectSnapshot {
   readonly metadata: {
     readonly name?: string;
+    readonly namespace?: string;
     readonly labels?: Readonly<Record<string, string>>;
     readonly annotations?: Readonly<Record<string, string>>;
   };

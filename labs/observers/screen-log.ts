@@ -13,6 +13,8 @@ const PROGRAMS_SHOWN = 48;
 
 /** These pass on an earlier program's output, even from a file. */
 const FILTER = /^(e?grep|cat|head|tail|less|more|jq|yq|awk|cut|sed|sort|uniq|tr|tee|wc|column)$/;
+/** These write their result as they would to a file, which `wrote` isn't told of. */
+const OPENS_STDOUT = /^(openssl|wget)$/;
 const ESCAPE_SEQUENCE = /\u001b\[[?\d;]*[a-zA-Z]|\r/g;
 /** The shell prints its prompt just before it says that it's at one. */
 const PROMPT = /(?:^\w+|root)@[\w-]+:[^\s#$]*[#$] /gm;
@@ -86,6 +88,7 @@ export class ScreenLog {
   /** Returns a function for the program's excerpt, which grows until its pipeline has ended. */
   exited(process: Process): () => string {
     if (this.#open.has(process)) this.#open.set(process, process.nowUs);
-    return this.#excerpts.get(process)?.read ?? (() => '');
+    const isUnseen = OPENS_STDOUT.test(baseName(process.command[0] ?? ''));
+    return this.#excerpts.get(process)?.read ?? (isUnseen ? this.#line.read : () => '');
   }
 }

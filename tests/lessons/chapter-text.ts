@@ -2,8 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import type { Fault } from '../../labs/host/protocol/protocol.ts';
-import { solutionOf } from '../../labs/lessons/kit/checklists/steps.ts';
-import { solvingLineOf } from '../../labs/lessons/kit/checklists/task-text.ts';
+import { solutionOf, solvingLineOf } from '../../labs/lessons/kit/checklists/steps.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import type { ChecklistTask } from '../../labs/lessons/kit/definition/steps.ts';
 import { teamPages } from '../../scripts/team/team.mjs';

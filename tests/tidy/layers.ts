@@ -45,10 +45,9 @@ const componentNames = [
 const protocol = /^labs\/host\/protocol\//;
 /** A lesson's text, and the playgrounds' names. Like the protocol, they import only types. */
 const lessonSteps =
-  /^labs\/lessons\/(?:[\w*-]+\/steps|kit\/\w+\/(?:steps|task-text)|playground\/cluster-name)\.ts$/;
+  /^labs\/lessons\/(?:[\w*-]+\/steps|kit\/\w+\/steps|playground\/cluster-name)\.ts$/;
 /** Of the other lessons' steps.ts, a page gets only the text: see scripts/site/lesson-text.ts. */
-const loadedWhole =
-  /^labs\/lessons\/(?:landing|playground|kit\/\w+)\/(?:steps|cluster-name|task-text)\.ts$/;
+const loadedWhole = /^labs\/lessons\/(?:landing|playground|kit\/\w+)\/(?:steps|cluster-name)\.ts$/;
 /** Designs and their reports, which the designer's page and `quorate drill` share. */
 const designer = /^labs\/designer\//;
 /** src/figures/ may import this module, since the build draws figures by running a lab. */

@@ -7,6 +7,7 @@ import {
   powerTask,
   reached,
   shown,
+  type Step,
   type Task,
 } from '../kit/tasks/index.ts';
 import { install, join, NEW_KEY, NEW_TOKEN, NODES, waitFor } from './commands.ts';

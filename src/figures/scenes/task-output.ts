@@ -1,6 +1,6 @@
 /* What a task's command prints, for readers of the one-page view who never start the lab. */
 import { stripVTControlCharacters } from 'node:util';
-import { solvingLineOf } from '../../../labs/lessons/kit/checklists/task-text.ts';
+import { solvingLineOf } from '../../../labs/lessons/kit/checklists/steps.ts';
 import type { ChecklistTask, StepText } from '../../../labs/lessons/kit/definition/steps.ts';
 import { sceneAfter } from './scenes.ts';
 

@@ -3,13 +3,14 @@
  * as printed, then runs its own lines.
  *
  *     ## describe shows a node's status too
- *     @ controllers unnoticed status      the lab, the step, and the task's id or number
+ *     @ controllers unnoticed status      the lab, the step, and the task's id or its old number
  *     $ kubectl describe node worker-1
  *     = ticks                             or `= open`, which `~ TEXT` may follow
  *
  * `~ TEXT` is part of the line that the reader then sees. Other lines are `! on HOST`,
  * `! wait 30s`, `! power-off HOST`, `! power-on HOST`, `! stop HOST UNIT` and `! start HOST UNIT`.
  */
+import { readFileSync } from 'node:fs';
 import { openSession } from '../../../labs/host/open-session.ts';
 import type { Fault } from '../../../labs/host/protocol/protocol.ts';
 import { playUpTo } from '../../../labs/host/steps/play-step.ts';
@@ -57,10 +58,23 @@ export function parseCases(text: string): TaskCase[] {
   });
 }
 
+/** Each step's task ids, in the order that they had in commit c46381be, before tasks had ids. */
+export function readNumberedTasks(): Map<string, string[]> {
+  const lines = readFileSync(new URL('numbered-tasks.txt', import.meta.url), 'utf8')
+    .trim()
+    .split('\n');
+  return new Map(
+    lines.map((line) => line.split(' ')).map(([lab, step, ...ids]) => [`${lab} ${step}`, ids]),
+  );
+}
+
 export async function playCase({ lab, lines, step, task }: TaskCase): Promise<CaseResult> {
   const lesson = findLesson(lab);
   const tasks = lesson?.words.steps.find(({ id }) => id === step)?.tasks ?? [];
-  const at = /^\d+$/.test(task) ? Number(task) - 1 : tasks.findIndex(({ id }) => id === task);
+  const wanted = /^\d+$/.test(task)
+    ? readNumberedTasks().get(`${lab} ${step}`)?.[Number(task) - 1]
+    : task;
+  const at = tasks.findIndex(({ id }) => id === wanted);
   const text = tasks[at]?.text;
   if (!lesson || text === undefined) throw new Error(`there is no task '${lab} ${step} ${task}'`);
   const session = await openSession({ lesson });

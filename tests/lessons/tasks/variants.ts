@@ -1,6 +1,6 @@
 /* Derives wrong and equivalent answers from a task's declaration. */
 import type { Fault } from '../../../labs/host/protocol/protocol.ts';
-import { solvingLineOf } from '../../../labs/lessons/kit/checklists/task-text.ts';
+import { solvingLineOf } from '../../../labs/lessons/kit/checklists/steps.ts';
 import type { LabView } from '../../../labs/lessons/kit/definition/lesson.ts';
 import type { Target } from '../../../labs/lessons/kit/tasks/check.ts';
 import type { Task } from '../../../labs/lessons/kit/tasks/index.ts';

@@ -22,7 +22,14 @@ function recordOf(lines: readonly string[], machine = HOST): RecordedInput[] {
 }
 
 function save(lab: string, inputs: RecordedInput[]): void {
-  const head = { format: 6, build: 'b', count: inputs.length, stamp: '', endUs: 9, passed: [] };
+  const head = {
+    format: 6 as const,
+    build: 'b',
+    count: inputs.length,
+    stamp: '',
+    endUs: 9,
+    passed: [],
+  };
   new RecordStore(lab, 'b').exchange({ head, inputs });
 }
 

@@ -33,20 +33,20 @@ export function typed(
   return { command, solution: [command, `sleep ${seconds}`] };
 }
 
-/** A task that powers hosts off or on in the diagram. */
-export function powerTask(
-  state: 'off' | 'on',
-  hosts: readonly string[],
-  text: string,
-): ChecklistTask {
-  const again = hosts.length > 1 ? ` Do the same for \`${hosts[1]}\`.` : '';
+/** A task that shows its command after `sentence`. */
+export function shown(
+  sentence: string,
+  command: string,
+  seconds = 0,
+): Pick<ChecklistTask, 'command' | 'solution' | 'text'> {
   return {
-    text,
-    hint: `Select the name \`${hosts[0]}\` in the diagram, then choose “Power ${state}”.${again}`,
-    select: hosts.join(' '),
-    solution: [
-      ...hosts.map((machine) => ({ kind: `power-${state}` as const, machine })),
-      'sleep 30',
-    ],
+    text: `${sentence}: \`${command}\`.`,
+    ...(seconds ? typed(command, seconds) : { command }),
   };
+}
+
+/** The line of a task's solution that stands for its command, which may have a placeholder. */
+export function solvingLineOf(task: ChecklistTask): string | undefined {
+  const lines = solutionOf(task).filter((line) => typeof line === 'string');
+  return lines.find((line) => line === task.command) ?? lines.at(-1);
 }

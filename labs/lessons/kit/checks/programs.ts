@@ -77,17 +77,7 @@ export const GET_NODES = kubectlOn('get', 'no|nodes?');
 export const GET_PODS = kubectlOn('get', 'po|pods?|all');
 export const CREATE = /kubectl create /;
 export const CREATE_DEPLOYMENT = /kubectl (apply |create (deployment |.*--filename))/;
-export const DELETE_DEPLOYMENT = kubectlOn('delete', 'deploy(ments?)?|all');
-export const DELETE_PODS = /kubectl delete (?!(\S*,)?(deploy(ments?)?|rs|replicasets?|all)\b)/;
-/** Commands that change a Deployment's set of pods. */
-export const CHANGE_REPLICAS = /kubectl (delete|rollout restart|scale) /;
 export const HTTP_CLIENT = /(curl|wget) /;
-
-/** Whether it read `kube-system`, however the namespace was chosen. */
-export function readKubeSystem(program: ProgramRun): boolean {
-  const isEverywhere = program.command.includes('--all-namespaces=true');
-  return isEverywhere || requested(program, /^GET .*\/namespaces\/kube-system\//);
-}
 
 /**
  * The workers that `curl` or `wget` connected to, whether or not it succeeded. On a worker, that
@@ -101,11 +91,4 @@ export function visitedWorkers(program: ProgramRun): MachineSnapshot[] {
     ({ role, name, address }) =>
       role === 'worker' && (name === local || addresses.includes(address)),
   );
-}
-
-/** Prompts the reader to create a ConfigMap, with a new name if they created one too early. */
-export function askForConfigMap(view: LabView): string {
-  return wasRun(view, CREATE)
-    ? 'Now create another ConfigMap, with a new name.'
-    : 'Now create a ConfigMap.';
 }

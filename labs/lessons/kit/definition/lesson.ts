@@ -1,8 +1,8 @@
 /**
  * A lesson is a cluster topology, a seed, and steps that are checked automatically.
  *
- * Each lab has one folder. `steps.ts` has the text, which the page imports. `lesson.ts` has what
- * only the simulator needs: the seed, the topology, the checks and each step's starting state.
+ * Each lab has one folder. `steps.ts` declares its steps and their tasks (see ../tasks/), and
+ * `lesson.ts` adds the seed and the topology. A team's lab has its checks in `lesson.ts` instead.
  *
  * Checks are read-only. They look at what happened, never at what was typed: the cluster's state
  * (`checks.ts`), and the programs that ran (`programs.ts`). The builders for starting states are in
@@ -72,7 +72,7 @@ export interface LabView {
   readonly modifiedAt?: (host: string, path: string) => number | undefined;
   /** The Kubernetes releases of the lab's generation, oldest first. */
   readonly versions?: readonly string[];
-  /** False on a team's page, and in a lab from before checklists. See `Checklist.formerGoal`. */
+  /** False on a team's page, and in a lab from before checklists. See `Step.formerGoal`. */
   readonly needsEveryTask?: boolean;
   /** In a Markdown lab: the message of a step whose shell check hasn't passed yet. */
   readonly shellCheck?: (step: string) => string | undefined;

@@ -70,7 +70,7 @@ export interface StepText {
    * three members still accept a write.`
    */
   readonly done: string;
-  /** A checklist, ticked off in order. See `checklistStep`. */
+  /** A checklist, ticked off in order. See ../tasks/. */
   readonly tasks?: readonly ChecklistTask[];
   /** In Essentials: what the diagram doesn't show yet. See src/diagram/hide-components.ts. */
   readonly hides?: readonly string[];

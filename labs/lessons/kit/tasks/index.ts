@@ -3,8 +3,7 @@
  * check side by side, and most checks are one of the kinds in kinds/, each of which names its
  * target. README.md has an example, and the rules for a fair task.
  */
-export { solutionOf, typed } from '../checklists/steps.ts';
-export { shown } from '../checklists/task-text.ts';
+export { shown, solutionOf, typed } from '../checklists/steps.ts';
 export { miss, otherTarget, shownBy, waiting } from './check.ts';
 export type { Miss, RunCheck, Since, StateCheck, TaskCheck, Verdict } from './check.ts';
 export * from './common-tasks.ts';
@@ -15,7 +14,7 @@ export * as facts from './kinds/facts.ts';
 export { component, leads, partition, power, reconnected } from './kinds/hosts.ts';
 export { secondsDown, statusOf, type Choice, type Hosts } from './kinds/hosts.ts';
 export { look, type Fact } from './kinds/looks.ts';
-export { deployment, exists, gone, isPodReady, pod, replicas, service } from './kinds/objects.ts';
+export { deployment, exists, gone, pod, replicas, service } from './kinds/objects.ts';
 export { inPod, replaced, type PodCommand } from './kinds/pods.ts';
 export { output, ran } from './kinds/programs.ts';
 export { request, toHost, toNodePort, toPod, toService, toUrl } from './kinds/requests.ts';

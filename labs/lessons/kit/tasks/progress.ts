@@ -187,7 +187,8 @@ function judgeRuns(check: RunCheck, programs: readonly ProgramRun[], view: LabVi
 function judgeRun(check: RunCheck, program: ProgramRun, view: LabView): Verdict {
   const known = verdicts.get(program) ?? new Map<RunCheck, [number, Verdict]>();
   verdicts.set(program, known);
-  const { length } = shownBy(program);
+  // A later prompt adds a line break, and mustn't have an early look judged on a later cluster.
+  const { length } = shownBy(program).trimEnd();
   if (known.get(check)?.[0] !== length) known.set(check, [length, check.judgeRun(program, view)]);
   return known.get(check)![1];
 }

@@ -152,7 +152,7 @@ export const anyAnswer: RunCheck = {
 const LOCAL = miss('That command doesn’t need the API server. Ask for something in the cluster.');
 
 /** Whether kubectl got no answer from the API, as opposed to a refusal or a usage error. */
-export function isApiFailure(program: ProgramRun): boolean {
+function isApiFailure(program: ProgramRun): boolean {
   const { addresses, output, requests } = program;
   return (
     failed(program, /kubectl /) &&

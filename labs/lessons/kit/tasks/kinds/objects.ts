@@ -1,7 +1,6 @@
 /* State checks on API objects. See object-target.ts for how they're named. */
 import type { Deployment, Pod, Service } from '../../../../cluster/api/index.ts';
 import type { ObjectSnapshot } from '../../../../observers/scene-shape.ts';
-import { isReady } from '../../checks/api-objects.ts';
 import type { LabView } from '../../definition/lesson.ts';
 import { capitalize, miss, otherTarget, type Miss } from '../check.ts';
 import type { Since, StateCheck, Verdict } from '../check.ts';
@@ -82,7 +81,7 @@ export function findOtherWrite(target: ObjectTarget, { programs }: Since): Miss 
 }
 
 /** `nginx` matches any tag and the default registry. `nginx:1.28` matches only that tag. */
-export function isImage(actual: string | undefined, wanted: string): boolean {
+function isImage(actual: string | undefined, wanted: string): boolean {
   const name = (actual ?? '').replace(/^(docker\.io\/)?(library\/)?/, '');
   return name === wanted || (!wanted.includes(':') && name.startsWith(`${wanted}:`));
 }
@@ -97,9 +96,6 @@ export function pod(name: string, { image }: { readonly image?: string } = {}): 
   });
 }
 
-export const isPodReady: Requirement<Pod> = (one) =>
-  isReady(one) ? undefined : { why: 'The pod isn’t ready yet.', isWaiting: true };
-
 export function deployment(name: string, wanted: { image: string; replicas: number }): StateCheck {
   return exists<Deployment>(`deployments/${name}`, ({ spec }) => {
     const image = spec.template.spec.containers[0]?.image;
@@ -109,7 +105,8 @@ export function deployment(name: string, wanted: { image: string; replicas: numb
     }
     if (spec.replicas === wanted.replicas) return undefined;
     const fix = `kubectl scale deployment ${name} --replicas=${wanted.replicas}`;
-    const why = `\`${name}\` asks for ${spec.replicas}, not ${wanted.replicas}. Run \`${fix}\`.`;
+    const count = `${spec.replicas} ${spec.replicas === 1 ? 'replica' : 'replicas'}`;
+    const why = `\`${name}\` asks for ${count}, not ${wanted.replicas}. Run \`${fix}\`.`;
     return (spec.replicas ?? 1) > wanted.replicas ? otherTarget(why) : miss(why);
   });
 }
