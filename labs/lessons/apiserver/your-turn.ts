@@ -81,5 +81,8 @@ function findExcess(view: LabView, binding: RoleBinding): string | undefined {
     return `${subject} lets Bob do more than read pods.`;
   }
   if (namespace === NAMESPACE) return undefined;
-  return `${subject} lets Bob read pods in ${namespace ? `\`${namespace}\`` : 'every namespace'}.`;
+  const problem = namespace
+    ? `is in the wrong namespace: Bob’s command doesn’t read the pods in \`${namespace}\``
+    : 'grants too much: it lets Bob read pods in every namespace';
+  return `${subject} ${problem}. Delete it, and grant access only where he needs it.`;
 }

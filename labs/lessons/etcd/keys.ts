@@ -10,6 +10,7 @@ import {
   output,
   provided,
   sent,
+  type Miss,
   type RunCheck,
   type StateCheck,
 } from '../kit/tasks/index.ts';
@@ -21,6 +22,10 @@ export const ENCODED = 'aHVudGVyMg==';
 export const GET_KEY = /etcdctl get /;
 const NO_SUCH_KEY = 'No key has that name, so `etcdctl` printed nothing. Check its spelling.';
 const NONE_DELETED = miss('`etcdctl` printed 0, so no key was deleted. Check its spelling.');
+const NO_NAMESPACE = miss(
+  '`etcdctl` printed 0, so no key was deleted. The key has the namespace, `default`, before the ' +
+    'name.',
+);
 const WHOLE_KEY = 'Give `etcdctl get` its whole key, and no flags.';
 
 function withPassword(object: string, stored: string): StateCheck {
@@ -75,20 +80,23 @@ export const decoded = output({
   tip: 'Decode just the value of `password`, without its quotes.',
 });
 
+const explainNoneDeleted = (command: string): Miss =>
+  /\/configmaps\/shop\b/.test(command) ? NO_NAMESPACE : NONE_DELETED;
+
 /** The tool is the lesson, so it isn't enough that the object is gone. */
 export const shopDeleted: RunCheck = {
   topic: 'configmaps/shop',
-  advise: ({ programs }) =>
-    programs.findLast((one) => ran(one, /etcdctl del/))?.output.trim() === '0'
-      ? NONE_DELETED
-      : undefined,
+  advise({ programs }) {
+    const last = programs.findLast((one) => ran(one, /etcdctl del/));
+    return last?.output.trim() === '0' ? explainNoneDeleted(last.command) : undefined;
+  },
   judgeRun(program, view) {
     if (requested(program, /^DELETE .*\/configmaps\/shop\b/)) {
       return miss('That went through the API server. Create `shop` again, and use `etcdctl del`.');
     }
     if (!ran(program, /etcdctl del/)) return undefined;
     if (!/^[1-9]\d*\r?$|"deleted" ?: ?[1-9]/im.test(program.output)) {
-      return NONE_DELETED;
+      return explainNoneDeleted(program.command);
     }
     const isOwn = program.command.includes(SHOP) || !findObject(view, SHOP);
     return isOwn ? 'done' : miss(`That deleted another key, not \`${SHOP}\`.`);

@@ -1,6 +1,7 @@
 /* The steps about three causes of restarts: a crash, a liveness probe and a memory limit. */
 import type { Pod } from '../../cluster/api/index.ts';
 import { findPod, isReady, livePods } from '../kit/checks/api-objects.ts';
+import { ran } from '../kit/checks/programs.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import {
   advising,
@@ -8,10 +9,12 @@ import {
   exists,
   facts,
   look,
+  miss,
   once,
   otherTarget,
   waiting,
   type Miss,
+  type RunCheck,
 } from '../kit/tasks/index.ts';
 import { hasEvent, uptimeOf } from './pod-history.ts';
 
@@ -30,6 +33,14 @@ export const crashingDb = exists<Pod>('pods/db', ({ spec }) => {
 export function hasRestartedTwice(view: LabView): boolean {
   return (findPod(view, 'db')?.status?.containerStatuses?.[0]?.restartCount ?? 0) >= 2;
 }
+
+/** Never does the task, but it's a fair first move. */
+export const describedDb: RunCheck = {
+  judgeRun: (program) =>
+    ran(program, /kubectl (describe|events|get) .*\b(db|po|pods?|events?)\b/)
+      ? miss('That shows that the container exits. The reason is in the container’s own log.')
+      : undefined,
+};
 
 export const probedDb = briefly(
   exists<Pod>('pods/db', ({ spec }) => {

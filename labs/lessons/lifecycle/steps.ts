@@ -1,5 +1,6 @@
 import { withoutDeployment } from '../kit/checks/api-objects.ts';
 import {
+  anyOf,
   declareLab,
   exists,
   goal,
@@ -16,6 +17,7 @@ import {
   checkStable,
   checkStartupProbe,
   crashingDb,
+  describedDb,
   hasRestartedTwice,
   probedDb,
   seeKill,
@@ -195,12 +197,15 @@ export const lab = declareLab({
           hint: 'Read its log. `--previous` shows the container that last crashed.',
           command: 'kubectl logs db --previous',
           prints: 'MYSQL_ROOT_PASSWORD',
-          check: output({
-            by: LOGS,
-            what: 'why `db` exits',
-            shows: /MYSQL_ROOT_PASSWORD/,
-            tip: 'Read the whole log of the container that last crashed.',
-          }),
+          check: anyOf(
+            output({
+              by: LOGS,
+              what: 'why `db` exits',
+              shows: /MYSQL_ROOT_PASSWORD/,
+              tip: 'Read the whole log of the container that last crashed.',
+            }),
+            describedDb,
+          ),
         },
       ],
       done: 'the log explains the crash: MySQL needs a root password.',

@@ -146,10 +146,21 @@ export const kubeletReport = advising(
   }),
 );
 
+const WRONG_NAME = miss(
+  'The runtime skips a file without the right extension. Its name has to end in `.conflist`, ' +
+    'and it has to be in `/etc/cni/net.d`.',
+);
+
 export const configRestored: StateCheck = {
   what: 'the CNI configuration file back on `worker-1`',
-  judge(view) {
-    if (WORKERS.some((node) => lacksConfig(view, node))) return undefined;
+  judge(view, { programs }) {
+    if (WORKERS.some((node) => lacksConfig(view, node))) {
+      const isRenamed = programs.some(
+        ({ code, command, machine }) =>
+          code === 0 && /^(mv|cp) .*\boff\b/.test(command) && lacksConfig(view, machine),
+      );
+      return isRenamed ? WRONG_NAME : undefined;
+    }
     return WORKERS.some((node) => hasLostNetwork(view.scene, node))
       ? waiting('The kubelet hasn’t noticed the file yet.')
       : 'done';

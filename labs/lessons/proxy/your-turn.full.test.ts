@@ -31,7 +31,7 @@ testAttempts(lesson, [
   {
     what: 'a canary that the selector misses',
     lines: ['kubectl create deployment canary --image=nginx:1.28'],
-    refusal: 'isn’t a ready endpoint',
+    refusal: 'don’t match the selector',
   },
   {
     what: 'the wrong share of traffic',

@@ -49,12 +49,23 @@ export function checkCanary(view: LabView): string | Miss | undefined {
     return `\`${idle.metadata.name}\` runs your command instead of nginx, so it serves nothing.`;
   }
   const count = canaries.filter(({ metadata }) => ready.includes(metadata.name)).length;
-  if (count === 0) return 'The canary isn’t a ready endpoint of the Service `shop`.';
+  if (count === 0) return explainNoEndpoint(view, canaries);
   if (count * 4 !== ready.length) {
     return `The canary gets ${count} in ${ready.length} new connections, not one in four.`;
   }
   const frozen = view.scene.machines.find(({ isProxyFrozen }) => isProxyFrozen);
   return frozen && `The endpoints are right, but \`${frozen.name}\` isn’t updating its rules.`;
+}
+
+function explainNoEndpoint(view: LabView, canaries: readonly ObjectSnapshot[]): string {
+  const service = findObject(view, '/registry/services/specs/default/shop');
+  if (service === undefined) return 'The Service `shop` is missing.';
+  const selector = Object.entries((service.spec?.['selector'] ?? {}) as Record<string, string>);
+  const isSelected = ({ metadata }: ObjectSnapshot): boolean =>
+    selector.every(([key, value]) => metadata.labels?.[key] === value);
+  return canaries.some(isSelected)
+    ? 'The canary isn’t a ready endpoint of the Service `shop`.'
+    : 'The canary’s labels don’t match the selector of the Service `shop`, so it gets no traffic.';
 }
 
 /** The names of the pods that the Service `shop` sends connections to. */

@@ -2,7 +2,8 @@
 import { findObject } from '../kit/checks/checks.ts';
 import { matches } from '../kit/checks/programs.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
-import { advising, briefly, condition, exists, type Fact, type Since } from '../kit/tasks/index.ts';
+import { advising, briefly, condition, deployment, exists, miss } from '../kit/tasks/index.ts';
+import type { Fact, Since, StateCheck } from '../kit/tasks/index.ts';
 import { findShop } from './deployment.ts';
 
 export const STAGING = '/registry/namespaces/staging';
@@ -26,6 +27,22 @@ export const orphaned = advising(
         '`nginx:1.28`, then use `--cascade=orphan`.',
   condition('`shop` orphaned', hasOrphans),
 );
+
+const recreated = deployment('shop', { image: 'nginx:1.28', replicas: 4 });
+
+/** Scaling up afterward would start new pods, and the next task is about the old ones' ages. */
+export const adopted: StateCheck = {
+  ...recreated,
+  judge(view, since) {
+    const verdict = recreated.judge(view, since);
+    const count = Number(findShop(view)?.spec?.['replicas'] ?? 4);
+    if (count >= 4 || verdict === 'done' || verdict?.isOtherTarget) return verdict;
+    return miss(
+      `\`shop\` asks for ${count} ${count === 1 ? 'replica' : 'replicas'}, not 4, so it adopted ` +
+        'the pods and deleted the extra ones. Use Undo, and create it with `--replicas=4`.',
+    );
+  },
+};
 
 export function checkCascaded(view: LabView): string | undefined {
   if (findShop(view)) return '';

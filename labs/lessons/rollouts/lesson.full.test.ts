@@ -72,7 +72,7 @@ test('the rollouts lab explains each mistake, and Solve recovers from it', async
   solve('orphan');
 
   expect(adviceAfter('kubectl create deployment shop --image=nginx:1.28')).toContain(
-    'asks for 1, not 4',
+    'asks for 1 replica, not 4',
   );
   solve('adopt');
 

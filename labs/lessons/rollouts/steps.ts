@@ -265,6 +265,7 @@ export const lab = declareLab({
             4,
             'Create `shop` again, with four replicas of `nginx:1.28`.',
           ),
+          check: deletion.adopted,
         },
         {
           id: 'ages',

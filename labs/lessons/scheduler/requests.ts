@@ -105,10 +105,16 @@ export function wasFilledAndListed({ programs }: LabView): boolean {
   return at !== -1 && programs.slice(at).some((one) => ran(one, GET_PODS));
 }
 
-export const lowered = exists('deployments/big', (_, view) => {
+export const lowered = exists('deployments/big', (_, view, { programs }) => {
   const cpus = requestOf(view);
   if (cpus === 0.5) return undefined;
-  if (cpus === 1) return '';
+  if (cpus === 1) {
+    const last = programs.findLast(({ command }) => command.startsWith('kubectl set resources'));
+    return last?.command.includes('--limits') && !last.command.includes('--requests')
+      ? '`--limits` sets the limit, which can’t be below the request. The scheduler counts only ' +
+          'the request, so use `--requests`.'
+      : '';
+  }
   if (cpus === 0) return 'Without a request, nothing is reserved for these pods. Request `500m`.';
   if (cpus > 1) return `That’s ${cpus} CPUs. Half a CPU is \`500m\`, with the \`m\`.`;
   // Two workers hold five pods only if one of them holds three.

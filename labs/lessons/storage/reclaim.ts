@@ -100,10 +100,11 @@ export function checkRestored(view: LabView): string | Miss | undefined {
     const problem = isRetained
       ? 'This retained volume has no `orders` key. Look for the one that does in `/srv/nfs`.'
       : '`db-0` got a new, empty volume.';
-    return (
-      `${problem} A bound claim can’t change volumes, so delete the StatefulSet and that ` +
-      'claim before you try again.'
-    );
+    const undo = 'A bound claim can’t change volumes, so delete the StatefulSet and that claim';
+    return oldVolumesWithOrders(view).every(({ status }) => status?.phase === 'Released')
+      ? `${problem} The old one is still \`Released\`, so no new claim can bind to it. ${undo}, ` +
+          'and then make the old volume available before you try again.'
+      : `${problem} ${undo} before you try again.`;
   }
   return isReady(pod) ? undefined : waiting('`db-0` has its old volume, but isn’t ready yet.');
 }

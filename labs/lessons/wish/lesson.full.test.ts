@@ -130,7 +130,7 @@ testMistakes(lesson, [
   {
     step: 'wish',
     command: 'kubectl create deployment shop --image=nginx',
-    advice: 'asks for 1, not 3',
+    advice: 'asks for 1 replica, not 3',
   },
   { step: 'visitor', command: CREATE_WITH_TYPO, advice: TYPO_ADVICE },
 ]);

@@ -1,14 +1,16 @@
 /*
  * Chooses the one line that a reader sees under an open task. In order: the step isn't set up, the
- * wrong host was broken, a beginner's slip, something else is down, the task's own near miss, and
- * work that belongs to a later task.
+ * wrong host was broken, a beginner's slip, something else is down, the task's own near miss, work
+ * that belongs to a later task, and a change that was never stored.
  */
 import { matches } from '../../checks/programs.ts';
-import type { Check, LabView } from '../../definition/lesson.ts';
-import { isRunCheck, type Miss, type TaskCheck } from '../check.ts';
+import type { Check, LabView, ProgramRun } from '../../definition/lesson.ts';
+import { isRunCheck, type Miss, type StateCheck, type TaskCheck } from '../check.ts';
+import { apiCallsOf, findObjects, hasSucceeded, parseTarget } from '../kinds/object-target.ts';
 import { findUnmetNeeds, judgeStage, type Plan, type Progress } from '../progress.ts';
 import { findObstacle } from './obstacles.ts';
-import { findSlip } from './slips.ts';
+import { findShellLimit, findSlip } from './slips.ts';
+import { findClientDryRun, findRejection } from './unsaved-writes.ts';
 
 export interface Advice extends Miss {
   /** The cluster isn't in the state that the step needs, so the page offers to set it up. */
@@ -36,8 +38,7 @@ const SLOW_AFTER_US = 8_000_000;
 
 export function advise({ breaks, findLoss, plan, progress, view }: Situation): Advice {
   if (progress.at === -1) {
-    const needs = findUnmetNeeds(plan, view).map(({ what }) => what);
-    return { why: `This step starts with ${needs.join(', and with ')}.`, needsSetup: true };
+    return { why: explainNeeds(findUnmetNeeds(plan, view), view), needsSetup: true };
   }
   const { check, isOptional } = plan.stages[progress.at]!;
   const missOf = (one: TaskCheck) => judgeStage(one, progress, view).verdict as Miss | undefined;
@@ -47,7 +48,8 @@ export function advise({ breaks, findLoss, plan, progress, view }: Situation): A
   const isAboutHosts = check.target?.kind === 'power' || check.target?.kind === 'component';
   if (isAboutHosts && own?.why && !own.isWaiting) return own;
   const isNewLine = (view.latestLine?.atUs ?? -1) >= progress.before.atUs;
-  const slip = isNewLine && progress.programs.length > 0 ? findSlip(view) : undefined;
+  const find = progress.programs.length > 0 ? findSlip : findShellLimit;
+  const slip = isNewLine ? find(view) : undefined;
   if (slip) return { why: slip };
   const obstacle = findObstacle(view, breaks) ?? findLoss?.(view);
   if (obstacle) return { why: obstacle, needsSetup: true };
@@ -62,21 +64,54 @@ export function advise({ breaks, findLoss, plan, progress, view }: Situation): A
   );
   const later = isNewLine ? findLaterWork(plan, progress, view) : undefined;
   const why =
-    (later === KEPT && later) || own?.why || later || explainNoEffect(check, progress, view);
+    (later === KEPT && later) ||
+    withDryRun(own?.why, findClientDryRun(check, latestOf(progress, view))) ||
+    later ||
+    explainNoEffect(check, progress, view);
   return { why, ...((isBusy || own?.isWaiting) && { isWaiting: true }) };
 }
 
+function latestOf({ programs }: Progress, view: LabView): ProgramRun[] {
+  return programs.filter(({ atUs }) => atUs >= (view.latestLine?.atUs ?? 0));
+}
+
+/** A check's own line describes the cluster, and may not say why nothing has changed. */
+function withDryRun(own: string | undefined, dryRun: string | undefined): string | undefined {
+  return own && dryRun && !/dry.run/.test(own) ? `${dryRun} ${own}` : own;
+}
+
+function explainNeeds(needs: readonly StateCheck[], view: LabView): string {
+  const start = `This step starts with ${needs.map(({ what }) => what).join(', and with ')}.`;
+  const deleted = needs.map((need) => findDeleted(need, view)).find(Boolean);
+  return deleted
+    ? `${start} You deleted \`${deleted}\`, so set the step up again to get it back.`
+    : start;
+}
+
+/** The name of the object that the need is about, if the reader has recently deleted it. */
+function findDeleted({ target }: StateCheck, view: LabView): string | undefined {
+  if (target?.kind !== 'object') return undefined;
+  const object = parseTarget(target.object);
+  if (findObjects(view, object).length > 0) return undefined;
+  return view.programs
+    .slice(-30)
+    .flatMap(apiCallsOf)
+    .filter((call) => call.method === 'DELETE' && hasSucceeded(call))
+    .find(({ name, resource }) => resource === object.resource && name === object.name)?.name;
+}
+
 /** For a task that has opened again, or an attempt that its check knows nothing about. */
-function explainNoEffect(
-  check: TaskCheck,
-  { isUndone, programs }: Progress,
-  view: LabView,
-): string {
+function explainNoEffect(check: TaskCheck, progress: Progress, view: LabView): string {
   const what = isRunCheck(check) ? undefined : check.what;
-  if (isUndone && what) return `The next tasks need ${what}, so this one has opened again.`;
-  const attempts = programs.filter(
-    (one) => one.atUs >= (view.latestLine?.atUs ?? 0) && !matches(one, NO_ATTEMPT),
-  );
+  if (progress.isUndone && what) {
+    return `The next tasks need ${what}, so this one has opened again.`;
+  }
+  const attempts = latestOf(progress, view).filter((one) => !matches(one, NO_ATTEMPT));
+  const unsaved = findClientDryRun(check, attempts) ?? findRejection(attempts);
+  if (unsaved) {
+    const isMissing = !isRunCheck(check) && what && check.holds?.(view) !== 'done';
+    return isMissing ? `${unsaved} This task needs ${what}.` : unsaved;
+  }
   const hasChanged = attempts.some((one) => one.code !== 0 || !matches(one, READS));
   if (isRunCheck(check)) {
     const isAttempt = check.isReadOnly ? attempts.length > 0 : hasChanged;
@@ -91,7 +126,7 @@ function explainNoEffect(
 
 /** Explains a command that would have done one of the step's later tasks. */
 function findLaterWork({ stages }: Plan, progress: Progress, view: LabView): string | undefined {
-  const programs = progress.programs.filter(({ atUs }) => atUs >= view.latestLine!.atUs);
+  const programs = latestOf(progress, view);
   const rest = stages.slice(progress.at);
   const open = rest[0]!;
   const at = rest.findIndex(

@@ -15,7 +15,23 @@ const NODE_TOOLS = /^(kubeadm|crictl|ctr|etcdutl|etcdctl|iptables\S*)$/;
 /** The kinds that a reader most often names without their type. */
 const USUAL_RESOURCES = ['deployments', 'pods', 'nodes', 'services', 'configmaps', 'secrets'];
 
-const slips = [findTypography, findUnknownCommand, findWrongHost, findKubectlUsage, findNamespace];
+/** The ways in which the simulator says that it lacks a real command or option. */
+const LIMITS = [
+  /(not|n['’]t) (modell?ed|simulated|supported|available) (in|by) this lab/i,
+  /not part of this lab/i,
+  /(this|the) lab (supports only|only supports|does(n['’]t| not) (model|simulate|support|have))/i,
+];
+/** The program carried on after such a line, so it failed for another reason. */
+const ONLY_WARNS = /warning|notice|ignored|no effect|: using /i;
+
+const slips = [
+  findTypography,
+  findUnknownCommand,
+  findWrongHost,
+  findLabLimit,
+  findKubectlUsage,
+  findNamespace,
+];
 
 export function findSlip(view: LabView): string | undefined {
   const { atUs, shown } = view.latestLine!;
@@ -24,6 +40,22 @@ export function findSlip(view: LabView): string | undefined {
     .filter((one) => one.atUs >= atUs && !/^(ssh|bash|sudo)\b/.test(one.command));
   const line = { programs, shown: shown(), view };
   return slips.reduce<string | undefined>((found, find) => found ?? find(line), undefined);
+}
+
+/** The shell may refuse a line before it starts any program. */
+export function findShellLimit({ latestLine }: LabView): string | undefined {
+  return explainLimit(latestLine?.shown().match(/^-?(ba)?sh: .*/gm) ?? []);
+}
+
+function findLabLimit({ programs, view }: Line): string | undefined {
+  const errors = programs.flatMap(({ code, output }) => (code === 0 ? [] : output.split('\n')));
+  return explainLimit(errors) ?? findShellLimit(view);
+}
+
+function explainLimit(lines: readonly string[]): string | undefined {
+  return lines.some((line) => !ONLY_WARNS.test(line) && LIMITS.some((one) => one.test(line)))
+    ? 'This lab doesn’t simulate that, so it isn’t your mistake. Try another way.'
+    : undefined;
 }
 
 function findTypography({ programs, shown }: Line): string | undefined {
