@@ -181,7 +181,11 @@ export default defineConfig({
           // A worker's own file only imports: Safari runs it again for whoever imports from it, and
           // the programs, which come later, share much with the engine.
           codeSplitting: {
-            groups: [{ name: engineChunk, debugName: 'engine' }],
+            groups: [
+              { name: engineChunk, debugName: 'engine', priority: 1 },
+              // Each lesson uses most kinds of check, which compress poorly as separate chunks.
+              { name: 'tasks', test: /\/kit\/tasks\/(?!kinds\/pods|index)/ },
+            ],
           },
         },
       },
