@@ -13,6 +13,7 @@ import {
   miss,
   once,
   output,
+  statusOf,
   waiting,
 } from '../kit/tasks/index.ts';
 import type { RunCheck, StateCheck, TaskCheck } from '../kit/tasks/index.ts';
@@ -31,6 +32,18 @@ export const onlyTwoStopped: StateCheck = {
       );
     }
     const verdict = twoStopped.judge(view, since);
+    const unattended = view.scene.machines.find(
+      (host) =>
+        TWO.includes(host.name) &&
+        statusOf(host, 'kubelet') === 'stopped' &&
+        statusOf(host, SERVER) !== 'stopped',
+    );
+    if (unattended && verdict !== 'done' && !verdict?.isOtherTarget) {
+      return miss(
+        'Stopping the kubelet leaves its static pods running. Start it again on ' +
+          `\`${unattended.name}\`: it stops the API server once the manifest is gone.`,
+      );
+    }
     const [other] = view.scene.machines.flatMap(({ name: host, pods }) =>
       pods
         .filter(({ hasManifest, name }) => !hasManifest && !(name === SERVER && TWO.includes(host)))

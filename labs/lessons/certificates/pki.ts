@@ -33,7 +33,9 @@ export function findExpired(view: LabView): string | undefined {
     for (const path of RENEWABLE) {
       const [certificate] = readCertificates(view, name, path);
       if (certificate === undefined) return `\`${path}\` on \`${name}\` is missing.`;
-      if (certificate.notAfter < nowSeconds) return `\`${path}\` on \`${name}\` has expired.`;
+      if (certificate.notAfter < nowSeconds) {
+        return `\`${path}\` on \`${name}\` has expired. Run \`kubeadm certs renew all\` there.`;
+      }
     }
   }
   return undefined;

@@ -7,6 +7,7 @@ import {
   anyOf,
   miss,
   once,
+  otherTarget,
   output,
   type Fact,
   type RunCheck,
@@ -34,6 +35,27 @@ export function listedPods(request: RegExp, otherwise: string): RunCheck {
     },
   };
 }
+
+const everyPod = listedPods(
+  /^GET \/api\/v1\/pods(?!\/|.*Selector)/,
+  'That isn’t every pod in the cluster.',
+);
+
+/** A paginated list costs only its first page here, so it wouldn't show what the step is about. */
+export const listedEveryPod: RunCheck = {
+  ...everyPod,
+  judgeRun(program, view) {
+    const verdict = everyPod.judgeRun(program, view);
+    // The watch cache ignores `limit` if any resource version will do.
+    const isPage = requested(program, /^GET (?!.*resourceVersion=0\b).*\/pods\?(.*&)?limit=[1-9]/);
+    return verdict === 'done' && isPage
+      ? otherTarget(
+          'That was fast because it set a `limit`, as `kubectl get pods` does, and this lab ' +
+            'charges only for the first page. Use `--raw /api/v1/pods` to get them all at once.',
+        )
+      : verdict;
+  },
+};
 
 /** The reads of `/metrics` since the object was created. */
 export function findScrapes(view: LabView, object: KubeObject | undefined): ProgramRun[] {
@@ -81,7 +103,7 @@ export const readEntry = output({
 });
 
 /** A whole entry may happen to be the agent's, so it has to come with a count. */
-export const countedByUser = output({
+const showsCounts = output({
   by: /(jq|grep|awk|sort|uniq)\b(?! -c --arg since )/,
   what: 'a count of the lists for each user',
   shows: (text) =>
@@ -90,6 +112,26 @@ export const countedByUser = output({
     /^\s*\d+,?\s|[\s:]\d+[,}]?$|"count"/m.test(text),
   tip: 'Count with `sort | uniq -c`. If there are none, collect the logs again.',
 });
+
+export const countedByUser: RunCheck = {
+  ...showsCounts,
+  judgeRun(program, view) {
+    const verdict = showsCounts.judgeRun(program, view);
+    const verb = verdict && findOtherVerb(view);
+    if (!verb) return verdict;
+    const why = `That selected the verb \`${verb}\`. Select \`list\` instead.`;
+    return verdict === 'done' ? otherTarget(why) : miss(why);
+  },
+};
+
+/** The verb that the latest line filtered on, unless it selected lists too. */
+function findOtherVerb({ latestLine, programs }: LabView): string | undefined {
+  const filters = programs
+    .filter((one) => one.startedUs >= (latestLine?.atUs ?? 0) && SEARCH.test(one.command))
+    .map(({ command }) => command)
+    .join('\n');
+  return /\blist\b/.test(filters) ? undefined : /verb"?\s*(?:==|:)\s*"(\w+)"/.exec(filters)?.[1];
+}
 
 export const shares: Fact = {
   what: 'their shares',

@@ -21,6 +21,7 @@ import {
   findSearches,
   foundOomKill,
   hasReadStatus,
+  listedEveryPod,
   listedPods,
   readEntry,
   SCRAPE,
@@ -77,13 +78,13 @@ export const lab = declareLab({
       tasks: [
         {
           id: 'all',
-          ...shown('Time a list of every pod', 'time kubectl get --raw /api/v1/pods | wc -c'),
+          ...shown(
+            'Time a list of every pod, in one request',
+            'time kubectl get --raw /api/v1/pods | wc -c',
+          ),
           hint: '`--raw` sends a request to any API path, and `wc -c` counts the bytes.',
           prints: 'real',
-          check: listedPods(
-            /^GET \/api\/v1\/pods(?!\/|.*Selector)/,
-            'That isn’t every pod in the cluster.',
-          ),
+          check: listedEveryPod,
         },
         {
           id: 'one-node',

@@ -6,11 +6,13 @@ import {
   component,
   condition,
   miss,
+  otherTarget,
   output,
   power,
   provided,
   ran,
   shownBy,
+  waiting,
 } from '../kit/tasks/index.ts';
 import type { RunCheck, StateCheck } from '../kit/tasks/index.ts';
 
@@ -28,13 +30,22 @@ export function isWriteWithoutQuorum(program: ProgramRun): boolean {
   return failed(program, PUT) && countMembersDown(program.scene) === 2;
 }
 
-export const statuses: RunCheck = provided(
-  (program) =>
-    findAsked(program).length < 3 - countMembersDown(program.scene)
-      ? 'That didn’t ask every member. Add `--cluster`.'
-      : undefined,
-  output({ by: STATUS, what: 'which member is the leader', shows: /\b(true|false)\b|eader" ?:/ }),
-);
+const showsLeader = output({
+  by: STATUS,
+  what: 'which member is the leader',
+  shows: /\b(true|false)\b|eader" ?:/,
+});
+
+/** One command may ask every member, or each member may get its own. */
+export const statuses: RunCheck = provided((program, view) => {
+  const earlier = view.programs.filter(
+    (one) => one.atUs <= program.atUs && showsLeader.judgeRun(one, view) === 'done',
+  );
+  const asked = new Set([program, ...earlier].flatMap(findAsked));
+  return asked.size < 3 - countMembersDown(program.scene)
+    ? 'That didn’t ask every member. Add `--cluster`, or ask the others too.'
+    : undefined;
+}, showsLeader);
 
 export function memberStopped(host: string): StateCheck {
   const [unit, off] = [component('etcd', 'stopped', host), power('off', host)];
@@ -57,6 +68,31 @@ export const twoDown: StateCheck = condition(
 export function downAtMost(count: number): StateCheck {
   const what = `${3 - count} members running`;
   return condition(what, ({ scene }) => countMembersDown(scene) <= count, 'members');
+}
+
+/** A third member may start once this is done, so only `judge` counts the members exactly. */
+export const smallestQuorum: StateCheck = {
+  ...downAtMost(1),
+  judge(view) {
+    const down = countMembersDown(view.scene);
+    if (down > 1) return undefined;
+    if (down === 0) {
+      return otherTarget(
+        'All three members are running, but two are already a quorum. Stop one of them again.',
+      );
+    }
+    return view.needsEveryTask !== false && mayStartAnother(view) ? waiting() : 'done';
+  },
+};
+
+/** Whether a line that ran `systemctl` is still going, and hasn't moved on to `etcdctl`. */
+function mayStartAnother({ commands, latestLine, programs, running }: LabView): boolean {
+  if (latestLine === undefined || (commands.at(-1)?.atUs ?? 0) > latestLine.atUs) return false;
+  const own = [...programs, ...(running?.() ?? [])].filter(
+    ({ startedUs }) => startedUs >= latestLine.atUs,
+  );
+  const last = own.findLast(({ command }) => /^(systemctl|etcdctl (get|put)) /.test(command));
+  return last?.command.startsWith('systemctl') === true;
 }
 
 /** Without a value in the command, etcdctl reads it from stdin. */

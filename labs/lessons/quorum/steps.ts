@@ -12,6 +12,7 @@ import {
   isolatedRead,
   localRead,
   memberStopped,
+  smallestQuorum,
   STATUS,
   statuses,
   timedOut,
@@ -159,7 +160,7 @@ export const lab = declareLab({
           text: 'Restore the quorum, with as few members as possible.',
           hint: 'Use `systemctl start` on one of the stopped members.',
           command: 'ssh etcd-2 systemctl start etcd',
-          check: downAtMost(1),
+          check: smallestQuorum,
         },
         {
           id: 'read',

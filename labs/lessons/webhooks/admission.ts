@@ -144,7 +144,7 @@ export function checkRecover(view: LabView): string | undefined {
 }
 
 const labels: Fact = {
-  what: 'which pods have that label',
+  what: 'which pods lack that label',
   shows: /LABELS|TEAM|Labels:|labels"?:/,
   field: /labels/,
   tip: "Select them with `-l '!team'`.",

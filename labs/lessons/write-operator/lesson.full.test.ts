@@ -161,7 +161,7 @@ test('your turn: catching up works in a new lab, and a save can’t replace the 
   session = await openSession({ lesson });
   const run = (...lines: string[]) => attempt(session, 'your-turn', lines) ?? 'passed';
   const catchUp = readCatchUp('write-operator');
-  expect(run(catchUp)).toBe('There is no Service `hello` yet.');
+  expect(run(catchUp)).toBe('There is no Service `hello` yet. Your operator has to create it.');
   run(REWORD);
   expect(session.isDone('create')).toBe(true);
 

@@ -3,7 +3,7 @@ import type { ConfigMap, Deployment } from '../../cluster/api/index.ts';
 import { readObject } from '../kit/checks/api-objects.ts';
 import { findObject } from '../kit/checks/checks.ts';
 import type { Check, LabView } from '../kit/definition/lesson.ts';
-import { findStarts, matches } from '../kit/checks/programs.ts';
+import { findStarts, kubectlOn, matches } from '../kit/checks/programs.ts';
 import { goal, miss, type StateCheck, type Verdict } from '../kit/tasks/index.ts';
 import { isRunning } from '../write-scheduler/reader-program.ts';
 import {
@@ -86,10 +86,17 @@ export function checkHelloOwned(site: Website, view: LabView): string | undefine
   return deployment ? checkOwner(deployment, site) : checkDeployment(view, site);
 }
 
+const DELETE_DEPLOYMENT = kubectlOn('delete', 'deploy|deployments?');
+
 export function checkTempDeleted(view: LabView): string | undefined {
   const [last] = versionsOf(view, deploymentKey('temp'), 1);
   const isOwned = last?.metadata.ownerReferences?.some(({ kind }) => kind === 'Website');
   if (findObject(view, siteKey('temp'))) {
+    const deletion = view.programs.findLast((one) => matches(one, /kubectl delete /));
+    const isLatest = deletion && deletion.atUs >= (view.latestLine?.atUs ?? 0);
+    if (isLatest && deletion.code === 0 && matches(deletion, DELETE_DEPLOYMENT)) {
+      return 'That deleted a Deployment. Delete its owner instead: the Website `temp`.';
+    }
     return isOwned
       ? ''
       : 'The Website `temp` doesn’t own a Deployment yet. Is the operator running?';

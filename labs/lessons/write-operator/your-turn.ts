@@ -23,6 +23,7 @@ const RESTART_SECONDS = 1;
 const SOURCES = ['operator.ts', 'kube.ts', 'queue.ts', 'website.ts'];
 const DELETE = kubectlOn('delete', 'svc|services?');
 const DELETE_IT = 'The Service works. Now delete it, and leave the operator running.';
+const NO_SERVICE = 'There is no Service `hello` yet. Your operator has to create it.';
 const RESTART = '`pkill node; node --watch operator.ts &`';
 /** Changing a Website reconciles it, which also recreates the Service without a watch. */
 const EDIT = kubectlOn('annotate|edit|label|patch|scale', '(web)?sites?');
@@ -38,8 +39,8 @@ export function checkYourTurn(view: LabView): string | undefined {
     }
     const started = findStarts(view, START_OPERATOR).at(-1);
     return started?.command.includes('node solutions/')
-      ? `There is no Service \`hello\` yet. A solution is running, not your file: run ${RESTART}.`
-      : 'There is no Service `hello` yet.';
+      ? `${NO_SERVICE} A solution is running, not your file: run ${RESTART}.`
+      : NO_SERVICE;
   }
   if (!isFromProgram(service)) {
     return 'The Service was made with kubectl. Delete it, and let the operator create it.';

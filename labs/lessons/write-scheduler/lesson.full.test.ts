@@ -51,7 +51,7 @@ test('each step explains typical mistakes, and passes once they are fixed', asyn
   expect(filterBy(`!spec.unschedulable && ${isWorker}`)).toContain('which is `NotReady`');
   expect(filterBy('!isTainted')).toBe('passed');
 
-  expect(run('score', 'kubectl uncordon worker-1')).toContain('needs all three workers');
+  expect(run('score', 'kubectl uncordon worker-1')).toContain('kubelet on `worker-2` is stopped');
   const restore = 'ssh worker-2 systemctl start kubelet; sleep 20';
   const firstNode = run('score', restore, 'kubectl apply -f scheduler-tests/score.yaml');
   expect(firstNode).toContain('`worker-1` has 10 pods and `worker-2` has 1');

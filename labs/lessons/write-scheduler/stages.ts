@@ -4,7 +4,14 @@ import type { Scene } from '../../observers/scene-shape.ts';
 import { findPod, listObjects, livePods } from '../kit/checks/api-objects.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import { wasRun } from '../kit/checks/programs.ts';
-import { miss, waiting, type Miss, type StateCheck, type Verdict } from '../kit/tasks/index.ts';
+import {
+  miss,
+  statusOf,
+  waiting,
+  type Miss,
+  type StateCheck,
+  type Verdict,
+} from '../kit/tasks/index.ts';
 import { explain } from './leftovers.ts';
 import {
   findMisplaced,
@@ -89,7 +96,12 @@ function findMissingFault(view: LabView): string | undefined {
 function judgeWorkers(view: LabView): Verdict {
   const unfit = findUnfitWorker(view);
   if (unfit === undefined) return 'done';
-  const why = `\`${unfit.metadata.name}\` ${whyUnfit(unfit)}. This step needs all three workers.`;
+  const { name } = unfit.metadata;
+  const host = view.scene.machines.find((one) => one.name === name);
+  if (host && statusOf(host, 'kubelet') === 'stopped') {
+    return miss(`The kubelet on \`${name}\` is stopped, so that node isn’t feasible. Start it.`);
+  }
+  const why = `\`${name}\` ${whyUnfit(unfit)}, so it isn’t feasible.`;
   const isCordoned = listNodes(view).some(({ spec }) => spec?.unschedulable);
   return isCordoned || isKubeletStopped(view.scene) ? miss(why) : waiting(why);
 }

@@ -218,7 +218,7 @@ export const lab = declareLab({
       tasks: [
         {
           id: 'restore',
-          text: 'Make both workers feasible again.',
+          text: 'Make `worker-1` and `worker-2` feasible again.',
           hint:
             'Uncordon one, and start the other’s kubelet. Its taint takes a few more ' +
             'seconds to go.',

@@ -101,8 +101,8 @@ function findWrongHost({ programs }: Line): string | undefined {
   if (name === 'etcdctl' && /conflicting environment variable/.test(output)) {
     const variable = /ETCDCTL_\w+/.exec(output)?.[0] ?? 'that variable';
     return (
-      `This lab sets \`${variable}\` for you, and \`etcdctl\` refuses to get it twice. Leave the ` +
-      `flag out, or put \`${variable}=…\` in front of the command.`
+      `This lab sets \`${variable}\` for you, and \`etcdctl\` refuses to get it twice. Replace ` +
+      `the flag with \`${variable}=…\` in front of the command, or drop it to use the lab’s value.`
     );
   }
   if (machine !== 'workstation') {
