@@ -1,6 +1,7 @@
 /**
  * The kube-scheduler lab. Pods stay Pending because the scheduler is stopped, no node matches, or
- * no node has room.
+ * no node has room. The reader finds each cause in the pod's events, gets the pod running, and then
+ * cordons a node to see that no pod moves by itself.
  */
 import { stackedTopology } from '../../topology/spec.ts';
 import type { Lesson } from '../kit/definition/lesson.ts';

@@ -1,6 +1,7 @@
 /**
  * The storage lab: claims, a StatefulSet, and a node failure. worker-2 starts cordoned, so that
- * every pod lands on the node that will fail.
+ * every pod lands on the node that will fail. In the last step, the reader gets a released volume's
+ * data back after its claim was deleted.
  */
 import {
   stackedTopology,

@@ -1,10 +1,7 @@
 /* The clusters in the checkpoints' diagram questions. The browser draws them to fit its window. */
 import type { APIRoute, GetStaticPaths } from 'astro';
 import { sceneAfter } from '../../../figures/scenes/scenes.ts';
-import {
-  sceneName,
-  type QuestionFigure,
-} from '../../../../content/checkpoint-question.ts';
+import { sceneName, type QuestionFigure } from '../../../../content/checkpoint-question.ts';
 import { checkpointQuestions } from '../../../practice/pool.ts';
 
 export const getStaticPaths: GetStaticPaths = () => {

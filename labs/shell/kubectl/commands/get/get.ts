@@ -170,7 +170,7 @@ function* printObjects(
   const items: KubeObject[] = [];
   const failures: Failure[] = [];
   for (const target of targets) {
-    const found = yield* fetchObjects(session, client, target);
+    const found = yield* fetchObjects(session, client, target, session.text('chunk-size'));
     if (!(found instanceof Failure)) items.push(...found);
     else if (!(found.isNotFound && session.isOn('ignore-not-found'))) failures.push(found);
   }
@@ -189,6 +189,7 @@ export function* fetchObjects(
   session: Session,
   client: Client,
   target: Target,
+  chunk?: string,
 ): Task<readonly KubeObject[] | Failure> {
   const path = targetPath(target);
   if (target.name !== undefined) {
@@ -196,7 +197,7 @@ export function* fetchObjects(
     return object instanceof Failure ? object : [object];
   }
   const { resource } = target;
-  const items = yield* fetchAll(client, path, selectorQuery(session));
+  const items = yield* fetchAll(client, path, selectorQuery(session), chunk);
   if (items instanceof Failure) return enhanceListError(items, session, target);
   const named = { apiVersion: groupVersion(resource), kind: resource.kind };
   return items.map((item) => ({ ...item, ...named }));
