@@ -38,7 +38,7 @@ const sources: Record<string, [text: string, ...imports: string[]]> = {
   'playwright.config.ts': ['', 'scripts/chromium.mjs'],
   'scripts/chromium.mjs': [''],
   'src/curriculum/compose-rehearsal.ts': ["from 'node:fs'; read('content/practice/rehearsals')"],
-  'src/lab/sheet/Sheet.tsx': ['', 'src/lab/timeline/rewind.ts'],
+  'src/document/run/Run.tsx': ['', 'src/lab/timeline/rewind.ts'],
   'src/lab/timeline/rewind.ts': [''],
   'src/ui/Menu.tsx': [''],
   'tests/browser/designer.full.spec.ts': [''],
@@ -139,7 +139,9 @@ describe('a change to', () => {
   });
 
   test('a file that code in src/ reads runs the tests of that code', () => {
-    expect(select('content/practice/rehearsals/new.md').node).toEqual(['built', 'rewind']);
+    const { node } = select('content/practice/rehearsals/new.md');
+    // The others read everything in content/.
+    expect(node).toEqual(['built', 'cli', 'lesson', 'lessons', 'rewind']);
   });
 
   test('a file that a spec or Playwright’s configuration imports runs those specs', () => {
@@ -255,7 +257,7 @@ test('the feature table names every spec, and only folders and specs that exist'
 test('the graph has the imports of pages, components and globs, but not of types', async () => {
   const expected = {
     'content/course/3-high-availability/5-external.mdx': 'src/chapter/stepper/Stepper.astro',
-    'src/lab/Lab.astro': 'src/lab/loader.ts',
+    'src/site/LessonLab.astro': 'src/lab/loader.ts',
     'labs/lessons/overload/lesson.ts': 'labs/lessons/overload/files/audit.sh',
     'labs/lessons/index.ts': 'labs/lessons/quorum/lesson.ts',
   };

@@ -75,7 +75,7 @@ describe('the names that a team’s folder imports', () => {
   // Types don't exist at run time, so this reads the export statements.
   it.each([
     [
-      'lessons',
+      'lessons/kit/teams',
       `Check CommandRecord LabView Lesson LessonWords Scene SeenMachine SeenObject Start
         TopologySpec`,
     ],

@@ -24,7 +24,7 @@ function makeLabs(): { labs: string; write: (path: string, text: string) => void
 
 test.each([
   ['cluster/etcd/raft.ts', ['operator', 'scheduler', 'quorum']],
-  ['lessons/checks.ts', ['operator', 'scheduler', 'quorum']],
+  ['lessons/kit/checks/checks.ts', ['operator', 'scheduler', 'quorum']],
   ['lessons/playground/lesson.ts', ['operator', 'scheduler', 'quorum']],
   ['lessons/quorum/files/backup.sh', ['quorum']],
   ['lessons/operator/lesson.ts', ['operator']],
@@ -48,7 +48,7 @@ test.each([
   ['cluster/etcd/raft.ts', '// changed', true],
   ['lessons/quorum/lesson.ts', 'a\r\nb\r\n', true],
   ['lessons/quorum/lesson.ts', 'a\nc\n', false],
-  ['lessons/specs.ts', '// changed', false],
+  ['lessons/kit/starts/specs.ts', '// changed', false],
 ])('after %s becomes %j, the committed scenes hold: %s', (changed, text, isKept) => {
   const { labs, write } = makeLabs();
   write('lessons/quorum/lesson.ts', 'a\nb\n');
