@@ -18,6 +18,9 @@ const OPENS_STDOUT = /^(openssl|wget)$/;
 const ESCAPE_SEQUENCE = /\u001b\[[?\d;]*[a-zA-Z]|\r/g;
 /** The shell prints its prompt just before it says that it's at one. */
 const PROMPT = /(?:^\w+|root)@[\w-]+:[^\s#$]*[#$] /gm;
+/** A longer word is data, such as a certificate, and can make a check's pattern take minutes. */
+const WORD_MAX_CHARS = 300;
+const LONG_WORD = new RegExp(`[^\\s,]{${WORD_MAX_CHARS},}`, 'g');
 
 class Excerpt {
   #raw = '';
@@ -34,7 +37,10 @@ class Excerpt {
   }
 
   readonly read = (): string =>
-    (this.#text ??= this.#raw.replace(ESCAPE_SEQUENCE, '').replace(PROMPT, '\n'));
+    (this.#text ??= this.#raw
+      .replace(ESCAPE_SEQUENCE, '')
+      .replace(LONG_WORD, (word) => word.slice(0, WORD_MAX_CHARS))
+      .replace(PROMPT, '\n'));
 }
 
 export interface ShownLine {

@@ -30,6 +30,7 @@ import {
   restoredOn,
   startedOn,
   stoppedOn,
+  sawIsolatedMember,
 } from './restore.ts';
 import {
   accident,
@@ -93,6 +94,7 @@ const oneAlone: Step = {
   highlight: ['cp-1/etcd'],
   ...afterAccident,
   breaks: /^cp-1\/(etcd|kube-)/,
+  formerGoal: sawIsolatedMember,
   tasks: [
     {
       id: 'stop',

@@ -91,6 +91,10 @@ export const san: Step = {
     unexpired,
     briefly(condition('`kubeadm.yaml` and `node.yaml` from the previous step', isPrepared)),
   ],
+  formerGoal: (view) =>
+    checkCertificates(view) === undefined &&
+    checkUploaded(view) === undefined &&
+    view.programs.some((one) => one.code === 0 && onlyByIp(one) === undefined),
   tasks: [
     {
       id: 'distribute',

@@ -68,7 +68,7 @@ test('deleting with a selector that matches no pod doesn’t pass the replacemen
   expect(run('replaced', deleteAndList('shop'))).toBe('passed');
   const manifest = `${MANIFESTS}/kube-controller-manager.yaml`;
   const outage = `ssh cp-1 mv ${manifest} /root/; sleep 5; ssh worker-1 poweroff; sleep 1`;
-  const evicted = 'sleep 400; kubectl describe pod web-1; kubectl get pods';
+  const evicted = 'sleep 400; kubectl describe pod web-1; kubectl get pods -o wide';
   expect(run('noticed', outage, `ssh cp-1 mv /root/kube-*.yaml ${manifest}; ${evicted}`)).toBe(
     'passed',
   );

@@ -43,7 +43,7 @@ export const listedStatus: Fact = {
 
 export const details: Fact = {
   what: 'its conditions and its containers’ states',
-  shows: (text) => /conditions/i.test(text) && /\bstate\b/i.test(text),
+  shows: (text) => [/conditions/i, /init ?container/i, /\bstate\b/i].every((one) => one.test(text)),
   tip: '`kubectl describe pod` has them all.',
 };
 

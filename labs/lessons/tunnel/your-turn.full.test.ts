@@ -12,7 +12,7 @@ testAttempts(lesson, [
   {
     what: 'a negated match, which the lab refuses instead of ignoring',
     lines: [rule(`-A ${KUBELET} ! -s 10.0.0.21 -j DROP`)],
-    refusal: 'open to every host',
+    refusal: 'This lab doesn’t simulate that',
   },
   {
     what: 'an ACCEPT rule for the workstation only',

@@ -15,7 +15,7 @@ import Checklist from './Checklist.tsx';
 import { recallEarlierCommands } from './earlier-commands.ts';
 import { isUnsolved } from './mystery.ts';
 import { labOf, pages, shownPage, stepOf } from './pages.ts';
-import { progressOf } from './step-progress.ts';
+import { noteArrival, progressOf } from './step-progress.ts';
 import { goToPage } from './stepper.ts';
 import { fillInCommand } from './task-subjects.ts';
 import TaskCard from './TaskCard.tsx';
@@ -130,6 +130,7 @@ function showStep(session: LabSession, id: string | undefined): void {
   const step = session.words.steps.find((one) => one.id === id);
   if (step === undefined) return;
   session.showStep(id);
+  noteArrival(session, step.id);
   session.diagram.selected.value = undefined;
   session.terminalSize.shrink();
   // A phone shows either the diagram or the terminal, so start with the one the first task needs.

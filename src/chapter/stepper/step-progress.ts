@@ -1,3 +1,5 @@
+import { signal, untracked } from '@preact/signals';
+import type { StepResult } from '../../../labs/host/protocol/protocol.ts';
 import type { StepText, ChecklistTask } from '../../../labs/lessons/kit/definition/steps.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { hasActed } from '../../lab/session/has-acted.ts';
@@ -29,7 +31,31 @@ export interface StepProgress {
   readonly isReadingAhead: boolean;
 }
 
-export function progressOf(session: LabSession, { id, tasks = [] }: StepText): StepProgress {
+/** The step that the reader last turned to, and how much they had done in the lab by then. */
+const arrival = signal<{ readonly id: string; readonly actions: number } | undefined>(undefined);
+
+export function noteArrival(session: LabSession, id: string): void {
+  if (session.isReady.peek())
+    arrival.value = { id, actions: untracked(() => countActions(session)) };
+}
+
+function countActions({ recordStore }: LabSession): number {
+  const inputs = recordStore?.inputs.value.map(({ input }) => input) ?? [];
+  return inputs.filter((one) =>
+    one.type === 'type' ? one.text.includes('\r') : one.type !== 'resize',
+  ).length;
+}
+
+/** The lab judges each command for every step, but the reader meant it for the one on screen. */
+function isAboutAnotherStep(session: LabSession, step: StepText, result?: StepResult): boolean {
+  const { actions, id } = arrival.value ?? {};
+  if (id === undefined || step.isUnguided || result?.isWaiting) return false;
+  if (id !== step.id) return result?.state === 'later';
+  return result?.tasksDone === 0 && actions === countActions(session);
+}
+
+export function progressOf(session: LabSession, step: StepText): StepProgress {
+  const { id, tasks = [] } = step;
   const result = session.steps.value.find((one) => one.id === id);
   const isPassed = result?.state === 'passed';
   // Checks also fail while the lab is starting, and have nothing to say to someone who only reads.
@@ -44,7 +70,7 @@ export function progressOf(session: LabSession, { id, tasks = [] }: StepText): S
     isPassed,
     tasksDone,
     task,
-    advice: isSilent ? undefined : judged?.why,
+    advice: isSilent || isAboutAnotherStep(session, step, judged) ? undefined : judged?.why,
     waitSeconds: judged?.isWaiting && (task?.waitSeconds ?? WAIT_SECONDS),
     waitsFor: result?.waitsFor,
     needsSetup,

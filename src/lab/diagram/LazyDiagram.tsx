@@ -8,7 +8,8 @@ type Diagram = ComponentType<{ session: LabSession }>;
 export default function LazyDiagram({ session }: { session: LabSession }) {
   const isEtcd = session.words.profile === 'etcd';
   const loaded = useLoaded<{ default: Diagram }>(
-    () => (isEtcd ? import('./ring/Ring.tsx') : import('./LiveDiagram.tsx')),
+    // In one function, the bundler would preload both.
+    isEtcd ? () => import('./ring/Ring.tsx') : () => import('./LiveDiagram.tsx'),
     { key: session },
   );
   if (loaded === undefined) return <div class="q-diagram-frame" />;

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { labs } from '../../../labs/lessons/index.ts';
 import { parseCases, readNumberedTasks } from './task-cases.ts';
+import { condition, declareLab, goal } from '../../../labs/lessons/kit/tasks/index.ts';
 
 const steps = labs.flatMap(({ declared = [], words }) =>
   declared.map((step) => ({ ...step, name: `${words.id} ${step.id}` })),
@@ -34,4 +35,24 @@ test('a case file reads the same with a BOM and CRLF, and an incomplete case is 
   expect(parseCases(`\uFEFF${text.replaceAll('\n', '\r\n')}`)).toEqual(parseCases(text));
   expect(parseCases(text)).toMatchObject([{ task: '2', lines: ['$ ls'], ticks: false }]);
   expect(() => parseCases('## two\n@ wish scheduler 2\n')).toThrow("'two' needs a line '= ticks'");
+});
+
+test('a check that throws is reported, and doesn’t stop the lab', () => {
+  const fail = (): never => {
+    throw new Error('no such host');
+  };
+  const task = { id: 'task', text: 'Do it.', hint: '', check: goal(fail) };
+  const step = { title: '', done: '', tasks: [task] };
+  const lab = declareLab({
+    ...labs[0]!.words,
+    steps: [
+      { ...step, id: 'first' },
+      { ...step, id: 'second', needs: [condition('a host', fail)] },
+    ],
+  });
+  const scene = { atUs: 0, machines: [], links: [] };
+  const view = { scene, commands: [], programs: [], progress: new Map<string, unknown>() };
+  lab.observe!(view);
+  expect(lab.checks['first']!(view)).toContain('has a bug: no such host');
+  expect(lab.checks['second']!(view)).toBe('This step starts with a host.');
 });

@@ -3,7 +3,7 @@ import type { StepResult } from '../../../labs/host/protocol/protocol.ts';
 import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
 import { frame, isPassed } from '../../../src/chapter/frame/frame.ts';
 import { formatHiddenTasks } from '../../../src/chapter/stepper/hidden-tasks.ts';
-import { progressOf } from '../../../src/chapter/stepper/step-progress.ts';
+import { noteArrival, progressOf } from '../../../src/chapter/stepper/step-progress.ts';
 import type { LabSession } from '../../../src/lab/session/lab-session.ts';
 import { useStorage } from '../progress/samples.ts';
 
@@ -15,7 +15,7 @@ function progress(result: Partial<StepResult>, { hasActed = true, isReady = true
   const session = {
     steps: { value: [{ id: 'a', state: 'later', ...result }] },
     isReady: { value: isReady },
-    recordStore: { inputs: { value: hasActed ? [{ input: { type: 'type' } }] : [] } },
+    recordStore: { inputs: { value: hasActed ? [{ input: { type: 'type', text: 'ls\r' } }] : [] } },
   };
   return progressOf(session as unknown as LabSession, step);
 }
@@ -63,4 +63,21 @@ test('Start over clears a lab’s ticks, but not those of the chapter’s other 
   const ticks = ['one', 'two'].map((lab) => isPassed({ title: '', anchor: '', id: 'a', lab }));
   delete frame.unfinished;
   expect(ticks).toEqual([false, true]);
+});
+
+test('a command gets advice only under the step that was on the screen', () => {
+  const line = { input: { type: 'type', text: 'kubectl get pods\r' } };
+  const why = 'That was about pods.';
+  const inputs = { value: [line] };
+  const session = {
+    steps: { value: ['a', 'b'].map((id) => ({ id, state: 'later', tasksDone: 0, why })) },
+    isReady: { value: true, peek: () => true },
+    recordStore: { inputs },
+  } as unknown as LabSession;
+  const adviceOf = (id: string) => progressOf(session, { ...step, id }).advice;
+  noteArrival(session, 'a');
+  inputs.value = [line, { input: { type: 'type', text: 'kub' } }];
+  expect([adviceOf('a'), adviceOf('b')]).toEqual([undefined, undefined]);
+  inputs.value = [line, line];
+  expect([adviceOf('a'), adviceOf('b')]).toEqual([why, undefined]);
 });

@@ -48,11 +48,15 @@ export function declareLab({ findLoss, steps, ...text }: LabDeclaration): Declar
   const plans = steps.map(planOf);
   const byStep = <T>(make: (step: Step, at: number) => T): Record<string, T> =>
     Object.fromEntries(steps.map((step, at) => [step.id, make(step, at)]));
+  const advice = new Map<number, Advice>();
   let observed: LabView['scene'] | undefined;
   const progressOf = (at: number, view: LabView): Progress => {
     const progress = view.progress ?? new Map<string, Progress>();
     // A host asks several questions about each step, all with the same scene.
-    if (observed !== view.scene || !view.progress) observe(plans, { ...view, progress });
+    if (observed !== view.scene || !view.progress) {
+      observe(plans, { ...view, progress });
+      advice.clear();
+    }
     observed = view.scene;
     return progress.get(plans[at]!.id) as Progress;
   };
@@ -60,7 +64,10 @@ export function declareLab({ findLoss, steps, ...text }: LabDeclaration): Declar
     const [plan, progress] = [plans[at]!, progressOf(at, view)];
     if (progress.at === plan.stages.length) return undefined;
     if (view.needsEveryTask === false && step.formerGoal?.(view)) return undefined;
-    return advise({ plan, progress, view, breaks: breaksOf(step, plan), findLoss });
+    if (!advice.has(at)) {
+      advice.set(at, advise({ plan, progress, view, breaks: breaksOf(step, plan), findLoss }));
+    }
+    return advice.get(at);
   };
   const countDone = (step: Step, at: number, view: LabView): number =>
     plans[at]!.stages[Math.max(0, progressOf(at, view).at)]?.task ?? step.tasks.length;
@@ -72,8 +79,8 @@ export function declareLab({ findLoss, steps, ...text }: LabDeclaration): Declar
     needs: byStep(({ after = [] }) => after),
     tasksDone: byStep((step, at) => (view: LabView) => countDone(step, at, view)),
     checks: byStep((step, at) => (view: LabView) => {
-      const advice = adviceOf(step, at, view);
-      return advice && (advice.why || step.tasks[countDone(step, at, view)]!.text);
+      const found = adviceOf(step, at, view);
+      return found && (found.why || step.tasks[countDone(step, at, view)]!.text);
     }),
     isWaiting: byStep((step, at) => (view: LabView) => !!adviceOf(step, at, view)?.isWaiting),
     needsSetup: byStep((step, at) => (view: LabView) => !!adviceOf(step, at, view)?.needsSetup),

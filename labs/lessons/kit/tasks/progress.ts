@@ -78,7 +78,10 @@ function advance(plan: Plan, old: Progress, view: LabView, exited?: ProgramRun):
     !isRunCheck(check) &&
     check.holds !== undefined &&
     !isReleased(check, plan.stages.slice(after + 1, open + 1)) &&
-    !counts(check.holds(view), view);
+    !counts(
+      guard(() => check.holds!(view)),
+      view,
+    );
   if (plan.needs.some((need) => isBroken(need, -1))) return restart(-1);
   const undone = plan.stages.slice(0, open).findIndex(({ check }, at) => isBroken(check, at));
   if (undone !== -1) return { ...restart(undone), isUndone: true };
@@ -96,7 +99,11 @@ function isReleased({ topic }: StateCheck, later: readonly Stage[]): boolean {
 export function findUnmetNeeds({ needs }: Plan, view: LabView): StateCheck[] {
   const since = { before: view.scene, programs: [] };
   return needs.filter(
-    (need) => !counts(need.holds ? need.holds(view) : need.judge(view, since), view),
+    (need) =>
+      !counts(
+        guard(() => (need.holds ? need.holds(view) : need.judge(view, since))),
+        view,
+      ),
   );
 }
 
@@ -155,13 +162,20 @@ export interface Judgement {
 }
 
 export function judgeStage(check: TaskCheck, progress: Progress, view: LabView): Judgement {
+  if (isRunCheck(check)) {
+    const result = guard(() => judgeRuns(check, progress.programs, view));
+    return 'used' in result ? result : { verdict: result, used: [] };
+  }
+  const verdict = guard(() => check.judge(view, progress));
+  return { verdict: counts(verdict, view) ? 'done' : verdict, used: [] };
+}
+
+/** Checks run inside the simulation, which a bug in one must never crash. */
+function guard<T>(judge: () => T): T | Miss {
   try {
-    if (isRunCheck(check)) return judgeRuns(check, progress.programs, view);
-    const verdict = check.judge(view, progress);
-    return { verdict: counts(verdict, view) ? 'done' : verdict, used: [] };
+    return judge();
   } catch (error) {
-    // This runs inside the simulation, which a check must never crash.
-    return { verdict: miss(`This task’s check has a bug: ${(error as Error).message}.`), used: [] };
+    return miss(`This task’s check has a bug: ${(error as Error).message}.`);
   }
 }
 

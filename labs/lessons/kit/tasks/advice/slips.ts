@@ -9,6 +9,8 @@ interface Line {
   readonly view: LabView;
 }
 
+/** A slip's error is at the end of what a line printed. */
+const ERROR_MAX_CHARS = 1_000;
 const COMMANDS = `kubectl kubeadm etcdctl etcdutl crictl systemctl journalctl iptables iptables-save
   curl wget ssh grep pkill openssl nslookup`.split(/\s+/);
 const NODE_TOOLS = /^(kubeadm|crictl|ctr|etcdutl|etcdctl|iptables\S*)$/;
@@ -38,13 +40,18 @@ export function findSlip(view: LabView): string | undefined {
   const programs = view.programs
     .slice(-30)
     .filter((one) => one.atUs >= atUs && !/^(ssh|bash|sudo)\b/.test(one.command));
-  const line = { programs, shown: shown(), view };
+  const line = { programs, shown: shown().slice(-ERROR_MAX_CHARS), view };
   return slips.reduce<string | undefined>((found, find) => found ?? find(line), undefined);
 }
 
 /** The shell may refuse a line before it starts any program. */
 export function findShellLimit({ latestLine }: LabView): string | undefined {
-  return explainLimit(latestLine?.shown().match(/^-?(ba)?sh: .*/gm) ?? []);
+  return explainLimit(
+    latestLine
+      ?.shown()
+      .slice(-ERROR_MAX_CHARS)
+      .match(/^-?(ba)?sh: .*/gm) ?? [],
+  );
 }
 
 function findLabLimit({ programs, view }: Line): string | undefined {
@@ -70,7 +77,7 @@ function findTypography({ programs, shown }: Line): string | undefined {
 }
 
 function findUnknownCommand({ shown }: Line): string | undefined {
-  const name = /(\S+): command not found/.exec(shown)?.[1];
+  const name = /(\S{1,40}): command not found/.exec(shown)?.[1];
   if (name === undefined) return undefined;
   if (NODE_TOOLS.test(name))
     return `\`${name}\` isn’t on this host. Run it on a node, with \`ssh\`.`;

@@ -52,9 +52,15 @@ export function look(object: string, fact?: Fact, options: LookOptions = {}): Ru
         ({ resource }) => resource === target.resource || (fact?.isEvent && resource === 'events'),
       );
       const own = reads.filter((call) => mayInclude(call, target));
-      if (own.length === 0) return explainOtherRead(reads[0] ?? calls[0]!, target);
-      if (!own.some(hasSucceeded)) return explainFailedRead(own[0]!, target);
-      return judgeOutput({ fact, options, program, reads: own, target, view });
+      if (own.length > 0 && !own.some(hasSucceeded)) return explainFailedRead(own[0]!, target);
+      const verdict =
+        own.length === 0
+          ? explainOtherRead(reads[0] ?? calls[0]!, target)
+          : judgeOutput({ fact, options, program, reads: own, target, view });
+      if (verdict === 'done' || !verdict?.isOtherTarget || !fact) return verdict;
+      // Without the fact, it isn't even the right look at another object.
+      const all = findObjects(view, { ...target, name: '', isOne: false });
+      return isShown(fact, withHeader(program), all, program, view) ? verdict : miss(verdict.why);
     },
   };
 }
