@@ -12,7 +12,6 @@ import { drawProgress, forgetVisits } from '../frame/draw-frame.ts';
 import { frame, onSelect } from '../frame/frame.ts';
 import { focusTerminal } from '../frame/shortcuts.ts';
 import Checklist from './Checklist.tsx';
-import { recallEarlierCommands } from './earlier-commands.ts';
 import { isUnsolved } from './mystery.ts';
 import { labOf, pages, shownPage, stepOf } from './pages.ts';
 import { noteArrival, progressOf } from './step-progress.ts';
@@ -58,7 +57,12 @@ export function createStepperWorkspace(props: WorkspaceProps): ComponentChild {
   followResults(session);
   const labs = [...new Set(pages.flatMap((one) => labOf(one) ?? []))];
   const position = labs.indexOf(session.words.id);
-  if (position > 0) recallEarlierCommands(session, labs.slice(0, position));
+  if (position > 0) {
+    // Few chapters have several labs. Without this, Up only has the shell's own history.
+    import('./earlier-commands.ts')
+      .then(({ recallEarlierCommands }) => recallEarlierCommands(session, labs.slice(0, position)))
+      .catch(() => undefined);
+  }
   highlightTask(session);
   // The workspace is rendered once this returns.
   queueMicrotask(() => showStandIn(session));
