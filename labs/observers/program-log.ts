@@ -75,7 +75,7 @@ const TRAFFIC_MAX_ENTRIES = 12;
 export class ProgramLog implements ProgramTap, Tap {
   readonly finished: ProgramRun[] = [];
   readonly screen: ScreenLog;
-  /** Called for each program that exits, apart from the later turns of a tight loop. */
+  /** Called for each program that exits, apart from local ones in a long, tight loop. */
   onExit: ((run: ProgramRun) => void) | undefined;
   readonly #cluster: Cluster;
   readonly #activities = new WeakMap<Process, Activity>();
@@ -174,7 +174,8 @@ export class ProgramLog implements ProgramTap, Tap {
 
   #add(run: ProgramRun): void {
     if (this.finished.push(run) > PROGRAMS_KEPT) this.finished.shift();
-    if (run.scene.atUs === run.atUs) unmetered(() => this.onExit?.(run));
+    const isTightLoop = run.scene.atUs < run.atUs && run.addresses.length === 0;
+    if (!isTightLoop) unmetered(() => this.onExit?.(run));
   }
 
   #activityOf(process: Process): Activity {

@@ -201,6 +201,8 @@ export class Solver {
   /** The repair's last action, such as moving a manifest, may take a while to have its effect. */
   #endSetup(step: string): boolean {
     const { view } = this.#session.repairContextOf(step);
+    // The repair's own commands aren't the reader's work.
+    view.progress?.delete(step);
     const isReady = this.#session.lesson.needsSetup?.[step]?.(view) !== true;
     if (isReady) this.#prepared = { step, mark: this.#markOf(step) };
     if (!isReady && this.#count(step) <= SETUP_WAITS_MAX) this.#lines = [WAIT_COMMAND];

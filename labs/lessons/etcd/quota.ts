@@ -100,6 +100,8 @@ export const writeAccepted = advising<RunCheck>(
   {
     judgeRun(program, view) {
       if (isRefused(program)) return miss('etcd still refuses writes, because the alarm is set.');
+      // Setting the step up fills the database with `diary` again.
+      if (program.command.includes('configmap diary')) return undefined;
       return hasWritten(program) ? anyWrite.judgeRun(program, view) : undefined;
     },
   },

@@ -26,7 +26,8 @@ export async function tryVariants(lesson: Lesson): Promise<Tally> {
       if (reader.done === at) tryTask(reader, task, at, tally, report);
       else if (task.waitSeconds === undefined) report('it was ticked before the reader did it');
       reader.settle(at + 1, SETTLE_SECONDS);
-      if (reader.done > at) continue;
+      // A task that leads to another lab stays open in this one.
+      if (reader.done > at || task.link) continue;
       report(`its solution leaves it open (task ${reader.done + 1}: ${reader.advice})`);
       return tally;
     }
