@@ -34,7 +34,7 @@ export class ReaderHistory {
     };
   }
 
-  /** Starts to record programs. `observe` is told of every moment at which a task may be done. */
+  /** Starts to record programs. `observe` is called whenever a task might have been completed. */
   follow(log: ProgramLog, observe: (scene: Scene, program?: ProgramRun) => void): void {
     this.#log = log;
     this.#observe = observe;
