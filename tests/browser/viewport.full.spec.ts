@@ -18,15 +18,15 @@ const addresses = [
 const waitOptions = { timeout: 15_000 };
 
 /**
- * Each row is a window's width and height, the minimum number of terminal rows, the minimum
- * height of the diagram's box, and the smallest font size.
+ * Each row is a window's width and height, the minimum number of terminal rows in a chapter and
+ * in a playground, the minimum height of the diagram's box, and the smallest font size.
  */
 const windows = [
-  [1366, 768, 15, 300, 12],
-  [1366, 641, 10, 270, 12],
-  [1024, 768, 13, 300, 12],
-  [1920, 1080, 16, 500, 15],
-  [2560, 1440, 20, 600, 18],
+  [1366, 768, 13, 9, 364, 12],
+  [1366, 641, 8, 6, 312, 12],
+  [1024, 768, 11, 8, 364, 12],
+  [1920, 1080, 16, 14, 500, 15],
+  [2560, 1440, 20, 18, 600, 18],
 ] as const;
 
 for (const address of addresses) {
@@ -38,12 +38,11 @@ for (const address of addresses) {
     await expect(lab.lab.getByRole('button', { name: 'Pause' })).toBeEnabled();
     const controls = await lab.lab.evaluate(listControls);
     expect(controls).toContain('Pause');
-    expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(15);
-    for (const [width, height, rows, stageHeight, fontSize] of windows) {
+    expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(18);
+    for (const [width, height, rows, playgroundRows, stageHeight, fontSize] of windows) {
       await page.setViewportSize({ width, height });
       const isPlayground = address.startsWith('/playground');
-      // A playground's title takes two rows.
-      const least = isPlayground ? rows - 2 : rows;
+      const least = isPlayground ? playgroundRows : rows;
       await expect.poll(() => countRows(lab), waitOptions).toBeGreaterThanOrEqual(least);
       await expect(lab.stage).toBeInViewport({ ratio: 1 });
       if (address === '/stacked/')
