@@ -22,3 +22,8 @@ declare module '*?inline-script' {
   const code: string;
   export default code;
 }
+
+declare module 'lucide-static/dist/esm/icons/*' {
+  const svg: string;
+  export default svg;
+}

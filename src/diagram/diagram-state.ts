@@ -43,6 +43,10 @@ export class DiagramState {
   readonly hasInside = signal(true);
   /** The subject of the step on screen: see `StepText.highlight`. */
   readonly highlight = signal<readonly string[]>([]);
+  /** What the name under the reader's pointer stands for, as subjects. */
+  readonly pointed = signal<readonly string[]>([]);
+  /** The places that an open *Why?* answer numbers, as subjects. */
+  readonly explained = signal<readonly string[]>([]);
   readonly selected = signal<Target | undefined>(undefined);
   /** The logs or events that the inspector last asked for. */
   readonly logs = signal<LogReply | undefined>(undefined);

@@ -59,6 +59,7 @@ export interface ControllerManagerView {
   readonly isLeader: boolean;
   /** The identity of the last leader that this instance observed. */
   readonly leader: string;
+  readonly leaseExpiryUs: number | undefined;
 }
 
 interface Role {
@@ -134,7 +135,8 @@ function* run(
 ): Task<string | undefined> {
   process.view = (): ControllerManagerView => {
     const leader = role.candidate?.leader ?? '';
-    return { kind: 'kube-controller-manager', isLeader: role.isLeader, leader };
+    const leaseExpiryUs = role.candidate?.leaseExpiryUs;
+    return { kind: 'kube-controller-manager', isLeader: role.isLeader, leader, leaseExpiryUs };
   };
   yield* sleep(process.random.int(BOOT_MIN_US, BOOT_MAX_US));
   const isServing = options.securePort !== 0 || !process.kernel.settings.hasStartupChecks;

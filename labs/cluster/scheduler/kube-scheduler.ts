@@ -31,6 +31,7 @@ export interface SchedulerView {
   readonly isLeader: boolean;
   /** The identity of the last leader that this instance observed. */
   readonly leader: string;
+  readonly leaseExpiryUs: number | undefined;
 }
 
 /** The startup time before the first request, which the real binary spends generating keys. */
@@ -74,6 +75,7 @@ function* run(process: Process, options: SchedulerOptions, log: Klog): Task<numb
       kind: 'kube-scheduler',
       isLeader: role.isLeader,
       leader: role.candidate?.leader ?? '',
+      leaseExpiryUs: role.candidate?.leaseExpiryUs,
     };
   };
   const fail = (why: string): number => {

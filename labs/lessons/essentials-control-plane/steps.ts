@@ -58,6 +58,7 @@ export const lab = declareLab({
       id: 'nodes',
       title: 'Look around the cluster',
       highlight: ['cp-1'],
+      focus: ['pods'],
       hides: after(undefined),
       tasks: [
         {
@@ -81,6 +82,7 @@ export const lab = declareLab({
       id: 'api-server',
       title: 'Send requests to the API server',
       highlight: ['kube-apiserver'],
+      focus: ['kube-apiserver', 'pods'],
       hides: after('haproxy'),
       showsApiStages: true,
       starts: [withoutPod('hello')],
@@ -113,6 +115,7 @@ export const lab = declareLab({
       id: 'etcd',
       title: 'Find the pod in etcd',
       highlight: ['etcd'],
+      focus: ['kube-apiserver', 'etcd', 'pods'],
       hides: after('etcd'),
       starts: [keyExists('/registry/pods/default/hello', 'kubectl run hello --image=nginx')],
       needs: [exists('pods/hello')],
@@ -146,6 +149,7 @@ export const lab = declareLab({
       title: 'Stop the scheduler',
       inside: 'scheduler',
       highlight: ['kube-scheduler'],
+      focus: ['kube-apiserver', 'etcd', 'kube-scheduler', 'pods'],
       hides: after('kube-scheduler'),
       starts: [withoutPod('test')],
       tasks: [
@@ -155,7 +159,7 @@ export const lab = declareLab({
             'stop',
             'cp-1',
             'kube-scheduler',
-            'Select `kube-scheduler` in the diagram, and stop it.',
+            'Select the scheduler in the diagram, and stop it.',
           ),
         },
         {
@@ -192,6 +196,7 @@ export const lab = declareLab({
       title: 'Delete a pod, with and without the controller manager',
       inside: 'controllers',
       highlight: ['kube-controller-manager'],
+      focus: ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager', 'pods'],
       hides: after('kube-controller-manager'),
       starts: [hasShop],
       tasks: [
@@ -233,6 +238,7 @@ export const lab = declareLab({
       id: 'outage',
       title: 'Stop the API server',
       highlight: ['kube-apiserver'],
+      focus: ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager', 'pods'],
       hides: after('kube-controller-manager'),
       starts: [hasShop],
       tasks: [

@@ -24,6 +24,7 @@ export const lab = declareLab({
       id: 'external',
       title: 'Lose two control-plane nodes, then two etcd hosts',
       highlight: NODES,
+      focus: ['kube-apiserver', 'etcd', 'haproxy', 'Deployment/shop'],
       hides: ['tunnel'],
       starts: [hasShop],
       tasks: [

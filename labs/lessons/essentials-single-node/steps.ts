@@ -15,6 +15,7 @@ export const lab = declareLab({
       id: 'single-node',
       title: 'Lose the only control-plane node',
       highlight: ['cp-1'],
+      focus: ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager', 'pods'],
       hides: ['tunnel'],
       starts: [hasShop],
       tasks: [

@@ -54,6 +54,7 @@ export const lab = declareLab({
       id: 'api-servers',
       title: 'Stop one of three API servers',
       highlight: [API_SERVER],
+      focus: ['kube-apiserver', 'haproxy', 'Deployment/shop'],
       hides: ['tunnel'],
       starts: [hasShop],
       tasks: [
@@ -84,6 +85,7 @@ export const lab = declareLab({
       id: 'quorum',
       title: 'List the etcd members',
       highlight: ['etcd'],
+      focus: ['kube-apiserver', 'etcd', 'haproxy', 'Deployment/shop'],
       hides: ['tunnel'],
       starts: [hasShop],
       tasks: [
@@ -102,6 +104,7 @@ export const lab = declareLab({
       title: 'Stop the active controller manager',
       inside: 'controllers',
       highlight: [MANAGER],
+      focus: ['kube-apiserver', 'kube-controller-manager', 'haproxy', 'Deployment/shop'],
       hides: ['tunnel'],
       starts: [startsAsLeader('cp-1', MANAGER), hasShop],
       tasks: [
@@ -155,6 +158,7 @@ export const lab = declareLab({
       title: 'Lose one node, then two',
       inside: 'etcd',
       highlight: ['cp-3'],
+      focus: ['kube-apiserver', 'etcd', 'haproxy', 'Deployment/shop'],
       hides: ['tunnel'],
       starts: [hasShop],
       tasks: [

@@ -78,6 +78,7 @@ export const lab = declareLab({
       title: 'Make a container exit',
       inside: 'kubelet',
       highlight: ['kubelet', 'containerd'],
+      focus: ['kube-apiserver', 'kubelet', 'containerd', 'pods'],
       hides: ['kube-proxy', 'tunnel'],
       starts: [withoutHello],
       tasks: [
@@ -112,6 +113,7 @@ export const lab = declareLab({
       edition: 2,
       title: 'Find the pods by IP address and by label',
       highlight: ['worker-1', 'worker-2'],
+      focus: ['pods'],
       hides: ['kube-proxy', 'tunnel'],
       starts: [hasShop],
       tasks: [
@@ -137,6 +139,7 @@ export const lab = declareLab({
       title: 'Reach the pods through a Service',
       view: 'network',
       highlight: ['Service/shop'],
+      focus: ['pods'],
       hides: ['coredns', 'kube-proxy'],
       starts: [hasShop],
       tasks: [
@@ -163,6 +166,7 @@ export const lab = declareLab({
       inside: 'rules',
       view: 'network',
       highlight: ['worker-1/kube-proxy'],
+      focus: ['kube-apiserver', 'kube-proxy', 'pods'],
       hides: ['coredns'],
       starts: [hasShop],
       tasks: [
@@ -182,6 +186,7 @@ export const lab = declareLab({
       id: 'logs',
       title: 'Read logs, with and without the kubelet',
       highlight: ['worker-1/kubelet'],
+      focus: ['kube-apiserver', 'kubelet', 'tunnel', 'pods'],
       starts: [hasShop, spread],
       needs: [podOnWorker1],
       tasks: [
@@ -211,6 +216,7 @@ export const lab = declareLab({
       title: 'Compare a stopped kubelet with a dead node',
       inside: 'kubelet',
       highlight: ['worker-1'],
+      focus: ['kube-apiserver', 'kubelet', 'pods'],
       starts: [stopped('worker-1', 'kubelet')],
       tasks: [
         {
@@ -236,6 +242,7 @@ export const lab = declareLab({
       id: 'eviction',
       title: 'Watch the pods get replaced',
       highlight: ['worker-2'],
+      focus: ['kube-apiserver', 'kube-controller-manager', 'kubelet', 'pods'],
       starts: [hasShop, off('worker-1')],
       tasks: [
         {

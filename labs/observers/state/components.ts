@@ -46,7 +46,7 @@ export function componentStates(
   const versions = new Set(
     hosts.flatMap((host) => host.components.flatMap((name) => versionOf(host, name) ?? [])),
   );
-  return hosts.flatMap((host) =>
+  const states = hosts.flatMap((host) =>
     host.components
       .filter((name) => isListed(host, name))
       .map((name) => {
@@ -55,6 +55,19 @@ export function componentStates(
         return version ? { ...state, version } : state;
       }),
   );
+  // A working leader's renewals would change the state every two seconds.
+  const isLed = (name: ComponentName): boolean =>
+    states.some((one) => one.name === name && one.role === 'leader');
+  return states.map((state) =>
+    state.role === 'standby' && !isLed(state.name) ? withLeaseExpiry(state, hosts) : state,
+  );
+}
+
+function withLeaseExpiry(state: ComponentState, hosts: readonly ObservedHost[]): ComponentState {
+  const host = hosts.find(({ name }) => name === state.host)!;
+  const view = host.process(state.name)?.readView() as View | undefined;
+  const leaseExpiryUs = view && 'leaseExpiryUs' in view ? view.leaseExpiryUs : undefined;
+  return leaseExpiryUs === undefined ? state : { ...state, leaseExpiryUs };
 }
 
 function versionOf(host: ObservedHost, name: ComponentName): string | undefined {

@@ -85,6 +85,8 @@ export interface ComponentState {
   readonly role?: 'leader' | 'follower' | 'learner' | 'standby';
   /** Why it can't do its job or can't start, in at most 16 characters: `no leader`. */
   readonly problem?: string;
+  /** When a standby may take over. Set only while no replica is leading. */
+  readonly leaseExpiryUs?: number;
   /** The Kubernetes version that it runs. Set only while the cluster runs more than one. */
   readonly version?: string;
 }

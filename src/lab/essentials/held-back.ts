@@ -1,5 +1,6 @@
-/* What a lab of Essentials leaves off the screen, and the reader's switch that shows it all. */
+/* What a step leaves off the screen, and the reader's switch that shows it all. */
 import { effect, signal } from '@preact/signals';
+import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
 import { readStoredJson, writeStoredJson } from '../../storage/stored.ts';
 import { embedding } from '../../ui/embedding.ts';
 import type { LabState } from '../session/lab-state.ts';
@@ -7,11 +8,14 @@ import { isStepperPage } from '../session/page/stepper-page.ts';
 import { compareWith, positionOfLab, VIEWS, type Position } from './introductions.ts';
 import type { Term } from './terms.ts';
 
-const KEY = 'quorate:all-views:1';
+const KEY = 'quorate:show-everything:1';
 
-export const showsAllViews = signal(readStoredJson(KEY) === true);
+export const showsEverything = signal(readStoredJson(KEY) === true);
 
-effect(() => writeStoredJson(KEY, showsAllViews.value || undefined));
+effect(() => writeStoredJson(KEY, showsEverything.value || undefined));
+
+/** Release 0.2.0 stored this. It shows every tab, and leaves the focus on. */
+const showsAllViews = readStoredJson('quorate:all-views:1') === true;
 
 /** Whoever embedded a lab, shared it or wrote a page for it may rely on any of its views. */
 export function canHoldBack({ isBeside, words }: LabState): boolean {
@@ -19,7 +23,12 @@ export function canHoldBack({ isBeside, words }: LabState): boolean {
 }
 
 export function isHoldingBack(lab: LabState): boolean {
-  return canHoldBack(lab) && !showsAllViews.value;
+  return canHoldBack(lab) && !showsAllViews && !showsEverything.value;
+}
+
+/** The step whose `focus` and `hides` apply, unless the reader has asked for everything. */
+export function limitingStep({ shownStep, words }: LabState): StepText | undefined {
+  return showsEverything.value ? undefined : words.steps.find(({ id }) => id === shownStep.value);
 }
 
 function positionOf({ shownStep, words }: LabState): Position {

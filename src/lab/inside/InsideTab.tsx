@@ -8,13 +8,14 @@ import type { Story } from '../../../labs/host/protocol/protocol.ts';
 import ApiServerTab from './apiserver/ApiServerTab.tsx';
 import type { LabSession } from '../session/lab-session.ts';
 import { nextIndex } from '../../ui/roving.ts';
+import { limitingStep } from '../essentials/held-back.ts';
 import StoryPlayer from './StoryPlayer.tsx';
 import { nameOf, VIEWS } from './views.ts';
 
 export default function InsideTab({ session }: { session: LabSession }) {
   const { diagram, words } = session;
   // Essentials introduces the components one at a time.
-  const hidden = words.steps.find(({ id }) => id === session.shownStep.value)?.hides;
+  const hidden = limitingStep(session)?.hides;
   const views = VIEWS.filter(({ component, view }) =>
     words.profile === 'etcd' ? view === 'etcd' : !hidden?.includes(component),
   );

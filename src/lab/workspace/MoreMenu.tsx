@@ -3,7 +3,7 @@ import { embedding, pageUrl } from '../../ui/embedding.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import type { Relay } from '../session/relay.ts';
 import type { ContainerState } from '../webcontainer/container-state.ts';
-import AllViewsSwitch from '../essentials/AllViewsSwitch.tsx';
+import ShowEverything from '../essentials/ShowEverything.tsx';
 import LazyContainerSwitch from '../webcontainer/LazyContainerSwitch.tsx';
 import Dropdown from '../../ui/Dropdown.tsx';
 import ResetDialog from '../timeline/ResetDialog.tsx';
@@ -51,7 +51,7 @@ export default function MoreMenu({ session, relay, state }: Props) {
           Open the page
         </a>
       )}
-      <AllViewsSwitch session={session} />
+      <ShowEverything session={session} />
       {document.querySelector('[data-present-link]') && (
         <a href="?present" data-present-link>
           Present

@@ -1,5 +1,5 @@
 import { useRef } from 'preact/hooks';
-import { isIntroduced } from '../essentials/held-back.ts';
+import { isIntroduced, limitingStep } from '../essentials/held-back.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { nextIndex } from '../../ui/roving.ts';
 
@@ -59,7 +59,7 @@ function listTabs(session: LabSession): Tab[] {
       : ['architecture', 'workloads', 'network', 'requests'];
   if (session.words.takesManifests) tabs.splice(2, 0, 'availability');
   // The first step of Essentials has introduced no component to look into.
-  const hidden = session.words.steps.find(({ id }) => id === session.shownStep.value)?.hides;
+  const hidden = limitingStep(session)?.hides;
   if (session.diagram.hasInside.value && !hidden?.includes('kube-apiserver'))
     tabs.splice(-1, 0, 'inside');
   return tabs;

@@ -46,6 +46,11 @@ export class Candidate {
     return this.#elector.leader;
   }
 
+  /** When the last observed leader's Lease expires. */
+  get leaseExpiryUs(): number | undefined {
+    return this.leader === '' ? undefined : this.#elector.expiryUs;
+  }
+
   /** Waits until this candidate is the leader. */
   *acquire(): Task<void> {
     yield* this.#elector.acquire();

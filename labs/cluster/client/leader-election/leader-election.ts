@@ -99,6 +99,12 @@ export class LeaderElector {
     return this.#observed?.spec?.holderIdentity ?? '';
   }
 
+  /** When this candidate will consider the Lease expired, unless it sees a renewal first. */
+  get expiryUs(): number {
+    const seconds = this.#observed?.spec?.leaseDurationSeconds;
+    return this.#observedAtUs + (seconds === undefined ? this.#times.leaseUs : seconds * SECOND);
+  }
+
   /** Waits until this candidate holds the Lease. */
   *acquire(): Task<void> {
     const { log, namespace, name } = this.#options;
@@ -253,9 +259,7 @@ export class LeaderElector {
   }
 
   #isHeld(): boolean {
-    const seconds = this.#observed?.spec?.leaseDurationSeconds;
-    const leaseUs = seconds === undefined ? this.#times.leaseUs : seconds * SECOND;
-    return this.#observedAtUs + leaseUs > this.#process.nowUs;
+    return this.expiryUs > this.#process.nowUs;
   }
 
   #observe(lease: Lease): void {

@@ -1,5 +1,6 @@
 import type { Fault } from '../../../topology/fault.ts';
 import type { ProfileName } from '../../../topology/spec.ts';
+import type { Focus } from './focus.ts';
 
 export type ViewName = 'architecture' | 'workloads' | 'network';
 
@@ -74,7 +75,9 @@ export interface StepText {
   readonly done: string;
   /** A checklist, ticked off in order. See ../tasks/. */
   readonly tasks?: readonly ChecklistTask[];
-  /** In Essentials: what the diagram doesn't show yet. See src/diagram/hide-components.ts. */
+  /** Without one, the step draws the whole cluster. */
+  readonly focus?: Focus;
+  /** What isn't introduced yet, so that no view shows it. See src/diagram/hide-components.ts. */
   readonly hides?: readonly string[];
   /**
    * In Essentials: the page secretly stops one of these components, and the reader must name it.

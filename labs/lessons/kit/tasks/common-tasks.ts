@@ -12,7 +12,9 @@ export function powerTask(state: 'off' | 'on', hosts: readonly string[], text: s
   const again = hosts.length > 1 ? ` Do the same for \`${hosts[1]}\`.` : '';
   return {
     text,
-    hint: `Select the name \`${hosts[0]}\` in the diagram, then choose “Power ${state}”.${again}`,
+    hint:
+      `Turn ${state} the switch on \`${hosts[0]}\` in the diagram, ` +
+      `or select its name and choose “Power ${state}”.${again}`,
     select: hosts.join(' '),
     solution: [
       ...hosts.map((machine) => ({ kind: `power-${state}` as const, machine })),

@@ -1,0 +1,18 @@
+import type { LabState } from '../session/lab-state.ts';
+import { canHoldBack, showsEverything } from './held-back.ts';
+
+/** Draws the whole cluster, and shows the tabs, Trace and Files before a step has needed them. */
+export default function ShowEverything({ session }: { session: LabState }) {
+  const leavesOut = session.words.steps.some(({ focus, hides }) => focus ?? hides);
+  if (!leavesOut && !canHoldBack(session)) return null;
+  return (
+    <label class="q-show-everything">
+      <input
+        type="checkbox"
+        checked={showsEverything.value}
+        onChange={({ currentTarget }) => (showsEverything.value = currentTarget.checked)}
+      />
+      Show everything
+    </label>
+  );
+}
