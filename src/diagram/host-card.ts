@@ -1,15 +1,20 @@
 import type { MachineSnapshot } from '../../labs/host/protocol/protocol.ts';
 import { zoneWording } from './appearance/zones.ts';
 import type { ClusterIndex } from './cluster-index.ts';
-import { drawBox, drawCard, type Appearance, type Caption } from './shapes/boxes.ts';
-import { bottom, CAPTION_HEIGHT, centerY, rect, right, type Rect } from './shapes/geometry.ts';
-import type { Box } from './shapes/shapes.ts';
+import type { Appearance } from './shapes/appearance.ts';
+import { drawBox } from './shapes/boxes.ts';
+import { drawCard, startingAt, type Caption } from './shapes/cards.ts';
+import { bottom, centerY, rect, right, type Rect } from './shapes/geometry.ts';
+import type { Box, PowerSwitch } from './shapes/shapes.ts';
 import { textWidth } from './shapes/text.ts';
 
+export const SWITCH = { width: 30, height: 24 };
 const SECOND_LINE = 14;
-const TEXT_INSET = 10;
-/** What a zone's tag leaves for a status on the same line, enough for `NotReady` and its icon. */
-const STATUS_ROOM = 76;
+const TEXT_INSET = 7;
+const ICON_SIZE = 15;
+const ICON_ROOM = ICON_SIZE + 5;
+/** What a zone's tag leaves for a status on the same line, enough for the badge “powered off”. */
+const STATUS_ROOM = 86;
 const TAG_WIDTH_MAX = 150;
 const TAG_HEIGHT = 15;
 const TAG_PADDING = 8;
@@ -21,14 +26,15 @@ export function needsCompactCards(workers: number): boolean {
 
 /** A narrow card has its status on a second line. */
 export function captionHeight(cardWidth: number): number {
-  return cardWidth < 215 ? CAPTION_HEIGHT + SECOND_LINE : CAPTION_HEIGHT;
+  return SWITCH.height + 2 + (cardWidth < 215 ? SECOND_LINE : 0);
 }
 
 export function captionOf(card: Rect, edge: 'top' | 'bottom'): Caption {
   const height = captionHeight(card.width);
   const y = edge === 'top' ? card.y + 1 : bottom(card) - height;
-  const name = rect(card.x + TEXT_INSET, y, card.width - 2 * TEXT_INSET, CAPTION_HEIGHT - 1);
-  return height === CAPTION_HEIGHT ? { name } : { name, status: { ...name, y: y + SECOND_LINE } };
+  const name = rect(card.x + TEXT_INSET, y, card.width - 2 * TEXT_INSET, SWITCH.height);
+  if (height < SWITCH.height + SECOND_LINE) return { name };
+  return { name, status: { ...name, y: bottom(name) - 1, height: SECOND_LINE } };
 }
 
 /** A two-line caption at the left end of a short, wide card. */
@@ -37,7 +43,23 @@ export function sideCaption(card: Rect, width: number): Caption {
   return { name, status: { ...name, y: centerY(card) } };
 }
 
-/** A host's card, with a tag for its zone after the name. */
+/** Keeps a caption clear of a line that leaves the top of the card at `laneX`. */
+export function captionBeside(card: Rect, laneX: number): Caption {
+  const { name, status } = captionOf(card, 'top');
+  const before = (area: Rect): Rect => ({ ...area, width: laneX - 3 - area.x });
+  return { name: before(name), ...(status && { status: before(status) }) };
+}
+
+/** A switch at the right end of a row. */
+export function switchIn(row: Rect, { isOn, name }: MachineSnapshot): PowerSwitch {
+  const y = row.y + (row.height - SWITCH.height) / 2;
+  return { ...SWITCH, x: right(row) - SWITCH.width, y, host: name, isOn };
+}
+
+/**
+ * A host's card. Its caption has an icon, the name, a tag for its zone, the status and a switch.
+ * If they don't all fit, the icon goes first, and then the switch.
+ */
 export function drawHostCard(
   { scene }: ClusterIndex,
   host: MachineSnapshot,
@@ -45,27 +67,42 @@ export function drawHostCard(
   caption: Caption,
   appearance: Appearance,
 ): Box[] {
-  const { name } = caption;
-  const { zone } = host;
-  if (zone === undefined) return [drawCard(area, caption, appearance)];
-  const x = name.x + textWidth(host.name, 'title') + 5;
-  const room = Math.min(TAG_WIDTH_MAX, right(name) - x - (caption.status ? 0 : STATUS_ROOM));
-  const wording = zoneWording(scene, zone);
-  const text =
-    wording.find((one) => textWidth(one, 'name') + TAG_PADDING <= room) ?? wording.at(-1)!;
-  const width = textWidth(text, 'name') + TAG_PADDING;
-  const y = Math.min(name.y + (caption.status ? 1 : 2), bottom(name) - TAG_HEIGHT);
-  const tag = drawBox('plain', rect(x, y, width, TAG_HEIGHT), {
+  const zones = host.zone === undefined ? [] : zoneWording(scene, host.zone);
+  const tagRoom = (text: string | undefined): number => (text ? tagWidth(text) + 4 : 0);
+  const title = textWidth(host.name, 'title');
+  const free = caption.name.width - title - (caption.status ? 0 : STATUS_ROOM);
+  const switchRoom = free - tagRoom(zones.at(-1)) >= SWITCH.width + 1 ? SWITCH.width + 1 : 0;
+  const spare = free - switchRoom - tagRoom(zones[0]);
+  // What the API last heard from a dead node matters more than the icon.
+  const aside = caption.status ? 0 : textWidth(appearance.details[1]?.at(-1) ?? '', 'detail');
+  const iconRoom =
+    (aside > 0 && spare > aside ? spare - aside - 6 : spare) >= ICON_ROOM + 2 ? ICON_ROOM : 0;
+  const row = { ...caption.name, width: caption.name.width - switchRoom };
+  const name = startingAt(row, row.x + iconRoom);
+  const room = Math.min(TAG_WIDTH_MAX, free - switchRoom - iconRoom);
+  const zone = zones.find((one) => tagRoom(one) <= room) ?? zones.at(-1);
+  const status = caption.status ?? startingAt(name, name.x + title + tagRoom(zone) + 5);
+  const icon = rect(row.x + 1, centerY(row) - ICON_SIZE / 2, ICON_SIZE, ICON_SIZE);
+  const card: Box = {
+    ...drawCard(area, { name, status }, appearance),
+    subjects: [host.role === 'worker' ? 'workers' : host.role].filter((one) => one !== 'etcd'),
+    tile: iconRoom > 0 ? { ...icon, icon: 'host' } : undefined,
+    power: switchRoom > 0 ? switchIn(caption.name, host) : undefined,
+  };
+  return zone ? [card, drawZoneTag(host, zone, name.x + title + 4, centerY(name))] : [card];
+}
+
+function tagWidth(text: string): number {
+  return textWidth(text, 'name') + TAG_PADDING;
+}
+
+function drawZoneTag({ name, zone }: MachineSnapshot, text: string, x: number, y: number): Box {
+  const tag = drawBox('plain', rect(x, y - TAG_HEIGHT / 2, tagWidth(text), TAG_HEIGHT), {
     name: [text],
     fullName: `Zone ${zone}`,
     details: [],
     tone: 'inactive',
-    target: { type: 'zone', name: zone },
+    target: { type: 'zone', name: zone! },
   });
-  const status = caption.status ?? {
-    ...name,
-    x: right(tag) + 5,
-    width: right(name) - right(tag) - 5,
-  };
-  return [drawCard(area, { name, status }, appearance), { ...tag, id: `${tag.id}#${host.name}` }];
+  return { ...tag, id: `${tag.id}#${name}` };
 }

@@ -10,6 +10,7 @@ import { drawFirstView } from './first-view.ts';
 import { otherViews } from './other-views.ts';
 import type { Size } from './shapes/geometry.ts';
 import type { Drawing } from './shapes/shapes.ts';
+import { drawLimited, type StepLimits } from './step-drawing.ts';
 
 export { WIDTH_MIN } from './first-view.ts';
 
@@ -26,4 +27,9 @@ export function drawView(
   focus: readonly string[] = [],
 ): Drawing {
   return VIEWS[view](scene, size, focus);
+}
+
+/** Draws only what a step shows. With a `size.height` of 0, it's as low as it can be. */
+export function drawStep(view: ViewName, scene: Scene, size: Size, step?: StepLimits): Drawing {
+  return drawLimited(VIEWS[view], scene, size, step);
 }

@@ -1,12 +1,13 @@
 import type { PodState } from '../../labs/host/protocol/protocol.ts';
 import { fitPods, type PodGroup } from './appearance/pods.ts';
 import type { ClusterIndex } from './cluster-index.ts';
-import { drawBox, TWO_LINE_POD, type Appearance } from './shapes/boxes.ts';
+import type { Appearance } from './shapes/appearance.ts';
+import { drawBox } from './shapes/boxes.ts';
 import { grid, type Rect } from './shapes/geometry.ts';
 import type { Box } from './shapes/shapes.ts';
 
 export const POD_GAP = 6;
-const POD_WIDTH_MAX = 160;
+const POD_WIDTH_MAX = 180;
 
 export interface DrawnPods extends PodGroup {
   readonly box: Box;
@@ -20,11 +21,10 @@ interface Options {
   readonly restyle?: (group: PodGroup) => Appearance;
 }
 
-/** Divides an area into slots for `count` pods. A few pods in one row get wider slots. */
+/** Divides an area into slots for `count` pods. A few pods get wider slots. */
 export function podSlots(area: Rect, count: number, { minWidth, rows = 1 }: Options): Rect[] {
   const most = Math.max(1, Math.floor((area.width + POD_GAP) / (minWidth + POD_GAP)));
-  const columns =
-    rows > 1 ? most : Math.min(most, Math.max(area.height < TWO_LINE_POD ? 2 : 3, count));
+  const columns = Math.min(most, Math.max(2, count));
   const width = Math.min(area.width, columns * (POD_WIDTH_MAX + POD_GAP));
   const height = Math.floor((area.height - POD_GAP * (rows - 1)) / rows);
   return grid({ ...area, width, height }, columns * rows, columns, [POD_GAP, POD_GAP]);
@@ -39,7 +39,10 @@ export function drawPods(
   const { reserved = 0, restyle = ({ appearance }) => appearance } = options;
   const slots = podSlots(area, pods.length + reserved, options);
   return fitPods(index, pods, slots.length - reserved).map((group, at) => {
-    const box = drawBox('pod', slots[at]!, restyle(group));
+    const owners = new Set(
+      group.pods.flatMap(({ owner }) => (owner ? `${owner.kind}/${owner.name}` : [])),
+    );
+    const box = { ...drawBox('pod', slots[at]!, restyle(group)), subjects: ['pods', ...owners] };
     // A force-deleted StatefulSet pod can still be running when its replacement starts under the
     // same name, so make its id unique.
     const [pod] = group.pods as [PodState];

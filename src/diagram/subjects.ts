@@ -41,6 +41,12 @@ export function isHighlighted({ host, target }: Box, highlight: readonly string[
   return matchesAny([...subjectsOf(target), ...(host ? [host] : [])], highlight);
 }
 
+/** The boxes that a name in the text stands for. */
+export function findPointed(boxes: readonly Box[], names: readonly string[]): Box[] {
+  if (names.length === 0) return [];
+  return boxes.filter((box) => isHighlighted(box, names) || matchesAny(box.subjects ?? [], names));
+}
+
 /** Names the API object that has to be in view for `target` to be drawn. Empty if there is none. */
 export function focusOf(target: Target): string[] {
   if (!('namespace' in target)) return [];

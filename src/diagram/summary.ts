@@ -1,5 +1,5 @@
 import type { ViewName } from '../../labs/lessons/kit/definition/steps.ts';
-import { isProblem } from './shapes/boxes.ts';
+import { isProblem } from './shapes/appearance.ts';
 import type { Drawing } from './shapes/shapes.ts';
 
 const TITLES: Readonly<Record<ViewName, string>> = {
@@ -20,7 +20,7 @@ export function summarize(view: ViewName, { boxes }: Drawing): string {
     `${TITLES[view]} diagram`,
     ...(problems.length === 0
       ? [
-          boxes.some(({ label, tone }) => tone === 'absent' && label !== '')
+          boxes.some(({ tone }) => tone === 'absent')
             ? 'Nothing is broken, but some components aren’t set up'
             : 'Everything shown is healthy',
         ]

@@ -2,9 +2,8 @@
  * A diagram as text: what's wrong, then each card with its contents. It's made from the drawing
  * rather than the scene, so it can't reveal anything that the drawing hides.
  */
-import { plural } from '../ui/plural.ts';
 import type { TextSection } from '../ui/text-dialog.ts';
-import { isProblem } from './shapes/boxes.ts';
+import { isProblem } from './shapes/appearance.ts';
 import type { Box, Drawing } from './shapes/shapes.ts';
 
 export function outlineDrawing(drawing: Drawing): TextSection[] {
@@ -33,9 +32,7 @@ export function outlineDrawing(drawing: Drawing): TextSection[] {
 export function outlineCards({ boxes }: Drawing): TextSection[] {
   const list = (card: Box | undefined): string[] => {
     const inside = boxes.filter((box) => box.kind !== 'card' && cardOf(box, boxes) === card);
-    const blanks = inside.filter(({ id }) => id.startsWith('blank/')).length;
-    const later = blanks > 0 ? [`${plural(blanks, 'component')} not introduced yet`] : [];
-    return [...inside.map(({ label }) => label).filter(Boolean), ...later];
+    return inside.map(({ label }) => label).filter(Boolean);
   };
   const cards = boxes.filter(({ kind }) => kind === 'card');
   const rest = list(undefined);

@@ -66,7 +66,14 @@ function withoutStatus(index: ClusterIndex, box: Box): Box {
   const name = box.host
     ? [`Load balancer (HAProxy on ${box.host})`, 'Load balancer']
     : appearance.name;
-  return drawBox(kind, box, { ...appearance, name, details: [], tone: 'normal', icon: undefined });
+  return drawBox(kind, box, {
+    ...appearance,
+    name,
+    details: [],
+    tone: 'normal',
+    icon: undefined,
+    quorum: undefined,
+  });
 }
 
 function clusterOf(hosts: readonly MachineSnapshot[]): ClusterState {

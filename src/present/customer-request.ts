@@ -4,7 +4,7 @@
  */
 import type { ClusterState } from '../../labs/host/protocol/protocol.ts';
 import { drawBox } from '../diagram/shapes/boxes.ts';
-import { bottom, centerY, right } from '../diagram/shapes/geometry.ts';
+import { bottom, centerY, right, type Point, type Rect } from '../diagram/shapes/geometry.ts';
 import { drawLine, path } from '../diagram/shapes/lines.ts';
 import { combineShapes, type Drawing } from '../diagram/shapes/shapes.ts';
 
@@ -13,7 +13,7 @@ const LANE_OFFSET = 2;
 const APPROACH = 12;
 const CUSTOMER_GAP = 6;
 
-/** Draws the latest request to a node port, from a box below `kubectl` to the pod that answered. */
+/** Draws the latest request to a node port, from a customer's box to the pod that answered. */
 export function addCustomerRequest(drawing: Drawing, { pods, requests }: ClusterState): Drawing {
   const request = requests.findLast(({ via }) => via !== undefined);
   const answered = request?.result === 'ok' && pods.find(({ ip }) => ip === request.target);
@@ -24,23 +24,34 @@ export function addCustomerRequest(drawing: Drawing, { pods, requests }: Cluster
   );
   const pod = boxes.find(({ target }) => target?.type === 'pod' && target.name === answered.name);
   if (!kubectl || !pod) return drawing;
-  const { height, width, x } = kubectl;
-  const area = { x, y: bottom(kubectl) + CUSTOMER_GAP, width, height };
+  const { height, width, x, y } = kubectl;
   const laneY = bottom(pod) + LANE_OFFSET;
-  // In a narrow window, `kubectl` isn't beside the workers, so the line would cross their boxes.
-  if (laneY < area.y || laneY > bottom(area)) return drawing;
+  // A focus has workers below kubectl, so there the customer is across from it.
+  const area = drawing.isFocused
+    ? { x: drawing.width - width, y, width, height }
+    : {
+        x,
+        y: Math.max(bottom(kubectl) + CUSTOMER_GAP, laneY + CUSTOMER_GAP - height),
+        width,
+        height,
+      };
+  // In a narrow window, there's no room beside the hosts.
+  if (laneY < area.y || boxes.some((box) => overlaps(box, area))) return drawing;
   const customer = drawBox('plain', area, {
     name: ['customer'],
     details: [['OK']],
     tone: 'good',
     icon: 'check',
   });
-  const points = path(
-    [right(area), laneY],
-    { x: pod.x - APPROACH },
-    { y: centerY(pod) },
-    { x: pod.x },
-  );
+  const edge = drawing.width - LANE_OFFSET;
+  const [start, turnX, endX]: [Point, number, number] = drawing.isFocused
+    ? [[edge, bottom(area)], Math.min(edge, right(pod) + APPROACH), right(pod)]
+    : [[right(area), laneY], pod.x - APPROACH, pod.x];
+  const points = path(start, { y: laneY }, { x: turnX }, { y: centerY(pod) }, { x: endX });
   const line = drawLine('customer-request', 'request', points);
   return { ...drawing, ...combineShapes(drawing, { boxes: [customer] }, line) };
+}
+
+function overlaps(a: Rect, b: Rect): boolean {
+  return a.x < right(b) && b.x < right(a) && a.y < bottom(b) && b.y < bottom(a);
 }

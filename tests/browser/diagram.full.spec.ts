@@ -32,6 +32,14 @@ test(
     await tab('Architecture').click();
     await expect(lab.picture.locator('[tabindex="0"]')).toHaveCount(1);
     await lab.machine('cp-1').press('ArrowRight');
+    const power = lab.picture.getByRole('switch', { name: 'Power of cp-1' });
+    await expect(power).toBeFocused();
+    await page.keyboard.press('Space');
+    await expect(lab.machine('cp-1')).toContainText('powered off');
+    await expect(power).not.toBeChecked();
+    await lab.lab.getByRole('button', { name: 'Undo', exact: true }).click();
+    await expect(power).toBeChecked();
+    await power.press('ArrowRight');
     await expect(lab.machine('worker-1')).toBeFocused();
     await page.keyboard.press('Enter');
     await expect(lab.inspector).toHaveAccessibleName('worker-1');
@@ -56,13 +64,13 @@ function findOverflowingText(pane: Element): string[] {
 test('a diagram ignores the team accent, and prints in light colours', async ({ page }) => {
   const fill = (): Promise<string> =>
     page
-      .locator('.is-component.is-normal > .q-box-frame')
+      .locator('.is-component.is-normal > .q-tile')
       .first()
       .evaluate((frame) => getComputedStyle(frame).fill);
   await page.emulateMedia({ colorScheme: 'light' });
   await page.goto('/start/');
   const light = await fill();
-  await page.addStyleTag({ content: ':root:root:root { --q-accent-soft: red; }' });
+  await page.addStyleTag({ content: ':root:root:root { --q-accent: red; }' });
   expect(await fill()).toBe(light);
   await page.emulateMedia({ colorScheme: 'dark' });
   await expect.poll(fill).not.toBe(light);

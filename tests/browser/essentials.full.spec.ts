@@ -16,6 +16,10 @@ const button = (page: Page, name: string): Locator =>
 const viewTabs = (page: Page): Locator =>
   page.getByRole('tablist', { name: 'Cluster views' }).getByRole('tab');
 
+function readSample(format: string): Record<string, string> {
+  return JSON.parse(readFileSync(`tests/host/stored/${format}-1.json`, 'utf8'));
+}
+
 async function expectTicks(page: Page, count: number): Promise<void> {
   const ticks = page.locator('.q-page[data-shown] li.is-done');
   await expect(ticks).toHaveCount(count, { timeout: 60_000 });
@@ -58,18 +62,24 @@ test('tasks get ticked off, the diagram grows, and a reload keeps the page @fire
   await expect(stages).toContainText('403 Forbidden');
   await expectTicks(page, 2);
 
-  await lab.openMore();
-  await button(page, 'Show all views').click();
-  const sample = JSON.parse(readFileSync('tests/host/stored/all-views-1.json', 'utf8'));
-  expect(await page.evaluate(() => ({ ...localStorage }))).toMatchObject(sample);
+  await page.evaluate((items) => Object.assign(localStorage, items), readSample('all-views'));
 
   await page.reload();
   await expect(heading(page)).toContainText('API server');
   await expectTicks(page, 2);
   await expect(viewTabs(page)).toHaveCount(5);
   for (const name of ['Trace', 'Files']) await expect(button(page, name)).toBeVisible();
+  await expect(lab.stage.locator('[data-target^="component/cp-1"]')).toHaveCount(1);
 
   await lab.expectPrompt();
+  await run(lab, 'ssh cp-1 pkill -STOP kube-scheduler');
+  await lab.shape('badge/host/cp-1').click();
+  await expect(lab.shape('component/cp-1/kube-scheduler')).toContainText('frozen');
+  await expect(page.getByRole('checkbox', { name: 'Show everything' })).toBeChecked();
+  expect(await page.evaluate(() => ({ ...localStorage }))).toMatchObject(
+    readSample('show-everything'),
+  );
+  await run(lab, 'ssh cp-1 pkill -CONT kube-scheduler');
   await run(lab, 'kubectl run typo --image=ngnix; sleep 20');
   await expect(lab.lab).toContainText('Check the image name for a typo', { timeout: 30_000 });
   await expect(button(page, 'Run as placeholders')).toHaveCount(0);
@@ -82,7 +92,9 @@ test('steps can be skipped, and the last step hides the diagram', async ({ page 
   await run(lab, 'seq 100');
   await expect(lab.lab.locator('.q-workspace')).not.toHaveAttribute('data-terminal');
   await lab.shape('component/cp-1/kube-apiserver').press('ArrowDown');
-  await expect(lab.shape('component/lb/haproxy')).toBeFocused();
+  await expect(lab.machine('worker-1')).toBeFocused();
+  const scale = await lab.machine('cp-1').evaluate((shape: SVGGElement) => shape.getScreenCTM()!.a);
+  expect(12 * scale).toBeGreaterThanOrEqual(13);
   await lab.perform(lab.shape('component/cp-1/kube-scheduler'), 'Stop kube-scheduler');
   await expectTicks(page, 1);
   await button(page, 'Next').click();

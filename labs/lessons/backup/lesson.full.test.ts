@@ -103,5 +103,5 @@ test('the last task’s solution keeps what was written after the backup', async
 testKeyMoment(lesson, {
   step: 'one-alone',
   cause: /etcd on cp-1: split off/,
-  effect: /quorum: 2 of 3/,
+  effect: /leader.*2 of 3/,
 });

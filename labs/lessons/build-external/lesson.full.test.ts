@@ -70,10 +70,10 @@ test('a health check on the wrong host, and a copy to a missing folder, get advi
 testKeyMoment(lesson, {
   step: 'members',
   cause: /etcd on etcd-\d: leader/,
-  effect: /quorum: 3 of 3/,
+  effect: /leader.*3 of 3/,
 });
 testKeyMoment(lesson, {
   step: 'reset',
   cause: /etcd on etcd-3: wiped, but still a member/,
-  effect: /quorum: 2 of 3/,
+  effect: /leader.*2 of 3/,
 });

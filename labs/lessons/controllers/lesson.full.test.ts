@@ -94,5 +94,5 @@ testAttempts(lesson, [
 testKeyMoment(lesson, {
   step: 'unnoticed',
   cause: /kube-controller-manager on cp-1: stopped/,
-  effect: /API still says Ready/,
+  effect: /last reported Ready/,
 });

@@ -1,20 +1,20 @@
 import type { ComponentName, ComponentState } from '../../../labs/host/protocol/protocol.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { hasFailingServer, lacksApi } from '../scene/failing-servers.ts';
-import { isProblem, type Appearance } from '../shapes/boxes.ts';
+import { isProblem, type Appearance } from '../shapes/appearance.ts';
 import type { LineStatus } from '../shapes/shapes.ts';
 import type { TextVariants } from '../shapes/text.ts';
 import { versionVariants } from './format.ts';
 import { plural } from '../../ui/plural.ts';
 
-type State = Pick<Appearance, 'details' | 'tone' | 'icon'>;
+type State = Pick<Appearance, 'details' | 'tone' | 'icon' | 'countdown' | 'quorum'>;
 
-/** Each component's name, and the one shortening for a box where that doesn't fit. */
+/** The text's term for each component, shortened for a box where that doesn't fit. */
 const NAMES: Readonly<Record<ComponentName, TextVariants>> = {
   etcd: ['etcd'],
-  'kube-apiserver': ['kube-apiserver', 'apiserver'],
-  'kube-scheduler': ['kube-scheduler', 'scheduler'],
-  'kube-controller-manager': ['kube-controller-manager', 'controllers'],
+  'kube-apiserver': ['API server'],
+  'kube-scheduler': ['scheduler'],
+  'kube-controller-manager': ['controller manager', 'ctrl mgr'],
   kubelet: ['kubelet'],
   containerd: ['containerd'],
   'kube-proxy': ['kube-proxy', 'proxy'],
@@ -24,8 +24,8 @@ const NAMES: Readonly<Record<ComponentName, TextVariants>> = {
 
 const HINTS: Readonly<Record<ComponentName, TextVariants>> = {
   etcd: ['stores the cluster’s state', 'stores state'],
-  'kube-apiserver': ['validates and serves every API request', 'serves the API'],
-  'kube-scheduler': ['assigns pods to nodes', 'assigns nodes'],
+  'kube-apiserver': ['where every request goes', 'API requests'],
+  'kube-scheduler': ['assigns pods to nodes', 'picks nodes'],
   'kube-controller-manager': ['reconciles the desired state', 'reconciles state'],
   kubelet: ['manages pods', 'runs pods'],
   containerd: ['runs containers', 'runtime'],
@@ -131,6 +131,8 @@ function stateOf(index: ClusterIndex, component: ComponentState): State {
   if (name === 'haproxy') return balancerState(index, component);
   if (problem === 'no CNI yet')
     return { tone: 'pending', icon: 'clock', details: [[problem, 'no CNI']] };
+  if (problem === 'not ready' && !index.state.etcd.hasQuorum)
+    return { tone: 'degraded', icon: 'warning', details: [['not ready: no etcd', problem]] };
   if (problem) {
     const wording = problem === 'no runtime' ? [problem, 'no CRI'] : [problem];
     return { tone: 'degraded', icon: 'warning', details: [wording] };
@@ -143,28 +145,41 @@ function stateOf(index: ClusterIndex, component: ComponentState): State {
   if (role === undefined || index.components(name).length === 1)
     return { tone: 'normal', details: [] };
   if (role === 'leader') return { tone: 'leader', icon: 'star', details: [['leader']] };
-  return { tone: 'inactive', details: [['standby']] };
+  return standbyState(index, component);
+}
+
+function standbyState({ scene }: ClusterIndex, { leaseExpiryUs }: ComponentState): State {
+  if (leaseExpiryUs === undefined) return { tone: 'inactive', details: [['standby']] };
+  const seconds = Math.ceil((leaseExpiryUs - scene.atUs) / 1_000_000);
+  const countdown =
+    seconds > 0
+      ? [`Lease expires in ${seconds} s`, `Lease: ${seconds} s`, `${seconds} s`]
+      : ['Lease expired', 'expired'];
+  return { tone: 'pending', icon: 'clock', details: [['standby']], countdown };
 }
 
 function etcdState(index: ClusterIndex, { problem, role }: ComponentState): State {
   const { available, hasQuorum, members } = index.state.etcd;
   const count = `${available} of ${members}`;
-  if (!hasQuorum) {
-    const wording = [`no quorum · ${count} members up`, `no quorum · ${count}`, 'no quorum'];
-    return { tone: 'degraded', icon: 'warning', details: [wording] };
-  }
+  const needed = Math.floor(members / 2) + 1;
+  const quorum = members > 1 ? { members, available, needed } : undefined;
+  // Members that can't reach each other are still up.
+  const up = index.scene.links.some(({ state }) => state === 'cut') ? 'connected' : 'up';
+  const counted = (state: string): TextVariants[] => [
+    [
+      `${state} · ${count} members ${up}`,
+      `${state} · ${count} ${up}`,
+      `${state} · ${count}`,
+      state,
+    ],
+  ];
+  if (!hasQuorum) return { tone: 'fault', icon: 'warning', details: counted('no quorum'), quorum };
   if (problem) return { tone: 'degraded', icon: 'warning', details: [[problem]] };
   if (role === 'learner')
     return { tone: 'pending', icon: 'clock', details: [['learner: no vote yet', 'learner']] };
   if (index.components('etcd').length === 1) return { tone: 'normal', details: [] };
   if (role !== 'leader') return { tone: 'normal', details: [['follower']] };
-  const wording = [
-    `leader · quorum: ${count} members up`,
-    `leader · quorum: ${count} up`,
-    // Without “up”, “quorum: 3 of 3” would say that all three are needed.
-    `leader · ${count} up`,
-  ];
-  return { tone: 'leader', icon: 'star', details: [[...wording, `leader · ${count}`, 'leader']] };
+  return { tone: 'leader', icon: 'star', details: counted('leader'), quorum };
 }
 
 /** The backends' health as HAProxy sees it, which lags behind reality by a few health checks. */

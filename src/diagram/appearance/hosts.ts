@@ -3,11 +3,13 @@ import type {
   ComponentState,
   LinkSnapshot,
   MachineSnapshot,
+  PodState,
 } from '../../../labs/host/protocol/protocol.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
-import type { Appearance } from '../shapes/boxes.ts';
+import type { Appearance } from '../shapes/appearance.ts';
 import { listVariants, type TextVariants } from '../shapes/text.ts';
 import { componentAppearance } from './components.ts';
+import { podAppearance } from './pods.ts';
 import { plural } from '../../ui/plural.ts';
 
 const LINK_FAULTS: Readonly<Record<LinkSnapshot['state'], readonly [string, string]>> = {
@@ -16,12 +18,18 @@ const LINK_FAULTS: Readonly<Record<LinkSnapshot['state'], readonly [string, stri
   lossy: ['packet loss to', 'packet loss'],
 };
 const NODE_COMPONENTS: readonly ComponentName[] = ['kubelet', 'containerd', 'kube-proxy'];
+/** A Node whose status can't be current, because its host is off or the API is down. */
+const LAST_READY: TextVariants = ['last reported Ready', 'last: Ready'];
 
 interface Options {
   /**
    * The components that have their own box. Faults in any others are reported on the host's card.
    */
   readonly drawn: readonly ComponentName[];
+  /** Set if `drawn` lists the control plane's components too, and readiness is beside the point. */
+  readonly isFocused?: boolean;
+  /** Other causes that have no box. */
+  readonly alsoHidden?: readonly TextVariants[];
   /** Shown before the status while there is room and nothing is wrong. */
   readonly note?: string | undefined;
 }
@@ -30,8 +38,9 @@ interface Options {
 export function hostAppearance(
   index: ClusterIndex,
   host: MachineSnapshot,
-  { drawn, note }: Options,
+  options: Options,
 ): Appearance {
+  const { alsoHidden = [], isFocused, note } = options;
   const { isOn, name } = host;
   const node = index.node(name);
   const hasNodeRole = host.role === 'worker' || host.role === 'control-plane';
@@ -39,17 +48,11 @@ export function hostAppearance(
   const base = { name: [name], target: { type: 'host', host: name } } as const;
   const readiness = node ? (node.isReady ? 'Ready' : 'NotReady') : 'not registered';
   if (!isOn) {
-    const status = node?.isReady ? ['API still says Ready', 'listed as Ready'] : [readiness];
-    const full = isNode ? status.map((text) => `powered off · ${text}`) : [];
-    const wording = [
-      ...full,
-      ...(isNode ? [node?.isReady ? 'off, unnoticed' : `off · ${readiness}`] : []),
-      'powered off',
-      'off',
-    ];
-    return { ...base, tone: 'fault', icon: 'cross', details: [wording] };
+    const reported = isNode ? [node?.isReady ? LAST_READY : [readiness]] : [];
+    return { ...base, tone: 'fault', details: [['powered off', 'off'], ...reported] };
   }
-  const causes = [...hostFaults(index, host), ...hiddenFaults(index, host, drawn)];
+  const hidden = [...hiddenFaults(index, host, options), ...alsoHidden];
+  const causes = [...hostFaults(index, host), ...hidden];
   const setup = causes.length === 0 && setupAppearance(index, host);
   if (setup) return { ...base, ...setup };
   const faults = [
@@ -68,14 +71,23 @@ export function hostAppearance(
       'fault',
     ];
     const statusTone = causes.length > 0 ? 'fault' : 'degraded';
-    return { ...base, tone: 'degraded', statusTone, icon: 'warning', details: [wording] };
+    const hidesCause = hidden.length > 0;
+    return {
+      ...base,
+      tone: 'degraded',
+      statusTone,
+      hidesCause,
+      icon: 'warning',
+      details: [wording],
+    };
   }
   const extra = extraRole(index, host);
   if (!isNode) return { ...base, tone: 'normal', details: [] };
   if (node?.isCordoned)
     return { ...base, tone: 'pending', icon: 'pause', details: [['Ready · cordoned', 'cordoned']] };
-  const status = index.isApiServing ? ['Ready'] : ['last reported Ready', 'was Ready'];
+  const status = index.isApiServing ? ['Ready'] : LAST_READY;
   const notes = extra ?? (note ? [note] : []);
+  if (isFocused) return { ...base, tone: 'normal', details: [[...notes, 'node']] };
   const wording = [...notes.map((text) => `${text} · ${status[0]}`), ...status];
   return { ...base, tone: 'normal', details: [wording] };
 }
@@ -137,21 +149,25 @@ function peersOf({ scene }: ClusterIndex, host: string, state: string): string[]
   return [...new Set(peers)];
 }
 
-function hiddenFaults(
+export function podFaults(index: ClusterIndex, pods: readonly PodState[]): TextVariants[] {
+  const { length } = pods.filter((pod) => podAppearance(index, pod).tone === 'fault');
+  return length > 0 ? [[`${plural(length, 'pod')} failing`]] : [];
+}
+
+export function hiddenFaults(
   index: ClusterIndex,
   { name: host, role }: MachineSnapshot,
-  drawn: readonly ComponentName[],
+  { drawn, isFocused }: Options,
 ): TextVariants[] {
   const isHidden = ({ name }: ComponentState): boolean =>
-    NODE_COMPONENTS.includes(name)
+    isFocused || NODE_COMPONENTS.includes(name)
       ? !drawn.includes(name)
       : role === 'worker' || (role === 'etcd' && name !== 'etcd');
   const hidden = index.state.components.filter((one) => one.host === host && isHidden(one));
   return hidden.flatMap((component) => {
-    const { name } = component;
-    const { details, tone } = componentAppearance(index, component);
+    const { details, name, tone } = componentAppearance(index, component);
     const status = details[0]?.at(-1);
-    return tone === 'fault' ? [[status === 'no CNI' ? status : `${name} ${status}`]] : [];
+    return tone === 'fault' ? [[status === 'no CNI' ? status : `${name[0]} ${status}`]] : [];
   });
 }
 
@@ -169,7 +185,7 @@ export function apiAppearance(index: ClusterIndex, title: string): Appearance {
   if (!index.state.etcd.hasQuorum)
     return fault('etcd has no quorum: writes fail', 'etcd has no quorum', 'no quorum');
   if (!index.isApiServing)
-    return fault('kube-apiserver is down: API requests fail', 'API server down', 'API down');
+    return fault('the API server is down: API requests fail', 'API server down', 'API down');
   if (index.isEtcdFull) return fault('etcd is full: writes are refused', 'etcd is full');
   if (index.components('haproxy').every(({ status }) => status !== 'running'))
     return fault(
@@ -177,6 +193,6 @@ export function apiAppearance(index: ClusterIndex, title: string): Appearance {
       'load balancer down',
       'no API',
     );
-  const wording = ['stored in etcd, served by kube-apiserver', 'stored in etcd'];
+  const wording = ['stored in etcd, served by the API server', 'stored in etcd'];
   return { ...base, tone: 'normal', details: [wording] };
 }

@@ -1,9 +1,9 @@
 import type { PodState } from '../../../labs/host/protocol/protocol.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
-import type { Appearance } from '../shapes/boxes.ts';
+import type { Appearance } from '../shapes/appearance.ts';
 import type { Tone } from '../shapes/shapes.ts';
 import type { TextVariants } from '../shapes/text.ts';
-import { qualifiedName } from './format.ts';
+import { formatCountdown, qualifiedName } from './format.ts';
 import { isOwnedBy } from './workloads.ts';
 import { plural } from '../../ui/plural.ts';
 
@@ -20,6 +20,7 @@ const SHORT_STATUSES: Readonly<Record<string, TextVariants>> = {
   PodInitializing: ['…Initializing'],
 };
 const PLACEHOLDER: TextVariants = ['Running (placeholder)', 'placeholder'];
+const LAST_RUNNING: TextVariants = ['last reported Running', 'last: Running', 'last: up'];
 const WORST_FIRST: readonly Tone[] = [
   'fault',
   'degraded',
@@ -45,6 +46,14 @@ export function podAppearance(index: ClusterIndex, pod: PodState): Appearance {
   };
 }
 
+/** Adds the time until the first of the pods is evicted from its node. */
+export function withEviction({ scene }: ClusterIndex, { appearance, pods }: PodGroup): Appearance {
+  const times = pods.flatMap(({ evictionUs }) => evictionUs ?? []);
+  if (times.length === 0) return appearance;
+  const time = formatCountdown(Math.min(...times) - scene.atUs);
+  return { ...appearance, countdown: [`eviction in ${time}`, `evict ${time}`] };
+}
+
 /** Whether a pod is its Deployment's only replica. A small box then shows the Deployment's name. */
 function isOnlyReplica(index: ClusterIndex, pod: PodState): boolean {
   const workload = index.state.workloads.find((one) => isOwnedBy(pod, one));
@@ -64,8 +73,7 @@ function stateOf(index: ClusterIndex, pod: PodState): State {
       ],
     };
   if (status === 'Running' && index.host(node)?.isOn === false) {
-    const wording = ['down, API says Running', 'down'];
-    return { tone: 'degraded', icon: 'cross', details: [wording, ['API: Running', 'API: up']] };
+    return { tone: 'degraded', icon: 'cross', details: [['down'], LAST_RUNNING] };
   }
   const isUnreported = isRunning && index.node(node)?.isReady === false;
   const reality = isUnreported ? [['still running', 'still up']] : [];
@@ -86,8 +94,7 @@ function stateOf(index: ClusterIndex, pod: PodState): State {
       details: [['Completed, keeps restarting', 'restarting'], ...history],
     };
   if (status !== 'Running') return { tone: 'fault', icon: 'cross', details: [listed, ...history] };
-  if (!isRunning)
-    return { tone: 'degraded', icon: 'cross', details: [['down'], ['API: Running', 'API: up']] };
+  if (!isRunning) return { tone: 'degraded', icon: 'cross', details: [['down'], LAST_RUNNING] };
   if (isReady && pod.placeholders) return { tone: 'good', details: [PLACEHOLDER, ...history] };
   if (isReady) return { tone: 'good', details: [listed, ...history] };
   const wording = isUnreported

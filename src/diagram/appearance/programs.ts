@@ -1,6 +1,6 @@
 import type { ProgramState } from '../../../labs/host/protocol/protocol.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
-import type { Appearance } from '../shapes/boxes.ts';
+import type { Appearance } from '../shapes/appearance.ts';
 
 /** A program that the reader wrote. It reaches the API the same way as kubectl. */
 export function programAppearance(index: ClusterIndex, program: ProgramState): Appearance {

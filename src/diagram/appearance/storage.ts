@@ -4,7 +4,7 @@ import type {
   VolumeState,
 } from '../../../labs/host/protocol/protocol.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
-import type { Appearance } from '../shapes/boxes.ts';
+import type { Appearance } from '../shapes/appearance.ts';
 import type { Target } from '../target.ts';
 import { qualifiedName } from './format.ts';
 

@@ -4,7 +4,7 @@ import type {
   ReplicaSetState,
   WorkloadState,
 } from '../../../labs/host/protocol/protocol.ts';
-import type { Appearance } from '../shapes/boxes.ts';
+import type { Appearance } from '../shapes/appearance.ts';
 import { qualifiedName } from './format.ts';
 import { plural } from '../../ui/plural.ts';
 

@@ -2,48 +2,59 @@ import type { MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import { componentAppearance } from '../appearance/components.ts';
 import { hostAppearance, hostFaults } from '../appearance/hosts.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
-import { sideCaption } from '../host-card.ts';
-import { drawBox, drawCard, type Appearance } from '../shapes/boxes.ts';
+import { sideCaption, SWITCH, switchIn } from '../host-card.ts';
+import type { Appearance } from '../shapes/appearance.ts';
+import { drawBox } from '../shapes/boxes.ts';
+import { drawCard } from '../shapes/cards.ts';
 import { CAPTION_HEIGHT, rect, right, rowOf, splitColumns, type Rect } from '../shapes/geometry.ts';
 import type { Box } from '../shapes/shapes.ts';
 import type { Spacing } from './spacing.ts';
 
 /** Below this width, a pair of load balancers has its captions above the components. */
-const INLINE_WIDTH = 600;
+const INLINE_WIDTH = 680;
 const ONE_LINE_WIDTH = 400;
+const SWITCHED_WIDTH = 160;
 const INSET = 3;
 
 export function balancerHeight(index: ClusterIndex, width: number, spacing: Spacing): number {
   if (index.hosts('balancer').length === 1)
     return width < ONE_LINE_WIDTH ? Math.max(spacing.balancer, 30) : spacing.balancer;
   return width < INLINE_WIDTH
-    ? 2 * CAPTION_HEIGHT + spacing.box + 3 * INSET
+    ? CAPTION_HEIGHT + SWITCH.height + spacing.box + 3 * INSET
     : spacing.box + 3 * INSET;
 }
 
 export function drawBalancer(index: ClusterIndex, area: Rect): Box[] {
   const hosts = index.hosts('balancer');
-  return hosts.length === 1 ? [drawSingle(index, hosts[0]!, area)] : drawPair(index, hosts, area);
+  if (hosts.length > 1) return drawPair(index, hosts, area);
+  const isOneLine = area.width >= ONE_LINE_WIDTH;
+  return [drawSingle(hosts[0]!, area, { ...balancerAppearance(index, hosts[0]!), isOneLine })];
 }
 
-function drawSingle(index: ClusterIndex, host: MachineSnapshot, area: Rect): Box {
-  const appearance = componentAppearance(index, index.component(host.name, 'haproxy'));
+/** HAProxy and its host as one. */
+export function balancerAppearance(index: ClusterIndex, host: MachineSnapshot): Appearance {
+  const appearance = {
+    ...componentAppearance(index, index.component(host.name, 'haproxy')),
+    name: ['Load balancer', 'LB'],
+  };
+  if (!host.isOn)
+    return { ...appearance, tone: 'fault', icon: 'cross', details: [['powered off']] };
   const [fault] = hostFaults(index, host);
-  const override: Partial<Appearance> = host.isOn
-    ? {
-        ...(fault &&
-          appearance.tone !== 'fault' && { tone: 'degraded', icon: 'warning', details: [fault] }),
-      }
-    : { tone: 'fault', icon: 'cross', details: [['powered off']] };
-  const name = [`Load balancer (HAProxy on ${host.name})`, 'Load balancer'];
+  if (!fault || appearance.tone === 'fault') return appearance;
+  return { ...appearance, tone: 'degraded', icon: 'warning', details: [[...fault, 'fault']] };
+}
+
+export function drawSingle(host: MachineSnapshot, area: Rect, appearance: Appearance): Box {
+  const hasSwitch = area.width >= SWITCHED_WIDTH;
+  const width = area.width - (hasSwitch ? SWITCH.width + 6 : 0);
+  const name = appearance.isOneLine
+    ? [`Load balancer (HAProxy on ${host.name})`, 'Load balancer']
+    : appearance.name;
   return {
-    ...drawBox('component', area, {
-      ...appearance,
-      name,
-      ...override,
-      isOneLine: area.width >= ONE_LINE_WIDTH,
-    }),
+    ...drawBox('component', { ...area, width }, { ...appearance, name }),
+    width: area.width,
     host: host.name,
+    power: hasSwitch ? switchIn({ ...area, width: area.width - 7 }, host) : undefined,
   };
 }
 
@@ -94,20 +105,17 @@ function drawHost(
   const x = card.x + 96;
   const areas = isInline
     ? splitColumns(
-        rect(x, card.y + INSET, right(card) - x - INSET, card.height - 2 * INSET),
+        rect(x, card.y + INSET, right(card) - x - SWITCH.width - 8, card.height - 2 * INSET),
         [1, 1],
         4,
       )
-    : splitColumns(
-        rowOf(card, CAPTION_HEIGHT, card.height - CAPTION_HEIGHT - 2 * INSET),
-        [1, 1],
-        4,
-      );
+    : splitColumns(rowOf(card, SWITCH.height, card.height - SWITCH.height - 2 * INSET), [1, 1], 4);
   const caption = isInline
     ? sideCaption(card, 86)
-    : { name: rect(card.x + 8, card.y + 1, card.width - 16, CAPTION_HEIGHT - 1) };
+    : { name: rect(card.x + 8, card.y, card.width - SWITCH.width - 14, SWITCH.height) };
+  const row = { ...card, width: card.width - 4, height: isInline ? card.height : SWITCH.height };
   return [
-    drawCard(card, caption, appearance),
+    { ...drawCard(card, caption, appearance), power: switchIn(row, host) },
     ...(['haproxy', 'keepalived'] as const).map((name, at) =>
       drawBox(
         'component',

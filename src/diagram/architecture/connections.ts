@@ -56,7 +56,7 @@ function drawBackends(index: ClusterIndex, layout: ArchitectureLayout): Partial<
   const active = index.leader('haproxy').host;
   return controlPlane.hosts.map(({ card, host, layout: { apiserver } }) => {
     const [call] = index.connections({ host: active, name: 'haproxy' }, { host: host.name });
-    const x = Math.max(apiserver.x + 6, Math.min(centerX(card), right(balancer) - 10));
+    const x = Math.max(apiserver.x + 6, Math.min(centerX(apiserver), right(balancer) - 10));
     return drawConnection(
       call,
       controlPlane.exit(card, [x, bottom(apiserver)], balancer.y).toReversed(),

@@ -2,8 +2,8 @@ import type { ComponentName, MachineSnapshot } from '../../../labs/host/protocol
 import { componentAppearance } from '../appearance/components.ts';
 import { hostAppearance } from '../appearance/hosts.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
-import { captionHeight, captionOf, drawHostCard } from '../host-card.ts';
-import { drawBox, type Caption } from '../shapes/boxes.ts';
+import { captionBeside, captionHeight, captionOf, drawHostCard } from '../host-card.ts';
+import { drawBox } from '../shapes/boxes.ts';
 import {
   bottom,
   centerX,
@@ -42,7 +42,7 @@ export function layOutControlPlane(
   { isAlone, isStacked }: { readonly isAlone: boolean; readonly isStacked: boolean },
   spacing: Spacing,
 ): ControlPlaneLayout {
-  if (card.width < 146) return inOneColumn(card, isStacked, spacing);
+  if (card.width < (isStacked ? 146 : 152)) return inOneColumn(card, isStacked, spacing);
   // With several members, etcd needs its own row so that the Raft links can reach it.
   return inRows(card, isStacked, isAlone && card.width >= 440, spacing);
 }
@@ -56,41 +56,61 @@ function inRows(
   const rows = isStacked && !isOneRow ? 3 : 2;
   // In a narrow card, the scheduler's and the controller manager's names need some of its padding.
   const needed = SCHEDULER_WIDTH_MIN + 8 + MANAGER_WIDTH_MIN + 2 * PADDING;
-  const extra = Math.max(0, Math.ceil((needed - card.width) / 2));
+  const extra = Math.max(card.width < 270 ? 2 : 0, Math.ceil((needed - card.width) / 2));
   const wider = { ...card, x: card.x - extra, width: card.width + 2 * extra };
   const row = (at: number): Rect => rowOf(wider, captionHeight(card.width) + at * (box + gap), box);
-  const narrowWeights = [SCHEDULER_WIDTH_MIN, MANAGER_WIDTH_MIN];
+  const isTight = card.width < 200;
+  const hasThree = isStacked && isOneRow;
+  // The line to external etcd passes to the right of everything, including the switch.
+  const lane = isStacked ? 0 : 6;
+  const upper = { ...row(rows - 2), width: row(0).width - lane };
+  const weights = isTight ? [SCHEDULER_WIDTH_MIN, MANAGER_WIDTH_MIN] : [86, 145];
   const middle = splitColumns(
-    row(rows - 2),
-    isStacked && isOneRow ? [1, 1.3, 1] : card.width < 200 ? narrowWeights : [2, 3],
-    card.width < 200 ? 8 : 14,
+    upper,
+    hasThree ? [1, 1, 1.2] : weights,
+    hasThree ? 12 : isStacked ? 8 : 4,
   );
-  const [scheduler, manager] = [middle[0]!, middle.at(-1)!];
-  const kubeletWidth = Math.max(54, Math.min(scheduler.width - 34, 96));
+  const [scheduler, manager] = [middle.at(-2)!, middle.at(-1)!];
   const last = row(rows - 1);
-  const kubelet = { ...last, width: kubeletWidth };
-  const x = right(kubelet) + (card.width < 200 ? 8 : 12);
-  const apiserver = { ...last, x, width: right(last) - x };
-  const schedulerX = Math.max(centerX(scheduler), Math.round((apiserver.x + right(scheduler)) / 2));
+  const width = isTight ? 54 : Math.min(110, Math.round(last.width * 0.31));
+  const rest = last.width - width - (isTight ? 8 : 11);
+  const kubelet = { ...last, x: isStacked ? right(last) - width : last.x, width };
+  const apiserver = { ...last, x: isStacked ? last.x : right(last) - rest, width: rest };
+  const down = (from: Rect): Point[] => {
+    const [start, end] = [Math.max(from.x, apiserver.x), Math.min(right(from), right(apiserver))];
+    if (end - start >= 16) return verticalPath(from, apiserver, Math.round((start + end) / 2));
+    const x = isStacked ? right(apiserver) - 7 : apiserver.x + 12;
+    return path([centerX(from), bottom(from)], { y: bottom(from) + 3 }, { x }, { y: apiserver.y });
+  };
+  const between = (right(scheduler) + manager.x) / 2;
   return {
     height: bottom(last) + PADDING - 1 - card.y,
     apiserver,
-    etcd: isStacked ? (isOneRow ? middle[1] : row(0)) : undefined,
-    laneX: isStacked && isOneRow ? centerX(middle[1]!) : (right(scheduler) + manager.x) / 2,
+    etcd: isStacked ? (isOneRow ? middle[0] : row(0)) : undefined,
+    laneX: hasThree ? centerX(middle[0]!) : isStacked ? between : right(last) - 3,
     clients: {
-      'kube-scheduler': [scheduler, verticalPath(scheduler, apiserver, schedulerX)],
-      'kube-controller-manager': [manager, verticalPath(manager, apiserver, centerX(manager))],
+      'kube-scheduler': [scheduler, down(scheduler)],
+      'kube-controller-manager': [manager, down(manager)],
       kubelet: [kubelet, horizontalPath(kubelet, apiserver)],
     },
   };
 }
 
 /** The clients share a lane down the left side, and the line to etcd runs up the right. */
-function inOneColumn(card: Rect, isStacked: boolean, { box }: Spacing): ControlPlaneLayout {
-  const gap = 4;
+function inOneColumn(
+  card: Rect,
+  isStacked: boolean,
+  { box, isRoomy }: Spacing,
+): ControlPlaneLayout {
+  const gap = isRoomy ? 4 : 2;
   const lane = Math.min(9, Math.floor((card.width - 2 * PADDING - MANAGER_WIDTH_MIN) / 2));
-  const row = (at: number): Rect => rowOf(card, captionHeight(card.width) + at * (box + gap), box);
   const first = isStacked ? 1 : 0;
+  // The controller manager's name takes two lines.
+  const [manager, extra] = [first + 1, isRoomy ? Math.max(0, 43 - box) : 0];
+  const row = (at: number): Rect => {
+    const top = captionHeight(card.width) + at * (box + gap) + (at > manager ? extra : 0);
+    return rowOf(card, top, at === manager ? box + extra : box);
+  };
   const last = row(first + CLIENTS.length);
   const apiserver = { ...last, y: last.y + gap };
   const client = (at: number): [Rect, Point[]] => {
@@ -140,15 +160,4 @@ export function drawControlPlane(
     }),
     component('kube-apiserver', apiserver),
   );
-}
-
-/** Keeps the caption clear of the line that leaves the card for external etcd. */
-function captionBeside(card: Rect, laneX: number): Caption {
-  const { name, status = name } = captionOf(card, 'top');
-  const before = (area: Rect): Rect => ({ ...area, width: laneX - 3 - area.x });
-  const after = { ...status, x: laneX + 4, width: right(status) - laneX - 4 };
-  return {
-    name: before(name),
-    status: after.width > before(status).width ? after : before(status),
-  };
 }

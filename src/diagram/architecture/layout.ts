@@ -34,8 +34,8 @@ export interface ArchitectureLayout {
 
 const WORKER_WIDTH_MIN = 136;
 const COMPACT_WIDTH_MIN = 104;
-const KUBECTL_WIDTH = 78;
-const KUBECTL_HEIGHT = 36;
+const KUBECTL_WIDTH = 84;
+const KUBECTL_HEIGHT = 34;
 /** The space to the right of the load balancer, with and without the label “logs, exec”. */
 const LABEL_LANE = 92;
 const BARE_LANE = 18;
@@ -52,9 +52,8 @@ export function layOutArchitecture(
   const narrow = isNarrow(width);
   const members = index.hosts('etcd').length || index.hosts('control-plane').length;
   const top = members > 2 ? spacing.top : 0;
-  const hasZones = index.hosts('etcd').some(({ zone }) => zone !== undefined);
   const etcd = new Tier(index.hosts('etcd'), row(top), { gap, minWidth: 96 }, (card) =>
-    layOutEtcdHost(card, spacing, hasZones),
+    layOutEtcdHost(card, spacing.box),
   );
   const isStacked = etcd.hosts.length === 0;
   const controlPlane = new Tier(
@@ -96,7 +95,7 @@ export function layOutArchitecture(
   );
   const kubectl = isBelow
     ? kubectlBelow(workers)
-    : rect(lane, workers.top, clientWidth, Math.max(KUBECTL_HEIGHT, spacing.box + 6));
+    : rect(lane, workers.top, clientWidth, Math.max(KUBECTL_HEIGHT, spacing.box));
   const programs = (isBelow ? programsBeside : programsUnder)(kubectl, balancer, programCount);
   const height = Math.max(workers.bottom, bottom(programs.at(-1)?.area ?? kubectl));
   return { width, height, spacing, etcd, controlPlane, balancer, workers, kubectl, programs };

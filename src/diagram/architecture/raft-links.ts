@@ -48,12 +48,7 @@ export function membersOf({ controlPlane, etcd }: EtcdTiers): Member[] {
     ...controlPlane.hosts.flatMap(({ card, host, layout }) =>
       layout.etcd ? [{ host: host.name, card, area: layout.etcd }] : [],
     ),
-    // Extend the area to the card's left edge, where an external member's caption may be.
-    ...etcd.hosts.map(({ card, host, layout: { member } }) => ({
-      host: host.name,
-      card,
-      area: { ...member, x: card.x, width: right(member) - card.x },
-    })),
+    ...etcd.hosts.map(({ card, host, layout }) => ({ host: host.name, card, area: layout.member })),
   ];
 }
 

@@ -11,7 +11,7 @@ export interface Spacing {
   readonly top: number;
   readonly balancer: number;
   readonly pod: number;
-  /** Whether a narrow worker has room for a second row of pods. */
+  /** Whether narrow cards have room for a second row of pods, and for names on two lines. */
   readonly isRoomy: boolean;
 }
 
@@ -21,8 +21,8 @@ export function spacingOf(stretch: Stretch): Spacing {
     gap: stretch(7, 18),
     tier: stretch(12, 34),
     top: stretch(5, 10),
-    balancer: stretch(20, 36),
-    pod: stretch(18, 44),
+    balancer: stretch(24, 36),
+    pod: stretch(22, 46),
     isRoomy: stretch(0, 4) >= 1,
   };
 }

@@ -1,6 +1,7 @@
 import type { ComponentName, MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import { componentAppearance } from '../appearance/components.ts';
 import { hostAppearance } from '../appearance/hosts.ts';
+import { withEviction } from '../appearance/pods.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { captionHeight, captionOf, drawHostCard } from '../host-card.ts';
 import { drawPods, POD_GAP } from '../pod-grid.ts';
@@ -32,7 +33,7 @@ export function layOutWorker(card: Rect, spacing: Spacing, podRows: number): Wor
   const top = rowOf(card, PADDING - 1, box);
   const [proxy, kubelet, beside] = splitColumns(
     top,
-    isOneRow ? [1.15, 0.95, 1.15] : [1.1, 1],
+    isOneRow ? [1.15, 0.92, 1.12] : [1.1, 1],
     isOneRow ? 10 : 6,
   );
   const runtime = beside ?? { ...top, y: bottom(top) + gap };
@@ -63,7 +64,11 @@ export function drawWorker(
     const area = areas[COMPONENTS.indexOf(one)]!;
     return drawBox('component', area, componentAppearance(index, index.component(name, one)));
   });
-  const drawn = drawPods(index, index.podsOn(name), pods, { minWidth: 76, rows: podRows });
+  const drawn = drawPods(index, index.podsOn(name), pods, {
+    minWidth: podRows > 1 && index.podsOn(name).length <= podRows ? pods.width : 76,
+    rows: podRows,
+    restyle: (group) => withEviction(index, group),
+  });
   const frame = drawHostCard(index, host, card, captionOf(card, 'bottom'), appearance);
   const boxes = [...frame, ...components, ...drawn.map(({ box }) => box)];
   if (!runtime) return combineShapes({ boxes });

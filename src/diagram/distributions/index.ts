@@ -3,7 +3,9 @@
  * other drawing, it comes from documentation and not from a simulated cluster. Each box has the
  * same place for every distribution, so that switching between them shows only what differs.
  */
-import { drawBox, drawCard } from '../shapes/boxes.ts';
+import type { IconName } from '../icons.ts';
+import { drawBox } from '../shapes/boxes.ts';
+import { drawCard } from '../shapes/cards.ts';
 import {
   bottom,
   centerX,
@@ -47,9 +49,10 @@ export function drawDistribution(one: Distribution, width: number): Drawing {
   const { apiserver, kubectl, kubelet, manager, plane, proxy, runtime, ...rest } = layOut(width);
   const { scheduler, store, worker } = rest;
   const endpoint = one.isDirect ? { ...rest.endpoint, width: centerX(proxy) - 12 } : rest.endpoint;
-  const box = (area: Rect, [name, detail]: Part, isHidden = false): Box =>
+  const box = (area: Rect, tile: IconName, [name, detail]: Part, isHidden = false): Box =>
     drawBox('component', area, {
       name,
+      tile,
       details:
         detail === undefined ? [] : [[detail, detail.replace(/ process$/, '').replace('the ', '')]],
       tone: isHidden ? 'inactive' : 'normal',
@@ -61,16 +64,21 @@ export function drawDistribution(one: Distribution, width: number): Drawing {
   const { isManaged } = one;
   const boxes = [
     card(plane, 0, ['Control plane'], one.controlPlane),
-    box(store, one.store, isManaged),
-    box(scheduler, [['kube-scheduler'], one.components], isManaged),
-    box(manager, [['kube-controller-manager', 'controller manager'], one.components], isManaged),
-    box(apiserver, [['kube-apiserver'], one.components], isManaged),
-    box(endpoint, one.endpoint, isManaged),
-    drawBox('plain', kubectl, { name: ['kubectl'], details: [['you']], tone: 'normal' }),
+    box(store, 'etcd', one.store, isManaged),
+    box(scheduler, 'kube-scheduler', [['scheduler'], one.components], isManaged),
+    box(manager, 'kube-controller-manager', [['controller manager'], one.components], isManaged),
+    box(apiserver, 'kube-apiserver', [['API server'], one.components], isManaged),
+    box(endpoint, 'haproxy', one.endpoint, isManaged),
+    drawBox('plain', kubectl, {
+      name: ['kubectl'],
+      tile: 'kubectl',
+      details: [['you']],
+      tone: 'normal',
+    }),
     card(worker, bottom(worker) - CAPTION, [one.worker]),
-    box(proxy, one.proxy),
-    box(kubelet, one.kubelet === undefined ? [['kubelet']] : [['kubelet'], one.kubelet]),
-    box(runtime, one.runtime),
+    box(proxy, 'kube-proxy', one.proxy),
+    box(kubelet, 'kubelet', one.kubelet === undefined ? [['kubelet']] : [['kubelet'], one.kubelet]),
+    box(runtime, 'containerd', one.runtime),
   ];
   const calls = [
     verticalPath(apiserver, store, centerX(store)),

@@ -2,13 +2,14 @@
 import type { ComponentName, Scene } from '../../../labs/host/protocol/protocol.ts';
 import { componentAppearance } from '../appearance/components.ts';
 import { ClusterIndex, isUserObject } from '../cluster-index.ts';
+import { nameAsPod } from '../focus/worker.ts';
 import { drawPods } from '../pod-grid.ts';
 import { drawBox } from '../shapes/boxes.ts';
 import { bottom, centerX, rect, right, rowOf, splitColumns } from '../shapes/geometry.ts';
 import type { Point, Rect } from '../shapes/geometry.ts';
 import { drawLine, verticalPath } from '../shapes/lines.ts';
 import { combineShapes, type Box, type Drawing, type Shapes } from '../shapes/shapes.ts';
-import { CAPTION, drawPlainCard, nameAsPod, spellOut } from './cards.ts';
+import { CAPTION, drawPlainCard } from './cards.ts';
 
 const BOX = 36;
 /** Leaves room for an arrow, and for the numbers of a trace on a box's top edge. */
@@ -22,7 +23,7 @@ export function drawPodStart(scene: Scene, width: number): Drawing {
   const plane = rect(0, 0, width, CAPTION + (isWide ? 2 : 3) * (BOX + GAP) - GAP + 7);
   const row = (at: number): Rect => rowOf(plane, CAPTION + at * (BOX + GAP), BOX);
   const component = (host: string, name: ComponentName, area: Rect): Box =>
-    drawBox('component', area, spellOut(componentAppearance(index, index.component(host, name))));
+    drawBox('component', area, componentAppearance(index, index.component(host, name)));
   const clients = splitColumns(row(isWide ? 0 : 1), isWide ? [1, 1, 1] : [1, 1], GAP);
   const etcd = component(cp, 'etcd', isWide ? clients[1]! : row(0));
   const scheduler = component(cp, 'kube-scheduler', clients[0]!);
@@ -55,10 +56,9 @@ export function drawPodStart(scene: Scene, width: number): Drawing {
       minWidth: slot.width,
       restyle: nameAsPod,
     });
-    const frame = drawPlainCard(card, name, true, card.width - 16);
-    const texts = frame.texts.map((text) => ({ ...text, y: text.y + card.height - CAPTION }));
+    const frame = drawPlainCard(card, name, 'host', bottom(card) - CAPTION);
     return combineShapes(
-      { boxes: [{ ...frame, texts }, kubelet, runtime, ...pods.map(({ box }) => box)] },
+      { boxes: [frame, kubelet, runtime, ...pods.map(({ box }) => box)] },
       connect(kubelet, apiserver),
       connect(kubelet, runtime),
     );
@@ -66,7 +66,7 @@ export function drawPodStart(scene: Scene, width: number): Drawing {
   const shapes = combineShapes(
     {
       boxes: [
-        drawPlainCard(plane, `${cp} (control plane)`, true),
+        drawPlainCard(plane, `${cp} (control plane)`),
         etcd,
         scheduler,
         manager,

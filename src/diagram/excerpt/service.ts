@@ -4,13 +4,14 @@ import { componentAppearance } from '../appearance/components.ts';
 import { ClusterIndex, isUserObject } from '../cluster-index.ts';
 
 import { drawRules } from '../network/rules.ts';
+import { nameAsPod } from '../focus/worker.ts';
 import { drawPods } from '../pod-grid.ts';
 import { drawBox } from '../shapes/boxes.ts';
 import { bottom, centerX, GUTTER, rect, rowOf, splitColumns } from '../shapes/geometry.ts';
 import type { Rect } from '../shapes/geometry.ts';
 import { drawLine, horizontalPath, path, verticalPath } from '../shapes/lines.ts';
 import { combineShapes, type Box, type Drawing, type Shapes } from '../shapes/shapes.ts';
-import { CAPTION, drawPlainCard, nameAsPod } from './cards.ts';
+import { CAPTION, drawPlainCard } from './cards.ts';
 
 const BOX = 34;
 const GAP = 14;
@@ -54,7 +55,7 @@ export function drawService(scene: Scene, width: number): Drawing {
     );
     const hint = ['writes the rules'];
     const boxes = [
-      drawPlainCard(card, name, true),
+      drawPlainCard(card, name),
       drawBox('component', proxy, { ...componentAppearance(index, component), hint }),
       drawRules(index, service, name, rules),
       ...pods.map(({ box }) => box),
@@ -81,13 +82,19 @@ function drawObjects({ clusterIP, endpoints, name }: ServiceState, card: Rect): 
   ];
   const details = endpoints.map(({ ip, isReady }) => [`${ip} ${isReady ? 'ready' : 'not ready'}`]);
   const boxes = [
-    drawPlainCard(card, 'In the control plane', true),
+    drawPlainCard(card, 'In the control plane'),
     drawBox('object', left, {
       name: [`Service ${name}`],
+      tile: 'service',
       details: [[`ClusterIP ${clusterIP}`, clusterIP!]],
       tone: 'normal',
     }),
-    drawBox('object', beside, { name: ['EndpointSlice'], details, tone: 'normal' }),
+    drawBox('object', beside, {
+      name: ['EndpointSlice'],
+      tile: 'endpoints',
+      details,
+      tone: 'normal',
+    }),
   ];
   return combineShapes({ boxes }, drawLine('selects', 'reference', horizontalPath(left, beside)));
 }

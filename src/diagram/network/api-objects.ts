@@ -2,7 +2,9 @@ import type { ServiceState } from '../../../labs/host/protocol/protocol.ts';
 import { qualifiedName } from '../appearance/format.ts';
 import { apiAppearance } from '../appearance/hosts.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
-import { drawBox, drawCard, type Appearance } from '../shapes/boxes.ts';
+import type { Appearance } from '../shapes/appearance.ts';
+import { drawBox } from '../shapes/boxes.ts';
+import { drawCard } from '../shapes/cards.ts';
 import {
   CAPTION_HEIGHT,
   isNarrow,

@@ -2,7 +2,8 @@ import type { RequestState } from '../../../labs/host/protocol/protocol.ts';
 import type { PodGroup } from '../appearance/pods.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { drawPods, podSlots } from '../pod-grid.ts';
-import { drawBox, type Appearance } from '../shapes/boxes.ts';
+import type { Appearance } from '../shapes/appearance.ts';
+import { drawBox } from '../shapes/boxes.ts';
 import type { Rect } from '../shapes/geometry.ts';
 import type { Box } from '../shapes/shapes.ts';
 

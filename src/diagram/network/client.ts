@@ -1,5 +1,5 @@
 import type { RequestState } from '../../../labs/host/protocol/protocol.ts';
-import type { Appearance } from '../shapes/boxes.ts';
+import type { Appearance } from '../shapes/appearance.ts';
 
 const COUNTED = 10;
 

@@ -4,7 +4,9 @@ import { hostAppearance } from '../appearance/hosts.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { captionOf } from '../host-card.ts';
 import { POD_GAP } from '../pod-grid.ts';
-import { drawBox, drawCard, isProblem, type Appearance } from '../shapes/boxes.ts';
+import { isProblem, type Appearance } from '../shapes/appearance.ts';
+import { drawBox } from '../shapes/boxes.ts';
+import { drawCard } from '../shapes/cards.ts';
 import {
   bottom,
   centerY,

@@ -1,7 +1,7 @@
 import type { ServiceState } from '../../../labs/host/protocol/protocol.ts';
 import { qualifiedName } from '../appearance/format.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
-import { boxWith, type Appearance } from '../shapes/boxes.ts';
+import { boxWith, type Appearance } from '../shapes/appearance.ts';
 import { rect, right, type Rect } from '../shapes/geometry.ts';
 import type { Box, Text, Tone } from '../shapes/shapes.ts';
 import { fitText, ICON_WIDTH, textWidth, type TextSpec } from '../shapes/text.ts';

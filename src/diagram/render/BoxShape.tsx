@@ -1,11 +1,12 @@
 import type { Box } from '../shapes/shapes.ts';
 import TextShape from './TextShape.tsx';
+import TileShape from './TileShape.tsx';
 
 const BAR_HEIGHT = 4;
 
 export function cornerRadius({ height, kind }: Box): number {
-  if (kind === 'pod') return Math.min(height / 2, 13);
-  return kind === 'card' ? 10 : kind === 'object' ? 2 : kind === 'meter' ? 3 : 6;
+  if (kind === 'pod') return Math.min(height / 2, 18);
+  return kind === 'card' ? 10 : kind === 'object' ? 2 : kind === 'meter' ? 3 : 7;
 }
 
 /** A ring around a box, for highlights, focus and traces. */
@@ -40,6 +41,7 @@ export default function BoxShape({ box, isHighlighted }: { box: Box; isHighlight
       {isHighlighted && <Ring box={box} name="q-highlight" />}
       {kind !== 'note' && <rect class="q-box-frame" {...(isBar ? bar : frame)} />}
       {isBar && <rect class="q-level" {...bar} width={width * level} />}
+      {box.tile && <TileShape tile={box.tile} kind={kind} />}
       {texts.map((text, at) => (
         <TextShape key={at} text={text} />
       ))}

@@ -24,7 +24,7 @@ export default function LineShape({ line }: { line: Line }) {
     ? [1, 6].map((by) => arrowPath(shortenLine(points, by), 6)).join('')
     : arrowPath(points, kind === 'request' ? 6.5 : 5.5);
   return (
-    <g class={`q-connector is-${kind} is-${status}`}>
+    <g class={`q-connector is-${kind} is-${status}${line.isMuted ? ' is-muted' : ''}`}>
       <path class="q-stroke" d={outline} />
       {hasArrow && <path class="q-arrowhead" d={head} />}
       {kind === 'request' && <path class="q-packet" d={outline} pathLength={1} />}

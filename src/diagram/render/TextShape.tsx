@@ -1,5 +1,5 @@
 import type { Icon, Text } from '../shapes/shapes.ts';
-import { ICON_WIDTH } from '../shapes/text.ts';
+import { BADGE_PADDING, DOT_PITCH, ICON_WIDTH } from '../shapes/text.ts';
 
 /** SVG paths in a 10 × 10 square. The site's font has no glyphs for these icons. */
 const ICONS: Readonly<Record<Icon, string>> = {
@@ -14,8 +14,8 @@ const ICONS: Readonly<Record<Icon, string>> = {
 const BASELINE = 10.7;
 
 export default function TextShape({ text }: { text: Text }) {
-  const { anchor, icon, style, tone, width, x, y } = text;
-  const start = x + (icon ? ICON_WIDTH : 0);
+  const { anchor, icon, quorum, style, tone, width, x, y } = text;
+  const start = x + (icon ? ICON_WIDTH : 0) + (quorum ? quorum.members * DOT_PITCH + 2 : 0);
   const anchorX = { start, middle: (start + x + width) / 2, end: x + width }[anchor];
   const toneClass = tone ? ` is-${tone}` : '';
   return (
@@ -23,13 +23,22 @@ export default function TextShape({ text }: { text: Text }) {
       {tone === 'fault' && (
         <rect
           class="q-alert"
-          x={x - 3}
+          x={x - BADGE_PADDING}
           y={y - 1}
-          width={width + 7}
+          width={width + 2 * BADGE_PADDING - 1}
           height={text.height + 2}
           rx="4"
         />
       )}
+      {Array.from({ length: quorum?.members ?? 0 }, (_, at) => (
+        <circle
+          key={at}
+          class={at < quorum!.available ? 'q-member-dot is-up' : 'q-member-dot'}
+          cx={x + 4 + at * DOT_PITCH}
+          cy={Math.round(y + BASELINE) - 4}
+          r="3.4"
+        />
+      ))}
       {icon && (
         <path
           class={`q-box-icon is-${icon}${toneClass}`}
@@ -37,14 +46,16 @@ export default function TextShape({ text }: { text: Text }) {
           transform={`translate(${(x + 1).toFixed(1)} ${(y + 1.5).toFixed(1)})`}
         />
       )}
-      <text
-        class={`q-box-text is-${style}${toneClass}`}
-        x={anchorX.toFixed(1)}
-        y={Math.round(y + BASELINE)}
-        text-anchor={anchor}
-      >
-        {text.text}
-      </text>
+      {text.text && (
+        <text
+          class={`q-box-text is-${style}${toneClass}`}
+          x={anchorX.toFixed(1)}
+          y={Math.round(y + BASELINE)}
+          text-anchor={anchor}
+        >
+          {text.text}
+        </text>
+      )}
     </>
   );
 }

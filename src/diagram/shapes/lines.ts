@@ -82,3 +82,16 @@ export function pickConnection(
 ): ConnectionState | undefined {
   return order.flatMap((status) => connections.filter((one) => one.status === status))[0];
 }
+
+/** Keeps red for the failing lines that matter: the reader's own, and those into a cause. */
+export function muteEffects(shapes: Shapes): Shapes {
+  const causes = new Set(shapes.boxes.filter(({ tone }) => tone === 'fault').map(({ id }) => id));
+  const matters = ({ kind, target }: Line): boolean =>
+    kind === 'call' &&
+    target?.type === 'connection' &&
+    (target.from.name === 'kubectl' || causes.has(targetId({ type: 'component', ...target.to })));
+  const lines = shapes.lines.map((line) =>
+    line.status === 'failing' && !matters(line) ? { ...line, isMuted: true } : line,
+  );
+  return { ...shapes, lines };
+}

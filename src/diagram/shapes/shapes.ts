@@ -1,11 +1,13 @@
 /* What a view produces and the renderer draws. Lengths are CSS pixels: drawings aren't scaled. */
+import type { IconName } from '../icons.ts';
 import type { Target } from '../target.ts';
+import type { Quorum } from './appearance.ts';
 import type { Point, Rect, Size } from './geometry.ts';
 
 /**
  * The visual state of a shape:
  *
- * - `fault`: down.
+ * - `fault`: down, or the reason why other things don't work.
  * - `degraded`: running, but unable to do its job.
  * - `inactive`: a standby or an empty slot.
  * - `off`: on a host without power.
@@ -38,6 +40,18 @@ export interface Text extends Rect {
   readonly icon?: Icon | undefined;
   /** Overrides the tone of its box. */
   readonly tone?: Tone | undefined;
+  /** Draws a dot for each etcd member before the text. */
+  readonly quorum?: Quorum;
+}
+
+/** The icon that says what kind of thing a box is. */
+export interface Tile extends Rect {
+  readonly icon: IconName;
+}
+
+export interface PowerSwitch extends Rect {
+  readonly host: string;
+  readonly isOn: boolean;
 }
 
 export interface Box extends Rect {
@@ -51,6 +65,13 @@ export interface Box extends Rect {
   readonly target?: Target | undefined;
   /** Set if this box also represents its host, so that highlighting the host highlights the box. */
   readonly host?: string | undefined;
+  /** Other names that the text may point at it with: `workers`, or its pods' `Deployment/shop`. */
+  readonly subjects?: readonly string[];
+  readonly tile?: Tile | undefined;
+  /** The place of its host's switch, which stays empty unless the cluster is live. */
+  readonly power?: PowerSwitch | undefined;
+  /** Its badge names a cause that has no box in this drawing. */
+  readonly hidesCause?: boolean | undefined;
   /** How full a meter is, from 0 to 1. */
   readonly level?: number;
 }
@@ -68,6 +89,8 @@ export interface Line {
   readonly points: readonly Point[];
   /** False for a line that joins another. */
   readonly hasArrow: boolean;
+  /** It's failing, but doesn't lead to the cause, so it's gray. */
+  readonly isMuted?: boolean;
   readonly label?: string;
   readonly target?: Target;
 }
@@ -86,7 +109,9 @@ export interface Shapes {
   readonly routes: readonly Route[];
 }
 
-export interface Drawing extends Shapes, Size {}
+export interface Drawing extends Shapes, Size {
+  readonly isFocused?: boolean;
+}
 
 export function combineShapes(...parts: readonly Partial<Shapes>[]): Shapes {
   return {

@@ -4,6 +4,8 @@ import type { Icon, Text, TextStyle, Tone } from './shapes.ts';
 
 export const LINE_HEIGHT = 13;
 export const ICON_WIDTH = 14;
+export const BADGE_PADDING = 4;
+export const DOT_PITCH = 10;
 export const FONT_SIZES: Readonly<Record<TextStyle, number>> = { title: 13, name: 12, detail: 12 };
 
 /** Glyph widths of Bricolage Grotesque at weight 600, in percent of the font size, rounded up. */

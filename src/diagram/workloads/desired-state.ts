@@ -8,7 +8,8 @@ import { apiAppearance } from '../appearance/hosts.ts';
 import { customOwnerOf, isUnhealthy, moreWorkloadsAppearance } from '../appearance/workloads.ts';
 import { replicaSetAppearance, workloadAppearance } from '../appearance/workloads.ts';
 import { isUserObject, type ClusterIndex } from '../cluster-index.ts';
-import { drawBox, drawCard } from '../shapes/boxes.ts';
+import { drawBox } from '../shapes/boxes.ts';
+import { drawCard } from '../shapes/cards.ts';
 import {
   bottom,
   CAPTION_HEIGHT,

@@ -2,7 +2,9 @@ import { leaderAppearance } from '../appearance/components.ts';
 import { programAppearance } from '../appearance/programs.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { drawPods, podSlots } from '../pod-grid.ts';
-import { drawBox, drawCard, drawNote, type Appearance } from '../shapes/boxes.ts';
+import type { Appearance } from '../shapes/appearance.ts';
+import { drawBox, drawNote } from '../shapes/boxes.ts';
+import { drawCard } from '../shapes/cards.ts';
 import {
   bottom,
   CAPTION_HEIGHT,

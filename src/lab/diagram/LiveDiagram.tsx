@@ -7,6 +7,7 @@ import { summarize } from '../../diagram/summary.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import Shapes from '../../diagram/render/Shapes.tsx';
 import ApiStagesDock from './ApiStagesDock.tsx';
+import BoxControls from './BoxControls.tsx';
 import { moveFocus, useDiagramFocus } from './focus.ts';
 import ScrollCue from '../../ui/ScrollCue.tsx';
 import ShapeButton from './ShapeButton.tsx';
@@ -27,11 +28,11 @@ export default function LiveDiagram({ session }: { session: LabSession }) {
   const drawing = covered?.drawing ?? whole;
   useDiagramFocus(frame);
   const [focused, setFocused] = useState<string>();
-  const { highlight, overlay, selected, trace } = session.diagram;
+  const { highlight, overlay, pointed, selected, trace } = session.diagram;
   const buttons = drawing ? [...drawing.boxes, ...drawing.lines].filter((one) => one.target) : [];
   const tabStop = buttons.find(({ id }) => id === focused) ?? buttons[0];
 
-  const wrap = (shape: Box | Line, drawn: VNode): ComponentChild =>
+  const asButton = (shape: Box | Line, drawn: VNode): ComponentChild =>
     shape.target ? (
       <ShapeButton
         shape={shape}
@@ -45,6 +46,19 @@ export default function LiveDiagram({ session }: { session: LabSession }) {
     ) : (
       drawn
     );
+  const wrap = (shape: Box | Line, drawn: VNode): ComponentChild => (
+    <>
+      {asButton(shape, drawn)}
+      {'texts' in shape && (shape.power || shape.hidesCause) && (
+        <BoxControls
+          box={shape}
+          session={session}
+          isFocused={drawing?.isFocused === true}
+          onFocus={() => setFocused(shape.id)}
+        />
+      )}
+    </>
+  );
   const width = (drawing?.width ?? 0) + 2 * DRAWING_MARGIN;
   const height = (drawing?.height ?? 0) + 2 * DRAWING_MARGIN;
   return (
@@ -65,7 +79,12 @@ export default function LiveDiagram({ session }: { session: LabSession }) {
               aria-label="Diagram. Arrow keys move, Down goes into a host, and Enter inspects."
               data-view={view}
             >
-              <Shapes drawing={drawing} highlight={highlight.value} wrap={wrap} />
+              <Shapes
+                drawing={drawing}
+                highlight={highlight.value}
+                pointed={pointed.value}
+                wrap={wrap}
+              />
               {!trace.value && overlay.value?.(drawing.boxes)}
               {trace.value?.draw(drawing)}
             </svg>

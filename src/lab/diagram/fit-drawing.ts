@@ -1,10 +1,16 @@
-import type { Size } from '../../diagram/shapes/geometry.ts';
+import { isNarrow, type Size } from '../../diagram/shapes/geometry.ts';
 import type { Drawing } from '../../diagram/shapes/shapes.ts';
 import { isPresenting } from '../../ui/presenting.ts';
 import { DRAWING_MARGIN, rescale, type ScaledSize } from '../../ui/use-size.ts';
 
 const SCROLLBAR = 12;
 const SCALE_STEP = 0.125;
+
+/** A step with a focus has few enough labels to draw them a size larger, except on a phone. */
+export function enlargeFocus(size: ScaledSize): ScaledSize {
+  const larger = rescale(size, size.scale + SCALE_STEP);
+  return isNarrow(larger.width - 2 * DRAWING_MARGIN) ? size : larger;
+}
 
 /**
  * Draws at the lab's scale. A cluster that would have to scroll is enlarged less instead, and

@@ -18,11 +18,11 @@ export function moveFocus(event: KeyboardEvent): void {
   shapes[next]?.focus();
 }
 
-/** The nearest box above or below. Connections are skipped, since they cross several rows. */
+/** The nearest box above or below. Only Left and Right stop at connections and a box's controls. */
 function findInNextRow(shapes: readonly SVGElement[], current: number, direction: number): number {
   const from = shapes[current]?.getBoundingClientRect();
   const distances = shapes.map((shape) => {
-    if (!from || shape.dataset['target']!.startsWith('connection/')) return Infinity;
+    if (!from || /^(?:connection|power|badge)\//.test(shape.dataset['target']!)) return Infinity;
     const { left, right, top } = shape.getBoundingClientRect();
     const rise = (top - from.top) * direction;
     return rise > 0 ? rise + Math.max(0, left - from.right, from.left - right) : Infinity;

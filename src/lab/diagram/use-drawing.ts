@@ -2,14 +2,16 @@ import { useComputed } from '@preact/signals';
 import { useMemo, useRef } from 'preact/hooks';
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
 import type { ViewName } from '../../../labs/lessons/kit/definition/steps.ts';
-import { hideComponents, hideServices } from '../../diagram/hide-components.ts';
 import { recentRequests } from '../../diagram/network/services.ts';
 import type { Drawing } from '../../diagram/shapes/shapes.ts';
-import { focusOf } from '../../diagram/subjects.ts';
+import { drawLimited, focusOfStep, leavesFocus } from '../../diagram/step-drawing.ts';
+import { focusOf, subjectsOf } from '../../diagram/subjects.ts';
+import { isPresenting } from '../../ui/presenting.ts';
+import { limitingStep } from '../essentials/held-back.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { isDiagramView } from '../../diagram/diagram-state.ts';
 import type { ScaledSize } from '../../ui/use-size.ts';
-import { fitDrawing } from './fit-drawing.ts';
+import { enlargeFocus, fitDrawing } from './fit-drawing.ts';
 import { useView } from './use-view.ts';
 
 const SECOND_US = 1_000_000;
@@ -24,7 +26,7 @@ export function useDrawing(
   readonly scale: number;
   readonly hasFailed: boolean;
 } {
-  const { annotation, highlight, selected, tab, trace } = session.diagram;
+  const { annotation, explained, highlight, selected, tab, trace } = session.diagram;
   const lastView = useRef<ViewName>('architecture');
   if (isDiagramView(tab.value)) lastView.current = tab.value;
   const view = lastView.current;
@@ -36,24 +38,35 @@ export function useDrawing(
   const chosen = selected.value ? focusOf(selected.value) : [];
   if (chosen.length > 0) picked.current = [...new Set([...chosen, ...picked.current])].slice(0, 2);
   const traced = trace.value?.hops[trace.value.current]?.path.flatMap(focusOf) ?? [];
-  const focus = [...traced, ...picked.current, ...highlight.value];
+  const subjects = [...traced, ...picked.current, ...highlight.value];
 
-  const { steps } = session.words;
-  const hides = steps.find(({ id }) => id === session.shownStep.value)?.hides;
+  const step = limitingStep(session);
   const scene = session.scene.value;
   const atUs = useComputed(() => drawingTime(session.scene.value, session.clock.value.nowUs)).value;
   const { drawing, scale } = useMemo(() => {
     if (!scene?.cluster || !size || typeof draw !== 'function')
       return { drawing: undefined, scale: 1 };
-    const state = trace.value?.rewind(scene.cluster) ?? scene.cluster;
-    const cluster = hideServices(state, hides ?? []);
-    return fitDrawing(size, (room) => {
-      const plain = draw({ ...scene, atUs, cluster }, room, focus);
+    const cluster = trace.value?.rewind(scene.cluster) ?? scene.cluster;
+    const focus = focusOfStep(step);
+    const actors = trace.value?.hops.flatMap(({ actor }) => subjectsOf(actor).slice(-1)) ?? [];
+    const isLeft = focus && leavesFocus(scene, focus, [...actors, ...explained.value]);
+    const limits = isLeft ? undefined : step;
+    return fitDrawing(focus && !isLeft && !isPresenting() ? enlargeFocus(size) : size, (room) => {
+      const plain = drawLimited(draw, { ...scene, atUs, cluster }, room, limits, subjects);
       return annotation.value?.(plain, cluster) ?? plain;
     });
-  }, [scene, size, draw, atUs, trace.value, focus.join(), hides, annotation.value]);
-  const shown = drawing && hides ? hideComponents(drawing, hides, steps) : drawing;
-  return { view, drawing: shown, scale, hasFailed: draw === 'failed' };
+  }, [
+    scene,
+    size,
+    draw,
+    atUs,
+    trace.value,
+    subjects.join(),
+    step,
+    explained.value,
+    annotation.value,
+  ]);
+  return { view, drawing, scale, hasFailed: draw === 'failed' };
 }
 
 /**
@@ -65,6 +78,7 @@ function drawingTime(scene: Scene | undefined, nowUs: number): number {
   const atUs = Math.max(scene.atUs, nowUs - (nowUs % SECOND_US));
   const isTicking =
     scene.cluster.pods.some(({ evictionUs }) => evictionUs !== undefined) ||
+    scene.cluster.components.some(({ leaseExpiryUs = 0 }) => leaseExpiryUs > atUs) ||
     recentRequests({ ...scene, atUs }, scene.cluster).length > 0;
   return isTicking ? atUs : Infinity;
 }

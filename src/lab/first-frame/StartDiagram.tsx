@@ -1,14 +1,15 @@
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
 import type { StepText, ViewName } from '../../../labs/lessons/kit/definition/steps.ts';
 import { isDiagramView } from '../../diagram/diagram-state.ts';
-import { hideComponents, hideServices } from '../../diagram/hide-components.ts';
-import { drawView } from '../../diagram/index.ts';
+import { drawStep } from '../../diagram/index.ts';
 import Shapes from '../../diagram/render/Shapes.tsx';
+import SwitchShape from '../../diagram/render/SwitchShape.tsx';
 import type { Size } from '../../diagram/shapes/geometry.ts';
 import type { Drawing } from '../../diagram/shapes/shapes.ts';
+import { focusOfStep } from '../../diagram/step-drawing.ts';
 import { targetId } from '../../diagram/target.ts';
 import { DRAWING_MARGIN, type ScaledSize } from '../../ui/use-size.ts';
-import { fitDrawing } from '../diagram/fit-drawing.ts';
+import { enlargeFocus, fitDrawing } from '../diagram/fit-drawing.ts';
 
 export interface StartProps {
   scene: Scene;
@@ -29,14 +30,15 @@ function formatRem(px: number): string {
 }
 
 /** What LiveDiagram will draw in the first step. */
-export default function StartDiagram({ scene, steps, size, name }: StartProps) {
+export default function StartDiagram({ scene, steps, size: room, name }: StartProps) {
   const [step] = steps;
   const highlight = step?.tasks?.[0]?.highlight ?? step?.highlight ?? [];
-  const hides = step?.hides ?? [];
-  const shown = { ...scene, atUs: Infinity, cluster: hideServices(scene.cluster!, hides) };
-  const draw = (room: Size): Drawing => drawView(viewOf(step), shown, room, highlight);
+  const size = focusOfStep(step) ? enlargeFocus(room) : room;
+  const shown = { ...scene, atUs: Infinity };
+  const draw = (area: Size): Drawing => drawStep(viewOf(step), shown, area, { ...step, highlight });
   const fitted = fitDrawing(size, draw, () => false);
-  const drawing = hideComponents(fitted.drawing, hides, steps);
+  const { drawing } = fitted;
+  const zoom = size.scale / room.scale;
   const width = drawing.width + 2 * DRAWING_MARGIN;
   const height = drawing.height + 2 * DRAWING_MARGIN;
   const isTall = height * fitted.scale > size.height * size.scale;
@@ -47,8 +49,8 @@ export default function StartDiagram({ scene, steps, size, name }: StartProps) {
     preserveAspectRatio: 'none',
     style: {
       '--q-aspect': (width / height).toFixed(3),
-      '--q-tallest': formatRem(tallest + 2 * DRAWING_MARGIN),
-      '--q-unused': formatRem(drawing.height < tallest ? size.height - height : 0),
+      '--q-tallest': formatRem((tallest + 2 * DRAWING_MARGIN) * zoom),
+      '--q-unused': formatRem(drawing.height < tallest ? (size.height - height) * zoom : 0),
     },
   };
   return (
@@ -62,6 +64,14 @@ export default function StartDiagram({ scene, steps, size, name }: StartProps) {
         highlight={highlight}
         wrap={({ target }, drawn) => (target ? <g data-pick={targetId(target)}>{drawn}</g> : drawn)}
       />
+      {drawing.boxes.map(
+        ({ id, power }) =>
+          power && (
+            <g key={id} data-pick={id}>
+              <SwitchShape power={power} />
+            </g>
+          ),
+      )}
     </svg>
   );
 }

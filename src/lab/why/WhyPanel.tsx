@@ -57,11 +57,15 @@ export default function WhyPanel(props: Props) {
 
 function Answer({ session, relay, answer, atUs }: Props & { answer: WhyAnswer; atUs: number }) {
   const { links, next } = answer;
-  const { overlay } = session.diagram;
+  const { explained, overlay } = session.diagram;
   useEffect(() => {
     overlay.value = (boxes) => <WhyMarks boxes={boxes} links={links} />;
+    explained.value = links.flatMap(({ place }) => place ?? []);
     requestAnimationFrame(revealChain);
-    return () => (overlay.value = undefined);
+    return () => {
+      overlay.value = undefined;
+      explained.value = [];
+    };
   }, [links]);
   const rewindOf = (cause: WhyCause): (() => void) | undefined => {
     const inputs = session.recordStore?.inputs.peek() ?? [];

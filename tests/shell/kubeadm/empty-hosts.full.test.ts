@@ -4,7 +4,7 @@ import { SECOND } from '../../../labs/cluster/kernel/index.ts';
 import { detailsOf } from '../../../src/lab/inspector/details/index.ts';
 import { currentFault } from '../../../src/lab/narration/current-fault.ts';
 import { drawView } from '../../../src/diagram/index.ts';
-import { isProblem } from '../../../src/diagram/shapes/boxes.ts';
+import { isProblem } from '../../../src/diagram/shapes/appearance.ts';
 import { geometryFlaws } from '../../site/diagram/geometry-flaws.ts';
 import { SIZES, VIEWS } from '../../site/diagram/sizes.ts';
 import * as build from '../../fidelity/drills/by-hand.ts';

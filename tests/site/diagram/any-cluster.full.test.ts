@@ -7,7 +7,7 @@ import { sizedTopology } from '../../../labs/lessons/playground/lesson.ts';
 import { withSpareHosts, type TopologySpec } from '../../../labs/topology/spec.ts';
 import { zoneWording } from '../../../src/diagram/appearance/zones.ts';
 import { drawView } from '../../../src/diagram/index.ts';
-import { isProblem } from '../../../src/diagram/shapes/boxes.ts';
+import { isProblem } from '../../../src/diagram/shapes/appearance.ts';
 import type { Drawing } from '../../../src/diagram/shapes/shapes.ts';
 import { drawTopology } from '../../../src/diagram/topology.ts';
 import { frontmatter, read } from '../../markdown/lab-files.ts';

@@ -30,20 +30,37 @@ interface Obstacle {
   readonly area: Rect;
 }
 
+interface Mark extends Rect {
+  readonly text: string;
+}
+
+/** A box's texts, and its icon and switch as if they were texts. */
+function marksOf(box: Box): Mark[] {
+  const marks = box.texts.map((one) => markOf(one, one.quorum ? 'quorum' : one.text));
+  if (box.tile) marks.push(markOf(box.tile, 'icon'));
+  if (box.power) marks.push(markOf(box.power, 'switch'));
+  return marks;
+}
+
+function markOf({ height, width, x, y }: Rect, text: string): Mark {
+  return { x, y, width, height, text };
+}
+
 function obstaclesOf(box: Box): Obstacle[] {
   return box.kind === 'card' || box.kind === 'note'
-    ? box.texts.map((one) => ({ name: `"${one.text}"`, area: rectOf(one) }))
+    ? marksOf(box).map((one) => ({ name: `"${one.text}"`, area: rectOf(one) }))
     : [{ name: box.id, area: rectOf(box) }];
 }
 
 function boxFlaws(canvas: Rect, box: Box): string[] {
-  const { id, kind, texts } = box;
+  const { id, kind } = box;
+  const [area, texts] = [rectOf(box), marksOf(box)];
   // Readers choose the names of objects and programs, so only those may be shortened.
   const isFixedText =
     (kind === 'component' && box.target?.type !== 'program') || kind === 'meter' || kind === 'card';
-  const flaws = contains(canvas, box) ? [] : [`${id} is outside the drawing`];
+  const flaws = contains(canvas, area) ? [] : [`${id} is outside the drawing`];
   for (const [at, one] of texts.entries()) {
-    if (!contains(box, one)) flaws.push(`"${one.text}" sticks out of ${id}`);
+    if (!contains(area, one)) flaws.push(`"${one.text}" sticks out of ${id}`);
     if (one.text === '') flaws.push(`${id} has no room for a text`);
     if (isFixedText && one.text.includes('…')) flaws.push(`"${one.text}" is cut short in ${id}`);
     for (const other of texts.slice(at + 1)) {
@@ -55,9 +72,11 @@ function boxFlaws(canvas: Rect, box: Box): string[] {
 
 /** Two boxes may overlap only if the first is a card, and the second is inside it. */
 function overlapFlaws(box: Box, later: Box): string[] {
-  if (box.kind !== 'card' || !contains(box, later)) return [`${box.id} overlaps ${later.id}`];
-  return box.texts
-    .filter((one) => overlaps(one, later))
+  const area = rectOf(later);
+  if (box.kind !== 'card' || !contains(rectOf(box), area))
+    return [`${box.id} overlaps ${later.id}`];
+  return marksOf(box)
+    .filter((one) => overlaps(one, area))
     .map(({ text }) => `${later.id} covers "${text}"`);
 }
 

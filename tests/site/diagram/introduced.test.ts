@@ -9,7 +9,7 @@ import { SIZES } from './sizes.ts';
 const scene = fakeScene(stackedTopology(1, 2), 'healthy', 2);
 const whole = drawView('architecture', scene, SIZES['1366×768']);
 
-test('a component that isn’t introduced yet keeps its place, without name or lines', () => {
+test('a component that isn’t introduced yet has no box, name or lines', () => {
   const drawing = hideComponents(whole, ['kube-scheduler', 'kubelet']);
   const shapes = JSON.stringify([
     drawing.boxes.map(({ label, texts }) => [label, texts]),
@@ -17,17 +17,10 @@ test('a component that isn’t introduced yet keeps its place, without name or l
   ]);
   expect(shapes).not.toMatch(/scheduler|kubelet|logs, exec/);
   expect(shapes).toContain('kube-controller-manager');
-  const { x, y } = whole.boxes.find(({ id }) => id === 'component/cp-1/kube-scheduler')!;
-  expect(drawing.boxes).toContainEqual(expect.objectContaining({ x, y, tone: 'absent' }));
+  expect(drawing.boxes).toEqual(
+    whole.boxes.filter(({ id }) => !/scheduler|kubelet|tunnel/.test(id)),
+  );
   expect(summarize('architecture', drawing)).toContain('Everything shown is healthy');
-});
-
-test('its box names the step that introduces it', () => {
-  const hides = ['kube-scheduler', 'kubelet'];
-  const { boxes } = hideComponents(whole, hides, [{ hides }, { hides }, { hides: ['kubelet'] }]);
-  const textOf = (id: string) => boxes.find((box) => box.id === `blank/${id}`)?.texts[0]?.text;
-  expect(textOf('component/cp-1/kube-scheduler')).toBe('step 3');
-  expect(textOf('component/worker-1/kubelet')).toBe('later');
 });
 
 test('a failed component is shown even before it is introduced', () => {

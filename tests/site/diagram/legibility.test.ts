@@ -22,10 +22,11 @@ test.each(['1366×768', '390×844'] as const)('progress arrows join two boxes at
   expect(ends.filter((end) => boxes.some((box) => touches(box, end)))).toHaveLength(4);
 });
 
-test('a powered-off external etcd member is drawn as the cause of a failure', () => {
+test('a powered-off external etcd host is drawn as the cause of a failure', () => {
   const off = fakeScene(externalTopology(3, 3, 2), 'off', 0);
   const { boxes } = drawView('architecture', off, SIZES['1366×768']);
-  expect(boxes.find(({ id }) => id === 'component/etcd-1/etcd')?.tone).toBe('fault');
+  expect(boxes.find(({ id }) => id === 'host/etcd-1')?.tone).toBe('fault');
+  expect(boxes.find(({ id }) => id === 'component/etcd-1/etcd')?.tone).toBe('off');
 });
 
 test('a status text is shortened so that it doesn’t touch its box’s border', () => {
@@ -132,8 +133,32 @@ test('the controller manager has one name, and one shortening of it', () => {
     Object.values(SIZES).flatMap((size) =>
       drawView('architecture', fakeScene(stackedTopology(nodes, 2), 'healthy', 1), size)
         .boxes.filter(({ id }) => id.endsWith('/kube-controller-manager'))
-        .map(({ texts }) => texts[0]!.text),
+        .map(({ texts }) =>
+          texts.flatMap(({ style, text }) => (style === 'name' ? text : [])).join(' '),
+        ),
     ),
   );
-  expect(new Set(names)).toEqual(new Set(['kube-controller-manager', 'controllers']));
+  expect(new Set(names)).toEqual(new Set(['controller manager', 'ctrl mgr']));
 });
+
+test.each([stackedTopology(3, 2), externalTopology(3, 3, 2)])(
+  'in a chapter’s pane, all of $name has its icons, its switches and the API’s stale view',
+  (topology) => {
+    const healthy = fakeScene(topology, 'healthy', 1);
+    const machines = healthy.machines.map((one) => ({ ...one, isOn: one.name !== 'cp-2' }));
+    const { boxes } = drawView('architecture', { ...healthy, machines }, SIZES['1366×768']);
+    const components = boxes.filter(({ target }) => target?.type === 'component');
+    expect(components.map(({ tile }) => tile?.icon)).toEqual(
+      components.map(({ id }) => id.split('/')[2]),
+    );
+    const switches = boxes.flatMap(({ power }) => power ?? []);
+    expect(switches.map(({ host, isOn }) => `${host} ${isOn}`).sort()).toEqual(
+      machines
+        .flatMap(({ isOn, name }) => (name === 'workstation' ? [] : `${name} ${isOn}`))
+        .sort(),
+    );
+    expect(switches.filter(({ height, width }) => Math.min(height, width) < 24)).toEqual([]);
+    const { texts } = boxes.find(({ id }) => id === 'host/cp-2')!;
+    expect(texts.map(({ text }) => text)).toEqual(['cp-2', 'powered off', 'last: Ready']);
+  },
+);

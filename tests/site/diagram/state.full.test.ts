@@ -158,13 +158,13 @@ describe('the diagram of a cluster with one control-plane node', () => {
     run(lab.session, 5);
     expect(table('kubectl get node worker-1')[0]![1]).toBe('Ready');
     expect(shown('workloads', 'host/worker-1')).toBe(
-      'worker-1 | powered off · API still says Ready',
+      'worker-1 | powered off | last reported Ready',
     );
     // The short form must not read as a contradiction.
     const scene = lab.session.takeScene();
     const index = new ClusterIndex(scene, lab.read(), () => true);
     const host = scene.machines.find(({ name }) => name === 'worker-1')!;
-    expect(hostAppearance(index, host, { drawn: [] }).details?.[0]).toContain('off, unnoticed');
+    expect(hostAppearance(index, host, { drawn: [] }).details[1]).toContain('last: Ready');
     expect(shown('workloads', `pod/default/${pod}`)).toMatch(/down.*Running/);
 
     run(lab.session, 60);
@@ -172,6 +172,8 @@ describe('the diagram of a cluster with one control-plane node', () => {
     const [, minutes, seconds] = /eviction in (\d):(\d\d)/.exec(
       shown('workloads', 'note/worker-1'),
     )!;
+    expect(shown('architecture', `pod/default/${pod}`)).toContain(`${minutes}:${seconds}`);
+    expect(box('architecture', `pod/default/${pod}`).label).not.toContain('evict');
     run(lab.session, Number(minutes) * 60 + Number(seconds) - 3);
     expect(table(`kubectl get pod ${pod}`)[0]![2]).toBe('Running');
     run(lab.session, 5);
@@ -218,13 +220,35 @@ describe('the diagram of a cluster with three control-plane nodes', () => {
     lab.session.input({ type: 'fault', fault: { kind: 'mend', ...link } });
   });
 
+  test('a standby counts down to the Lease’s expiry, without announcing it', () => {
+    const name = 'kube-controller-manager';
+    const leader = String(leaders(name));
+    const standbys = ['cp-1', 'cp-2', 'cp-3']
+      .filter((host) => host !== leader)
+      .map((host) => `component/${host}/${name}`);
+    expect(shown('architecture', standbys[0]!)).not.toContain('Lease');
+    lab.sh(`pkill -STOP -f ^${name}; sleep 6`, leader);
+    const left = standbys.map((id) =>
+      Number(/Lease.* (\d+) s/.exec(shown('architecture', id))![1]),
+    );
+    expect(box('architecture', standbys[0]!).label).toMatch(/: standby$/);
+    run(lab.session, Math.min(...left) - 1);
+    expect(String(leaders(name))).toBe('');
+    // A standby tries again every 2 to 4.4 seconds.
+    run(lab.session, 6);
+    expect(String(leaders(name))).toMatch(/^cp-\d$/);
+    lab.sh(`pkill -KILL -f ^${name}; sleep 30`, leader);
+  });
+
   test('the cause is more prominent than its consequences, and quorum is counted', () => {
     lab.sh('mv /etc/kubernetes/manifests/etcd.yaml .; sleep 25', 'cp-2');
     const faults = draw('architecture').boxes.filter(({ tone }) => tone === 'fault');
     expect(faults.map(({ id }) => id)).toEqual(['component/cp-2/etcd']);
     expect(shown('architecture', 'component/cp-2/kube-apiserver')).toContain('not ready');
     expect(shown('architecture', 'component/lb/haproxy')).toContain('2 of 3 API servers up');
-    expect(shown('architecture', `component/${leaders('etcd')}/etcd`)).toContain('quorum: 2 of 3');
+    expect(shown('architecture', `component/${leaders('etcd')}/etcd`)).toContain(
+      '2 of 3 members up | needs 2',
+    );
     expect(shown('architecture', 'component/cp-2/kube-scheduler')).toContain('no API');
     expect(shown('architecture', 'component/cp-3/kube-scheduler')).toMatch(/leader|standby/);
 

@@ -29,7 +29,7 @@ test('doesn’t name a component that isn’t introduced yet', () => {
   const drawing = hideComponents(drawView('architecture', healthy, size), ['kube-scheduler']);
   const text = JSON.stringify(outlineDrawing(drawing));
   expect(text).not.toMatch(/scheduler|later/);
-  expect(text).toContain('1 component not introduced yet');
+  expect(text).toContain('kube-controller-manager');
 });
 
 test('an incident’s topology reads the same whatever is broken', () => {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { RequestState } from '../../../labs/observers/state/state-shape.ts';
 import { stackedTopology } from '../../../labs/topology/spec.ts';
-import { drawView } from '../../../src/diagram/index.ts';
+import { drawStep } from '../../../src/diagram/index.ts';
 import { addCustomerRequest } from '../../../src/present/customer-request.ts';
 import { fakeScene } from '../diagram/fake-scene.ts';
-import { touches } from '../diagram/geometry-flaws.ts';
+import { geometryFlaws, touches } from '../diagram/geometry-flaws.ts';
 
 /** The diagram's room in Present, at 1280×720 and at 1024×768. */
 const SIZES = [
@@ -14,10 +14,10 @@ const SIZES = [
 const scene = fakeScene(stackedTopology(1, 2), 'healthy', 1);
 const podOn = (node: string) => scene.cluster!.pods.find((one) => one.node === node)!;
 
-function draw(size: (typeof SIZES)[number], change: Partial<RequestState>) {
+function draw(size: (typeof SIZES)[number], change: Partial<RequestState>, step = {}) {
   const request = { ...scene.cluster!.requests[0]!, host: 'workstation', result: 'ok' } as const;
   const cluster = { ...scene.cluster!, requests: [{ ...request, via: 'worker-1', ...change }] };
-  const plain = drawView('architecture', scene, size);
+  const plain = drawStep('architecture', scene, size, step);
   return { plain, drawing: addCustomerRequest(plain, cluster) };
 }
 
@@ -34,6 +34,19 @@ test.each(SIZES.flatMap((size) => ['worker-1', 'worker-2'].map((node) => ({ node
     for (const [, y] of points) expect(y).toBeGreaterThan(balancer.y + balancer.height);
   },
 );
+
+test.each(SIZES)('a focus has room for the customer too, in $width px', (size) => {
+  const { ip, name } = podOn('worker-1');
+  const { drawing } = draw(size, { target: ip! }, { focus: ['kube-apiserver', 'etcd', 'pods'] });
+  const { points } = drawing.lines.find(({ kind }) => kind === 'request')!;
+  expect(
+    touches(
+      drawing.boxes.find(({ id }) => id.endsWith(name))!,
+      points.at(-1)!,
+    ),
+  ).toBe(true);
+  expect(geometryFlaws(drawing)).toEqual([]);
+});
 
 test('nothing is drawn for a request that failed, or where there’s no room', () => {
   const target = podOn('worker-2').ip!;

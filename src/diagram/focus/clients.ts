@@ -1,0 +1,118 @@
+/* kubectl, the load balancer and the collapsed workers. Each reports the causes that it hides. */
+import type { ComponentName, MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
+import { showsWorkers } from '../../../labs/lessons/kit/definition/focus.ts';
+import { plural } from '../../ui/plural.ts';
+import { hiddenFaults, hostFaults, podFaults } from '../appearance/hosts.ts';
+import { kubectlAppearance } from '../appearance/kubectl.ts';
+import { isOwnedBy } from '../appearance/workloads.ts';
+import { balancerAppearance, drawSingle } from '../architecture/balancer.ts';
+import type { ClusterIndex } from '../cluster-index.ts';
+import { drawPods } from '../pod-grid.ts';
+import type { Appearance } from '../shapes/appearance.ts';
+import { drawBox } from '../shapes/boxes.ts';
+import type { Rect } from '../shapes/geometry.ts';
+import type { Box } from '../shapes/shapes.ts';
+import type { TextVariants } from '../shapes/text.ts';
+import { matchesAny, objectSubjects } from '../subjects.ts';
+import type { ClientRow } from './layout.ts';
+import { nameAsPod } from './worker.ts';
+
+export function drawClients(index: ClusterIndex, row: ClientRow, focus: readonly string[]): Box[] {
+  const hasBalancer = focus.includes('haproxy');
+  const hidden = [
+    ...(hasBalancer ? [] : index.hosts('balancer').flatMap((host) => causesOn(index, host))),
+    ...index.programs.flatMap(({ name, status }) =>
+      status === 'running' ? [] : [[`${name} ${status}`]],
+    ),
+  ];
+  const kubectl = index
+    .hosts('workstation')
+    .slice(0, 1)
+    .map((host) => ({
+      ...drawBox('plain', row.kubectl, withBadge(kubectlAppearance(index, host), hidden)),
+      host: host.name,
+    }));
+  return [
+    ...kubectl,
+    ...(hasBalancer ? [drawActiveBalancer(index, row.middle)] : []),
+    ...(showsWorkers(focus)
+      ? drawUnscheduled(index, row.end)
+      : [drawCollapsed(index, row.end, focus)]),
+  ];
+}
+
+function drawActiveBalancer(index: ClusterIndex, area: Rect): Box {
+  const hosts = index.hosts('balancer');
+  const active = index.host(index.leader('haproxy').host)!;
+  const appearance = balancerAppearance(index, active);
+  if (hosts.length === 1) return drawSingle(active, area, appearance);
+  const hidden = hosts.flatMap((host) => causesOn(index, host, host === active ? ['haproxy'] : []));
+  return drawBox('component', area, withBadge(appearance, hidden));
+}
+
+function drawUnscheduled(index: ClusterIndex, area: Rect): Box[] {
+  return drawPods(index, index.podsOn(undefined), area, {
+    minWidth: area.width,
+    restyle: (group) => {
+      const appearance = nameAsPod(group);
+      const [status = []] = appearance.details;
+      return { ...appearance, details: [[`${status[0]}: no node`, ...status]] };
+    },
+  }).map(({ box }) => box);
+}
+
+/** One box for all the workers, named after the workload in focus while that exists. */
+function drawCollapsed(index: ClusterIndex, area: Rect, focus: readonly string[]): Box {
+  const workers = index.hosts('worker');
+  const all = [...workers, undefined].flatMap((host) => index.podsOn(host?.name));
+  const workload = index.state.workloads.find((one) =>
+    matchesAny(objectSubjects(one.kind, one), focus),
+  );
+  const pods = workload ? index.state.pods.filter((pod) => isOwnedBy(pod, workload)) : all;
+  const running = pods.filter(({ isRunning, node }) => isRunning && index.host(node)?.isOn);
+  const count = plural(running.length, 'pod');
+  const nodes = plural(new Set(running.map(({ node }) => node)).size, 'worker');
+  const isDown = running.length === 0 && pods.length > 0;
+  const appearance: Appearance = {
+    name: [workload?.name ?? plural(workers.length, 'worker')],
+    details: [[`${count} running on ${nodes}`, `${count} running`, `${count} up`]],
+    tone: isDown ? 'degraded' : 'good',
+    tile: workload ? 'pod' : 'host',
+    target: workload && {
+      type: 'workload',
+      kind: workload.kind,
+      namespace: workload.namespace,
+      name: workload.name,
+    },
+  };
+  const hidden = [...workers.flatMap((host) => causesOn(index, host)), ...podFaults(index, all)];
+  const box = drawBox(workload ? 'pod' : 'plain', area, withBadge(appearance, hidden));
+  return { ...box, subjects: ['workers', 'pods', ...workers.map(({ name }) => name)] };
+}
+
+function causesOn(
+  index: ClusterIndex,
+  host: MachineSnapshot,
+  drawn: readonly ComponentName[] = [],
+): TextVariants[] {
+  const { isOn, name } = host;
+  if (!isOn) return [[`${name} powered off`, `${name} off`]];
+  const faults = [
+    ...hostFaults(index, host),
+    ...hiddenFaults(index, host, { drawn, isFocused: true }),
+  ];
+  return faults.map((wording) => [...wording, 'fault'].map((text) => `${name}: ${text}`));
+}
+
+function withBadge(appearance: Appearance, causes: readonly TextVariants[]): Appearance {
+  if (causes.length === 0) return appearance;
+  const all = causes.map(([longest]) => longest).join(' · ');
+  const badge = causes.length > 1 ? [all, plural(causes.length, 'fault')] : causes[0]!;
+  return {
+    ...appearance,
+    details: [[...badge, 'fault'], ...appearance.details],
+    tone: appearance.tone === 'fault' ? 'fault' : 'degraded',
+    statusTone: 'fault',
+    hidesCause: true,
+  };
+}

@@ -1,0 +1,48 @@
+/*
+ * The Architecture view of a step or a demo that's about only some components. Hosts keep their
+ * order, and whatever hides a cause gets a badge that names it.
+ */
+import type { Scene } from '../../../labs/host/protocol/protocol.ts';
+import { drawExternalEtcd } from '../architecture/connections.ts';
+import { drawEtcdHost } from '../architecture/etcd-host.ts';
+import { drawRaftLinks, membersOf } from '../architecture/raft-links.ts';
+import { ClusterIndex, isUserObject } from '../cluster-index.ts';
+import { fillHeight, type Size } from '../shapes/geometry.ts';
+import { muteEffects } from '../shapes/lines.ts';
+import { combineShapes, type Drawing } from '../shapes/shapes.ts';
+import { drawClients } from './clients.ts';
+import { drawConnections } from './connections.ts';
+import { drawNode } from './control-plane.ts';
+import { layOutFocus } from './layout.ts';
+import { spacingOf } from './spacing.ts';
+import { drawWorker } from './worker.ts';
+
+/** Only the whole view has a lane for the tunnels of several API servers, or past a balancer. */
+export function canFocus({ machines }: Scene, focus: readonly string[]): boolean {
+  const { length } = machines.filter(({ role }) => role === 'control-plane');
+  return !focus.includes('tunnel') || (length === 1 && !focus.includes('haproxy'));
+}
+
+/** A demo has no terminal, so it leaves out kubectl and the rest of its row. */
+export function drawFocus(
+  scene: Scene,
+  size: Size,
+  focus: readonly string[],
+  hasClients = true,
+): Drawing {
+  const index = new ClusterIndex(scene, scene.cluster!, isUserObject);
+  const layout = fillHeight(size.height, (stretch) =>
+    layOutFocus(index, size.width, focus, spacingOf(stretch), hasClients),
+  );
+  const { clients, controlPlane, etcd, height, width, workers } = layout;
+  const shapes = combineShapes(
+    ...etcd.hosts.map((one) => ({ boxes: drawEtcdHost(index, one.host, one.card, one.layout) })),
+    ...controlPlane.hosts.map((one) => drawNode(index, one.host, one.card, one.layout)),
+    { boxes: clients ? drawClients(index, clients, focus) : [] },
+    ...workers.hosts.map((one) => drawWorker(index, one.host, one.card, one.layout)),
+    ...drawConnections(index, layout, focus),
+    ...drawExternalEtcd(index, layout),
+    ...drawRaftLinks(index, membersOf(layout)),
+  );
+  return { width, height, isFocused: true, ...muteEffects(shapes) };
+}

@@ -1,0 +1,96 @@
+import { showsWorkers } from '../../../labs/lessons/kit/definition/focus.ts';
+import { layOutEtcdHost, type EtcdHostLayout } from '../architecture/etcd-host.ts';
+import { Tier } from '../architecture/tier.ts';
+import type { ClusterIndex } from '../cluster-index.ts';
+import { bottom, centerY, isNarrow, rect, splitColumns, type Rect } from '../shapes/geometry.ts';
+import { layOutNode, type NodeLayout } from './control-plane.ts';
+import type { FocusSpacing } from './spacing.ts';
+import { layOutWorker, type WorkerLayout } from './worker.ts';
+
+/** The boxes that aren't on a host's card. */
+export interface ClientRow {
+  readonly kubectl: Rect;
+  /** The load balancer. If it isn't in focus, lines pass through its place. */
+  readonly middle: Rect;
+  /** The collapsed workers, or else the pods that have no node. */
+  readonly end: Rect;
+}
+
+/** From top to bottom, as in the whole view: external etcd, the control plane, clients, workers. */
+export interface FocusLayout {
+  readonly width: number;
+  readonly height: number;
+  readonly etcd: Tier<EtcdHostLayout>;
+  readonly controlPlane: Tier<NodeLayout>;
+  readonly clients: ClientRow | undefined;
+  readonly workers: Tier<WorkerLayout>;
+  /** With one API server and no load balancer in focus, each client has a line of its own to it. */
+  readonly isDirect: boolean;
+}
+
+/** Above the first tier, for the Raft link between the first and the last member. */
+const TOP = 7;
+/** On each side of a single control-plane node, for kubectl and for Pending pods. */
+const SIDE = 132;
+const BESIDE_WIDTH_MIN = 590;
+const NODE_WIDTH_MAX = 480;
+
+export function layOutFocus(
+  index: ClusterIndex,
+  width: number,
+  focus: readonly string[],
+  spacing: FocusSpacing,
+  hasClients: boolean,
+): FocusLayout {
+  const { box, tier: gap } = spacing;
+  const row = (y: number, margin = 0): Rect => rect(margin, y, width - 2 * margin, box);
+  const nodes = index.hosts('control-plane');
+  const isDirect = nodes.length === 1 && !focus.includes('haproxy');
+  const isBeside = hasClients && isDirect && width >= BESIDE_WIDTH_MIN;
+  const side = isBeside ? Math.max(SIDE, Math.round((width - NODE_WIDTH_MAX) / 2)) : 0;
+  const top = index.components('etcd').length > 2 ? TOP : 0;
+  const etcd = new Tier(index.hosts('etcd'), row(top), { gap, minWidth: 98 }, (card) =>
+    layOutEtcdHost(card, box),
+  );
+  const controlPlane = new Tier(
+    nodes,
+    row(etcd.hosts.length > 0 ? etcd.bottom + gap : top, side),
+    { gap, minWidth: 98 },
+    (card) => layOutNode(index, card, focus, spacing),
+  );
+  const clients = isBeside
+    ? layOutBeside(row(centerY(controlPlane.hosts[0]!.layout.apiserver) - box / 2), side)
+    : layOutBelow(row(controlPlane.bottom + gap));
+  const end = hasClients && !isBeside ? bottom(clients.end) : controlPlane.bottom;
+  const workers = new Tier(
+    showsWorkers(focus) ? index.hosts('worker') : [],
+    row(end + gap),
+    { gap, minWidth: 136 },
+    (card) => layOutWorker(card, focus, spacing),
+  );
+  const height = workers.hosts.length > 0 ? workers.bottom : end;
+  return {
+    width,
+    height,
+    etcd,
+    controlPlane,
+    clients: hasClients ? clients : undefined,
+    workers,
+    isDirect,
+  };
+}
+
+function layOutBeside(row: Rect, side: number): ClientRow {
+  return {
+    kubectl: { ...row, x: side - SIDE, width: SIDE - 22 },
+    middle: row,
+    end: { ...row, x: row.width - side + 8, width: Math.min(170, side - 8) },
+  };
+}
+
+function layOutBelow(row: Rect): ClientRow {
+  const [kubectl, middle, end] = isNarrow(row.width)
+    ? splitColumns(row, [0.8, 1.1, 1], 14)
+    : splitColumns(row, [1, 1.15, 1], 44);
+  return { kubectl: kubectl!, middle: middle!, end: end! };
+}

@@ -1,0 +1,49 @@
+/* Applies a step's `focus` and `hides` to a view. */
+import type { Scene } from '../../labs/host/protocol/protocol.ts';
+import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
+import { drawFirstView, WIDTH_MIN, type DrawScene } from './first-view.ts';
+import { canFocus, drawFocus } from './focus/index.ts';
+import { hideComponents, hideServices } from './hide-components.ts';
+import type { Size } from './shapes/geometry.ts';
+import type { Drawing } from './shapes/shapes.ts';
+
+export type StepLimits = Pick<StepText, 'focus' | 'hides' | 'highlight' | 'isUnguided'>;
+
+/** In *Your turn*, a focus would tell the reader where to look. */
+export function focusOfStep(step: StepLimits | undefined): StepText['focus'] {
+  return step?.isUnguided ? undefined : step?.focus;
+}
+
+export function drawLimited(
+  draw: DrawScene,
+  scene: Scene,
+  size: Size,
+  step: StepLimits | undefined,
+  subjects = step?.highlight ?? [],
+): Drawing {
+  const focus = focusOfStep(step);
+  if (focus && draw === drawFirstView && canFocus(scene, focus))
+    return drawFocus(scene, { ...size, width: Math.max(WIDTH_MIN, size.width) }, focus);
+  if (!step?.hides) return draw(scene, size, subjects);
+  const cluster = hideServices(scene.cluster!, step.hides);
+  return hideComponents(draw({ ...scene, cluster }, size, subjects), step.hides);
+}
+
+/** Whether a trace or a *Why?* chain visits a host, component or pod that has no box in a focus. */
+export function leavesFocus(
+  scene: Scene,
+  focus: readonly string[],
+  places: readonly string[],
+): boolean {
+  if (places.length === 0) return false;
+  const { boxes } = drawFocus(scene, { width: WIDTH_MIN, height: 0 }, focus);
+  const isDrawn = (place: string): boolean =>
+    boxes.some(
+      ({ host, id }) => host === place || id === `host/${place}` || id === `component/${place}`,
+    );
+  return places.some((place) => {
+    const [first] = place.split('/');
+    if (first === 'Pod') return !focus.includes('pods');
+    return scene.machines.some(({ name }) => name === first) && !isDrawn(place);
+  });
+}

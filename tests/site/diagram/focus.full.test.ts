@@ -1,0 +1,142 @@
+import { describe, expect, test } from 'vitest';
+import type { ComponentState, Scene } from '../../../labs/host/protocol/protocol.ts';
+import { lessons } from '../../../labs/lessons/index.ts';
+import { checkFocus, type Focus } from '../../../labs/lessons/kit/definition/focus.ts';
+import { externalTopology, stackedTopology, virtualTopology } from '../../../labs/topology/spec.ts';
+import { drawStep } from '../../../src/diagram/index.ts';
+import type { Box } from '../../../src/diagram/shapes/shapes.ts';
+import { leavesFocus } from '../../../src/diagram/step-drawing.ts';
+import { findPointed } from '../../../src/diagram/subjects.ts';
+import { fakeScene } from './fake-scene.ts';
+import { geometryFlaws } from './geometry-flaws.ts';
+import { SIZES } from './sizes.ts';
+
+const essentials = lessons.flatMap(({ words }) =>
+  words.id.startsWith('essentials') ? words.steps : [],
+);
+const FOCUSES: readonly Focus[] = [
+  ...new Map(essentials.map(({ focus = [] }) => [focus.join(), focus])).values(),
+  ['etcd', 'kube-scheduler'],
+  ['haproxy', 'kubelet', 'containerd', 'kube-proxy'],
+];
+const HIGH_AVAILABILITY: Focus = ['kube-apiserver', 'etcd', 'haproxy', 'Deployment/shop'];
+const stacked = fakeScene(stackedTopology(3, 2), 'healthy', 2);
+
+function boxesOf(scene: Scene, focus: Focus): readonly Box[] {
+  return drawStep('architecture', scene, SIZES['1366×768'], { focus }).boxes;
+}
+
+function withComponent(scene: Scene, changed: ComponentState): Scene {
+  const components = scene.cluster!.components.map((one) =>
+    one.host === changed.host && one.name === changed.name ? changed : one,
+  );
+  return { ...scene, cluster: { ...scene.cluster!, components } };
+}
+
+/** Whether a box is drawn as a cause, or has a badge for one. */
+function isAlarming({ texts, tone }: Box): boolean {
+  return tone === 'fault' || texts.some((text) => text.tone === 'fault');
+}
+
+describe.each([
+  stackedTopology(1, 2),
+  stackedTopology(3, 2),
+  stackedTopology(5, 4),
+  externalTopology(3, 3, 2),
+  externalTopology(3, 1, 1),
+  virtualTopology(2, 3),
+])('a focus on $name', (topology) => {
+  const healthy = fakeScene(topology, 'healthy', 2);
+
+  test('has nothing overlapping, clipped or crossed', () => {
+    const flaws = (['healthy', 'stopped', 'partitioned', 'off'] as const).flatMap((health) => {
+      const scene = fakeScene(topology, health, 3);
+      return FOCUSES.flatMap((focus) =>
+        Object.entries(SIZES).flatMap(([name, size]) =>
+          geometryFlaws(drawStep('architecture', scene, size, { focus })).map(
+            (flaw) => `${focus.join('+')}, ${name}, ${health}: ${flaw}`,
+          ),
+        ),
+      );
+    });
+    expect(flaws).toEqual([]);
+  });
+
+  test('never hides a cause, and moves nothing to show it', () => {
+    const hosts = healthy.machines.filter(({ role }) => role !== 'workstation');
+    const faults = [
+      ...healthy.cluster!.components.map(({ host, name }) => ({
+        host,
+        scene: withComponent(healthy, { host, name, status: 'stopped' }),
+      })),
+      ...hosts.map(({ name: host }) => ({
+        host,
+        scene: {
+          ...healthy,
+          machines: healthy.machines.map((one) => ({ ...one, isOn: one.name !== host })),
+        },
+      })),
+    ];
+    const places = (boxes: readonly Box[]): string => boxes.map(({ x, y }) => [x, y]).join();
+    for (const focus of FOCUSES) {
+      const before = boxesOf(healthy, focus);
+      expect(before.filter(isAlarming)).toEqual([]);
+      for (const { host, scene } of faults) {
+        const boxes = boxesOf(scene, focus);
+        expect(
+          boxes
+            .filter(isAlarming)
+            .map(({ label }) => label)
+            .join(),
+          focus.join(),
+        ).toContain(host);
+        expect(places(boxes)).toBe(places(before));
+      }
+    }
+  });
+});
+
+test('every guided step of Essentials has a valid focus', () => {
+  const guided = essentials.filter(({ id }) => id !== 'your-turn');
+  expect(guided.length).toBeGreaterThan(15);
+  expect(guided.filter(({ focus }) => !focus || checkFocus(focus).length > 0)).toEqual([]);
+});
+
+test('a focus draws only what it names, except in Your turn', () => {
+  const names = (boxes: readonly Box[]): Set<string> =>
+    new Set(boxes.filter(({ kind }) => kind !== 'card').map(({ texts }) => texts[0]!.text));
+  expect(names(boxesOf(stacked, HIGH_AVAILABILITY))).toEqual(
+    new Set(['etcd', 'API server', 'kubectl', 'Load balancer', 'shop']),
+  );
+  const step = { focus: HIGH_AVAILABILITY, isUnguided: true } as const;
+  expect(names(drawStep('architecture', stacked, SIZES['1366×768'], step).boxes)).toContain(
+    'kubelet',
+  );
+});
+
+test('a hidden component gets a badge if it’s broken, but not if it merely suffers', () => {
+  const badges = (state: Pick<ComponentState, 'problem' | 'status'>): string[] =>
+    boxesOf(withComponent(stacked, { host: 'cp-2', name: 'kube-apiserver', ...state }), ['etcd'])
+      .filter(({ hidesCause }) => hidesCause)
+      .map(({ label }) => label);
+  expect(badges({ status: 'frozen' })).toEqual(['cp-2: API server frozen, Ready']);
+  expect(badges({ status: 'running', problem: 'not ready' })).toEqual([]);
+});
+
+test.each([
+  ['cp-1/etcd', false],
+  ['lb', false],
+  ['cp-1/kube-scheduler', true],
+  ['worker-1', true],
+  ['Pod/default/hello', true],
+])('a chain through %s leaves the focus: %s', (place, expected) => {
+  expect(leavesFocus(stacked, HIGH_AVAILABILITY, ['cp-2', place])).toBe(expected);
+});
+
+test('a name in the text points at whatever stands for it', () => {
+  const pointed = (name: string, focus: Focus): string[] =>
+    findPointed(boxesOf(stacked, focus), [name]).map(({ id }) => id);
+  expect(pointed('workers', ['pods'])).toEqual(['host/worker-1', 'host/worker-2']);
+  expect(pointed('worker-1', HIGH_AVAILABILITY)).toEqual(['workload/Deployment/default/shop']);
+  expect(pointed('Deployment/shop', ['pods'])[0]).toMatch(/^pod\/default\/shop-/);
+});
