@@ -220,26 +220,6 @@ describe('the diagram of a cluster with three control-plane nodes', () => {
     lab.session.input({ type: 'fault', fault: { kind: 'mend', ...link } });
   });
 
-  test('a standby counts down to the Lease’s expiry, without announcing it', () => {
-    const name = 'kube-controller-manager';
-    const leader = String(leaders(name));
-    const standbys = ['cp-1', 'cp-2', 'cp-3']
-      .filter((host) => host !== leader)
-      .map((host) => `component/${host}/${name}`);
-    expect(shown('architecture', standbys[0]!)).not.toContain('Lease');
-    lab.sh(`pkill -STOP -f ^${name}; sleep 6`, leader);
-    const left = standbys.map((id) =>
-      Number(/Lease.* (\d+) s/.exec(shown('architecture', id))![1]),
-    );
-    expect(box('architecture', standbys[0]!).label).toMatch(/: standby$/);
-    run(lab.session, Math.min(...left) - 1);
-    expect(String(leaders(name))).toBe('');
-    // A standby tries again every 2 to 4.4 seconds.
-    run(lab.session, 6);
-    expect(String(leaders(name))).toMatch(/^cp-\d$/);
-    lab.sh(`pkill -KILL -f ^${name}; sleep 30`, leader);
-  });
-
   test('the cause is more prominent than its consequences, and quorum is counted', () => {
     lab.sh('mv /etc/kubernetes/manifests/etcd.yaml .; sleep 25', 'cp-2');
     const faults = draw('architecture').boxes.filter(({ tone }) => tone === 'fault');
@@ -276,4 +256,25 @@ describe('the diagram of a cluster with three control-plane nodes', () => {
       ]);
     },
   );
+
+  test('a standby counts down to the Lease’s expiry, without announcing it', () => {
+    for (const host of ['cp-2', 'cp-3']) lab.sh('mv etcd.yaml /etc/kubernetes/manifests/', host);
+    run(lab.session, 120);
+    const name = 'kube-controller-manager';
+    const leader = String(leaders(name));
+    const standbys = ['cp-1', 'cp-2', 'cp-3']
+      .filter((host) => host !== leader)
+      .map((host) => `component/${host}/${name}`);
+    expect(shown('architecture', standbys[0]!)).not.toContain('Lease');
+    lab.sh(`pkill -STOP -f ^${name}; sleep 6`, leader);
+    const left = standbys.map((id) =>
+      Number(/Lease.* (\d+) s/.exec(shown('architecture', id))![1]),
+    );
+    expect(box('architecture', standbys[0]!).label).toMatch(/: standby$/);
+    run(lab.session, Math.min(...left) - 1);
+    expect(String(leaders(name))).toBe('');
+    // A standby tries again every 2 to 4.4 seconds.
+    run(lab.session, 6);
+    expect(String(leaders(name))).toMatch(/^cp-\d$/);
+  });
 });
