@@ -17,7 +17,7 @@ import { drawRequests } from './requests.ts';
 import { chooseServices, recentRequests } from './services.ts';
 
 const SIDE_WIDTH = 112;
-const NODE_WIDTH_MIN = 290;
+const NODE_WIDTH_MIN = 278;
 const ROW_GAP = 14;
 /** When the workers need several rows, lines run down this margin on the right. */
 const TRUNK_ROOM = 16;
@@ -97,11 +97,11 @@ function layOut(count: number, services: number, width: number, stretch: Stretch
     !isNarrow(width) &&
     (count < 2 || width >= SIDE_WIDTH + 2 * (NODE_WIDTH_MIN + GUTTER));
   const left = hasSide ? SIDE_WIDTH + GUTTER : 0;
-  const wraps = columnCount(count, width - left, NODE_WIDTH_MIN - (hasSide ? 0 : 30)) < count;
+  const wraps = columnCount(count, width - left, NODE_WIDTH_MIN - (hasSide ? 0 : 18)) < count;
   const room = width - left - (wraps || !hasSide ? TRUNK_ROOM : 0);
   const api = rect(0, 0, left + room, apiObjectsHeight(left + room, services, box));
   const top = bottom(api) + gap;
-  const columns = columnCount(count, room, NODE_WIDTH_MIN - (hasSide ? 0 : 30));
+  const columns = columnCount(count, room, NODE_WIDTH_MIN - (hasSide ? 0 : 18));
   const height = nodeHeight(columnWidth(room, columns), spacing);
   const workers = grid(rect(left, top, room, height), count, columns, [GUTTER, gap]);
   const end = workers.length > 0 ? bottom(workers.at(-1)!) : top + height;

@@ -2,7 +2,7 @@ import type { MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import { componentAppearance } from '../appearance/components.ts';
 import { hostAppearance } from '../appearance/hosts.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
-import { captionOf } from '../host-card.ts';
+import { captionOf, drawHostCard } from '../host-card.ts';
 import { POD_GAP } from '../pod-grid.ts';
 import { isProblem, type Appearance } from '../shapes/appearance.ts';
 import { drawBox } from '../shapes/boxes.ts';
@@ -80,6 +80,10 @@ export function drawControlPlane(
           ...(unhealthy > 0 ? { tone: 'degraded', icon: 'warning' } : { tone: 'normal' }),
         };
   const caption = captionOf(card, 'bottom');
+  const frame =
+    machines.length === 1
+      ? drawHostCard(index, machines[0]!, card, caption, appearance)
+      : [drawCard(card, caption, appearance)];
   const row = { ...rowOf(card, 0, spacing.pod), y: caption.name.y - spacing.pod };
   // In a short card, kube-proxy sits beside the pods, and requests arrive from above.
   const isLow = row.y - card.y < PADDING + PROXY_HEIGHT;
@@ -90,7 +94,7 @@ export function drawControlPlane(
   const backends = drawBackends(index, hosts, pods!, traffic.requests);
   return {
     ...combineShapes({
-      boxes: [drawCard(card, caption, appearance), proxy, ...backends.map(({ box }) => box)],
+      boxes: [...frame, proxy, ...backends.map(({ box }) => box)],
     }),
     hosts,
     card,
