@@ -24,6 +24,8 @@ export type CodeBlock =
 const TRANSCRIPTS = ['console', 'shell-session', 'sh-session', 'shellsession', 'terminal'];
 const SHELLS = ['sh', 'bash', 'shell', 'zsh', ...TRANSCRIPTS];
 const MARKS = ['check', 'solution', 'fails', 'skip'];
+const WORD = /([^\s=]+)(?: ?= ?("[^"]*"|'[^']*'|\S*))?/g;
+const QUOTED = /^(["'])(.*)\1$/;
 const FILE_NAME = /^(?:[~.]?\/[\w./-]+|[\w./-]*\.[a-zA-Z]\w*)$/;
 
 export function readCodeBlock(
@@ -99,6 +101,12 @@ export function readCaption(info: string): string | undefined {
   return forms.find((form) => form !== undefined);
 }
 
+/** The value of `name=VALUE` in the text after a block's opening fence. */
+export function readAttribute({ info }: CodeElement, name: string): string | undefined {
+  const words = [...straightenShell(unwrapAttributes(info)).matchAll(WORD)];
+  return words.findLast((word) => word[1] === name)?.[2]?.replace(QUOTED, '$2');
+}
+
 interface Info {
   readonly language: string;
   readonly marks: readonly string[];
@@ -119,7 +127,7 @@ function unwrapAttributes(info: string): string {
 
 /** Unknown words are ignored, since they may be for another tool, such as `showLineNumbers`. */
 function readInfo(info: string, fail: (message: string) => never): Info {
-  const words = straightenShell(info).matchAll(/([^\s=]+)(?: ?= ?("[^"]*"|'[^']*'|\S*))?/g);
+  const words = straightenShell(info).matchAll(WORD);
   const values = new Map<string, string>();
   const bare: string[] = [];
   for (const [, name = '', value] of words) {
@@ -129,7 +137,7 @@ function readInfo(info: string, fail: (message: string) => never): Info {
     if (near !== undefined) fail(`Unknown word \`${name}\`. Did you mean \`${near}\`?`);
     if (name === 'on' && !value) fail('`on` needs a host, as in `on=cp-1`.');
     if (value === undefined) bare.push(name);
-    else values.set(name, value.replace(/^(["'])(.*)\1$/, '$2'));
+    else values.set(name, value.replace(QUOTED, '$2'));
   }
   return {
     language: languageOf(info),

@@ -210,6 +210,7 @@ function outlineIncident(sections: readonly Section[], textOf: TextOf): Outline 
 
 function makeStep(id: string, title: string, text: string, from: readonly Section[]): MarkdownStep {
   const manualSteps = from.flatMap((section) => section.manualSteps);
+  const focus = from.at(-1)?.focus;
   return {
     id,
     title,
@@ -219,6 +220,7 @@ function makeStep(id: string, title: string, text: string, from: readonly Sectio
     blocks: from.flatMap(({ blocks }) => blocks),
     ...(manualSteps.length > 0 && { manualSteps }),
     checks: from.flatMap(({ checks }) => checks),
+    ...(focus && { focus }),
   };
 }
 

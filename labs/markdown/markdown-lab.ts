@@ -1,3 +1,4 @@
+import type { Focus } from '../lessons/kit/definition/focus.ts';
 import type { TopologySpec } from '../topology/spec.ts';
 
 /** A mistake in a lab file. The message is a full sentence for the file's author. */
@@ -82,6 +83,7 @@ export interface MarkdownStep {
   readonly blocks: readonly CommandBlock[];
   readonly manualSteps?: readonly ManualStep[];
   readonly checks: readonly CheckBlock[];
+  readonly focus?: Focus;
 }
 
 export interface MarkdownLab {

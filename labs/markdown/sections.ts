@@ -1,7 +1,9 @@
 /* Divides a document at its `##` headings, and sorts each section's blocks by what they're for. */
+import type { Focus } from '../lessons/kit/definition/focus.ts';
 import { readCodeBlock, type CodeBlock } from './code-blocks.ts';
 import { findPromptHosts } from './commands.ts';
 import type { CodeElement, Element, LineRange } from './elements.ts';
+import { readFocus } from './focus.ts';
 import type { Frontmatter } from './frontmatter.ts';
 import {
   LabFileError,
@@ -22,6 +24,7 @@ export interface Section {
   readonly manualSteps: ManualStep[];
   readonly skippedLines: number[];
   readonly checks: CheckBlock[];
+  focus?: Focus;
   readonly files: (LineRange & { readonly path: string; readonly text: string })[];
   /** The checks, solutions, hints and HTML comments, which the reader doesn't see in the text. */
   readonly hidden: LineRange[];
@@ -32,9 +35,10 @@ const COMMANDS_MAX = 1_000;
 
 export function readSections(
   elements: readonly Element[],
-  { settings, topology }: Frontmatter,
+  frontmatter: Frontmatter,
   mistakes: Mistakes,
 ): Section[] {
+  const { settings, topology } = frontmatter;
   const allCode = elements.filter((element) => element.kind === 'code');
   const applied = settings && new AppliedSettings(settings, allCode, topology);
   const sections = [makeSection(undefined)];
@@ -51,6 +55,7 @@ export function readSections(
     } else if (element.kind === 'code') {
       const code = mistakes.attempt(() => readCodeBlock(element, topology, applied));
       if (code) commandCount += addCode(section, element, code, applied);
+      if (code) mistakes.attempt(() => addFocus(section, element, code, frontmatter));
       if (commandCount <= COMMANDS_MAX) continue;
       throw new LabFileError(element.line, `A lab has at most ${COMMANDS_MAX} commands.`);
     } else if (element.kind === 'hint' || element.kind === 'comment') {
@@ -107,4 +112,16 @@ function addCode(
   }
   if (code.kind !== 'commands') section.hidden.push(element);
   return new Set(code.blocks.flatMap(({ commands }) => commands)).size;
+}
+
+function addFocus(
+  section: Section,
+  element: CodeElement,
+  { kind }: CodeBlock,
+  frontmatter: Frontmatter,
+): void {
+  const context = { frontmatter, isCheck: kind === 'check', earlier: section.focus };
+  const { focus, warning } = readFocus(element, context);
+  if (focus) section.focus = focus;
+  if (warning) section.warnings.push(warning);
 }

@@ -16,6 +16,7 @@ export function describeLab(file: MarkdownLab): LessonText {
       title: step.title,
       text: step.text,
       hints: step.hints,
+      ...(step.focus && { focus: step.focus }),
       solution: describeSolution(step),
       done: isIncident ? 'the incident is resolved.' : 'the check passes.',
     })),
