@@ -77,10 +77,10 @@ test('the lab can be used without a mouse', async ({ page }) => {
   await lab.expectDone(1);
   await lab.run('etcdctl put course started');
   await lab.expectDone(2);
-  await fault('etcd-2', 2, 'Stop etcd');
+  await fault('etcd-2', 4, 'Stop etcd');
   await lab.run('etcdctl put course one-down');
   await lab.expectDone(3);
-  await fault('etcd-3', 3, 'Stop etcd');
+  await fault('etcd-3', 6, 'Stop etcd');
   await lab.type('etcdctl put course two-down');
   await keyboard.press('Escape');
   await lab.tabTo(lab.clock, 'Shift+Tab');
@@ -91,7 +91,7 @@ test('the lab can be used without a mouse', async ({ page }) => {
   await lab.tabTo(terminal);
   await lab.run('etcdctl get course --consistency=s');
   await lab.expectDone(6);
-  await fault('etcd-2', 2, 'Start etcd');
+  await fault('etcd-2', 4, 'Start etcd');
   await lab.run('etcdctl put course back');
   await lab.run('etcdctl get course');
   await lab.expectDone(7);
@@ -118,6 +118,18 @@ test('the diagram, the terminal and the clock respond to input', async ({ page }
       await page.keyboard.press('Enter');
       await expect(link).toHaveAccessibleName(state);
     }
+  });
+
+  await test.step('powers a host off with its switch, and undoes that', async () => {
+    const power = lab.picture.getByRole('switch', { name: 'Power of etcd-2' });
+    await lab.machine('etcd-2').press('ArrowRight');
+    await expect(power).toBeFocused();
+    await page.keyboard.press('Space');
+    await expect(lab.machine('etcd-2')).toHaveAccessibleName('etcd-2 powered off');
+    await expect(power).not.toBeChecked();
+    await lab.lab.getByRole('button', { name: /^Undo/ }).click();
+    await expect(power).toBeChecked();
+    await lab.expectPrompt();
   });
 
   await test.step('sends typing to the terminal after a click on Run', async () => {

@@ -24,6 +24,11 @@ export function rectAround(centre: Point, size: { width: number; height: number 
   return { x: centre.x - width / 2, y: centre.y - height / 2, width, height };
 }
 
+/** Moves each edge outwards, or inwards if `byPx` is negative. */
+export function grow({ x, y, width, height }: Rect, byPx: number): Rect {
+  return { x: x - byPx, y: y - byPx, width: width + 2 * byPx, height: height + 2 * byPx };
+}
+
 /** The line between two cards' centres, clipped to their edges. */
 export function routeBetween(from: Rect, to: Rect): Route {
   return [exitPoint(from, centreOf(to)), exitPoint(to, centreOf(from))];

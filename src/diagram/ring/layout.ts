@@ -42,12 +42,12 @@ export const LEGEND_ROW_PX = 17;
 
 /** Largest first. Cards under 60 px have no room for the term and revision. */
 const CARD_SIZES: readonly Size[] = [
-  { width: 156, height: 66 },
-  { width: 136, height: 62 },
-  { width: 108, height: 42 },
+  { width: 172, height: 78 },
+  { width: 144, height: 72 },
+  { width: 110, height: 46 },
 ];
-const STATION: Size = { width: 104, height: 42 };
-const QUORUM: Size = { width: 164, height: 46 };
+const STATION: Size = { width: 150, height: 46 };
+const QUORUM: Size = { width: 164, height: 60 };
 /** Leaves room for a link's handle between two cards. */
 const CARD_GAP_PX = 26;
 /** Room for the focus ring. */
@@ -85,7 +85,7 @@ export function layOutFigure(members: readonly string[]): Omit<Layout, 'legend'>
   const width = Math.max(340, minimumAcross(members.length).width);
   const quorum = { x: (width - QUORUM.width) / 2, y: MARGIN_PX, ...QUORUM };
   const top = QUORUM.height + 18;
-  for (let height = members.length > 2 ? 180 : 70; ; height += 20) {
+  for (let height = members.length > 2 ? 190 : 80; ; height += 20) {
     const area = { x: MARGIN_PX, y: top, width: width - 2 * MARGIN_PX, height };
     const places = placeMembers(members.length, area, false);
     if (!places) continue;

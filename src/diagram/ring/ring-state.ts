@@ -3,7 +3,6 @@ import type { Scene, MachineSnapshot } from '../../../labs/host/protocol/protoco
 import type { Target } from '../target.ts';
 import { findComponent, linksBetween, quorumOf, raftStateOf } from '../scene/scene-queries.ts';
 import { WORKSTATION } from './layout.ts';
-import { plural } from '../../ui/plural.ts';
 
 export type Tone = 'leader' | 'healthy' | 'plain' | 'electing' | 'fault';
 
@@ -11,6 +10,7 @@ export interface HostView {
   readonly name: string;
   readonly tone: Tone;
   readonly status: string;
+  readonly isOff?: true;
   readonly raft?: { readonly term: number; readonly revision: number };
   /** A fault that leaves the member running. */
   readonly problem?: string;
@@ -28,13 +28,13 @@ export interface QuorumView {
   readonly tone: Tone;
   readonly title: string;
   readonly detail: string;
+  readonly members: number;
+  readonly available: number;
+  readonly needed: number;
 }
 
-/** Marks that tell the tones apart without colour. */
-export const TONE_MARKS: Readonly<Partial<Record<Tone, string>>> = { leader: '★ ', fault: '✕ ' };
-
 export function viewHost(scene: Scene, { name, isOn, disk }: MachineSnapshot): HostView {
-  if (!isOn) return { name, tone: 'fault', status: 'powered off' };
+  if (!isOn) return { name, tone: 'fault', status: 'powered off', isOff: true };
   const member = findComponent(scene, { host: name, name: 'etcd' });
   const raft = raftStateOf(scene, name);
   const problem = disk ? `disk ${disk.isFull ? 'full' : 'slow'}` : raft?.hasNoSpace && 'NOSPACE';
@@ -77,13 +77,13 @@ export function viewQuorum(scene: Scene, hosts: readonly HostView[]): QuorumView
   const isSplit =
     scene.links.some(({ state }) => state === 'cut') &&
     hosts.filter(({ raft }) => raft).length > available;
-  const total = isSplit ? `${members} connected` : `${plural(members, 'member')} up`;
-  const detail = `${available} of ${total}`;
-  const needed = `needs ${Math.floor(members / 2) + 1}`;
-  if (!hasQuorum) return { tone: 'fault', title: `No quorum: ${needed}`, detail };
+  const needed = Math.floor(members / 2) + 1;
+  const detail = `${available} of ${members} ${isSplit ? 'connected' : 'up'}, needs ${needed}`;
+  const count = { detail, members, available, needed };
+  if (!hasQuorum) return { ...count, tone: 'fault', title: 'No quorum' };
   if (!hosts.some(({ tone }) => tone === 'leader'))
-    return { tone: 'electing', title: 'Electing a leader', detail };
-  return { tone: 'healthy', title: 'Has quorum', detail };
+    return { ...count, tone: 'electing', title: 'Electing a leader' };
+  return { ...count, tone: 'healthy', title: 'Has quorum' };
 }
 
 export function linkTarget(a: string, b: string): Target {
@@ -97,7 +97,7 @@ export function hostOf(target: Target | undefined): string | undefined {
   return target && 'host' in target ? target.host : undefined;
 }
 
-/** Whether a step's `highlight` names a host, or the etcd member on it. */
+/** Whether a list of subjects, such as a step's `highlight`, names a host or its etcd member. */
 export function isHighlighted(highlight: readonly string[], host: string): boolean {
   const names = host === WORKSTATION ? [host, 'kubectl'] : [host, 'etcd', `${host}/etcd`];
   return names.some((name) => highlight.includes(name));

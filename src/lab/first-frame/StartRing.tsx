@@ -1,3 +1,4 @@
+import { placeSwitch } from '../../diagram/ring/card-layout.ts';
 import Card from '../../diagram/ring/Card.tsx';
 import { Legend, QuorumBadge } from '../../diagram/ring/Labels.tsx';
 import { layOutRing } from '../../diagram/ring/layout.ts';
@@ -29,6 +30,13 @@ export default function StartRing({ scene, steps, size, name }: StartProps) {
             host={host}
             place={cards.get(host.name)!}
             isHighlighted={isHighlighted(steps[0]?.highlight ?? [], host.name)}
+            hasSwitch
+          />
+          <rect
+            class="q-ring-shape"
+            {...placeSwitch(cards.get(host.name)!)}
+            rx="12"
+            data-pick={`power/${host.name}`}
           />
         </g>
       ))}

@@ -5,11 +5,11 @@ import { rectAround } from '../../../diagram/ring/geometry.ts';
 import { Legend, QuorumBadge } from '../../../diagram/ring/Labels.tsx';
 import type { Layout } from '../../../diagram/ring/layout.ts';
 import Link, { LinkMark } from '../../../diagram/ring/Link.tsx';
+import HostControls from './HostControls.tsx';
 import LinkHitAreas from './LinkHitAreas.tsx';
 import { useCounts } from './message-counts.ts';
 import Messages from './Messages.tsx';
 import {
-  describeHost,
   isHighlighted,
   linkTarget,
   viewHost,
@@ -60,6 +60,8 @@ export default function Drawing({ session, scene, layout, scale }: Props) {
             host={host}
             place={cards.get(host.name)!}
             isHighlighted={isHighlighted(diagram.highlight.value, host.name)}
+            isPointed={isHighlighted(diagram.pointed.value, host.name)}
+            hasSwitch
           />
         ))}
         {links.map(({ key, ...props }) => (
@@ -69,18 +71,7 @@ export default function Drawing({ session, scene, layout, scale }: Props) {
         {trace && <TraceLayer trace={trace} layout={layout} />}
       </g>
       <LinkHitAreas diagram={diagram} layout={layout} />
-      <Toolbar label="Hosts">
-        {hosts.map((host, at) => (
-          <Shape
-            key={host.name}
-            diagram={diagram}
-            target={{ type: 'host', host: host.name }}
-            label={describeHost(host)}
-            place={cards.get(host.name)!}
-            isFirst={at === 0}
-          />
-        ))}
-      </Toolbar>
+      <HostControls session={session} scene={scene} cards={cards} />
       <Toolbar label="Links">
         {links.map(({ key, place: { a, b, handle }, link }, at) => (
           <Shape

@@ -24,14 +24,6 @@ export default function Shape({ diagram, target, label, place, isFirst }: Props)
   const toggle = (): void => {
     diagram.selected.value = isSelected ? undefined : target;
   };
-  const onKeyDown = (event: KeyboardEvent): void => {
-    const all = siblingsOf(event);
-    const next = nextIndex(event.key, all.indexOf(event.currentTarget as SVGElement), all.length);
-    if (next !== undefined) all[next]?.focus();
-    else if (event.key === 'Enter' || event.key === ' ') toggle();
-    else return;
-    event.preventDefault();
-  };
   return (
     <rect
       class="q-ring-shape"
@@ -43,11 +35,23 @@ export default function Shape({ diagram, target, label, place, isFirst }: Props)
       aria-expanded={isSelected}
       data-target={id}
       tabindex={isFirst ? 0 : -1}
-      onClick={toggle}
-      onKeyDown={onKeyDown}
-      onFocus={becomeTabStop}
+      {...handlersFor(toggle)}
     />
   );
+}
+
+/** The event handlers of a control in a `Toolbar`. */
+export function handlersFor(activate: () => void) {
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const all = siblingsOf(event);
+    const next = nextIndex(event.key, all.indexOf(event.currentTarget as SVGElement), all.length);
+    if (next !== undefined) all[next]?.focus();
+    else if (event.key !== 'Enter' && event.key !== ' ') return;
+    // A held key would otherwise record a power cut many times a second.
+    else if (!event.repeat) activate();
+    event.preventDefault();
+  };
+  return { onClick: activate, onKeyDown, onFocus: becomeTabStop };
 }
 
 /** One Tab stop for its shapes. The arrow keys move between them. */
@@ -61,7 +65,7 @@ export function Toolbar({ label, children }: { label: string; children: Componen
 
 function siblingsOf({ currentTarget }: Event): SVGElement[] {
   const toolbar = (currentTarget as Element).closest('[role=toolbar]')!;
-  return [...toolbar.querySelectorAll<SVGElement>('[role=button]')];
+  return [...toolbar.querySelectorAll<SVGElement>('[data-target]')];
 }
 
 function becomeTabStop(event: FocusEvent): void {

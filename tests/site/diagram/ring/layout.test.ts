@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { cardLines, LINE_PX } from '../../../../src/diagram/ring/card-lines.ts';
+import { layOutCard, LINE_PX, placeSwitch } from '../../../../src/diagram/ring/card-layout.ts';
 import { rectAround, overlaps, touches } from '../../../../src/diagram/ring/geometry.ts';
 import { layOutFigure, layOutRing } from '../../../../src/diagram/ring/layout.ts';
 import type { HostView } from '../../../../src/diagram/ring/ring-state.ts';
@@ -11,12 +11,10 @@ const STAGES = [
   { width: 366, height: 600 },
 ];
 const COUNTS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
-/** Generous average letter widths: the detail line is 12 px, the others are 13 px and bold. */
-const LETTER_PX = { name: 7.8, status: 7.4, problem: 7.4, detail: 6.3 };
 
 const raft = { term: 12, revision: 123_456 };
 const WORDIEST: readonly HostView[] = [
-  { name: 'etcd-9', tone: 'fault', status: 'powered off' },
+  { name: 'etcd-9', tone: 'fault', status: 'powered off', isOff: true },
   { name: 'etcd-9', tone: 'electing', status: 'pre-candidate', raft },
   { name: 'etcd-9', tone: 'leader', status: 'leader', raft, problem: 'disk slow' },
 ];
@@ -65,11 +63,19 @@ describe.each(STAGES)('the etcd ring in a box of $width×$height', (stage) => {
       expect.soft(nearest, `${a}–${b} has room for its mark`).toBeGreaterThanOrEqual(18);
     }
 
-    const card = layout.cards.get('etcd-1')!;
-    for (const lines of WORDIEST.map((host) => cardLines(host, card))) {
-      expect(lines.length * LINE_PX).toBeLessThan(card.height);
-      for (const { kind, text } of lines)
-        expect(text.length * LETTER_PX[kind], text).toBeLessThan(card.width - 6);
+    const station = { ...WORDIEST[0]!, name: 'workstation' };
+    for (const host of [...WORDIEST, station]) {
+      const card = layout.cards.get(host === station ? host.name : 'etcd-1')!;
+      const { icon, labels, member } = layOutCard(host, card);
+      const power = placeSwitch(card);
+      expect(Math.min(power.width, power.height)).toBeGreaterThanOrEqual(24);
+      const parts = [icon, power, ...labels, ...(member ? [member.tile] : [])];
+      for (const [at, part] of parts.entries()) {
+        const frame = member && part.y >= member.box.y ? member.box : card;
+        expect(part.x + part.width, host.status).toBeLessThan(frame.x + frame.width);
+        expect(part.y + part.height).toBeLessThan(frame.y + frame.height);
+        expect(parts.slice(at + 1).filter((other) => overlaps(part, other, -0.01))).toEqual([]);
+      }
     }
   });
 });

@@ -29,12 +29,12 @@ async function openRing(members: number) {
 
 test('the ring follows a cluster through an election and the loss of quorum', async () => {
   const ring = await openRing(3);
-  expect(ring.quorum()).toBe('Has quorum (3 of 3 members up)');
+  expect(ring.quorum()).toBe('Has quorum (3 of 3 up, needs 2)');
   const first = ring.leader();
   ring.onHost(first, 'Power off');
-  expect(ring.quorum()).toBe('Electing a leader (2 of 3 members up)');
+  expect(ring.quorum()).toBe('Electing a leader (2 of 3 up, needs 2)');
   ring.wait(5);
-  expect(ring.quorum()).toBe('Has quorum (2 of 3 members up)');
+  expect(ring.quorum()).toBe('Has quorum (2 of 3 up, needs 2)');
   expect(describeHost(ring.host(first))).toBe(`${first} powered off`);
   const second = ring.leader();
   expect(describeHost(ring.host(second))).toMatch(/ leader, term \d+$/);
@@ -42,7 +42,7 @@ test('the ring follows a cluster through an election and the loss of quorum', as
   ring.onHost(second, 'Freeze etcd');
   ring.wait(5);
   expect(ring.host(second)).toEqual({ name: second, tone: 'fault', status: 'frozen' });
-  expect(ring.quorum()).toBe('No quorum: needs 2 (1 of 3 members up)');
+  expect(ring.quorum()).toBe('No quorum (1 of 3 up, needs 2)');
 });
 
 test('a partition, a removed member and a slow disk are shown', async () => {
@@ -53,13 +53,13 @@ test('a partition, a removed member and a slow disk are shown', async () => {
   ring.perform(linkTarget('etcd-1', 'etcd-3'), 'Partition');
   expect(ring.link('etcd-1', 'etcd-2')).toEqual({ state: 'cut', status: 'partitioned' });
   ring.wait(10);
-  expect(ring.quorum()).toBe('Has quorum (2 of 3 connected)');
+  expect(ring.quorum()).toBe('Has quorum (2 of 3 connected, needs 2)');
 
   for (const peer of ['etcd-2', 'etcd-3']) ring.onHost('etcd-1', `Reconnect to ${peer}`);
   ring.wait(10);
   ring.onHost('etcd-3', 'Remove member');
   ring.wait(10);
-  expect(ring.quorum()).toBe('Has quorum (2 of 2 members up)');
+  expect(ring.quorum()).toBe('Has quorum (2 of 2 up, needs 2)');
   ring.onHost('etcd-2', 'Slow down disk');
   expect(ring.host('etcd-2').problem).toBe('disk slow');
 });

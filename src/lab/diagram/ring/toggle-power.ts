@@ -1,0 +1,12 @@
+import type { MachineSnapshot } from '../../../../labs/host/protocol/protocol.ts';
+import { codeSpan } from '../../../ui/code-span.ts';
+import { formatFault } from '../../../ui/format-fault.ts';
+import { powerAction } from '../../inspector/actions/host-actions.ts';
+import type { LabSession } from '../../session/lab-session.ts';
+
+/** Records the same input as the inspector's *Power off* or *Power on*. */
+export function togglePower(session: LabSession, machine: MachineSnapshot): void {
+  const { command, fault, isRestore } = powerAction(machine);
+  session.fault(fault!, `${formatFault(fault!)}: ${codeSpan(command)}`);
+  if (!isRestore) session.leaveTrace();
+}
