@@ -7,7 +7,7 @@ import { HOST_ROLES, type Design } from '../../../labs/designer/design.ts';
 import { count } from '../../../labs/designer/phrases.ts';
 import { formatDuration } from '../../../labs/designer/report/text.ts';
 import type { FailureResult } from '../../../labs/designer/results.ts';
-import Icon from '../Icon.tsx';
+import InlineIcon from '../../diagram/InlineIcon.tsx';
 import { diagramStateOf, type HostState, type QuorumState } from './host-states.ts';
 import HostCard from './HostCard.tsx';
 
@@ -41,7 +41,14 @@ export default function DesignDiagram({ design, onMove, result }: Props) {
         {level
           .filter((host) => host.role === role && host.zone === zone)
           .map((host) => (
-            <HostCard key={host.name} {...{ host, zones, result }} onMove={canMove && move} />
+            <HostCard
+              key={host.name}
+              host={host}
+              zones={zones}
+              result={result}
+              hasQuorum={quorum.connected >= quorum.needed}
+              onMove={canMove && move}
+            />
           ))}
       </div>
     ));
@@ -63,9 +70,7 @@ export default function DesignDiagram({ design, onMove, result }: Props) {
             const fault = zone === lostZone ? 'lost' : zone === partitioned ? 'partitioned' : '';
             return (
               <div key={zone} class="q-plan-zone" data-fault={fault} role="group" aria-label={zone}>
-                <p class="q-plan-title">
-                  {zone} {fault !== '' && <Fault text={fault === 'lost' ? 'outage' : fault} />}
-                </p>
+                <ZoneTitle zone={zone} fault={fault} />
                 {drawTiers(zoned, zone)}
               </div>
             );
@@ -73,7 +78,7 @@ export default function DesignDiagram({ design, onMove, result }: Props) {
         </div>
       )}
       <figcaption>
-        <Quorum {...quorum} isFailure={result !== undefined} />
+        <Quorum {...quorum} failure={result?.failure} />
         {canMove && <span>Select a host to move it to another zone.</span>}
       </figcaption>
     </figure>
@@ -91,24 +96,33 @@ function Client({ result: { failure, reads, writes } }: { result: FailureResult 
   const where = failure.kind === 'partition' ? ` outside ${failure.zone}` : '';
   return (
     <p class={`q-plan-client${isDown ? ' is-down' : ''}`}>
-      <Icon name={isDown ? 'cross' : 'check'} /> kubectl{where} {isDown ? 'fails' : works}
+      <InlineIcon name="kubectl" />
+      <span>
+        kubectl{where} <small>{isDown ? 'fails' : works}</small>
+      </span>
     </p>
   );
 }
 
-function Fault({ text }: { text: string }) {
+function ZoneTitle({ zone, fault }: { zone: string; fault: string }) {
   return (
-    <span class="q-plan-fault">
-      <Icon name="cross" /> {text}
-    </span>
+    <p class="q-plan-title">
+      <InlineIcon name="zone" />
+      {zone}{' '}
+      {fault !== '' && <span class="q-plan-fault">{fault === 'lost' ? 'outage' : fault}</span>}
+    </p>
   );
 }
 
-function Quorum({ connected, isFailure, members, needed }: QuorumState & { isFailure: boolean }) {
+interface QuorumProps extends QuorumState {
+  failure: FailureResult['failure'] | undefined;
+}
+
+function Quorum({ connected, failure, members, needed }: QuorumProps) {
   const isLost = connected < needed;
-  const text = isFailure
+  const text = failure
     ? `${isLost ? 'etcd has no quorum' : 'etcd has quorum'}: ${connected} of ${members} ` +
-      `connected, ${needed} needed`
+      `${failure.kind === 'partition' ? 'connected' : 'up'}, needs ${needed}`
     : `${count(members, 'etcd member')}, ${needed} needed for quorum`;
   return (
     <span class={`q-plan-quorum${isLost ? ' is-lost' : ''}`}>

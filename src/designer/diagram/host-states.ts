@@ -2,9 +2,10 @@
 import { hostsOf, membersOf, type Design, type Host } from '../../../labs/designer/design.ts';
 import type { FailureResult } from '../../../labs/designer/results.ts';
 import { quorumOf } from '../../../labs/designer/suggestions.ts';
+import type { ComponentName } from '../../../labs/host/protocol/protocol.ts';
 
 export interface ComponentState {
-  readonly name: string;
+  readonly name: ComponentName;
   /** Set if it's running but can't do its job. */
   readonly problem?: string;
   /** The API servers that a load balancer still uses. */
@@ -51,7 +52,7 @@ export function diagramStateOf(
   const backendsOf = (balancer: Host): Host[] =>
     reachedFrom(balancer, hostsOf(design, 'control-plane')).filter(isReady);
   const componentsOf = (host: Host): ComponentState[] => {
-    const component = (name: string, isWorking: boolean, problem: string): ComponentState =>
+    const component = (name: ComponentName, isWorking: boolean, problem: string): ComponentState =>
       isWorking || isOff(host) ? { name } : { name, problem };
     const etcd = component('etcd', hasQuorum(host), 'no quorum');
     switch (host.role) {
@@ -67,15 +68,15 @@ export function diagramStateOf(
       }
       case 'balancer': {
         const names = backendsOf(host).map(({ name }) => name);
-        const haproxy = component('HAProxy', names.length > 0, 'no backend');
+        const haproxy = component('haproxy', names.length > 0, 'no backend');
         const hasNote = result !== undefined && !isOff(host) && names.length > 0;
-        const keepalived = design.loadBalancers > 1 ? [{ name: 'keepalived' }] : [];
+        const keepalived = design.loadBalancers > 1 ? [{ name: 'keepalived' } as const] : [];
         return [hasNote ? { ...haproxy, note: `to ${names.join(', ')}` } : haproxy, ...keepalived];
       }
       case 'etcd':
         return [etcd];
       case 'control-plane': {
-        const server = component('apiserver', isReady(host), 'not ready');
+        const server = component('kube-apiserver', isReady(host), 'not ready');
         return design.etcd === 'stacked' ? [server, etcd] : [server];
       }
     }

@@ -1,6 +1,7 @@
 import './cycle-table.css';
 import type { CycleDiagram, NodeRow } from '../../../labs/host/protocol/protocol.ts';
 import CodeText from '../../ui/CodeText.tsx';
+import InlineIcon from '../InlineIcon.tsx';
 import Lease from './Lease.tsx';
 import type { Progress } from './InsideDiagram.tsx';
 
@@ -29,6 +30,7 @@ export default function CycleTable(props: Props) {
     <>
       <table class="q-cycle">
         <caption>
+          <InlineIcon name="pod" />
           Pod <code>{pod.split(' ')[0]}</code> · {needs}
           {isLast && !nodes.some(({ outcome }) => outcome) && <b> · no node fits</b>}
         </caption>

@@ -1,6 +1,7 @@
 import './pod-lanes.css';
 import type { Lane, PodTimeline } from '../../../labs/host/protocol/protocol.ts';
 import { formatSeconds } from '../../ui/format-clock.ts';
+import InlineIcon from '../InlineIcon.tsx';
 import type { Progress } from './InsideDiagram.tsx';
 
 const SECOND_US = 1_000_000;
@@ -30,6 +31,7 @@ export default function PodLanes(props: PodTimeline & Progress & { pod: string }
   return (
     <div class="q-lanes">
       <p>
+        <InlineIcon name="pod" />
         Pod <code>{pod}</code> on <code>{node}</code>
         {brief.size > 0 && (
           <small class="q-lane-key" data-tone="busy" aria-hidden="true">

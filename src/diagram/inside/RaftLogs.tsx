@@ -6,11 +6,12 @@ import type {
   RaftMoment,
 } from '../../../labs/host/protocol/protocol.ts';
 import CodeText from '../../ui/CodeText.tsx';
+import InlineIcon from '../InlineIcon.tsx';
 
 const DOWN = {
   off: 'powered off',
-  exited: 'etcd stopped',
-  stopped: 'etcd frozen',
+  exited: 'stopped',
+  stopped: 'frozen',
   running: undefined,
 };
 const STATES = {
@@ -26,6 +27,7 @@ export default function RaftLogs({ moment }: { moment: RaftMoment }) {
   const { available, columns, copies, members, message, voters } = moment;
   const widths = columns.map(({ isEntry }) => (isEntry ? 'var(--entry)' : 'var(--run)'));
   const quorum = Math.floor(voters / 2) + 1;
+  const state = members.some(({ cut }) => cut.length > 0) ? 'connected' : 'up';
   const hasEntries = columns.length > 1;
   return (
     <div
@@ -42,7 +44,7 @@ export default function RaftLogs({ moment }: { moment: RaftMoment }) {
           <b data-tone={available < quorum ? 'bad' : 'plain'}>
             {available < quorum
               ? `No quorum: has ${available}, needs ${quorum}`
-              : `${available} available, ${quorum} needed`}
+              : `${available} of ${voters} ${state}, needs\u00A0${quorum}`}
           </b>
         </span>
         {columns.map((column) => (
@@ -100,16 +102,17 @@ function Member({
     : role === 'leader'
       ? 'leader'
       : role.includes('candidate')
-        ? 'busy'
+        ? 'electing'
         : 'component';
   return (
     <span
       class="q-tile q-raft-member"
       role="rowheader"
-      data-tone={tone}
+      data-tone={status === 'off' ? 'off' : tone}
       data-current={isCurrent || undefined}
     >
       <b>
+        <InlineIcon name="etcd" />
         {host} {isAlone && <i>partitioned</i>}
       </b>
       <span>

@@ -1,5 +1,6 @@
 import './rule-path.css';
 import type { RulesDiagram } from '../../../labs/host/protocol/protocol.ts';
+import InlineIcon from '../InlineIcon.tsx';
 import type { Progress } from './InsideDiagram.tsx';
 
 /** The chains that a packet passes, in order, with the rule that applies at the current one. */
@@ -12,10 +13,14 @@ export default function RulePath(props: RulesDiagram & Progress) {
     <div class="q-rules">
       <p>
         <span>
+          <InlineIcon name="rules" />
           In the kernel of <code>{node}</code>, rules last changed {age} earlier
         </span>
         <span class="q-tile" data-tone={proxy === 'running' ? 'component' : 'down'}>
-          kube-proxy is {proxy}
+          <span>
+            <InlineIcon name="kube-proxy" />
+            kube-proxy is {proxy}
+          </span>
         </span>
       </p>
       <ol>

@@ -49,16 +49,22 @@ test('earlier workloads don’t come back after a refused write', () => {
 });
 
 test.each([
-  ['stacked', 'partition/zone-b', [], 2, ['cp-2 apiserver', 'cp-2 etcd', 'worker-2 kubelet']],
+  ['stacked', 'partition/zone-b', [], 2, ['cp-2 kube-apiserver', 'cp-2 etcd', 'worker-2 kubelet']],
   [
     'stacked',
     'zone/zone-a',
     ['cp-1', 'cp-3'],
     1,
-    ['lb HAProxy', 'cp-2 apiserver', 'cp-2 etcd', 'worker-1 kubelet', 'worker-2 kubelet'],
+    ['lb haproxy', 'cp-2 kube-apiserver', 'cp-2 etcd', 'worker-1 kubelet', 'worker-2 kubelet'],
   ],
   ['stacked', 'zone/zone-b', ['cp-2'], 2, []],
-  ['external', 'partition/zone-b', [], 2, ['cp-2 apiserver', 'etcd-2 etcd', 'worker-2 kubelet']],
+  [
+    'external',
+    'partition/zone-b',
+    [],
+    2,
+    ['cp-2 kube-apiserver', 'etcd-2 etcd', 'worker-2 kubelet'],
+  ],
   ['external', 'host/etcd', ['etcd-1'], 2, []],
 ] as const)('the diagram of %s etcd shows %s', (etcd, id, lost, connected, degraded) => {
   const design = spread(resize(DEFAULT_DESIGN, { etcd }), 2);
