@@ -4,7 +4,7 @@ import { placeSwitch } from '../../../diagram/ring/card-layout.ts';
 import type { Layout } from '../../../diagram/ring/layout.ts';
 import { describeHost, viewHost } from '../../../diagram/ring/ring-state.ts';
 import type { LabSession } from '../../session/lab-session.ts';
-import { togglePower } from './toggle-power.ts';
+import { togglePower } from '../toggle-power.ts';
 import Shape, { handlersFor, Toolbar } from './Shape.tsx';
 
 interface Props {
