@@ -77,6 +77,8 @@ function format(element: SvgElement, inherited: Style): string {
 
 /** Holds a label to the width that the layout gave it, whichever font the viewer has. */
 function fit({ attributes }: SvgElement, text: string): Style {
+  const ringWidth = attributes['data-width'];
+  if (ringWidth) return { textLength: ringWidth, lengthAdjust: 'spacingAndGlyphs' };
   const classes = attributes['class'] ?? '';
   const style = (['title', 'name', 'detail'] as const).find((name) =>
     classes.startsWith(`q-box-text is-${name}`),

@@ -1,5 +1,5 @@
 import { iconPath, type IconName } from '../icons.ts';
-import { layOutCard, placeSwitch, type CardLabel } from './card-layout.ts';
+import { BADGE_PADDING_PX, layOutCard, placeSwitch, type CardLabel } from './card-layout.ts';
 import { centreOf, grow, type Rect } from './geometry.ts';
 import { WORKSTATION } from './layout.ts';
 import type { HostView } from './ring-state.ts';
@@ -50,7 +50,12 @@ function Label({ kind, text, ...place }: CardLabel) {
   return (
     <>
       {isBadge && <rect class="q-ring-badge" {...place} rx="4" />}
-      <text class={`is-${kind}`} x={place.x + (isBadge ? place.width / 2 : 0)} y={place.y + 12}>
+      <text
+        class={`is-${kind}`}
+        x={place.x + (isBadge ? place.width / 2 : 0)}
+        y={place.y + 12}
+        data-width={place.width - (isBadge ? 2 * BADGE_PADDING_PX : 0)}
+      >
         {text}
       </text>
     </>

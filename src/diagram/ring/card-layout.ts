@@ -16,7 +16,7 @@ export interface CardLayout {
 }
 
 export const LINE_PX = 16;
-const BADGE_PADDING_PX = 5;
+export const BADGE_PADDING_PX = 5;
 const HEADER_PX = 28;
 const INSET_PX = 5;
 const TILE_PX = 26;

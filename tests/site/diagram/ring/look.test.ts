@@ -1,6 +1,7 @@
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
+import { standaloneSvg } from '../../../../src/diagram/export/standalone.ts';
 import Card from '../../../../src/diagram/ring/Card.tsx';
 import { QuorumBadge } from '../../../../src/diagram/ring/Labels.tsx';
 import type { HostView } from '../../../../src/diagram/ring/ring-state.ts';
@@ -30,4 +31,10 @@ test('the quorum has a dot for each member, filled if it’s up', () => {
   const quorum = { ...count, tone: 'fault', title: '', detail: '' } as const;
   const dots = render(h(QuorumBadge, { quorum, place })).match(/<circle[^>]*/g)!;
   expect(dots.map((dot) => dot.includes('is-up'))).toEqual([true, true, false, false, false]);
+});
+
+test('an exported card holds its labels to their widths, whatever the font', () => {
+  const card = render(h(Card, { host: leader, place }));
+  const file = standaloneSvg(`<svg viewBox="0 0 172 78">${card}</svg>`, 'Ring');
+  expect(file.match(/<text [^>]*textLength="\d+"/g)).toHaveLength(2);
 });
