@@ -2,6 +2,7 @@ import type { ClusterState, Scene } from '../../../labs/host/protocol/protocol.t
 import { componentsOf, quorumOf, raftStateOf } from '../../diagram/scene/scene-queries.ts';
 import { nameKey, qualifiedName, type Change } from './change.ts';
 import { componentKey, describeDisk, describeExpiry, describeLink } from './host-changes.ts';
+import { formatBarePods } from './bare-pods.ts';
 import { formatList } from '../../ui/format-list.ts';
 
 type CurrentFault = Pick<Change, 'subject' | 'text'>;
@@ -33,7 +34,10 @@ function* faults(scene: Scene): Generator<CurrentFault> {
   const off = scene.machines.filter(({ isOn }) => !isOn).map(({ name }) => name);
   const list = formatList(off);
   if (off.length > 0)
-    yield fault(`power/${list}`, `${list} ${off.length > 1 ? 'are' : 'is'} powered off.`);
+    yield fault(
+      `power/${list}`,
+      `${list} ${off.length > 1 ? 'are' : 'is'} powered off.${formatBarePods(scene, off)}`,
+    );
   const components = componentsOf(scene);
   for (const one of components)
     if (one.status === 'stopped' || one.status === 'frozen')

@@ -6,6 +6,7 @@ import type {
 import { lacksApi } from '../../diagram/scene/failing-servers.ts';
 import { componentsOf, linksBetween } from '../../diagram/scene/scene-queries.ts';
 import { nameKey, pairWithPrevious, CHANGE_RANK, without, type Change } from './change.ts';
+import { formatBarePods } from './bare-pods.ts';
 import { formatList } from '../../ui/format-list.ts';
 
 const LEASE_HOLDERS = new Set(['kube-scheduler', 'kube-controller-manager']);
@@ -19,7 +20,8 @@ export function* hostChanges(before: Scene, after: Scene): Generator<Change> {
       .map(([{ name }]) => name);
     if (names.length === 0) continue;
     const list = formatList(names);
-    yield cause(`power/${list}`, `${list} powered ${isOn ? 'on' : 'off'}.`);
+    const lost = isOn ? '' : formatBarePods(after, names);
+    yield cause(`power/${list}`, `${list} powered ${isOn ? 'on' : 'off'}.${lost}`);
   }
   yield* linkChanges(before, after);
   const components = pairWithPrevious(componentsOf(before), componentsOf(after), componentKey);

@@ -1,5 +1,6 @@
 import type { ClusterState, PodState } from '../../../labs/host/protocol/protocol.ts';
 import { nameKey, qualifiedName, CHANGE_RANK, without, type Change } from './change.ts';
+import { isBarePod } from './bare-pods.ts';
 import { isAwaitingRestart, type CrashLoops } from './crash-loops.ts';
 import { plural } from '../../ui/plural.ts';
 
@@ -44,6 +45,7 @@ export function* podChanges(
     const pluralText = text
       .replace(/^was/, 'were')
       .replace(/^is/, 'are')
+      .replace(/replace it$/, 'replace them')
       .replace(' its ', ' their ');
     const sentence =
       count === 1 ? `Pod ${qualifiedName(first)} ${text}.` : `${count} pods${where} ${pluralText}.`;
@@ -60,9 +62,13 @@ function podUpdate(
   loops: CrashLoops,
 ): PodUpdate | undefined {
   const { status, node, rejections, evictionUs } = pod;
+  const fate = isBarePod(pod) ? ', with no controller to replace it' : '';
   if (status === 'Terminating') {
     if (old?.status === status) return undefined;
-    return [CHANGE_RANK.reaction, pod.isEvicted ? `was evicted from ${node}` : 'was deleted'];
+    return [
+      CHANGE_RANK.reaction,
+      pod.isEvicted ? `was evicted from ${node}${fate}` : 'was deleted',
+    ];
   }
   const failure = failureOf(old, pod, loops);
   if (failure) return [CHANGE_RANK.workload, failure];
@@ -77,7 +83,7 @@ function podUpdate(
     const seconds = Math.ceil((evictionUs - atUs) / 1_000_000);
     const wait =
       seconds < 90 ? plural(seconds, 'second') : `about ${Math.round(seconds / 60)} minutes`;
-    return [CHANGE_RANK.workload, `on ${node} will be evicted in ${wait}`];
+    return [CHANGE_RANK.workload, `on ${node} will be evicted in ${wait}${fate}`];
   }
   if (!old)
     return [

@@ -9,6 +9,7 @@ import { customOwnerOf, workloadAppearance } from '../../../diagram/appearance/w
 import type { Target } from '../../../diagram/target.ts';
 import { findHost } from '../../../diagram/scene/scene-queries.ts';
 import { formatClock } from '../../../ui/format-clock.ts';
+import { isBarePod } from '../../narration/bare-pods.ts';
 import { kubectl, onHost } from '../actions/action.ts';
 import { nodeActions } from '../actions/host-actions.ts';
 import { podActions, workloadActions } from '../actions/workload-actions.ts';
@@ -37,9 +38,7 @@ export function podDetails(scene: Scene, namespace: string, name: string): Detai
   const isStatic = owner?.kind === 'Node';
   return {
     status: podStatus(pod),
-    summary: isStatic
-      ? 'The kubelet runs this static pod from a manifest on disk; the API only mirrors it.'
-      : 'A pod is one or more containers that run together on a node and share an IP address.',
+    summary: summarizePod(scene, pod),
     facts: [
       ...mismatchFacts(scene, pod),
       fact('Old pod', twin && badValue(`still running on ${twin.node}`)),
@@ -74,6 +73,15 @@ export function podDetails(scene: Scene, namespace: string, name: string): Detai
     events: eventFeed('Pod', name, namespace),
     actions: podActions(pod),
   };
+}
+
+function summarizePod(scene: Scene, pod: PodState): string {
+  if (pod.owner?.kind === 'Node')
+    return 'The kubelet runs this static pod from a manifest on disk; the API only mirrors it.';
+  const isNodeLost = findHost(scene, pod.node)?.isOn === false || pod.evictionUs !== undefined;
+  if (isBarePod(pod) && (isNodeLost || pod.isEvicted))
+    return 'This pod has no controller, such as a Deployment, so nothing will replace it on another node.';
+  return 'A pod is one or more containers that run together on a node and share an IP address.';
 }
 
 function podLogs({ node, namespace, name, isOrphan }: PodState): LogFeed | undefined {

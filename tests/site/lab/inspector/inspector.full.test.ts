@@ -105,10 +105,20 @@ test('stopping etcd is narrated before the load balancer reacts', () => {
 
 test('a dead worker looks healthy in the API until its pods are evicted', () => {
   lab.perform(worker, 'Power off');
-  expect(lab.wait(1)).toEqual(['worker-1 powered off.']);
+  expect(lab.wait(1)).toEqual([
+    'worker-1 powered off. Pod web-1 has no controller, so nothing will replace it.',
+  ]);
+  const unreplaced = lab
+    .scene()
+    .cluster!.pods.filter(({ name, namespace }) =>
+      detailsOf(lab.scene(), { type: 'pod', name, namespace })!.summary.includes('no controller'),
+    );
+  expect(unreplaced.map(({ name }) => name)).toEqual(['web-1']);
   expect(factsOf(worker)['In the API']).toContain('still Ready');
   expect(factsOf(deployment)['On the nodes']).toBe('1 listed as ready but not running');
-  expect(lab.wait(380).join('\n')).toMatch(
+  const lines = lab.wait(380);
+  expect(lines).toContain('Pod web-1 was evicted from worker-1, with no controller to replace it.');
+  expect(lines.join('\n')).toMatch(
     /worker-1 is NotReady.*evicted in about 5 minutes.*evicted from worker-1.*shop has 2 of 2/s,
   );
   lab.perform(worker, 'Power on');
