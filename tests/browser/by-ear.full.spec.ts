@@ -99,7 +99,7 @@ test('a step of Essentials can be followed by ear', async ({ page }) => {
     // Shift+Tab from the terminal leaves the caret there, and Orca would follow it when it moves.
     await lab.terminalPanel.evaluate((panel) => getSelection()!.collapse(panel));
     await page.keyboard.press('Enter');
-    await expect.poll(() => heard.join('\n'), { timeout: 60_000 }).toContain('Restored to before');
+    await expect.poll(() => heard.join('\n'), { timeout: 60_000 }).toContain('Undid');
     await expect(button('Undo')).toBeFocused();
     expect(await page.evaluate(() => getSelection()!.rangeCount)).toBe(0);
     await terminal.focus();

@@ -81,7 +81,8 @@ test('tasks get ticked off, the diagram grows, and a reload keeps the page @fire
   );
   await run(lab, 'ssh cp-1 pkill -CONT kube-scheduler');
   await run(lab, 'kubectl run typo --image=ngnix; sleep 20');
-  await expect(lab.lab).toContainText('Check the image name for a typo', { timeout: 30_000 });
+  await expect(lab.lab).toContainText('can’t pull its image', { timeout: 30_000 });
+  await expect(lab.lab.locator('.q-record')).toHaveCount(0);
   await expect(button(page, 'Run as placeholders')).toHaveCount(0);
 });
 

@@ -134,7 +134,7 @@ async function useTimeline(lab: ContainerPage): Promise<void> {
   await expectDiagram(lab);
 
   await lab.expectProgress('Rewinding the lab', () => button(lab, 'Undo').click());
-  await expect(lab.lab).toContainText('Restored to before echo rewound', { timeout: 60_000 });
+  await expect(lab.lab).toContainText('Undid echo rewound', { timeout: 60_000 });
   await lab.expectPrompt();
   await expect(lab.screen).not.toContainText('rewound');
   await lab.expectDone(1);

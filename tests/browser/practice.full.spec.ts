@@ -159,7 +159,7 @@ test('an on-call check has no hints, survives a reload, and its result can be se
   await expect(lab.screen).toContainText('on-call check');
   await lab.run('hostname');
   await button(page, 'Undo').click();
-  await expect(lab.lab).toContainText('Restored to before', SLOW);
+  await expect(lab.lab).toContainText('Undid', SLOW);
   await lab.terminal('workstation').focus();
   await lab.run(fix);
   await page.reload();

@@ -46,7 +46,7 @@ test('an import in another tab ticks an open lab, and Undo keeps that', async ({
   await lab.expectDone(1);
   await other.close();
   await lab.lab.getByRole('button', { name: 'Undo' }).click();
-  await expect(lab.lab).toContainText('Restored to before ls');
+  await expect(lab.lab).toContainText('Undid ls');
   await lab.expectDone(1);
 });
 

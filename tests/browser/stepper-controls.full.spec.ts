@@ -118,7 +118,7 @@ async function startOver(lab: LabPage): Promise<void> {
   await lab.terminal('workstation').focus();
   await lab.run('echo undone');
   await button(lab.lab, 'Undo').click();
-  await expect(lab.lab).toContainText('Restored to before echo undone', { timeout: 60_000 });
+  await expect(lab.lab).toContainText('Undid echo undone', { timeout: 60_000 });
   await lab.expectDone(2);
   await lab.turn('Next');
   await lab.openMore();

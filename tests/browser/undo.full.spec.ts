@@ -50,7 +50,7 @@ test(
       } as unknown as typeof Worker;
     });
     await undo.click();
-    await expect(lab.lab).toContainText('Restored to before Power off cp-2');
+    await expect(lab.lab).toContainText('Undid Power off cp-2');
     await expect(lab.machine('cp-2')).not.toHaveAccessibleName(/powered off/);
     expect(await workers()).toEqual([2, 1]);
     await lab.expectPrompt();

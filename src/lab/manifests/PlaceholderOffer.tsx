@@ -5,8 +5,13 @@ import { useLoaded } from '../../ui/use-loaded.ts';
 /** Offers placeholders once an image has failed to pull. Only then is the note downloaded. */
 export default function PlaceholderOffer({ session }: { session: LabSession }) {
   const declined = useSignal<readonly string[]>([]);
+  // The course's steps use only images that the lab has. Any other is a mistake, which the task's
+  // own feedback explains.
+  const { id, markdown, steps } = session.words;
+  const isChapter = steps.length > 0 && !markdown && !id.startsWith('team/');
   // Join the names into a string, so that this only re-renders when the images change.
   const names = useComputed(() => {
+    if (isChapter) return '';
     const { hasPlaceholders, pods = [] } = session.scene.value?.cluster ?? {};
     const images = hasPlaceholders ? [] : pods.flatMap(({ unknownImages }) => unknownImages ?? []);
     return [...new Set(images)].sort().join(' ');

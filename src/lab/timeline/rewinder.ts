@@ -99,7 +99,10 @@ export class Rewinder {
     // Input that waits for the lab to start is more recent than anything in the record.
     if (queue.hasEarlyInput.peek()) return queue.dropEarly('undone');
     const latest = this.actions.peek().at(-1);
-    if (latest !== undefined) await this.goBefore(latest);
+    const { record } = this.#recordStore;
+    if (latest === undefined || record === undefined) return;
+    const message = formatUndo(latest, this.actions.peek().at(-2));
+    await this.#go(cutBefore(record, latest), `before ${latest.name}`, message);
   }
 
   /** Switches to a previous run. */
@@ -122,7 +125,7 @@ export class Rewinder {
     this.#store(this.#destination!);
   }
 
-  async #go(record: LabRecord, to: string): Promise<void> {
+  async #go(record: LabRecord, to: string, message = `Restored to ${to}.`): Promise<void> {
     this.#replay?.cancel();
     this.#session.hold('rewind', true);
     this.#session.signal.addEventListener('abort', this.cancel);
@@ -140,10 +143,10 @@ export class Rewinder {
     this.#destination = record;
     try {
       const host = await replay.arrival;
-      if (this.#replay === replay) this.#arrive(record, host, to);
+      if (this.#replay === replay) this.#arrive(record, host, message);
     } catch (error) {
       if (this.#replay !== replay) return;
-      if (begun) return this.#go(record, to);
+      if (begun) return this.#go(record, to, message);
       this.cancel();
       const { cause } = error as { cause?: CrashCause };
       if (cause) this.#session.rewindFailure.value = loadFailures[cause];
@@ -178,7 +181,7 @@ export class Rewinder {
     return outcome;
   }
 
-  #arrive(record: LabRecord, host: LabHost, to: string): void {
+  #arrive(record: LabRecord, host: LabHost, message: string): void {
     const session = this.#session;
     const { start } = this.#relay;
     // The reader may have paused or resumed during the replay.
@@ -193,9 +196,15 @@ export class Rewinder {
     this.#relay.startAt(start);
     // Set the message after the restored lab's buffered replies have been delivered.
     queueMicrotask(() => {
-      session.statusMessage.value = `Restored to ${to}. ${outcomeMessage}`.trimEnd();
+      session.statusMessage.value = `${message} ${outcomeMessage}`.trimEnd();
     });
   }
+}
+
+/** A command may have changed nothing, so that undoing it seems to fail. Say what comes next. */
+function formatUndo({ line, name }: Action, previous: Action | undefined): string {
+  const next = line !== undefined && previous ? ` Undo again for ${previous.name}.` : '';
+  return `Undid ${name}.${next}`;
 }
 
 function cutBefore({ head, inputs }: LabRecord, { atUs, before }: Action): LabRecord {

@@ -140,7 +140,7 @@ test('Essentials ticks off typed commands, turns the page, and undoes with a sta
   const standby = '//button[@data-standby="ready"][contains(@title, "undone")]';
   await expect.poll(() => window.count(standby), { timeout: 100_000 }).toBe(1);
   await window.click(standby);
-  await expect.poll(() => window.read('#lab')).toContain('Restored to before echo undone');
+  await expect.poll(() => window.read('#lab')).toContain('Undid echo undone');
   await expectPrompt(window);
   expect(await window.read(SCREEN)).toMatch(/kubectl get nodes(?![^]*undone)/);
 });

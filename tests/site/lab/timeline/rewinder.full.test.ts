@@ -182,5 +182,8 @@ it('names the host that a command ran on, and undoes one command at a time', asy
   expect(reader.done).toEqual(done);
   await Promise.all([reader.traveller.undo(), reader.traveller.undo()]);
   expect(reader.done).toEqual(done.slice(0, -1));
+  expect(reader.session.statusMessage.value).toContain(
+    `Undid ${done[3]}. Undo again for ${done[2]}.`,
+  );
   reader.session.close();
 }, 60_000);
