@@ -107,6 +107,7 @@ for (const [address, width, height] of [
       await expect(lab.screen).toContainText('is42');
       await expect(page.locator('.q-stand-in, .q-stand-in-screen')).toHaveCount(0);
       await expectAt(lab.shape('component/cp-2/etcd').locator('.q-box-frame'), box);
+      await lab.inspector.getByRole('button', { name: 'Close inspector' }).click();
       await expectAt(page.locator('.q-screens'), screen);
       await expectNearInOtherWindows(page, address);
     },

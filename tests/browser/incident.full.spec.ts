@@ -56,10 +56,9 @@ test('an incident is played from the ticket to the debrief', async ({ page, cont
   await expect(inside).toHaveCount(0);
   await lab.machine(HOST).press('Enter');
   await lab.inspector.getByRole('tab', { name: 'All actions' }).click();
-  await expect(lab.inspector.locator('.q-inspector-actions button')).toHaveText([
-    'Power off',
-    'Reboot',
-  ]);
+  await expect(
+    lab.inspector.locator(':is(.q-inspector-main, .q-inspector-actions) button'),
+  ).toHaveText(['Power off', 'Reboot']);
   await expect(button('Why?')).toHaveCount(0);
   await lab.terminal('workstation').focus();
   await lab.run(FIX);

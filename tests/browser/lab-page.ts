@@ -139,15 +139,24 @@ export class LabPage {
     return this.stage.getByRole('dialog');
   }
 
+  /** Expects the whole of the inspector and of each element to be in view, without overlap. */
+  async expectInspectorClearOf(...elements: Locator[]): Promise<void> {
+    await expect(this.inspector).toBeInViewport({ ratio: 0.99 });
+    for (const element of elements) {
+      await expect(element).toBeInViewport({ ratio: 0.99 });
+      await expect(async () => {
+        const [a, b] = [(await element.boundingBox())!, (await this.inspector.boundingBox())!];
+        expect(a.x + a.width <= b.x || a.y + a.height <= b.y).toBe(true);
+      }).toPass({ timeout: 20_000 });
+    }
+  }
+
   /** Selects a shape and uses one of its inspector's actions. */
   async perform(shape: Locator, action: string): Promise<void> {
     // A click would miss a bent line, or hit a component in the middle of a host.
     await shape.press('Enter');
     await this.inspector.getByRole('tab', { name: 'All actions' }).click();
-    await this.inspector
-      .getByRole('tabpanel')
-      .getByRole('button', { name: action, exact: true })
-      .click();
+    await this.inspector.getByRole('button', { name: action, exact: true }).click();
   }
 
   async expectDone(step: number, timeout = 20_000): Promise<void> {

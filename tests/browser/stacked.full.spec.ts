@@ -14,8 +14,10 @@ test('the inspector is accessible, and injects faults', async ({ page }) => {
     await expect(lab.picture).toContainText('3 of 3 API servers');
     await lab.pause();
     await lab.machine('cp-1').press('Enter');
+    await lab.expectInspectorClearOf(lab.stage, lab.terminalPanel);
     expect(await findViolations(page, '#lab')).toEqual([]);
     await lab.inspector.getByRole('tab', { name: 'All actions' }).click();
+    await expect(lab.inspector.getByRole('button', { name: 'Power off' })).toHaveCount(1);
     expect(await findViolations(page, '#lab .q-inspector')).toEqual([]);
     await lab.lab.getByRole('button', { name: 'Close inspector' }).click();
     await lab.lab.getByRole('button', { name: 'Resume' }).click();
@@ -55,6 +57,10 @@ test('fits a phone, with a terminal for each machine', async ({ page }) => {
   await expect(lab.machine('cp-3')).toBeVisible();
   await lab.shape('component/cp-3/kube-controller-manager').click();
   await expect(lab.inspector).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press('Escape');
+  const lowest = lab.shape('component/worker-2/kubelet');
+  await lowest.click();
+  await lab.expectInspectorClearOf(lowest);
   await page.keyboard.press('Escape');
 
   await lab.show('Terminal');

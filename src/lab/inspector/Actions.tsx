@@ -1,7 +1,5 @@
 import CodeText from '../../ui/CodeText.tsx';
-import type { Action } from './actions/action.ts';
-
-const MAIN_ACTIONS_MAX = 4;
+import { splitActions, type Action } from './actions/action.ts';
 
 interface Props {
   actions: readonly Action[];
@@ -15,10 +13,7 @@ export function MainActions({
   onLookInside,
   onPerform,
 }: Props & { subject: string | undefined; onLookInside: (() => void) | undefined }) {
-  const main = [
-    ...actions.filter(({ isRestore }) => isRestore),
-    ...actions.filter(({ isMain, isRestore }) => isMain && !isRestore),
-  ].slice(0, MAIN_ACTIONS_MAX);
+  const { main } = splitActions(actions);
   if (main.length === 0 && !onLookInside) return null;
   return (
     <div class="q-inspector-main">
@@ -43,29 +38,52 @@ export function MainActions({
   );
 }
 
-/** Lists every action with its equivalent shell command. */
+/** The other actions with their shell commands, and then the commands behind the main buttons. */
 export function AllActions({ actions, onPerform }: Props) {
+  const { main, others } = splitActions(actions);
   return (
-    <ul class="q-inspector-actions">
-      {actions.map((action) => (
-        <li key={action.label}>
-          <button
-            type="button"
-            class={action.isRestore ? 'is-restore' : undefined}
-            onClick={() => onPerform(action)}
-          >
-            {action.label}
-          </button>
-          <div>
-            <code>{action.command}</code>
-            {action.note && (
-              <p>
-                <CodeText text={action.note} />
-              </p>
-            )}
-          </div>
-        </li>
-      ))}
-    </ul>
+    <>
+      {others.length > 0 && (
+        <ul class="q-inspector-actions">
+          {others.map((action) => (
+            <li key={action.label}>
+              <button
+                type="button"
+                class={action.isRestore ? 'is-restore' : undefined}
+                onClick={() => onPerform(action)}
+              >
+                {action.label}
+              </button>
+              <Command action={action} />
+            </li>
+          ))}
+        </ul>
+      )}
+      {main.length > 0 && (
+        <dl class="q-inspector-equivalents">
+          {main.map((action) => (
+            <div key={action.label}>
+              <dt>{action.label}, as a command</dt>
+              <dd>
+                <Command action={action} />
+              </dd>
+            </div>
+          ))}
+        </dl>
+      )}
+    </>
+  );
+}
+
+function Command({ action: { command, note } }: { action: Action }) {
+  return (
+    <div>
+      <code>{command}</code>
+      {note && (
+        <p>
+          <CodeText text={note} />
+        </p>
+      )}
+    </div>
   );
 }

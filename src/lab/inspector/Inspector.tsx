@@ -1,4 +1,5 @@
 import './inspector.css';
+import './placement.css';
 import { useId, useRef } from 'preact/hooks';
 import { targetId, type Target } from '../../diagram/target.ts';
 import { codeSpan } from '../../ui/code-span.ts';
@@ -12,6 +13,7 @@ import type { Details } from './details/details.ts';
 import { detailsOf, titleOf } from './details/index.ts';
 import DetailTabs from './DetailTabs.tsx';
 import { usePanel, type Panel } from './use-panel.ts';
+import { useRoom } from './use-room.ts';
 import { queryOfTarget } from './why-query.ts';
 import { placeOfTarget } from '../inside/places.ts';
 import type { InsidePlace } from '../../diagram/diagram-state.ts';
@@ -20,6 +22,7 @@ import type { InsidePlace } from '../../diagram/diagram-state.ts';
 export default function Inspector({ session }: { session: LabSession }) {
   const element = useRef<HTMLDivElement>(null);
   const id = useId();
+  useRoom(element, session);
   const panel = usePanel(element, session.diagram.selected);
   const target = session.diagram.selected.value;
   const scene = session.scene.value;
@@ -27,7 +30,7 @@ export default function Inspector({ session }: { session: LabSession }) {
   const details = scene && limitActions(session, detailsOf(scene, target));
   const title = titleOf(target);
   const perform = (action: Action): void => {
-    // Close the panel, which would otherwise hide the action's effects in the diagram.
+    // The action's effects need the room that the panel took.
     panel.close();
     performAction(session, action);
   };

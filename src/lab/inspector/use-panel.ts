@@ -11,7 +11,7 @@ export interface Panel {
   readonly back: (() => void) | undefined;
 }
 
-/** Handles the inspector's placement, focus and history. */
+/** Handles the inspector's focus and history, and keeps its shape in view. */
 export function usePanel(
   element: RefObject<HTMLElement>,
   selected: Signal<Target | undefined>,
@@ -21,22 +21,18 @@ export function usePanel(
   const trail = useRef<Target[]>([]);
   if (target && trail.current.at(-1) !== target) trail.current = [target];
   const pane = (): Element | undefined => element.current?.closest('.q-diagram-pane') ?? undefined;
-  const origin = (): SVGElement | null | undefined => {
-    const [first] = trail.current;
-    return (
-      first && pane()?.querySelector<SVGElement>(`[data-target="${CSS.escape(targetId(first))}"]`)
-    );
-  };
+  const shapeOf = (one: Target | undefined): SVGElement | null | undefined =>
+    one && pane()?.querySelector<SVGElement>(`[data-target="${CSS.escape(targetId(one))}"]`);
   const close = (): void => {
-    const shape = origin() ?? pane()?.querySelector<SVGElement>('[data-target][tabindex]');
+    const shape =
+      shapeOf(trail.current[0]) ?? pane()?.querySelector<SVGElement>('[data-target][tabindex]');
     shape?.focus({ preventScroll: true });
     selected.value = undefined;
   };
 
   useLayoutEffect(() => {
-    const [panel, root, shape] = [element.current, pane(), origin()];
-    if (panel && root && shape)
-      panel.dataset['side'] = centreOf(shape) > centreOf(root) + 1 ? 'left' : 'right';
+    const [panel, shape] = [element.current, shapeOf(target)];
+    if (panel && shape) reveal(shape, panel);
     focusTitle(panel);
   }, [target]);
 
@@ -72,7 +68,13 @@ function focusTitle(panel: HTMLElement | null): void {
   panel?.querySelector('h3')?.focus({ preventScroll: true });
 }
 
-function centreOf(element: Element): number {
-  const { left, width } = element.getBoundingClientRect();
-  return left + width / 2;
+const SHAPE_MARGIN_PX = 12;
+
+/** Scrolls a shape out from under a bottom sheet: within a lab's stage, or else with the page. */
+function reveal(shape: Element, panel: HTMLElement): void {
+  const sheet = panel.getBoundingClientRect();
+  if (sheet.left > 0 || sheet.top <= 0) return;
+  if (shape.closest('.q-view-stage')) return shape.scrollIntoView({ block: 'center' });
+  const covered = shape.getBoundingClientRect().bottom + SHAPE_MARGIN_PX - sheet.top;
+  if (covered > 0) scrollBy({ top: covered });
 }

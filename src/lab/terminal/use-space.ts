@@ -51,6 +51,8 @@ export function useDiagramRestore(session: LabSession): void {
     stops.push(diagram.tab.subscribe(makeRoomForView));
     const restore = (): void => size.restore();
     const handleUse = ({ target }: Event): void => {
+      // The inspector is as high as the terminal, and mustn't move while it's in use.
+      if ((target as Element).closest('.q-inspector')) return;
       if ((target as Element).closest('.q-view-tabs')) makeRoomForView();
       if ((target as Element).closest('.q-view-stage, .q-separator, .q-resize')) size.shrink();
     };

@@ -9,10 +9,21 @@ export interface Action {
   readonly command: string;
   readonly fault?: Fault;
   readonly note?: string;
-  /** Shown at the top of the inspector as well as in the full list. */
+  /** Shown at the top of the inspector if there's room. */
   readonly isMain?: boolean;
   /** True if the action undoes a fault. Such actions are always shown at the top. */
   readonly isRestore?: boolean;
+}
+
+const MAIN_ACTIONS_MAX = 4;
+
+/** Gives each action one place: the row at the top, which has repairs first, or the list. */
+export function splitActions(actions: readonly Action[]): Record<'main' | 'others', Action[]> {
+  const main = [
+    ...actions.filter(({ isRestore }) => isRestore),
+    ...actions.filter(({ isMain, isRestore }) => isMain && !isRestore),
+  ].slice(0, MAIN_ACTIONS_MAX);
+  return { main, others: actions.filter((action) => !main.includes(action)) };
 }
 
 export function isPowerAction({ fault }: Action): boolean {
