@@ -15,6 +15,9 @@ test('opens the topology in the URL, and switches to another by a link', async (
   await expect(lab.screen).toContainText(/\n?4/);
   await expect(lab.machine('etcd-4')).toBeVisible();
 
+  const deploy = lab.lab.getByRole('button', { name: 'Deploy the shop' });
+  await expect(deploy).toHaveCount(0);
+  await lab.lab.getByRole('button', { name: 'Cluster: etcd-4' }).click();
   await page.getByRole('link', { name: 'One control-plane node' }).click();
   await lab.expectPrompt();
   await expect(page).toHaveURL(/topology=stacked-1-2$/);
@@ -22,6 +25,18 @@ test('opens the topology in the URL, and switches to another by a link', async (
   await lab.run('kubectl get nodes');
   await expect(lab.screen).toContainText(/cp-1 +Ready/);
   await expect(lab.machine('cp-2')).toHaveCount(0);
+
+  await deploy.click();
+  await expect(lab.screen).toContainText('service/shop created');
+  await expect(deploy).toHaveCount(0);
+
+  // The inspector borrows the side panel from the text.
+  expect((await lab.stage.boundingBox())!.width).toBeGreaterThan(950);
+  await lab.machine('worker-1').press('Enter');
+  await lab.expectInspectorClearOf(lab.stage, lab.terminalPanel);
+  await expect(page.locator('main')).toBeHidden();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('main')).toBeVisible();
 });
 
 test('lists the requests that a command caused, with their bodies', async ({ page }) => {

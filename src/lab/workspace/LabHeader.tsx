@@ -9,6 +9,8 @@ interface Props {
   session: LabSession;
   /** Gives a phone a tab for an incident's ticket. */
   hasTicket?: boolean;
+  /** The toolbar says which lab this is, so the title is only for screen readers. */
+  isNamedInToolbar?: boolean;
   /** The More menu, unless it's in the toolbar. */
   more: ComponentChildren;
   /**
@@ -23,11 +25,12 @@ interface Props {
  * The top of the workspace: a card or the lab's title. While the text column is visible, the card
  * is shown there instead, and the header collapses.
  */
-export default function LabHeader({ session, hasTicket, more, pageCard, children }: Props) {
+export default function LabHeader(props: Props) {
+  const { session, hasTicket, isNamedInToolbar, more, pageCard, children } = props;
   const hasCard = Boolean(pageCard || children);
   return (
     <header
-      class={hasCard && isTextBeside.value ? 'q-head is-empty' : 'q-head'}
+      class={isNamedInToolbar || (hasCard && isTextBeside.value) ? 'q-head is-empty' : 'q-head'}
       data-has-more={Boolean(more) || undefined}
     >
       <button
@@ -38,7 +41,7 @@ export default function LabHeader({ session, hasTicket, more, pageCard, children
       >
         Text
       </button>
-      <h2 class={hasCard ? 'q-hidden' : undefined}>{session.words.title}</h2>
+      <h2 class={hasCard || isNamedInToolbar ? 'q-hidden' : undefined}>{session.words.title}</h2>
       <PartTabs session={session} hasTicket={hasTicket} />
       {children && <CardDock>{children}</CardDock>}
       {pageCard && !isTextBeside.value && <div class="q-page-card">{pageCard}</div>}

@@ -5,6 +5,7 @@ import type { Relay } from '../session/relay.ts';
 import type { ContainerState } from '../webcontainer/container-state.ts';
 import ShowEverything from '../essentials/ShowEverything.tsx';
 import LazyContainerSwitch from '../webcontainer/LazyContainerSwitch.tsx';
+import { isNarrowWindow, isTextBeside } from '../session/page/text-beside.ts';
 import Dropdown from '../../ui/Dropdown.tsx';
 import ResetDialog from '../timeline/ResetDialog.tsx';
 import { ResizeButton } from './Separator.tsx';
@@ -51,8 +52,9 @@ export default function MoreMenu({ session, relay, state }: Props) {
           Open the page
         </a>
       )}
-      <ShowEverything session={session} />
-      {document.querySelector('[data-present-link]') && (
+      {isNarrowWindow.value && <ShowEverything session={session} />}
+      {/* The text has its own link. */}
+      {!isTextBeside.value && document.querySelector('[data-present-link]') && (
         <a href="?present" data-present-link>
           Present
         </a>
@@ -62,7 +64,7 @@ export default function MoreMenu({ session, relay, state }: Props) {
       <ResizeButtons />
       <ReviewButton session={session} />
       <ReaderModeSwitch />
-      <p>
+      <p class="q-leave-help">
         To leave the terminal, press <kbd>Esc</kbd>, then <kbd>Tab</kbd>.
       </p>
     </Dropdown>

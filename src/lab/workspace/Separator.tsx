@@ -1,6 +1,7 @@
 import { signal, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import {
+  directionOf,
   measurePane,
   resizePane,
   savePosition,
@@ -50,8 +51,8 @@ export default function Separator({ border }: { border: Divider }) {
   };
   const placeOf = (event: PointerEvent): number => (axis === 'x' ? event.clientX : event.clientY);
   const keys: Readonly<Record<string, () => number | undefined>> = {
-    [axis === 'x' ? 'ArrowLeft' : 'ArrowUp']: () => share.value - STEP,
-    [axis === 'x' ? 'ArrowRight' : 'ArrowDown']: () => share.value + STEP,
+    [axis === 'x' ? 'ArrowLeft' : 'ArrowUp']: () => share.value - STEP * directionOf(border),
+    [axis === 'x' ? 'ArrowRight' : 'ArrowDown']: () => share.value + STEP * directionOf(border),
     Home: () => min,
     End: () => max,
     Enter: () => undefined,
@@ -82,7 +83,8 @@ export default function Separator({ border }: { border: Divider }) {
       onPointerMove={(event) => {
         if (drag.current === undefined) return;
         const { from, paneSize, parentSize } = drag.current;
-        resizePane(border, ((paneSize + placeOf(event) - from) / parentSize) * 100);
+        const moved = (placeOf(event) - from) * directionOf(border);
+        resizePane(border, ((paneSize + moved) / parentSize) * 100);
         read();
       }}
       onLostPointerCapture={() => {

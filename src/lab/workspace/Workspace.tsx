@@ -15,6 +15,7 @@ import Narration from '../narration/Narration.tsx';
 import PlaceholderOffer from '../manifests/PlaceholderOffer.tsx';
 import RecordNote from '../sharing/RecordNote.tsx';
 import Separator from './Separator.tsx';
+import ShowEverything from '../essentials/ShowEverything.tsx';
 import Stage from './Stage.tsx';
 import Terminals from '../terminal/Terminals.tsx';
 import { isNarrowWindow } from '../session/page/text-beside.ts';
@@ -38,12 +39,15 @@ export interface WorkspaceProps {
   members?: ComponentChildren;
   /** A stepper's card. It's shown only while the text column is hidden. */
   card?: ComponentChildren;
+  /** The playground's own controls: before the view tabs, and after the status line. */
+  extras?: Record<'toolbar' | 'status', ComponentChildren>;
   /** What to show in place of everything that reveals the cluster's state. */
   cover?: Record<'label' | 'stage' | 'status', ComponentChildren>;
 }
 
 /** The lab column: step card, view tabs, stage, status line and terminals. */
-export default function Workspace({ session, relay, steps, members, card, cover }: WorkspaceProps) {
+export default function Workspace(props: WorkspaceProps) {
+  const { session, relay, steps, members, card, cover, extras } = props;
   const container = useSignal<ContainerState>({ kind: 'off' });
   const isInvited = session.invitation.value !== undefined;
   const more = <MoreMenu session={session} relay={relay} state={container} />;
@@ -58,7 +62,12 @@ export default function Workspace({ session, relay, steps, members, card, cover 
       data-terminal={session.terminalSize.mode.value}
     >
       <Separator border={textDivider} />
-      <LabHeader session={session} more={isMenuInHeader && more} pageCard={!isInvited && card}>
+      <LabHeader
+        session={session}
+        isNamedInToolbar={extras !== undefined && !isMenuInHeader}
+        more={isMenuInHeader && more}
+        pageCard={!isInvited && card}
+      >
         {!isInvited && steps}
       </LabHeader>
       <ContainerNote state={container} />
@@ -68,10 +77,13 @@ export default function Workspace({ session, relay, steps, members, card, cover 
       <LazyManifests session={session} part="ManifestBar" />
       {!cover && <PlaceholderOffer session={session} />}
       <div class="q-toolbar">
+        {extras?.toolbar}
         {cover?.label ?? <ViewTabs session={session} />}
         <ToolbarActions session={session}>
           <Countdown session={session} />
           {!cover && <TraceButton session={session} />}
+          {/* After Trace, which it may reveal, so that it stays under the pointer. */}
+          {!cover && !isNarrowWindow.value && <ShowEverything session={session} />}
           <PauseButton session={session} />
           <ClockMenu session={session} relay={relay} />
           {!isMenuInHeader && more}
@@ -84,6 +96,7 @@ export default function Workspace({ session, relay, steps, members, card, cover 
             <Narration session={session} />
           </TraceBar>
         )}
+        {extras?.status}
       </div>
       <LazyWhy session={session} relay={relay} />
       <Separator border={diagramDivider} />

@@ -45,6 +45,11 @@ export function measurePane({ axis, part }: Divider): { paneSize: number; parent
   return { paneSize: element?.[size] ?? 0, parentSize: element?.parentElement?.[size] || 1 };
 }
 
+/** 1 if moving the border right or down enlarges its pane. A side panel is after its border. */
+export function directionOf({ part }: Divider): 1 | -1 {
+  return document.querySelector(`.has-side-panel > ${part}`) ? -1 : 1;
+}
+
 /** Sets the pane's size in percent. Undefined resets it to the default. */
 export function resizePane({ max, min, property }: Divider, share: number | undefined): void {
   const { style } = document.documentElement;

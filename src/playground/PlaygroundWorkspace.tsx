@@ -1,0 +1,26 @@
+import { createDocumentWorkspace } from '../document/document-workspace.ts';
+import { isNarrowWindow } from '../lab/session/page/text-beside.ts';
+import Workspace, { type WorkspaceProps } from '../lab/workspace/Workspace.tsx';
+import DeployButton from './DeployButton.tsx';
+
+export function createPlaygroundWorkspace(props: WorkspaceProps) {
+  return createDocumentWorkspace(props, PlaygroundWorkspace);
+}
+
+/** Adds the button for the menu in Topologies.astro, and the one that deploys the shop. */
+function PlaygroundWorkspace(props: WorkspaceProps) {
+  const { id, title } = props.session.words;
+  const deploy = <DeployButton session={props.session} />;
+  const toolbar = (
+    <div class="q-cluster-bar q-dropdown">
+      <button type="button" popovertarget="cluster-menu" title={title}>
+        Cluster: <strong>{id.replace('playground/', '')}</strong>
+        <svg viewBox="0 0 16 16" aria-hidden="true">
+          <path d="m4 6 4 4 4-4" />
+        </svg>
+      </button>
+      {isNarrowWindow.value && deploy}
+    </div>
+  );
+  return <Workspace {...props} extras={{ toolbar, status: !isNarrowWindow.value && deploy }} />;
+}
