@@ -1,10 +1,13 @@
 import type { LabState } from '../session/lab-state.ts';
 import { canHoldBack, showsEverything } from './held-back.ts';
 
+export function canShowMore(lab: LabState): boolean {
+  return lab.words.steps.some(({ focus, hides }) => focus ?? hides) || canHoldBack(lab);
+}
+
 /** Draws the whole cluster, and shows the tabs, Trace and Files before a step has needed them. */
 export default function ShowEverything({ session }: { session: LabState }) {
-  const leavesOut = session.words.steps.some(({ focus, hides }) => focus ?? hides);
-  if (!leavesOut && !canHoldBack(session)) return null;
+  if (!canShowMore(session)) return null;
   return (
     <label class="q-show-everything">
       <input

@@ -11,8 +11,13 @@ export function useRoom(element: RefObject<HTMLElement>, session: LabSession): v
   const isOpen = session.diagram.selected.value !== undefined;
   useLayoutEffect(() => {
     const panel = element.current;
-    const workspace = panel?.closest<HTMLElement>('.q-workspace');
-    if (!panel || !workspace) return undefined;
+    if (!panel) return undefined;
+    const workspace = panel.closest<HTMLElement>('.q-workspace');
+    if (!workspace) {
+      const frontPage = panel.closest('.q-live');
+      frontPage?.toggleAttribute('data-inspecting', true);
+      return () => frontPage?.removeAttribute('data-inspecting');
+    }
     const stops = [
       reserveRoom(panel, workspace, session),
       takeTurnsWithWhy(panel, session),

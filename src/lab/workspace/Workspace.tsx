@@ -15,7 +15,7 @@ import Narration from '../narration/Narration.tsx';
 import PlaceholderOffer from '../manifests/PlaceholderOffer.tsx';
 import RecordNote from '../sharing/RecordNote.tsx';
 import Separator from './Separator.tsx';
-import ShowEverything from '../essentials/ShowEverything.tsx';
+import ShowEverything, { canShowMore } from '../essentials/ShowEverything.tsx';
 import Stage from './Stage.tsx';
 import Terminals from '../terminal/Terminals.tsx';
 import { isNarrowWindow } from '../session/page/text-beside.ts';
@@ -52,6 +52,7 @@ export default function Workspace(props: WorkspaceProps) {
   const isInvited = session.invitation.value !== undefined;
   const more = <MoreMenu session={session} relay={relay} state={container} />;
   const isMenuInHeader = isNarrowWindow.value || isInvited;
+  const hasSwitch = !cover && !isNarrowWindow.value && canShowMore(session);
   return (
     <div
       class={isInvited ? 'q-workspace is-invited' : 'q-workspace'}
@@ -79,11 +80,11 @@ export default function Workspace(props: WorkspaceProps) {
       <div class="q-toolbar">
         {extras?.toolbar}
         {cover?.label ?? <ViewTabs session={session} />}
-        <ToolbarActions session={session}>
+        <ToolbarActions session={session} hasSwitch={hasSwitch}>
           <Countdown session={session} />
           {!cover && <TraceButton session={session} />}
           {/* After Trace, which it may reveal, so that it stays under the pointer. */}
-          {!cover && !isNarrowWindow.value && <ShowEverything session={session} />}
+          {hasSwitch && <ShowEverything session={session} />}
           <PauseButton session={session} />
           <ClockMenu session={session} relay={relay} />
           {!isMenuInHeader && more}

@@ -80,7 +80,7 @@ function summarizePod(scene: Scene, pod: PodState): string {
     return 'The kubelet runs this static pod from a manifest on disk; the API only mirrors it.';
   const isNodeLost = findHost(scene, pod.node)?.isOn === false || pod.evictionUs !== undefined;
   if (isBarePod(pod) && (isNodeLost || pod.isEvicted))
-    return 'This pod has no controller, such as a Deployment, so nothing will replace it on another node.';
+    return 'This pod has no controller, such as a Deployment, so nothing will replace it.';
   return 'A pod is one or more containers that run together on a node and share an IP address.';
 }
 
