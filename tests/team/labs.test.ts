@@ -88,3 +88,12 @@ test('inconsistencies in a lesson are reported', () => {
     "`firstTerminal` is 'desk'. The hosts are workstation, lb, cp-1, worker-1.",
   ]);
 });
+
+test.each([
+  [['etcd', 'Deployment/shop'], /^$/],
+  [['apiserver'], /^The step 'first' .* can’t name “apiserver”/],
+  ['etcd', /needs a list/],
+])('the focus %j is checked with the rest of a lesson', (focus, fault) => {
+  const steps = lesson.words.steps.map((step) => ({ ...step, focus: focus as never }));
+  expect(findFault({ ...lesson, words: { ...lesson.words, steps } })).toMatch(fault);
+});

@@ -1,4 +1,5 @@
 import { checkWrittenFor, isGeneration, LATEST_GENERATION } from '../../../topology/generations.ts';
+import { checkFocus } from './focus.ts';
 import type { Lesson } from './lesson.ts';
 
 /**
@@ -16,6 +17,11 @@ export function findFault({ words, topology, checks, starts, writtenFor }: Lesso
   for (const [name, table] of Object.entries({ checks, starts })) {
     const stray = Object.keys(table).find((id) => !ids.includes(id));
     if (stray !== undefined) return `\`${name}\` names a step '${stray}'. ${steps}`;
+  }
+  for (const { focus = [], id } of words.steps) {
+    if (!Array.isArray(focus)) return `The step '${id}' needs a list of names as its \`focus\`.`;
+    const [mistake] = checkFocus(focus);
+    if (mistake !== undefined) return `The step '${id}' has an invalid \`focus\`. ${mistake}`;
   }
   if (words.profile !== topology.profile) {
     return `\`profile\` is '${words.profile}', and its cluster has '${topology.profile}'.`;
