@@ -7,6 +7,7 @@ import type { AstroIntegration, AstroIntegrationLogger } from 'astro';
 import type { Plugin } from 'vite';
 import { listFiles } from '../../command/site.mjs';
 import { topologyNames } from '../../labs/host/protocol/comparison.ts';
+import { designs } from '../../labs/lessons/essentials-five-nodes/steps.ts';
 import { labsOf } from '../../src/curriculum/chapters.ts';
 import { parts } from '../../src/curriculum/parts.ts';
 import { cacheHashOf, cacheScenes, readScenes } from '../../src/figures/scenes/scene-cache.ts';
@@ -22,6 +23,7 @@ const FIXED_STARTS = [
   'landing',
   ...['stacked-1-2', ...Object.values(topologyNames)].map((name) => `playground/${name}`),
   ...parts.flatMap(({ pages }) => pages.map(labsOf).filter((labs) => labs.length > 1)).flat(),
+  ...designs.map(({ id }) => id),
 ];
 
 export function figureScenes(): AstroIntegration {

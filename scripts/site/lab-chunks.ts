@@ -11,7 +11,8 @@ const LOADER =
 /** The lab's UI, and small modules that a stepper shares with the panes that load later. */
 const MOUNT_LAB = /\/src\/lab\/(?:\w+\/)?(?:mount-lab|Workspace|ApiStagesDock|views)\.tsx?$/;
 /** Modules that run or draw a cluster without the rest of the lab's UI. */
-const WITH_CORE = /\/(?:live-cluster|live-demos|diagram-image|draw-scene|SceneDiagram)\.tsx?$/;
+const WITH_CORE =
+  /\/(?:live-cluster|live-demos|diagram-image|draw-scene|SceneDiagram|(?:Step|Live)Picture)\.tsx?$/;
 /** Modules that are only ever loaded together with the lab's UI. */
 const WITH_LAB =
   /\/(?:mount-\w+|(?:connect|open)-lab|\w+-workspace|IncidentView|DiagnosisTerminal)\.tsx?$/;

@@ -4,6 +4,7 @@
  */
 import { h, type ComponentChild, type ComponentType } from 'preact';
 import { withholdWhy } from '../chapter/frame/follow-chapter.ts';
+import { pointAtDiagram } from '../chapter/names/pointing.ts';
 import MemberStrip from './MemberStrip.tsx';
 import Steps from './step-card/Steps.tsx';
 import Workspace, { type WorkspaceProps } from '../lab/workspace/Workspace.tsx';
@@ -20,6 +21,7 @@ export function createDocumentWorkspace(
   const hasSteps = session.words.steps.length > 0;
   if (hasSteps) connectFrame(session);
   withholdWhy(session);
+  pointAtDiagram(session);
   reportSessionActivity(session);
   session.recordStore?.inputs.subscribe(markRunBlocks);
   followTypedCommands(session, findChapterCommands());

@@ -29,6 +29,8 @@ export function readChapter(lab: LabDriver): Deck {
 function readStep(page: HTMLElement, lab: LabDriver): Step {
   const { id, steps } = lab.session.words;
   const step = labOf(page) === id ? steps.find((one) => one.id === stepOf(page)) : undefined;
+  // Nobody in a room can point at a name, and its markup would get in the way of rewording.
+  for (const name of page.querySelectorAll('.q-name')) name.replaceWith(...name.childNodes);
   for (const paragraph of page.querySelectorAll(':scope > p, .q-why p')) {
     const html = wordForRoom(paragraph.innerHTML);
     if (html === '') paragraph.remove();

@@ -19,6 +19,12 @@ export function whenBesideText(act: () => void): void {
   check();
 }
 
+/** Calls `act` once, as soon as the lab has no room beside the text. */
+export function whenNarrow(act: () => void): void {
+  if (narrow.matches) act();
+  else narrow.addEventListener('change', act, { once: true });
+}
+
 /** Whether the lab has no room beside the text. */
 export function isNarrow(): boolean {
   return narrow.matches;
@@ -30,8 +36,8 @@ export function isSheetOpen(): boolean {
   return narrow.matches && (isLabOpen === true || embedding() === 'lab');
 }
 
-/** Called once the sheet has uncovered the text. */
-export const onSheetClose = new Set<() => void>();
+/** Called once the sheet has uncovered the text, with what had the focus before it opened. */
+export const onSheetClose = new Set<(opener: Element | null) => void>();
 
 /** Going back takes a moment. Meanwhile, this has the latest request. */
 let wanted: 'closed' | 'open' | undefined;
@@ -65,7 +71,7 @@ function showSheet(): void {
   const next = isOpen ? document.querySelector('.q-stage') : opener;
   // An embedded lab mustn't steal the focus from its parent page.
   if (next instanceof HTMLElement && embedding() !== 'lab') next.focus({ preventScroll: true });
-  if (!isOpen) for (const listener of onSheetClose) listener();
+  if (!isOpen) for (const listener of onSheetClose) listener(opener);
 }
 
 addEventListener('popstate', () => {

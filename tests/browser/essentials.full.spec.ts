@@ -10,6 +10,7 @@ const HA = '/essentials/high-availability/';
 
 const shown = (page: Page): Locator => page.locator('.q-page:visible');
 const heading = (page: Page): Locator => shown(page).getByRole('heading', { level: 2 });
+const picture = (page: Page): Locator => shown(page).locator('.q-step-picture');
 const button = (page: Page, name: string): Locator =>
   page.getByRole('button', { name, exact: true });
 
@@ -48,8 +49,23 @@ test('tasks get ticked off, the diagram grows, and a reload keeps the page @fire
   await run(lab, 'k get nodes');
   await expectTicks(page, 1);
   await button(page, 'Hint').click();
-  await page.locator('.q-task-hint').getByRole('button', { name: 'Run', exact: true }).click();
+  // Tasks don't fold while one of them has the focus.
+  const command = shown(page).locator('.q-command').first();
+  await command.focus();
+  await page
+    .locator('.q-task-hint')
+    .getByRole('button', { name: 'Run', exact: true })
+    .dispatchEvent('click');
   await expect(shown(page).locator('.q-why')).toBeVisible();
+  await expect(shown(page).locator('.q-checklist-title')).toHaveText('2 tasks done');
+  await expect(command).toBeFocused();
+  await button(page, 'Hide tasks').press('Enter');
+  await expect(button(page, 'Show tasks')).toBeFocused();
+  await expect(command).toBeHidden();
+  await shown(page).locator('.q-why .q-name', { hasText: 'cp-1' }).hover();
+  await expect(lab.stage.locator('.q-pointed')).toHaveCount(1);
+  await heading(page).hover();
+  await expect(lab.stage.locator('.q-pointed')).toHaveCount(0);
 
   await button(page, 'Next').press('Enter');
   await expect(heading(page)).toBeFocused();
@@ -108,6 +124,10 @@ test('steps can be skipped, and the last step hides the diagram', async ({ page 
   await button(page, 'Break something').click();
   await expect(page.locator('.q-announcer')).toContainText('One component is now down');
   await expect(lab.machine('cp-1')).toBeHidden();
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(picture(page).locator('svg')).toBeAttached();
+  await expect(picture(page).locator('svg')).toBeHidden();
+  await page.setViewportSize({ width: 1366, height: 768 });
   await page.keyboard.press('Alt+Shift+D');
   await expect(page.locator('.q-announcer')).toContainText('No diagram is shown.');
   await expect(page.locator('.q-announcer')).not.toContainText(/controller.manager/);
@@ -198,6 +218,10 @@ test('the reader’s own design is the one that runs, and a wrong one leads on',
 test('a phone and an embed show the current task in the lab', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(CONTROL_PLANE);
+  await expect(picture(page).getByRole('img', { name: /cp-1/ })).toBeInViewport();
+  await shown(page).getByText('Worker nodes', { exact: true }).click();
+  await expect(picture(page).locator('.q-pointed')).toHaveCount(2);
+  expect(page.workers(), 'a picture starts no lab').toEqual([]);
   await page.getByRole('link', { name: 'Open the lab' }).click();
   const card = page.getByRole('region', { name: 'Current task' });
   for (const task of ['1 of 2', '2 of 2']) {
@@ -206,6 +230,8 @@ test('a phone and an embed show the current task in the lab', async ({ page }) =
   }
   await expect(card).toContainText('Swipe the terminal sideways');
   await button(page, 'Read why').click();
+  await expect(picture(page)).toContainText('Your cluster now');
+  await expect(shown(page).locator('.q-checklist ol')).toBeHidden();
   await expect(shown(page).locator('.q-why')).toBeVisible();
 
   const lab = new LabPage(page);
@@ -226,6 +252,7 @@ test('a phone and an embed show the current task in the lab', async ({ page }) =
   await page.goto('/essentials/');
   await page.goto(`${CONTROL_PLANE}#a-cluster-has-a-control-plane-and-workers`);
   await expect(shown(page).locator('.q-checklist-static li.is-done')).toHaveCount(2);
+  await expect(button(page, 'Show tasks')).toBeVisible();
 
   // Without an anchor in the URL, the embedded lab resumes after the last finished step.
   await page.goto(`${CONTROL_PLANE}?embed=lab`);
@@ -374,4 +401,12 @@ test('a link shows a step’s explanation, unless it answers an open prediction'
   await page.goto('/wish/#edit-and-apply-a-yaml-manifest');
   await expect(explanation).toContainText('Your file said');
   await expect(explanation).toBeVisible();
+
+  // A picture that would answer it is covered too, before any lab has started.
+  await page.goto('/proxy/');
+  await (await new LabPage(page).openStepMenu()).nth(1).click();
+  await expect(picture(page).locator('svg')).toBeAttached();
+  await expect(picture(page).locator('svg')).toBeHidden();
+  await shown(page).getByRole('radio').first().check();
+  await expect(picture(page).locator('svg')).toBeVisible();
 });

@@ -81,6 +81,7 @@ test('a command can be stopped from the text, and a fault opens the diagram', as
   const fault = page.locator('q-run.fault').first();
   await fault.getByRole('button', { name: /^Do it/ }).click();
   await expect(fault).toContainText('Done');
+  await expect(fault.getByRole('img', { name: /etcd-1/ })).toBeVisible();
   await fault.getByRole('button', { name: 'Open the diagram' }).click();
   await expect(lab.picture).toBeInViewport();
 

@@ -103,13 +103,16 @@ async function usePrediction(lab: LabPage): Promise<void> {
   await expect(text.locator('.predict')).toHaveAttribute('data-verdict', /./);
   await lab.turn('Back');
   await expect(lab.foot).toContainText('1 of');
+  await button(text, 'Show tasks').click();
   await button(text, 'Set up this step again').click();
   await expect(text).toContainText('The cluster is ready for this step.', { timeout: 60_000 });
   await expectTicks(lab, 0);
   await expect(lab.progress).toHaveAccessibleName(/^2 of/);
   await button(text, 'Hint').click();
   await button(text, 'Solve this step').click();
-  await expect(button(text, 'Set up this step again')).toBeVisible({ timeout: 60_000 });
+  await button(text, 'Show tasks').click({ timeout: 60_000 });
+  await expect(button(text, 'Set up this step again')).toBeVisible();
+  await button(text, 'Hide tasks').click();
   await lab.expectDone(1);
 }
 

@@ -55,7 +55,7 @@ export const features: readonly Feature[] = [
     pages: ['/leases/', '/wish/'],
   },
   {
-    folders: ['chapter/stepper'],
+    folders: ['chapter/names', 'chapter/picture', 'chapter/stepper'],
     specs: [
       'by-ear',
       'chapter-steps',

@@ -176,6 +176,11 @@ export class Chapter {
     return this.isRevealed(at) ? [] : this.#onPage(at).filter(({ state }) => state !== 'shown');
   }
 
+  /** Whether the page's prediction has no guess yet. One page already shows the explanation. */
+  awaitsGuess(at: number): boolean {
+    return this.isPaged && this.waitingAt(at).some(({ state }) => state === 'open');
+  }
+
   /** Whether explaining the cluster would give away a prediction, with `shownStep` in the lab. */
   isPuzzleOpen(shownStep: string | undefined): boolean {
     const isOpenInDocument = ({ place, state }: Prediction): boolean =>

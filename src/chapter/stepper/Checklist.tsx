@@ -1,13 +1,15 @@
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { useSceneUpdates } from '../../lab/session/use-scene-updates.ts';
+import { pageNames } from '../names/show-names.ts';
 import BreakButton from './BreakButton.tsx';
 import { formatHiddenTasks } from './hidden-tasks.ts';
 import { isWaitingToBreak } from './mystery.ts';
 import { progressOf } from './step-progress.ts';
 import { scrollToTask } from './stepper.ts';
 import StepSetup from './StepSetup.tsx';
+import type { TaskFold } from './task-fold.ts';
 import TaskAnswer from './TaskAnswer.tsx';
 import TaskHelp from './TaskHelp.tsx';
 import TaskText from './TaskText.tsx';
@@ -16,6 +18,7 @@ import InsideButton from './InsideButton.tsx';
 interface Props {
   session: LabSession;
   step: StepText;
+  fold: TaskFold;
   /** Each task's output, for the one-page view. */
   outputs: readonly (string | undefined)[];
 }
@@ -23,7 +26,7 @@ interface Props {
 /**
  * A step's tasks, each ticked off when its check passes. It replaces the static list in the HTML.
  */
-export default function Checklist({ outputs, session, step }: Props) {
+export default function Checklist({ fold, outputs, session, step }: Props) {
   const { advice, isPassed, tasksDone } = progressOf(session, step);
   const list = useRef<HTMLOListElement>(null);
   // Hints and mystery steps need the cluster's state, even while a phone shows only the text.
@@ -34,11 +37,12 @@ export default function Checklist({ outputs, session, step }: Props) {
     const item = list.current!.children[tasksDone];
     if (item && (tasksDone > 0 || news)) scrollToTask(item);
   }, [tasksDone, news]);
+  useLayoutEffect(() => fold.setPassed(isPassed), [isPassed]);
+  useLayoutEffect(() => () => fold.setPassed(undefined), []);
   const current = isWaitingToBreak(session, step) ? -1 : tasksDone;
   const hidden = formatHiddenTasks(step.tasks?.slice(tasksDone + 1) ?? []);
   return (
     <>
-      <p class="q-checklist-title">{step.isUnguided ? 'Your turn' : 'Try it'}</p>
       {!isPassed && <StepSetup session={session} step={step} />}
       {current === -1 && <BreakButton session={session} step={step} />}
       <ol ref={list}>
@@ -50,7 +54,7 @@ export default function Checklist({ outputs, session, step }: Props) {
             data-spoiler={(one.isSpoiler && at > tasksDone) || undefined}
           >
             {at < tasksDone && <span class="q-hidden">Done: </span>}
-            <TaskText text={one.text} />
+            <TaskText text={one.text} vocabulary={pageNames.vocabulary} />
             <TaskAnswer task={one} output={outputs[at]} />
             {at === current && <TaskHelp session={session} step={step} />}
           </li>

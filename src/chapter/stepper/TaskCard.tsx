@@ -5,6 +5,7 @@ import type { LabSession } from '../../lab/session/lab-session.ts';
 import { closeSheet, isNarrow } from '../../ui/sheet.ts';
 import ApiStagesDock from '../../lab/diagram/ApiStagesDock.tsx';
 import { useSceneUpdates } from '../../lab/session/use-scene-updates.ts';
+import { pageNames } from '../names/show-names.ts';
 import BreakButton from './BreakButton.tsx';
 import { isWaitingToBreak } from './mystery.ts';
 import { pages, shownPage, stepOf } from './pages.ts';
@@ -54,7 +55,7 @@ function CurrentTask({ session, step }: { session: LabSession; step: StepText })
     <>
       <p class={task ? undefined : 'is-done'}>
         <strong>{task ? `Task ${tasksDone + 1} of ${step.tasks!.length}.` : 'Done:'}</strong>{' '}
-        <TaskText text={task?.text ?? step.done} />
+        <TaskText text={task?.text ?? step.done} vocabulary={pageNames.vocabulary} />
       </p>
       {isNarrow() && command && task.text.includes(command) && (
         <button type="button" onClick={() => session.runCommand(command)}>

@@ -1,6 +1,8 @@
 import { createContext, type ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import { splitCodeSpans } from '../../ui/code-span.ts';
+import { NameFinder, type Vocabulary } from '../names/find-names.ts';
+import { showName, showProse } from '../names/show-names.ts';
 
 /** A sentence that ends by introducing a command. */
 const WITH_COMMAND = /^(.*: )`([^`]+)`\.$/;
@@ -8,25 +10,46 @@ const WITH_COMMAND = /^(.*: )`([^`]+)`\.$/;
 /** Puts a command in the terminal. It's provided once the lab has opened. */
 export const PutInTerminal = createContext<((command: string) => void) | undefined>(undefined);
 
+interface Props {
+  text: string;
+  /** Marks the names in it. The build marks those in the static list. */
+  vocabulary?: Vocabulary | undefined;
+}
+
+interface CodeProps {
+  code: string;
+  isCommand?: boolean;
+  /** What it names in the diagram. */
+  subject?: string | undefined;
+}
+
 /**
  * Text with `code` that the reader will type. Code wraps only between its words, and a closing
  * command gets its own line, without a full stop that could be taken for part of it.
  */
-export default function TaskText({ text }: { text: string }) {
+export default function TaskText({ text, vocabulary }: Props) {
+  const finder = new NameFinder(vocabulary);
   const [, sentence = text, command] = WITH_COMMAND.exec(text) ?? [];
   return (
     <>
-      {splitCodeSpans(sentence).map((part, at) => (at % 2 === 0 ? part : <Code code={part} />))}
+      {splitCodeSpans(sentence).map((part, at) =>
+        at % 2 === 0 ? showProse(part, finder) : <Code code={part} subject={finder.match(part)} />,
+      )}
       {command !== undefined && <Code code={command} isCommand />}
     </>
   );
 }
 
-export function Code({ code, isCommand }: { code: string; isCommand?: boolean }) {
+export function Code({ code, isCommand, subject }: CodeProps) {
   const put = useContext(PutInTerminal);
   const text = (
     <code class={isCommand ? 'q-command-line' : undefined}>
-      {code.split(' ').map((word, at) => [at > 0 && ' ', <span key={at}>{withBreaks(word)}</span>])}
+      {code
+        .split(' ')
+        .map((word, at) => [
+          at > 0 && ' ',
+          <span key={at}>{showName(withBreaks(word), subject)}</span>,
+        ])}
     </code>
   );
   if (!isCommand || put === undefined) return text;

@@ -13,6 +13,8 @@ import { canShow } from '../../lab/session/opening/choose-opening.ts';
 import { withholdWhy } from '../frame/follow-chapter.ts';
 import { frame, onSelect } from '../frame/frame.ts';
 import { focusTerminal } from '../frame/shortcuts.ts';
+import { pointAtDiagram } from '../names/pointing.ts';
+import { liveLab } from '../picture/live-lab.ts';
 import { announceProgress } from './announce-progress.ts';
 import Checklist from './Checklist.tsx';
 import { coverSpoilers } from './diagram-spoiler.ts';
@@ -21,6 +23,7 @@ import { labOf, outlines, pages, shownPage, stepOf } from './pages.ts';
 import { skip } from './repeat-notes.ts';
 import { noteArrival, progressOf } from './step-progress.ts';
 import { goToPage } from './stepper.ts';
+import { foldOf } from './task-fold.ts';
 import { fillInCommand } from './task-subjects.ts';
 import TaskCard from './TaskCard.tsx';
 import { PutInTerminal } from './TaskText.tsx';
@@ -36,14 +39,15 @@ export function createStepperWorkspace(props: WorkspaceProps): ComponentChild {
   onSelect.add(follow);
   const staticLists = new Map<Element, Element[]>();
   for (const step of session.words.steps) {
-    const place = pageOf(step.id)?.querySelector('.q-checklist');
+    const place = pageOf(step.id)?.querySelector('.q-checklist-body');
     if (!place) continue;
     const outputs = [...place.querySelectorAll('li')].map(
       (task) => task.querySelector('pre')?.textContent,
     );
+    const fold = foldOf(pageOf(step.id)!)!;
     staticLists.set(place, [...place.children]);
     place.replaceChildren();
-    render(withTerminal(h(Checklist, { session, step, outputs })), place);
+    render(withTerminal(h(Checklist, { session, step, fold, outputs })), place);
   }
   page.subscribe((shown) => labOf(shown) === session.words.id && showStep(session, stepOf(shown)));
   // Starting over goes back to the lab's first step, and the text follows.
@@ -82,12 +86,15 @@ export function createStepperWorkspace(props: WorkspaceProps): ComponentChild {
     });
   }
   highlightTask(session);
+  pointAtDiagram(session);
+  liveLab.value = session;
   return h(Workspace, { ...props, card: withTerminal(h(TaskCard, { session })) });
 }
 
 function disconnect(follow: () => void, staticLists: ReadonlyMap<Element, Element[]>): void {
   // Follow this last turn, to a page of another lab, so that the effects undo what they have set.
   queueMicrotask(() => onSelect.delete(follow));
+  liveLab.value = undefined;
   for (const [place, children] of staticLists) {
     render(null, place);
     place.replaceChildren(...children);

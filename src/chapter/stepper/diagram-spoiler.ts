@@ -14,10 +14,8 @@ export function coverSpoilers(session: LabSession): void {
     const step = steps.find(({ id }) => id === chapter.steps[chapter.at]!.id);
     const isCovered =
       step !== undefined &&
-      // One page already shows the explanation.
-      chapter.isPaged &&
       progressOf(session, step).tasksDone === 0 &&
-      chapter.waitingAt(chapter.at).some(({ state }) => state === 'open');
+      chapter.awaitsGuess(chapter.at);
     document.documentElement.toggleAttribute('data-diagram-spoiler', isCovered);
   });
 }

@@ -8,7 +8,9 @@ import { choosePageLab } from '../../lab/session/opening/choose-opening.ts';
 import { namesRun } from '../../lab/session/opening/choose-run.ts';
 import { decided } from '../../lab/session/opening/page-opening.ts';
 import { questionOf } from '../../questions/options.ts';
-import { isNarrow, isSheetOpen, onSheetClose, openSheet } from '../../ui/sheet.ts';
+import { embedding } from '../../ui/embedding.ts';
+import { isPresenting } from '../../ui/presenting.ts';
+import { isNarrow, isSheetOpen, onSheetClose, openSheet, whenNarrow } from '../../ui/sheet.ts';
 import { findPart } from '../frame/draw-frame.ts';
 import { frame, onSelect, selectStep } from '../frame/frame.ts';
 import { focusText } from '../frame/shortcuts.ts';
@@ -18,6 +20,7 @@ import { connectStepPrediction } from './step-prediction.ts';
 import { labOf, outlines, pages, root, shownPage, urlOf } from './pages.ts';
 import { switchReadingMode } from './reading-mode.ts';
 import { countSkipped, drawRepeatNote, skip } from './repeat-notes.ts';
+import { foldOf } from './task-fold.ts';
 
 /** Leaves the reader's guess in view above the verdict. */
 const VERDICT_MARGIN_PX = 40;
@@ -71,6 +74,16 @@ export function startStepper(): void {
   });
   // The reader may have followed a link before this script had loaded.
   if (addressed && addressed !== first) followFragment();
+  if (embedding() !== 'lab' && !isPresenting()) whenNarrow(loadPictures);
+}
+
+/** The text works without its pictures, so a failure only gives their room back. */
+function loadPictures(): void {
+  import('../picture/StepPicture.tsx')
+    .then(({ showStepPictures }) => showStepPictures(pages))
+    .catch(() => {
+      for (const place of document.querySelectorAll('.q-step-picture')) place.remove();
+    });
 }
 
 function fillChapter(): void {
@@ -221,6 +234,7 @@ function drawPages(): void {
     for (const task of page.querySelectorAll('.q-checklist-static li')) {
       task.classList.toggle('is-done', frame.isTicked(at));
     }
+    foldOf(page)?.setTicked(frame.isTicked(at));
     drawRepeatNote(at);
   }
 }

@@ -1,6 +1,8 @@
 /* Displays the text of a Markdown lab. The file is untrusted, so its text is only ever text. */
 import { h, type ComponentChild } from 'preact';
 import type { TextNode } from '../../../labs/host/protocol/lab-file.ts';
+import { NameFinder, type Vocabulary } from '../../chapter/names/find-names.ts';
+import { showName, showProse } from '../../chapter/names/show-names.ts';
 import CommandBlock from './CommandBlock.tsx';
 import FilledValues from './FilledValues.tsx';
 import { findPublishedUrl, isExternalLink } from './lab-urls.ts';
@@ -9,8 +11,17 @@ import type { PublishedLab } from './published-lab.ts';
 
 type Urls = PublishedLab['urls'];
 
-export default function LabText({ nodes, urls }: { nodes: readonly TextNode[]; urls?: Urls }) {
-  return <>{nodes.map((node) => show(node, urls))}</>;
+interface Props {
+  nodes: readonly TextNode[];
+  urls?: Urls;
+  /** Marks the names that point at the diagram. */
+  vocabulary?: Vocabulary | undefined;
+}
+
+const NO_NAMES = new NameFinder(undefined);
+
+export default function LabText(props: Props) {
+  return <>{props.nodes.map((node) => show(node, props, NO_NAMES))}</>;
 }
 
 /** `anchor` is what follows the `#` in a link to a heading. */
@@ -20,9 +31,25 @@ export function scrollToHeading(anchor: string): void {
   headings.find(({ id }) => names.includes(id) || names.includes(encodeURI(id)))?.scrollIntoView();
 }
 
-function show(node: TextNode, urls: Urls): ComponentChild {
-  if (typeof node === 'string') return node;
-  const children = 'children' in node ? node.children.map((child) => show(child, urls)) : [];
+function showChildren(
+  node: Exclude<TextNode, string>,
+  props: Props,
+  outer: NameFinder,
+): ComponentChild[] {
+  if (!('children' in node)) return [];
+  const tag = node.kind === 'element' ? node.tag : undefined;
+  const [first] = node.children;
+  if (tag === 'code' && typeof first === 'string' && node.children.length === 1)
+    return [showName(first, outer.match(first))];
+  const inherited = tag === undefined || tag === 'code' ? NO_NAMES : outer;
+  const finder = tag === 'p' || tag === 'li' ? new NameFinder(props.vocabulary) : inherited;
+  return node.children.map((child) => show(child, props, finder));
+}
+
+function show(node: TextNode, props: Props, finder: NameFinder): ComponentChild {
+  if (typeof node === 'string') return showProse(node, finder);
+  const { urls } = props;
+  const children = showChildren(node, props, finder);
   switch (node.kind) {
     case 'element': {
       const { anchor, start, tag } = node;
@@ -30,8 +57,10 @@ function show(node: TextNode, urls: Urls): ComponentChild {
       // A table scrolls sideways, so the keyboard must be able to reach it.
       return h(tag, { id, start, tabIndex: tag === 'table' ? 0 : undefined }, ...children);
     }
-    case 'link':
-      return showLink(node.url, children, urls);
+    case 'link': {
+      const subject = finder.matchLink(node.url);
+      return subject ? showName(children, subject) : showLink(node.url, children, urls);
+    }
     case 'image': {
       const src = findPublishedUrl(node.url, urls);
       if (src !== undefined) return <img src={src} alt={node.alt} loading="lazy" />;

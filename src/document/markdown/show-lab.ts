@@ -4,6 +4,8 @@ import { h, render, type ComponentChild } from 'preact';
 import { encodeLabFile } from '../../../labs/host/protocol/lab-file-link.ts';
 import type { LabDocument } from '../../../labs/host/protocol/lab-file.ts';
 import { setDocumentSteps } from '../../chapter/frame/frame.ts';
+import { findCreatedWorkloads } from '../../chapter/names/find-names.ts';
+import { pageNames } from '../../chapter/names/show-names.ts';
 import { embedding } from '../../ui/embedding.ts';
 import { prepareLab } from '../../lab/loader.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
@@ -36,10 +38,21 @@ export async function showLab(
   dataset['labFile'] = await encodeLabFile(source);
   if (!published) dataset['labLink'] = await linkToLab(source);
 
+  const isStatusHidden = file.isIncident || published?.isStatusHidden;
+  const workloads = findCreatedWorkloads(source.text);
+  const vocabulary = isStatusHidden
+    ? undefined
+    : { isEtcdOnly: words.profile === 'etcd', workloads };
+  pageNames.vocabulary = vocabulary;
+
   const isDone = signal(false);
   const Text = (): ComponentChild => [
     note,
-    h(LabText, { nodes: isDone.value ? [...body, ...debrief] : body, urls: published?.urls }),
+    h(LabText, {
+      nodes: isDone.value ? [...body, ...debrief] : body,
+      urls: published?.urls,
+      vocabulary,
+    }),
   ];
   render(h(Text, null), container);
 
@@ -54,7 +67,7 @@ export async function showLab(
     const [{ mountLab }, { createDocumentWorkspace }, incident] = await Promise.all([
       import('../../lab/mount-lab.ts'),
       import('../document-workspace.ts'),
-      file.isIncident || published?.isStatusHidden ? import('./IncidentView.tsx') : undefined,
+      isStatusHidden ? import('./IncidentView.tsx') : undefined,
     ]);
     const createView = (props: WorkspaceProps): ComponentChild =>
       createDocumentWorkspace(props, incident?.default);

@@ -11,6 +11,7 @@ import SkipButton from '../../lab/time/SkipButton.tsx';
 import { hasActed } from '../../lab/session/has-acted.ts';
 import { labelHintButton } from '../../lab/workspace/hint-label.ts';
 import SolveButton from '../../lab/workspace/SolveButton.tsx';
+import StepTask from './StepTask.tsx';
 import { waitSecondsOf } from './step-wait.ts';
 import { announce } from '../../ui/announce.ts';
 
@@ -69,7 +70,7 @@ export default function StepPanel({ session, step }: Props) {
       </div>
       <div class="q-step-body">
         <p class="q-step-text">
-          <CodeText text={step.text} />
+          <StepTask text={step.text} />
         </p>
         <p class={isPassed ? 'q-step-state is-passed' : 'q-step-state'}>
           <CodeText text={status} />

@@ -1,11 +1,11 @@
 import { frame, goForward } from '../../chapter/frame/frame.ts';
 import { frameAt } from './connect-frame.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
-import CodeText from '../../ui/CodeText.tsx';
 import AllDone from './AllDone.tsx';
 import StepNav from './StepNav.tsx';
 import StepAnnouncer from './StepAnnouncer.tsx';
 import StepPanel from './StepPanel.tsx';
+import StepTask from './StepTask.tsx';
 
 interface Props {
   session: LabSession;
@@ -29,7 +29,7 @@ export default function Steps({ session, next }: Props) {
       )}
       {steps.map(({ id, text }) => (
         <p key={id} class="q-step-spacer">
-          <CodeText text={text} />
+          <StepTask text={text} />
         </p>
       ))}
       <StepAnnouncer session={session} />

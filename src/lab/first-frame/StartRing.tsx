@@ -7,8 +7,13 @@ import { isHighlighted, viewHost, viewLink, viewQuorum } from '../../diagram/rin
 import { targetId } from '../../diagram/target.ts';
 import type { StartProps } from './StartDiagram.tsx';
 
+interface Props extends StartProps {
+  pointed?: readonly string[];
+  isReadOnly?: boolean;
+}
+
 /** What the Raft ring will draw in the first step, without its messages. */
-export default function StartRing({ scene, steps, size, name }: StartProps) {
+export default function StartRing({ scene, steps, size, name, pointed = [], isReadOnly }: Props) {
   const members = scene.machines.flatMap((one) => (one.role === 'etcd' ? one.name : []));
   const { cards, height, legend, links, quorum, width } = layOutRing(members, size);
   const hosts = scene.machines.map((machine) => viewHost(scene, machine));
@@ -30,7 +35,8 @@ export default function StartRing({ scene, steps, size, name }: StartProps) {
             host={host}
             place={cards.get(host.name)!}
             isHighlighted={isHighlighted(steps[0]?.highlight ?? [], host.name)}
-            hasSwitch
+            isPointed={isHighlighted(pointed, host.name)}
+            hasSwitch={!isReadOnly}
           />
           <rect
             class="q-ring-shape"

@@ -9,6 +9,8 @@ export function toPrintHtml(html: string, slug: string, slugs: readonly string[]
   return html
     .replace(/<(script|template)\b.*?<\/\1>/gs, '')
     .replace(/<a class="sl-anchor-link".*?<\/a>/gs, '')
+    .replace(/<a href="#diagram:[^>]*>(.*?)<\/a>/gs, '$1')
+    .replace(/<button\b[^>]*\bq-fold-button\b.*?<\/button>/gs, '')
     .replace(/<p\b[^>]*\bprint:hidden\b.*?<\/p>/gs, '')
     .replace(/<h([2-5]) id="([^"]+)">/g, '<span id="$2"></span><h$1>')
     .replace(/<(\/?)h([2-5])\b/g, (_, end: string, level: string) => `<${end}h${Number(level) + 1}`)

@@ -1,0 +1,64 @@
+/* Marks the names in a page's HTML during the build, and leaves every other byte as it is. */
+import { HTMLElement, parse, type Node } from 'node-html-parser';
+import { NameFinder, nameAttributes, type Vocabulary } from './find-names.ts';
+
+const SKIPPED_TAGS =
+  /^(?:h\d|pre|table|svg|figure|button|summary|label|script|style|template|noscript|\w+-[\w-]+)$/;
+/** Tooltips, widgets, and lines that aren't about the cluster on the screen. */
+const SKIPPED = [
+  '[role=tooltip]',
+  '.not-content:not(.q-checklist):not(.try)',
+  '.q-more-link',
+  '.q-repeat',
+  '.q-page:not([data-lab-choice])',
+].join();
+
+type Edit = readonly [from: number, to: number, html: string];
+
+export function markNames(html: string, vocabulary: Vocabulary): string {
+  const root = parse(html).querySelector('.sl-markdown-content');
+  if (root === null) return html;
+  const skipped = new Set(root.querySelectorAll(SKIPPED));
+  const visit = (node: Node, finder: NameFinder | undefined): Edit[] => {
+    if (!(node instanceof HTMLElement)) return finder ? markProse(node, finder) : [];
+    const tag = node.rawTagName;
+    if (SKIPPED_TAGS.test(tag) || skipped.has(node)) {
+      const links = node.querySelectorAll('a');
+      return links.flatMap((link) => markWhole(link, new NameFinder(undefined)));
+    }
+    if (tag === 'a' || tag === 'code') return markWhole(node, finder ?? new NameFinder(undefined));
+    const own = tag === 'p' || tag === 'li' ? new NameFinder(vocabulary) : finder;
+    return node.childNodes.flatMap((child) => visit(child, own));
+  };
+  let end = 0;
+  const pieces = visit(root, undefined).map(([from, to, replacement]) => {
+    const piece = html.slice(end, from) + replacement;
+    end = to;
+    return piece;
+  });
+  return pieces.join('') + html.slice(end);
+}
+
+function markProse({ range: [from, to], rawText }: Node, finder: NameFinder): Edit[] {
+  const parts = finder.split(rawText);
+  if (parts.length === 1) return [];
+  const marked = parts.map((one) => (typeof one === 'string' ? one : wrap(one.text, one.subject)));
+  return [[from, to, marked.join('')]];
+}
+
+function markWhole(element: HTMLElement, finder: NameFinder): Edit[] {
+  const linked = finder.matchLink(element.getAttribute('href') ?? '');
+  if (linked !== undefined) return [[...element.range, wrap(element.innerHTML, linked)]];
+  const subject = finder.match(element.text);
+  if (subject === undefined) return [];
+  // The innermost text, so that the icon stays on the same line as code.
+  let inner: Node = element;
+  while (inner.childNodes.length === 1) inner = inner.childNodes[0]!;
+  return [[...inner.range, wrap(inner.toString(), subject)]];
+}
+
+function wrap(html: string, subject: string): string {
+  const attributes = Object.entries(nameAttributes(subject));
+  if (attributes.length === 0) return html;
+  return `<span ${attributes.map(([key, value]) => `${key}="${value}"`).join(' ')}>${html}</span>`;
+}

@@ -1,0 +1,71 @@
+/*
+ * Folds a finished checklist into its first line, so that the explanation has the room. That line
+ * is outside the list that the lab renders, so it works before a lab opens, and keeps the focus.
+ */
+import { plural } from '../../ui/plural.ts';
+import { onSheetClose } from '../../ui/sheet.ts';
+import { frame } from '../frame/frame.ts';
+
+export class TaskFold {
+  readonly #root: Element;
+  readonly #title: Element;
+  readonly #button: HTMLButtonElement;
+  readonly #titles: { readonly open: string; readonly done: string };
+  #isTicked = false;
+  #isPassed: boolean | undefined;
+  #isDone = false;
+  #isExpanded = false;
+
+  constructor(root: Element) {
+    this.#root = root;
+    this.#title = root.querySelector('.q-checklist-title')!;
+    this.#button = root.querySelector('.q-fold-button')!;
+    const tasks = plural(root.querySelectorAll('li').length, 'task');
+    this.#titles = { open: this.#title.textContent, done: `${tasks} done` };
+    this.#button.addEventListener('click', () => {
+      this.#isExpanded = !this.#isExpanded;
+      this.#draw();
+    });
+    // A phone's lab returns the focus to the command that opened it, which may have folded away.
+    onSheetClose.add((opener) => {
+      if (root.contains(opener) && document.activeElement !== opener)
+        this.#button.focus({ preventScroll: true });
+    });
+  }
+
+  setTicked(isTicked: boolean): void {
+    this.#isTicked = isTicked;
+    this.#draw();
+  }
+
+  /** A running lab overrides the tick, because the reader may be repeating a ticked step. */
+  setPassed(isPassed: boolean | undefined): void {
+    this.#isPassed = isPassed;
+    this.#draw();
+  }
+
+  #draw(): void {
+    const isDone = frame.isPaged && (this.#isPassed ?? this.#isTicked);
+    if (isDone !== this.#isDone) {
+      this.#isDone = isDone;
+      // Hiding the focused element would move the focus.
+      this.#isExpanded = this.#root.querySelector('ol')?.contains(document.activeElement) ?? false;
+      this.#title.textContent = this.#titles[isDone ? 'done' : 'open'];
+    }
+    this.#root.toggleAttribute('data-finished', isDone);
+    this.#root.toggleAttribute('data-folded', isDone && !this.#isExpanded);
+    this.#button.hidden = !isDone;
+    this.#button.setAttribute('aria-expanded', String(this.#isExpanded));
+    const label = this.#isExpanded ? 'Hide tasks' : 'Show tasks';
+    if (this.#button.textContent !== label) this.#button.textContent = label;
+  }
+}
+
+const folds = new Map<Element, TaskFold>();
+
+/** Undefined for a page without tasks. */
+export function foldOf(page: Element): TaskFold | undefined {
+  const root = page.querySelector('.q-checklist');
+  if (root && !folds.has(page)) folds.set(page, new TaskFold(root));
+  return folds.get(page);
+}
