@@ -31,10 +31,13 @@ test('the front page queues a click, and starts its lab without a layout shift',
 });
 
 test('the front page fast-forwards to an eviction, restores and resets', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/');
   const live = page.locator('[data-live]');
   const explanation = live.locator('.q-explanation');
   await live.getByRole('button', { name: 'Lose a worker' }).click();
+  await expect(live.locator('.q-live-stage')).toBeInViewport({ ratio: 0.99 });
+  await expect(explanation).toBeInViewport({ ratio: 1 });
   await expect(explanation).toContainText('worker-1 were replaced', { timeout: 45_000 });
   await expect(live.locator('.q-live-clock')).toContainText('Live');
   await live.getByRole('button', { name: 'Restore power' }).click();

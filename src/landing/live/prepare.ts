@@ -1,5 +1,5 @@
 import { openLabNow, whenVisible } from '../../lab/loader.ts';
-import { whenBesideText } from '../../ui/sheet.ts';
+import { isNarrow, whenBesideText } from '../../ui/sheet.ts';
 import { choiceOf, showExplanation, type Choice } from './controls.ts';
 import type { LiveCluster } from './live-cluster.ts';
 
@@ -13,6 +13,17 @@ const UNLOADED = {
   text: 'The experiments need it, so they can’t run.',
   tone: 'bad',
 } as const;
+
+/**
+ * On a phone, the cluster is below the fold. This scrolls down to its end, where the workers are,
+ * but never so far that its top is lost. A button that has the keyboard's focus stays in view.
+ */
+function bringIntoView(root: HTMLElement): void {
+  if (!isNarrow() || root.querySelector(':focus-visible')) return;
+  const isCalm = matchMedia('(prefers-reduced-motion: reduce)').matches;
+  const stage = root.querySelector('.q-live-stage')!;
+  stage.scrollIntoView({ block: 'nearest', behavior: isCalm ? 'instant' : 'smooth' });
+}
 
 /**
  * Replaces the static figure with a live cluster, without delaying the first paint. In a wide
@@ -43,6 +54,7 @@ export function prepareLive(root: HTMLElement): void {
     const isView = choice === 'architecture' || choice === 'workloads';
     if (choice === 'reset' || (!isView && root.dataset['lab'] !== 'open'))
       showExplanation(root, STARTING);
+    if (!isView && choice !== 'reset') bringIntoView(root);
     if (live) return live.choose(choice);
     queued.push(choice);
     open();
