@@ -12,14 +12,27 @@ type Layout = (
   cluster: ClusterState,
   size: Size,
   focus: readonly string[],
+  isFocused: boolean,
 ) => Drawing;
 
-export type DrawScene = (scene: Scene, size: Size, focus: readonly string[]) => Drawing;
+/** `isFocused` is set during a step with a focus, for a view to leave out what's rarely used. */
+export type DrawScene = (
+  scene: Scene,
+  size: Size,
+  focus: readonly string[],
+  isFocused?: boolean,
+) => Drawing;
 
 export function drawerOf(layout: Layout): DrawScene {
-  return (scene, { width, height }, focus) => {
+  return (scene, { width, height }, focus, isFocused = false) => {
     if (!scene.cluster) throw new Error('This scene has no Kubernetes cluster to draw.');
-    return layout(scene, scene.cluster, { width: Math.max(WIDTH_MIN, width), height }, focus);
+    return layout(
+      scene,
+      scene.cluster,
+      { width: Math.max(WIDTH_MIN, width), height },
+      focus,
+      isFocused,
+    );
   };
 }
 

@@ -21,12 +21,24 @@ export function hideComponents(drawing: Drawing, names: readonly string[]): Draw
     if (kind === 'note' && id.includes('tunnel')) return hasTunnel;
     return target?.type !== 'component' || !names.includes(target.name) || tone === 'fault';
   };
-  const isLineShown = ({ id, kind, target }: Line): boolean => {
-    if (/^(?:watch|writes)-/.test(id)) return !names.includes('kube-proxy');
+  const isLineShown = ({ kind, target }: Line): boolean => {
     if (kind === 'tunnel') return hasTunnel;
     if (target?.type !== 'connection') return true;
     return !names.includes(target.from.name) && !names.includes(target.to.name);
   };
-  const { boxes, lines } = drawing;
-  return { ...drawing, boxes: boxes.filter(isBoxShown), lines: lines.filter(isLineShown) };
+  const boxes = drawing.boxes.filter(isBoxShown);
+  const lines = drawing.lines.filter(isLineShown);
+  return {
+    ...drawing,
+    boxes,
+    lines: lines.flatMap((line) => passThroughProxy(line, lines, boxes)),
+  };
+}
+
+/** In the Network view, the arrows into and out of a hidden kube-proxy become one. */
+function passThroughProxy(line: Line, lines: readonly Line[], boxes: readonly Box[]): Line[] {
+  const [, part, host] = /^(watch|writes)-(.*)/.exec(line.id) ?? [];
+  if (!part || boxes.some(({ id }) => id === `component/${host}/kube-proxy`)) return [line];
+  const end = lines.find(({ id }) => id === `writes-${host}`)?.points.at(-1);
+  return part === 'watch' && end ? [{ ...line, points: [...line.points.slice(0, -1), end] }] : [];
 }

@@ -1,17 +1,25 @@
 /* Applies a step's `focus` and `hides` to a view. */
 import type { Scene } from '../../labs/host/protocol/protocol.ts';
+import { FOCUS_NAMES } from '../../labs/lessons/kit/definition/focus.ts';
 import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
+import { addCustomerRequest } from './customer-request.ts';
 import { drawFirstView, WIDTH_MIN, type DrawScene } from './first-view.ts';
 import { canFocus, drawFocus } from './focus/index.ts';
 import { hideComponents, hideServices } from './hide-components.ts';
+import { recentRequests } from './network/services.ts';
 import type { Size } from './shapes/geometry.ts';
 import type { Drawing } from './shapes/shapes.ts';
 
 export type StepLimits = Pick<StepText, 'focus' | 'hides' | 'highlight' | 'isUnguided'>;
 
-/** In *Your turn*, a focus would tell the reader where to look. */
-export function focusOfStep(step: StepLimits | undefined): StepText['focus'] {
-  return step?.isUnguided ? undefined : step?.focus;
+/**
+ * In *Your turn*, a focus would tell the reader where to look. Without its kubelets, the whole
+ * view is full of holes, so a step that hides them is laid out as a focus on everything else.
+ */
+export function focusOfStep({ focus, hides, isUnguided }: StepLimits = {}): StepText['focus'] {
+  if (focus && !isUnguided) return focus;
+  if (!hides?.includes('kubelet')) return undefined;
+  return FOCUS_NAMES.filter((name) => name !== 'tunnel' && !hides.includes(name));
 }
 
 export function drawLimited(
@@ -22,11 +30,17 @@ export function drawLimited(
   subjects = step?.highlight ?? [],
 ): Drawing {
   const focus = focusOfStep(step);
-  if (focus && draw === drawFirstView && canFocus(scene, focus))
-    return drawFocus(scene, { ...size, width: Math.max(WIDTH_MIN, size.width) }, focus);
-  if (!step?.hides) return draw(scene, size, subjects);
+  if (focus && draw === drawFirstView && canFocus(scene, focus)) {
+    const drawing = drawFocus(scene, { ...size, width: Math.max(WIDTH_MIN, size.width) }, focus);
+    const requests = recentRequests(scene, scene.cluster!);
+    return addCustomerRequest(drawing, { ...scene.cluster!, requests });
+  }
+  if (!step?.hides) return draw(scene, size, subjects, focus !== undefined);
   const cluster = hideServices(scene.cluster!, step.hides);
-  return hideComponents(draw({ ...scene, cluster }, size, subjects), step.hides);
+  return hideComponents(
+    draw({ ...scene, cluster }, size, subjects, focus !== undefined),
+    step.hides,
+  );
 }
 
 /** Whether a trace or a *Why?* chain visits a host, component or pod that has no box in a focus. */

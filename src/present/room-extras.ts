@@ -1,6 +1,6 @@
 /* What a room is shown with a task, where a solo reader would have time to look around. */
 import type { Annotation } from '../diagram/diagram-state.ts';
-import { addCustomerRequest } from './customer-request.ts';
+import { addCustomerRequest } from '../diagram/customer-request.ts';
 
 export interface Extra {
   /** Adds to the diagram, from this task until the next. */

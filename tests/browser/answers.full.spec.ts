@@ -136,7 +136,7 @@ test('print, a reader without JavaScript and a failed download all get the outco
 }) => {
   const expectOutcome = async (demo: Locator): Promise<void> => {
     await expect(demo.getByText('The result:')).toBeVisible();
-    await expect(demo.getByRole('img', { name: /cp-2 is off/ })).toBeVisible();
+    await expect(demo.getByRole('img', { name: /cp-2: powered off/ })).toBeVisible();
     await expect(demo.getByRole('switch')).toHaveCount(0);
   };
   const plain = await (await browser.newContext({ javaScriptEnabled: false })).newPage();
@@ -159,7 +159,7 @@ test('a distribution can be picked and linked', async ({ page }) => {
   await page.goto('/answers/where-is-my-control-plane/');
   await expect(heading).toHaveText('EKS');
   await page.getByRole('button', { name: 'k3s' }).click();
-  await expect(page.getByRole('img', { name: /kube-apiserver: in the k3s process/ })).toBeVisible();
+  await expect(page.getByRole('img', { name: /API server: in the k3s process/ })).toBeVisible();
   await page.reload();
   await expect(heading).toHaveText('k3s');
   await page.emulateMedia({ media: 'print' });

@@ -74,7 +74,7 @@ test('a step of Essentials can be followed by ear', async ({ page }) => {
   await test.step('has the diagram as text, without what it holds back', async () => {
     await button('Diagram as text').press('Enter');
     await expect(dialog.getByRole('heading', { name: 'What’s wrong' })).toBeFocused();
-    await expect(dialog).toContainText('not introduced yet');
+    await expect(dialog).toContainText('cp-1: control plane');
     await expect(dialog).not.toContainText('scheduler');
     await page.keyboard.press('Escape');
     await expect(button('Diagram as text')).toBeFocused();

@@ -127,7 +127,7 @@ test('a first frame never shows another cluster, or a view that is held back', a
     await expect(drawing(page), address).toHaveCount(0);
   }
   await openBare(page, '/essentials/control-plane/');
-  await expect(drawing(page)).toContainText('step 3');
+  await expect(drawing(page)).toContainText('Decides what runs where');
   await expect(drawing(page)).not.toContainText('etcd');
   await openBare(page, '/essentials/high-availability/');
   await expect(drawing(page)).not.toContainText('cp-2');

@@ -13,7 +13,7 @@ test('the front page queues a click, and starts its lab without a layout shift',
   await page.goto('/');
   const live = page.getByRole('region', { name: 'Break this cluster' });
   const explanation = live.locator('.q-explanation');
-  await expect(live.locator('.q-live-figure')).toContainText('kube-apiserver');
+  await expect(live.locator('.q-live-figure')).toContainText('API server');
   await expect(live.locator('.q-live-stage')).toBeInViewport({ ratio: 1 });
   const before = await live.boundingBox();
 

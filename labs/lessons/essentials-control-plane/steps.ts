@@ -287,7 +287,7 @@ export const lab = declareLab({
         },
       ],
       highlight: ['cp-1'],
-      hides: ['tunnel'],
+      hides: after('kube-controller-manager'),
       starts: [hasShop, fewerThanFour],
       breaks: /kube-scheduler|kube-controller-manager/,
       tasks: [

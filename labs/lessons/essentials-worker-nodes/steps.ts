@@ -271,6 +271,7 @@ export const lab = declareLab({
       isUnguided: true,
       title: 'Make the shop survive the next failure',
       highlight: ['worker-2'],
+      hides: ['tunnel'],
       starts: [hasShop, moveToWorker2],
       needs: [allOnWorker2],
       tasks: [

@@ -24,12 +24,12 @@ const NAMES: Readonly<Record<ComponentName, TextVariants>> = {
 
 const HINTS: Readonly<Record<ComponentName, TextVariants>> = {
   etcd: ['stores the cluster’s state', 'stores state'],
-  'kube-apiserver': ['where every request goes', 'API requests'],
+  'kube-apiserver': ['kube-apiserver: serves the Kubernetes API', 'kube-apiserver'],
   'kube-scheduler': ['assigns pods to nodes', 'picks nodes'],
   'kube-controller-manager': ['reconciles the desired state', 'reconciles state'],
   kubelet: ['manages pods', 'runs pods'],
-  containerd: ['runs containers', 'runtime'],
-  'kube-proxy': ['routes Services', 'Services'],
+  containerd: ['runs containers'],
+  'kube-proxy': ['routes Services'],
   haproxy: [],
   keepalived: [],
 };
@@ -132,7 +132,11 @@ function stateOf(index: ClusterIndex, component: ComponentState): State {
   if (problem === 'no CNI yet')
     return { tone: 'pending', icon: 'clock', details: [[problem, 'no CNI']] };
   if (problem === 'not ready' && !index.state.etcd.hasQuorum)
-    return { tone: 'degraded', icon: 'warning', details: [['not ready: no etcd', problem]] };
+    return {
+      tone: 'degraded',
+      icon: 'warning',
+      details: [['not ready: can’t read or write', 'can’t read or write', problem]],
+    };
   if (problem) {
     const wording = problem === 'no runtime' ? [problem, 'no CRI'] : [problem];
     return { tone: 'degraded', icon: 'warning', details: [wording] };

@@ -25,6 +25,8 @@ type Client = (typeof CLIENTS)[number];
 /** The narrowest boxes that fit these components' short names. */
 const SCHEDULER_WIDTH_MIN = 64;
 const MANAGER_WIDTH_MIN = 70;
+/** Two lines for “controller manager”, and one for its status. */
+const WRAPPED_HEIGHT = 43;
 
 /** Where the components of a control-plane node go, relative to the whole drawing. */
 export interface ControlPlaneLayout {
@@ -51,7 +53,7 @@ function inRows(
   card: Rect,
   isStacked: boolean,
   isOneRow: boolean,
-  { box, gap }: Spacing,
+  { box, gap, isRoomy }: Spacing,
 ): ControlPlaneLayout {
   const rows = isStacked && !isOneRow ? 3 : 2;
   // In a narrow card, the scheduler's and the controller manager's names need some of its padding.
@@ -63,7 +65,8 @@ function inRows(
   const hasThree = isStacked && isOneRow;
   // The line to external etcd passes to the right of everything, including the switch.
   const lane = isStacked ? 0 : 6;
-  const upper = { ...row(rows - 2), width: row(0).width - lane };
+  const height = isTight && isRoomy ? Math.max(box, WRAPPED_HEIGHT) : box;
+  const upper = { ...row(rows - 2), width: row(0).width - lane, height };
   const weights = isTight ? [SCHEDULER_WIDTH_MIN, MANAGER_WIDTH_MIN] : [86, 145];
   const middle = splitColumns(
     upper,
@@ -71,7 +74,7 @@ function inRows(
     hasThree ? 12 : isStacked ? 8 : 4,
   );
   const [scheduler, manager] = [middle.at(-2)!, middle.at(-1)!];
-  const last = row(rows - 1);
+  const last = { ...row(0), y: bottom(upper) + gap };
   const width = isTight ? 54 : Math.min(110, Math.round(last.width * 0.31));
   const rest = last.width - width - (isTight ? 8 : 11);
   const kubelet = { ...last, x: isStacked ? right(last) - width : last.x, width };
@@ -106,7 +109,7 @@ function inOneColumn(
   const lane = Math.min(9, Math.floor((card.width - 2 * PADDING - MANAGER_WIDTH_MIN) / 2));
   const first = isStacked ? 1 : 0;
   // The controller manager's name takes two lines.
-  const [manager, extra] = [first + 1, isRoomy ? Math.max(0, 43 - box) : 0];
+  const [manager, extra] = [first + 1, isRoomy ? Math.max(0, WRAPPED_HEIGHT - box) : 0];
   const row = (at: number): Rect => {
     const top = captionHeight(card.width) + at * (box + gap) + (at > manager ? extra : 0);
     return rowOf(card, top, at === manager ? box + extra : box);

@@ -22,7 +22,7 @@ export function spacingOf(stretch: Stretch): Spacing {
     tier: stretch(12, 34),
     top: stretch(5, 10),
     balancer: stretch(24, 36),
-    pod: stretch(22, 46),
+    pod: stretch(24, 50),
     isRoomy: stretch(0, 4) >= 1,
   };
 }

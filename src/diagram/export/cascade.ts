@@ -1,5 +1,5 @@
 // Applies the site's stylesheets without a browser, so that the build can export figures too.
-// It knows only the CSS that diagram.css, ring.css and tokens.css use. If you use more there, run
+// It knows only the CSS that render/*.css, ring.css and tokens.css use. If you use more there, run
 // tests/browser/diagram-files.full.spec.ts, which compares each file with the browser's rendering.
 import type { SvgElement } from './markup.ts';
 import { parseSelector, splitList, type Selector } from './selectors.ts';

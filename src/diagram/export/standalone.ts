@@ -1,6 +1,7 @@
 // Turns a rendered diagram into an SVG file in the light theme. Styles become plain attributes,
 // because slide and drawing programs support little CSS.
 import diagramCss from '../render/diagram.css?raw';
+import linesCss from '../render/lines.css?raw';
 import ringCss from '../ring/ring.css?raw';
 import tokensCss from '../../styles/tokens.css?raw';
 import type { Rect } from '../shapes/geometry.ts';
@@ -15,7 +16,7 @@ const GEOMETRY = /^(?:[cr]?[xy]|[xy][12]|r|d|width|height|points|transform|text-
 const PAINT = /^(?:fill|stroke)(?:-|$)|^opacity$/;
 const TEXT = /^(?:fill|font-size|font-weight|text-anchor|opacity)$/;
 
-const rules = parseRules(diagramCss + ringCss + tokensCss);
+const rules = parseRules(linesCss + diagramCss + ringCss + tokensCss);
 // Rewrite both themes' selectors to `html`. The light theme is declared last, so it then wins.
 const themeRules = parseRules(tokensCss.replace(/:root(\[.*?\])?/g, 'html'));
 

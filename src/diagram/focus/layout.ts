@@ -33,6 +33,8 @@ const TOP = 7;
 /** On each side of a single control-plane node, for kubectl and for Pending pods. */
 const SIDE = 132;
 const BESIDE_WIDTH_MIN = 590;
+/** Around the workers, for a customer's request to a pod. */
+const CUSTOMER_LANE = 8;
 const NODE_WIDTH_MAX = 480;
 
 export function layOutFocus(
@@ -64,11 +66,11 @@ export function layOutFocus(
   const end = hasClients && !isBeside ? bottom(clients.end) : controlPlane.bottom;
   const workers = new Tier(
     showsWorkers(focus) ? index.hosts('worker') : [],
-    row(end + gap),
+    row(end + gap, isBeside ? CUSTOMER_LANE + 5 : 0),
     { gap, minWidth: 136 },
     (card) => layOutWorker(card, focus, spacing),
   );
-  const height = workers.hosts.length > 0 ? workers.bottom : end;
+  const height = workers.hosts.length > 0 ? workers.bottom + (isBeside ? CUSTOMER_LANE : 0) : end;
   return {
     width,
     height,

@@ -110,12 +110,13 @@ function serviceAppearance(service: ServiceState): Appearance {
   const address = ports[0] === undefined ? clusterIP : `${clusterIP}:${ports[0]}`;
   // After “NodePort”, the cluster IP's port would read as the node port.
   const role = isClusterDns(service) ? 'DNS' : type === 'NodePort' ? 'cluster IP' : type;
+  const nodePort = /node port \d+/.exec(service.portMappings[0] ?? '') ?? [];
   const wording = clusterIP
     ? [`${role} ${address}`, address!, clusterIP]
     : [type === 'ExternalName' ? type : 'headless'];
   return {
     name: [`Service ${qualifiedName(service)}`, qualifiedName(service)],
-    details: [wording],
+    details: [wording, ...(nodePort[0] ? [[nodePort[0]]] : [])],
     tone: 'normal',
     target: { type: 'service', namespace, name },
   };

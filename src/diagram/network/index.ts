@@ -37,6 +37,7 @@ export function drawNetwork(
   state: ClusterState,
   size: Size,
   focus: readonly string[],
+  isFocused: boolean,
 ): Drawing {
   const services = chooseServices(state, focus);
   const traffic = { services: services.shown, requests: recentRequests(scene, state) };
@@ -60,7 +61,10 @@ export function drawNetwork(
     layOut(count, services.shown.length, size.width, stretch),
   );
   const workers = hosts.map((host, at) =>
-    drawNode(index, host, layout.workers[at]!, layout.spacing, traffic),
+    drawNode(index, host, layout.workers[at]!, layout.spacing, {
+      ...traffic,
+      hasClient: !isFocused,
+    }),
   );
   if (others.length > 0) {
     workers.push(drawOtherWorkers(index, others, layout.workers.at(-1)!, layout.spacing, traffic));

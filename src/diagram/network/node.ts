@@ -76,11 +76,11 @@ export function drawNode(
   host: MachineSnapshot,
   card: Rect,
   spacing: NodeSpacing,
-  { requests, services }: ServiceTraffic,
+  { hasClient, requests, services }: ServiceTraffic & { readonly hasClient: boolean },
 ): NetworkCard {
   const { name } = host;
   const top = rowOf(card, PADDING, spacing.proxy);
-  const x = top.x + CLIENT_WIDTH + 14;
+  const x = top.x + (hasClient ? CLIENT_WIDTH : 0) + 14;
   const column = { ...top, x, width: right(top) - EXIT_MARGIN - x };
   const kubeProxyAppearance = componentAppearance(index, index.component(name, 'kube-proxy'));
   const details =
@@ -97,11 +97,8 @@ export function drawNode(
     details: [['no rules for your Services', 'no rules']],
     tone: 'inactive',
   });
-  const client = drawBox(
-    'plain',
-    { ...area, x: top.x, width: CLIENT_WIDTH },
-    clientAppearance(name, requests),
-  );
+  const slot = { ...area, x: top.x, width: CLIENT_WIDTH };
+  const clients = hasClient ? [drawBox('plain', slot, clientAppearance(name, requests))] : [];
   const podArea = { ...top, y: bottom(area) + spacing.lane, height: spacing.pod };
   const backends = drawBackends(index, [name], podArea, requests);
   const appearance = hostAppearance(index, host, {
@@ -114,7 +111,7 @@ export function drawNode(
     {
       boxes: [
         proxy,
-        client,
+        ...clients,
         ...(tables.length > 0 ? tables : [empty]),
         ...backends.map(({ box }) => box),
       ],
@@ -132,7 +129,7 @@ export function drawNode(
     hosts: [name],
     card,
     isWorker: true,
-    client,
+    client: clients[0],
     proxy,
     rules,
     backends,

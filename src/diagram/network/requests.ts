@@ -76,6 +76,13 @@ function intoRules(client: Box, table: Box): Point[] {
 
 /** The path of a NodePort request, from outside the workers to a node's rules box. */
 function toNodePort(from: End, to: End, trunkX: number): Point[] {
+  if (!to.card.client && to.card.card.x === trunkX + GUTTER / 2)
+    return path(
+      [right(from.box), centerY(from.box)],
+      { x: trunkX },
+      { y: centerY(to.box) },
+      { x: to.box.x },
+    );
   const arrival = [{ x: to.box.x - RULES_APPROACH }, { y: centerY(to.box) }, { x: to.box.x }];
   return alongLane(from, to, trunkX, -LANE_SPACING, arrival);
 }

@@ -9,6 +9,8 @@ import { compareRules } from './rule-drift.ts';
 
 const LINE = 14;
 const INSET = 6;
+const TILE = 26;
+const TILED_WIDTH = 200;
 const SPACE = 8;
 const COUNT_WIDTH = 30;
 
@@ -38,15 +40,19 @@ export function drawRules(
   };
   const rows = Math.max(1, Math.min(entries.length, Math.floor((area.height - 2) / LINE) - 1));
   const top = area.y + (area.height - (rows + 1) * LINE) / 2;
+  const hasTile = area.width >= TILED_WIDTH && area.height >= TILE + 2 * INSET;
+  const left = hasTile ? TILE + 2 * INSET : INSET;
   const line = (at: number): Rect =>
-    rect(area.x + INSET, top + at * LINE, area.width - 2 * INSET, LINE);
+    rect(area.x + left, top + at * LINE, area.width - left - INSET, LINE);
   const titles = [`iptables rules for ${name}`, `iptables: ${name}`, name];
   const wording = problem ? titles.map((title) => `${title} · ${problem}`) : titles;
   const lines = Array.from({ length: rows }, (_, at) => line(at + 1));
-  return boxWith('plain', area, appearance, [
+  const box = boxWith('plain', area, appearance, [
     fitText(line(0), { wording, style: 'name' }),
     ...flow(entries.length > 0 ? entries : [{ wording: [none] }], lines),
   ]);
+  const tile = rect(area.x + INSET, area.y + (area.height - TILE) / 2, TILE, TILE);
+  return hasTile ? { ...box, tile: { ...tile, icon: 'rules' } } : box;
 }
 
 /**

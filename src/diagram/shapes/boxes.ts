@@ -12,9 +12,9 @@ const TEXT_MARGIN = 6;
 const POD_TEXT_MARGIN = 9;
 /** Largest first. `margin` is on both sides of the tile, and `end` is after the text. */
 const TILES = [
-  { size: 26, margin: 7, end: 5, heightMin: 38 },
+  { size: 26, margin: 6, end: 4, heightMin: 38 },
   { size: 20, margin: 5, end: 4, heightMin: 28 },
-  { size: 17, margin: 4, end: 2, heightMin: 22 },
+  { size: 16, margin: 4, end: 1, heightMin: 22 },
 ];
 
 /** A box with its icon, its name and as many details as fit. The words win over the icon. */
@@ -122,9 +122,21 @@ function drawQuorum(quorum: Quorum, name: Text, room: Rect): Text[] {
   const x = right(name) + 6;
   const widthWith = (text: string): number =>
     quorum.members * DOT_PITCH + (text ? 2 + textWidth(text, 'detail') : -2);
-  const text = [`needs ${quorum.needed}`, ''].find((one) => x + widthWith(one) <= right(room) + 1);
+  const wording = [`quorum is ${quorum.needed}`, `quorum ${quorum.needed}`, ''];
+  const text = wording.find((one) => x + widthWith(one) <= right(room) + 1);
   if (text === undefined) return [];
-  return [{ ...name, x, width: widthWith(text), text, style: 'detail', anchor: 'start', quorum }];
+  return [
+    {
+      ...name,
+      x,
+      width: widthWith(text),
+      text,
+      style: 'detail',
+      anchor: 'start',
+      tone: 'inactive',
+      quorum,
+    },
+  ];
 }
 
 /** Text without a frame. */

@@ -35,7 +35,12 @@ function drawStatus(room: Rect, appearance: Appearance, anchor: Text['anchor']):
   );
   const rest = startingAt(room, right(status) + padding + 4);
   const fits = aside.some((one) => textWidth(one, 'detail') <= rest.width);
-  return fits ? [status, fitText(rest, { wording: aside })] : [status];
+  return fits
+    ? [
+        status,
+        fitText(rest, { wording: aside, tone: aside[0] === 'NotReady' ? 'degraded' : undefined }),
+      ]
+    : [status];
 }
 
 export function startingAt(area: Rect, x: number): Rect {

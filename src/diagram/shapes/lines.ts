@@ -86,8 +86,9 @@ export function pickConnection(
 /** Keeps red for the failing lines that matter: the reader's own, and those into a cause. */
 export function muteEffects(shapes: Shapes): Shapes {
   const causes = new Set(shapes.boxes.filter(({ tone }) => tone === 'fault').map(({ id }) => id));
-  const matters = ({ kind, target }: Line): boolean =>
-    kind === 'call' &&
+  const matters = ({ hasArrow, kind, target }: Line): boolean =>
+    hasArrow &&
+    kind !== 'peer' &&
     target?.type === 'connection' &&
     (target.from.name === 'kubectl' || causes.has(targetId({ type: 'component', ...target.to })));
   const lines = shapes.lines.map((line) =>

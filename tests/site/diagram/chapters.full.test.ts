@@ -21,7 +21,8 @@ test.each(chapters)(
       const scene = await sceneAfter(id, step);
       for (const [name, size] of Object.entries(STEP_SIZES)) {
         const found = VIEWS.flatMap((one) => geometryFlaws(drawView(one, scene, size, highlight)));
-        if (text.focus) found.push(...geometryFlaws(drawStep('architecture', scene, size, text)));
+        if (text.focus ?? text.hides)
+          found.push(...VIEWS.flatMap((one) => geometryFlaws(drawStep(one, scene, size, text))));
         flaws.push(...found.map((flaw) => `${step}, ${name}: ${flaw}`));
       }
       const drawn = VIEWS.find((one) => one === view) ?? 'architecture';

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import type { RequestState } from '../../../labs/observers/state/state-shape.ts';
 import { stackedTopology } from '../../../labs/topology/spec.ts';
 import { drawStep } from '../../../src/diagram/index.ts';
-import { addCustomerRequest } from '../../../src/present/customer-request.ts';
-import { fakeScene } from '../diagram/fake-scene.ts';
-import { geometryFlaws, touches } from '../diagram/geometry-flaws.ts';
+import { addCustomerRequest } from '../../../src/diagram/customer-request.ts';
+import { fakeScene } from './fake-scene.ts';
+import { geometryFlaws, touches } from './geometry-flaws.ts';
 
 /** The diagram's room in Present, at 1280×720 and at 1024×768. */
 const SIZES = [

@@ -1,12 +1,12 @@
 /*
  * Adds a customer's request to the Architecture view, which draws only the API's traffic. The
- * Network view has its path too, but among Services and iptables rules that a room hasn't met yet.
+ * Network view has its path too, but among Services and iptables rules that a newcomer hasn't met yet.
  */
 import type { ClusterState } from '../../labs/host/protocol/protocol.ts';
-import { drawBox } from '../diagram/shapes/boxes.ts';
-import { bottom, centerY, right, type Point, type Rect } from '../diagram/shapes/geometry.ts';
-import { drawLine, path } from '../diagram/shapes/lines.ts';
-import { combineShapes, type Drawing } from '../diagram/shapes/shapes.ts';
+import { drawBox } from './shapes/boxes.ts';
+import { bottom, centerX, centerY, right, type Rect } from './shapes/geometry.ts';
+import { drawLine, path } from './shapes/lines.ts';
+import { combineShapes, type Drawing } from './shapes/shapes.ts';
 
 /** The line runs this far below the pods that it passes, and turns this far before its own. */
 const LANE_OFFSET = 2;
@@ -37,17 +37,19 @@ export function addCustomerRequest(drawing: Drawing, { pods, requests }: Cluster
       };
   // In a narrow window, there's no room beside the hosts.
   if (laneY < area.y || boxes.some((box) => overlaps(box, area))) return drawing;
+  // The line needs a free lane right below the pods.
+  const below = drawing.height - laneY;
+  if (drawing.isFocused && (below < APPROACH || below > 2 * APPROACH)) return drawing;
   const customer = drawBox('plain', area, {
     name: ['customer'],
     details: [['OK']],
     tone: 'good',
     icon: 'check',
   });
-  const edge = drawing.width - LANE_OFFSET;
-  const [start, turnX, endX]: [Point, number, number] = drawing.isFocused
-    ? [[edge, bottom(area)], Math.min(edge, right(pod) + APPROACH), right(pod)]
-    : [[right(area), laneY], pod.x - APPROACH, pod.x];
-  const points = path(start, { y: laneY }, { x: turnX }, { y: centerY(pod) }, { x: endX });
+  const edge = drawing.width - CUSTOMER_GAP;
+  const points = drawing.isFocused
+    ? path([edge, bottom(area)], { y: laneY + APPROACH }, { x: centerX(pod) }, { y: bottom(pod) })
+    : path([right(area), laneY], { x: pod.x - APPROACH }, { y: centerY(pod) }, { x: pod.x });
   const line = drawLine('customer-request', 'request', points);
   return { ...drawing, ...combineShapes(drawing, { boxes: [customer] }, line) };
 }
