@@ -97,7 +97,7 @@ test('two keys present a step, and the presenter’s storage stays as it was', a
   await expect(caption(page).locator('b')).toHaveText(['A', 'B', 'C']);
   await expect(forward(page)).toHaveText('Stop kube-scheduler on cp-1');
   await press(page, 'PageDown');
-  await expect(caption(page).getByRole('heading')).toHaveText('Stop kube-scheduler.');
+  await expect(caption(page).getByRole('heading')).toHaveText('Stop the scheduler.');
   await press(page, 'PageDown', 2);
   await expect(caption(page).locator('mark', { hasText: 'Pending' })).toBeVisible();
   await page.getByRole('button', { name: 'Why?' }).click();

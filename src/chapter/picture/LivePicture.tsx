@@ -2,6 +2,7 @@ import { signal, useComputed } from '@preact/signals';
 import { h, render } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
+import { showsEverything } from '../../lab/essentials/held-back.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { useSceneUpdates } from '../../lab/session/use-scene-updates.ts';
 import { isSheetOpen, onSheetClose } from '../../ui/sheet.ts';
@@ -32,7 +33,10 @@ export default function LivePicture({ session, step }: Props) {
   const isSeen = useIsNear(frame) && !isSheetOpen();
   return (
     <div ref={frame}>
-      <ScenePicture scene={isSeen ? scene.value : scene.peek()} step={step} />
+      <ScenePicture
+        scene={isSeen ? scene.value : scene.peek()}
+        step={showsEverything.value ? undefined : step}
+      />
     </div>
   );
 }

@@ -34,9 +34,18 @@ export function drawConnections(
   focus: readonly string[],
 ): Partial<Shapes>[] {
   const uplinks = listUplinks(index, layout, focus.includes('tunnel'));
-  return layout.isDirect
+  const drawn = layout.isDirect
     ? drawDirect(index, layout, uplinks)
     : drawBalanced(index, layout, uplinks, focus.includes('haproxy'));
+  // A line's label mustn't name a component that the reader hasn't met.
+  const hideNames = (label = ''): string =>
+    label.replace(/(\S+) on /g, (words, name: string) =>
+      name === 'kubectl' || focus.includes(name) ? words : '',
+    );
+  return drawn.map(({ lines = [], ...rest }) => ({
+    ...rest,
+    lines: lines.map((line) => ({ ...line, label: hideNames(line.label) })),
+  }));
 }
 
 /** A hidden kubelet's line starts at its node's card. */
