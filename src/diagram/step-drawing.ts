@@ -31,7 +31,9 @@ export function drawLimited(
 ): Drawing {
   const focus = focusOfStep(step);
   if (focus && draw === drawFirstView && canFocus(scene, focus)) {
-    const drawing = drawFocus(scene, { ...size, width: Math.max(WIDTH_MIN, size.width) }, focus);
+    const drawing = drawFocus(scene, { ...size, width: Math.max(WIDTH_MIN, size.width) }, focus, {
+      highlight: subjects,
+    });
     const requests = recentRequests(scene, scene.cluster!);
     return addCustomerRequest(drawing, { ...scene.cluster!, requests });
   }

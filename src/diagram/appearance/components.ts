@@ -27,7 +27,7 @@ const HINTS: Readonly<Record<ComponentName, TextVariants>> = {
   'kube-apiserver': ['kube-apiserver: serves the Kubernetes API', 'kube-apiserver'],
   'kube-scheduler': ['assigns pods to nodes', 'picks nodes'],
   'kube-controller-manager': ['reconciles the desired state', 'reconciles state'],
-  kubelet: ['manages pods', 'runs pods'],
+  kubelet: ['runs pods'],
   containerd: ['runs containers'],
   'kube-proxy': ['routes Services'],
   haproxy: [],

@@ -31,7 +31,7 @@ export function drawExcerpt(scene: Scene, selection: Selection, width: number): 
   if (zones.length > 0)
     return drawZones(new ClusterIndex(scene, scene.cluster!, isUserObject), zones, width);
   const focus = [...selection.components, ...(selection.hasWorkers ? ['pods'] : [])];
-  const drawing = drawFocus(scene, { width, height: 0 }, focus, false);
+  const drawing = drawFocus(scene, { width, height: 0 }, focus, { hasClients: false });
   const places = drawing.boxes.flatMap(({ power }) =>
     power ? [[power.host, [right(power), centerY(power)]]] : [],
   );

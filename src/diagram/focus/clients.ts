@@ -70,20 +70,13 @@ function drawCollapsed(index: ClusterIndex, area: Rect, focus: readonly string[]
   );
   const pods = workload ? index.state.pods.filter((pod) => isOwnedBy(pod, workload)) : all;
   const running = pods.filter(({ isRunning, node }) => isRunning && index.host(node)?.isOn);
-  const wanted = Math.max(workload?.desired ?? 0, running.length);
-  const count = `${wanted > running.length ? `${running.length} of ` : ''}${plural(wanted, 'pod')}`;
+  const count = plural(running.length, 'pod');
   const nodes = plural(new Set(running.map(({ node }) => node)).size, 'worker');
   const isDown = running.length === 0 && pods.length > 0;
   const appearance: Appearance = {
     name: [workload?.name ?? plural(workers.length, 'worker')],
     details: [
-      [
-        `${count} running on ${nodes}`,
-        `${count} on ${nodes}`,
-        `${count} running`,
-        `${count} up`,
-        `${running.length} up`,
-      ],
+      [`${count} running on ${nodes}`, `${count} running`, `${count} up`, `${running.length} up`],
     ],
     tone: isDown ? 'degraded' : 'good',
     tile: workload ? 'pod' : 'host',

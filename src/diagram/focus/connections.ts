@@ -18,7 +18,7 @@ import type { FocusLayout } from './layout.ts';
 /** Between two lines that end side by side, and between two that run one above the other. */
 const PITCH_X = 22;
 const PITCH_Y = 5;
-const LABEL_WIDTH = 60;
+const LABEL_WIDTH = 84;
 
 /** One end of a connection between a worker and the control plane. */
 interface Uplink {
@@ -26,6 +26,8 @@ interface Uplink {
   readonly card: Cell;
   readonly start: Point;
   readonly isTunnel?: boolean;
+  /** What's sent along it. */
+  readonly note?: string | undefined;
 }
 
 export function drawConnections(
@@ -58,10 +60,19 @@ function listUplinks(index: ClusterIndex, { workers }: FocusLayout, hasTunnel: b
     const agent = kubelet ?? card;
     const links: Uplink[] = [];
     if (proxy) links.push({ call: callOf('kube-proxy'), card, start: [centerX(proxy), proxy.y] });
+    const isHeard = ['ok', 'slow'].includes(callOf('kubelet')?.status ?? '');
+    const heartbeats = isHeard ? 'heartbeats' : 'no heartbeats';
+    const note = kubelet && !hasTunnel ? heartbeats : undefined;
     if (kubelet || !proxy)
-      links.push({ call: callOf('kubelet'), card, start: [centerX(agent), agent.y] });
+      links.push({ call: callOf('kubelet'), card, start: [centerX(agent), agent.y], note });
     if (hasTunnel)
-      links.push({ call: tunnel, card, start: [centerX(agent) + 18, agent.y], isTunnel: true });
+      links.push({
+        call: tunnel,
+        card,
+        start: [centerX(agent) + 18, agent.y],
+        isTunnel: true,
+        note: 'logs, exec',
+      });
     return links;
   });
 }
@@ -79,17 +90,17 @@ function drawDirect(
   const isStraight = uplinks.every(
     ({ card, start: [x] }) => card.row === 0 && x > gate.x + 8 && x < right(gate) - 8,
   );
-  const lines = uplinks.map(({ call, card, isTunnel, start }, at) => {
+  const lines = uplinks.map(({ call, card, isTunnel, note, start }, at) => {
     const offset = at - (uplinks.length - 1) / 2;
     // Outer lines turn higher up, so that they don't cross the inner ones.
     const y = workers.top - 7 - Math.min(2, Math.floor(Math.abs(offset))) * PITCH_Y;
     const points = isStraight
       ? path(start, { y: bottom(apiserver) })
       : extend(workers.exit(card, start, y), centerX(gate) + offset * pitch, bottom(apiserver));
-    if (!isTunnel) return drawConnection(call, points);
     const label = rect(start[0] + 5, workers.top - 17, LABEL_WIDTH, 14);
-    const hasRoom = call && isStraight && right(label) < right(card);
-    const boxes = hasRoom ? [drawNote(`tunnel/${at}`, label, { wording: ['logs, exec'] })] : [];
+    const hasRoom = call && note && isStraight && right(label) < right(card);
+    const boxes = hasRoom ? [drawNote(`uplink/${at}`, label, { wording: [note] })] : [];
+    if (!isTunnel) return { ...drawConnection(call, points), boxes };
     return { ...drawConnection(call, points.toReversed(), { kind: 'tunnel' }), boxes };
   });
   if (!clients) return lines;

@@ -23,12 +23,17 @@ export function canFocus({ machines }: Scene, focus: readonly string[]): boolean
   return !focus.includes('tunnel') || (length === 1 && !focus.includes('haproxy'));
 }
 
-/** A demo has no terminal, so it leaves out kubectl and the rest of its row. */
+interface Options {
+  /** A demo has no terminal, so it leaves out kubectl and the rest of its row. */
+  readonly hasClients?: boolean;
+  readonly highlight?: readonly string[];
+}
+
 export function drawFocus(
   scene: Scene,
   size: Size,
   focus: readonly string[],
-  hasClients = true,
+  { hasClients = true, highlight = [] }: Options = {},
 ): Drawing {
   const index = new ClusterIndex(scene, scene.cluster!, isUserObject);
   const layout = fillHeight(size.height, (stretch) =>
@@ -39,7 +44,9 @@ export function drawFocus(
     ...etcd.hosts.map((one) => ({ boxes: drawEtcdHost(index, one.host, one.card, one.layout) })),
     ...controlPlane.hosts.map((one) => drawNode(index, one.host, one.card, one.layout)),
     { boxes: clients ? drawClients(index, clients, focus) : [] },
-    ...workers.hosts.map((one) => drawWorker(index, one.host, one.card, one.layout)),
+    ...workers.hosts.map((one) =>
+      drawWorker(index, one.host, one.card, one.layout, highlight.includes(one.host.name)),
+    ),
     ...drawConnections(index, layout, focus),
     ...drawExternalEtcd(index, layout),
     ...drawRaftLinks(index, membersOf(layout)),

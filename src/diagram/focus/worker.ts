@@ -57,6 +57,7 @@ export function drawWorker(
   host: MachineSnapshot,
   card: Rect,
   { components, podRows, pods }: WorkerLayout,
+  isHighlighted = false,
 ): Shapes {
   const own = index.podsOn(host.name);
   const appearance = hostAppearance(index, host, {
@@ -65,10 +66,18 @@ export function drawWorker(
     alsoHidden: pods ? [] : podFaults(index, own),
   });
   const caption = captionOf(card, components.size > 0 ? 'bottom' : 'top');
+  // A step that's about a worker, but none of its components, is about its pods.
+  const showsAddresses = isHighlighted && components.size === 0;
   const options = {
     minWidth: card.width < WIDE ? card.width : own.length > 2 ? 96 : (card.width - 24) / 2,
     rows: podRows,
-    restyle: (group: PodGroup) => withEviction(index, { ...group, appearance: nameAsPod(group) }),
+    restyle: (group: PodGroup): Appearance => {
+      const pod = withEviction(index, { ...group, appearance: nameAsPod(group) });
+      const ip = showsAddresses && group.pods.length === 1 && group.pods[0]!.ip;
+      return ip && pod.tone === 'good'
+        ? { ...pod, details: pod.details.toSpliced(1, 0, [ip]) }
+        : pod;
+    },
   };
   const boxes = [
     ...drawHostCard(index, host, card, caption, appearance),

@@ -54,7 +54,7 @@ export function boxWith(
 ): Box {
   const { details, fullName = appearance.name[0]!, hidesCause, quorum, target, tone } = appearance;
   const facts = details.map(([longest]) => longest!.replaceAll(' · ', ', '));
-  const state = [...facts, ...(quorum ? [`quorum is ${quorum.needed}`] : [])].join(', ');
+  const state = [...facts, ...(quorum ? [`needs ${quorum.needed}`] : [])].join(', ');
   const id = target ? targetId(target) : fullName;
   const label = state === '' ? fullName : `${fullName}: ${state}`;
   return { x, y, width, height, id, kind, tone, texts, label, target, hidesCause };

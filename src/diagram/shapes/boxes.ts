@@ -14,7 +14,7 @@ const POD_TEXT_MARGIN = 9;
 const TILES = [
   { size: 26, margin: 6, end: 4, heightMin: 38 },
   { size: 20, margin: 5, end: 4, heightMin: 28 },
-  { size: 16, margin: 4, end: 1, heightMin: 22 },
+  { size: 16, margin: 3.5, end: 2, heightMin: 22 },
 ];
 
 /** A box with its icon, its name and as many details as fit. The words win over the icon. */
@@ -120,23 +120,17 @@ function listLines(
 /** After the name: a dot for each member, and how many a quorum takes. */
 function drawQuorum(quorum: Quorum, name: Text, room: Rect): Text[] {
   const x = right(name) + 6;
-  const widthWith = (text: string): number =>
-    quorum.members * DOT_PITCH + (text ? 2 + textWidth(text, 'detail') : -2);
-  const wording = [`quorum is ${quorum.needed}`, `quorum ${quorum.needed}`, ''];
-  const text = wording.find((one) => x + widthWith(one) <= right(room) + 1);
-  if (text === undefined) return [];
-  return [
-    {
-      ...name,
-      x,
-      width: widthWith(text),
-      text,
-      style: 'detail',
-      anchor: 'start',
-      tone: 'inactive',
-      quorum,
-    },
+  const dots = quorum.members * DOT_PITCH;
+  const text = `needs ${quorum.needed} of ${quorum.members}`;
+  const variants = [
+    { text, width: dots + 2 + textWidth(text, 'detail'), quorum },
+    { text, width: textWidth(text, 'detail') },
+    { text: '', width: dots - 2, quorum },
   ];
+  const fitting = variants.find(({ width }) => x + width <= right(room) + 1);
+  return fitting
+    ? [{ ...name, ...fitting, x, style: 'detail', anchor: 'start', tone: 'inactive' }]
+    : [];
 }
 
 /** Text without a frame. */

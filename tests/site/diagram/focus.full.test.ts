@@ -7,9 +7,10 @@ import { drawStep } from '../../../src/diagram/index.ts';
 import type { Box } from '../../../src/diagram/shapes/shapes.ts';
 import { leavesFocus } from '../../../src/diagram/step-drawing.ts';
 import { findPointed } from '../../../src/diagram/subjects.ts';
+import { sceneAfter } from '../../../src/figures/scenes/scenes.ts';
 import { fakeScene } from './fake-scene.ts';
 import { geometryFlaws } from './geometry-flaws.ts';
-import { SIZES } from './sizes.ts';
+import { SIZES, STEP_SIZES } from './sizes.ts';
 
 const essentials = lessons.flatMap(({ words }) =>
   words.id.startsWith('essentials') ? words.steps : [],
@@ -139,4 +140,20 @@ test('a name in the text points at whatever stands for it', () => {
   expect(pointed('workers', ['pods'])).toEqual(['host/worker-1', 'host/worker-2']);
   expect(pointed('worker-1', HIGH_AVAILABILITY)).toEqual(['workload/Deployment/default/shop']);
   expect(pointed('Deployment/shop', ['pods'])[0]).toMatch(/^pod\/default\/shop-/);
+});
+
+test.each([
+  ['essentials-worker-nodes', 'pod-ips', /pod \w+ Running 10\.244\./],
+  ['essentials-worker-nodes', 'not-ready', /eviction in \d:\d\d.*no heartbeats heartbeats/],
+  ['essentials-control-plane', 'outage', /customer OK/],
+  ['essentials-stacked', 'stacked', /no quorum.*needs 2 of 3.*shop \d pods running/],
+])('%s draws the point of its step %s', async (lab, id, point) => {
+  const step = essentials.find((one) => one.id === id);
+  const { boxes } = drawStep(
+    'architecture',
+    await sceneAfter(lab, id),
+    STEP_SIZES['focus at 1366×768'],
+    step,
+  );
+  expect(boxes.flatMap(({ texts }) => texts.map(({ text }) => text)).join(' ')).toMatch(point);
 });

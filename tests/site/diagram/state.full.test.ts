@@ -227,7 +227,7 @@ describe('the diagram of a cluster with three control-plane nodes', () => {
     expect(shown('architecture', 'component/cp-2/kube-apiserver')).toContain('not ready');
     expect(shown('architecture', 'component/lb/haproxy')).toContain('2 of 3 API servers up');
     expect(shown('architecture', `component/${leaders('etcd')}/etcd`)).toContain(
-      '2 of 3 members up | quorum is 2',
+      '2 of 3 members up | needs 2 of 3',
     );
     expect(shown('architecture', 'component/cp-2/kube-scheduler')).toContain('no API');
     expect(shown('architecture', 'component/cp-3/kube-scheduler')).toMatch(/leader|standby/);
