@@ -3,6 +3,7 @@
 /** These apply to a task's text, and to a paragraph's HTML. */
 const REWORDINGS: readonly (readonly [solo: RegExp, room: string])[] = [
   [/^Select (.+?)(?: in the diagram| by its name)?, and power it off\./, 'Power off $1.'],
+  [/ with its switch\./, '.'],
   [/^Select (.+?)(?: in the diagram)?, and stop it\./, 'Stop $1.'],
   [/^Select (.+?), and freeze it\./, 'Freeze $1.'],
   [/^Select (.+?) in the diagram\. Under All actions, partition it/, 'Partition $1'],

@@ -21,6 +21,10 @@ export function announce(message: string, kind: AnnouncementKind, topic?: string
   queue.add({ text: text.trim(), kind, topic });
 }
 
+export function dropClusterNews(): void {
+  queue.dropClusterNews();
+}
+
 /**
  * Always a new node, so that nothing is overwritten. Messages that are due together share it,
  * because a browser reports simultaneous nodes in any order.

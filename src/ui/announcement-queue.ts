@@ -54,6 +54,11 @@ export class AnnouncementQueue {
     this.#flushIn(Math.min(GATHER_MS, this.#gatheringMs + GATHER_MS_MAX - Date.now()));
   }
 
+  /** After a rewind, news that's still waiting describes something that never happened. */
+  dropClusterNews(): void {
+    this.#pending = this.#pending.filter(({ kind }) => kind !== 'cluster');
+  }
+
   #isRepeat({ kind, text }: Announcement): boolean {
     // A program may print the same line twice, and a reader may press the same key twice.
     if (kind === 'output' || kind === 'reply') return false;

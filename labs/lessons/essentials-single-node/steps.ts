@@ -21,7 +21,7 @@ export const lab = declareLab({
       tasks: [
         {
           id: 'off',
-          ...powerTask('off', ['cp-1'], 'Select `cp-1` by its name, and power it off.'),
+          ...powerTask('off', ['cp-1'], 'Power off `cp-1` with its switch.'),
         },
         {
           id: 'change',

@@ -231,7 +231,7 @@ export const lab = declareLab({
         { id: 'status', text: 'Use `kubectl` to check the status of `worker-1`.', ...listNodes },
         {
           id: 'off',
-          ...powerTask('off', ['worker-1'], 'Select `worker-1` by its name, and power it off.'),
+          ...powerTask('off', ['worker-1'], 'Power off `worker-1` with its switch.'),
           check: undoing(power('off', 'worker-1'), 'kubelet'),
         },
         { id: 'status-again', text: 'List the nodes again.', ...listNodes },

@@ -49,7 +49,7 @@ function StepPicture({ at }: { at: number }) {
   const caption =
     loaded === 'failed'
       ? 'This diagram couldn’t be loaded.'
-      : 'The cluster at the start of this step';
+      : 'At the start of this step. Tap to open your cluster.';
   return (
     <div data-diagram-spoiler={isCovered || undefined}>
       <div class="q-picture-stage" ref={stage}>
@@ -58,7 +58,7 @@ function StepPicture({ at }: { at: number }) {
           <LivePicture session={session} step={session.words.steps.find((one) => one.id === id)} />
         )}
       </div>
-      <p>{isLive ? 'Your cluster now' : caption}</p>
+      <p>{isLive ? 'Your cluster now. Tap to change it.' : caption}</p>
     </div>
   );
 }

@@ -17,7 +17,7 @@ const LINK_FAULTS: Readonly<Record<LinkSnapshot['state'], readonly [string, stri
   slow: ['slow link to', 'slow link'],
   lossy: ['packet loss to', 'packet loss'],
 };
-const NODE_COMPONENTS: readonly ComponentName[] = ['kubelet', 'containerd', 'kube-proxy'];
+export const NODE_COMPONENTS: readonly ComponentName[] = ['kubelet', 'containerd', 'kube-proxy'];
 /** A Node whose status can't be current, because its host is off or the API is down. */
 const LAST_READY: TextVariants = ['last reported Ready', 'last: Ready'];
 

@@ -2,13 +2,13 @@
 import type { ComponentName, MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import { showsWorkers } from '../../../labs/lessons/kit/definition/focus.ts';
 import { plural } from '../../ui/plural.ts';
-import { hiddenFaults, hostFaults, podFaults } from '../appearance/hosts.ts';
+import { hiddenFaults, hostFaults, NODE_COMPONENTS, podFaults } from '../appearance/hosts.ts';
 import { kubectlAppearance } from '../appearance/kubectl.ts';
 import { isOwnedBy } from '../appearance/workloads.ts';
 import { balancerAppearance, drawSingle } from '../architecture/balancer.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
 import { drawPods } from '../pod-grid.ts';
-import type { Appearance } from '../shapes/appearance.ts';
+import { isProblem, type Appearance } from '../shapes/appearance.ts';
 import { drawBox } from '../shapes/boxes.ts';
 import type { Rect } from '../shapes/geometry.ts';
 import type { Box } from '../shapes/shapes.ts';
@@ -89,7 +89,10 @@ function drawCollapsed(index: ClusterIndex, area: Rect, focus: readonly string[]
   };
   const hidden = [...workers.flatMap((host) => causesOn(index, host)), ...podFaults(index, all)];
   const box = drawBox(workload ? 'pod' : 'plain', area, withBadge(appearance, hidden));
-  return { ...box, subjects: ['workers', 'pods', ...workers.map(({ name }) => name)] };
+  return {
+    ...box,
+    subjects: ['workers', 'pods', ...NODE_COMPONENTS, ...workers.map(({ name }) => name)],
+  };
 }
 
 function causesOn(
@@ -103,7 +106,7 @@ function causesOn(
     ...hostFaults(index, host),
     ...hiddenFaults(index, host, { drawn, isFocused: true }),
   ];
-  return faults.map((wording) => [...wording, 'fault'].map((text) => `${name}: ${text}`));
+  return faults.map((wording) => [...wording.map((text) => `${name}: ${text}`), ...wording]);
 }
 
 function withBadge(appearance: Appearance, causes: readonly TextVariants[]): Appearance {
@@ -113,7 +116,11 @@ function withBadge(appearance: Appearance, causes: readonly TextVariants[]): App
   return {
     ...appearance,
     details: [[...badge, 'fault'], ...appearance.details],
-    tone: appearance.tone === 'fault' ? 'fault' : 'degraded',
+    tone: isProblem(appearance.tone)
+      ? appearance.tone
+      : appearance.tone === 'good'
+        ? 'unready'
+        : 'degraded',
     statusTone: 'fault',
     hidesCause: true,
   };

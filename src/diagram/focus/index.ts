@@ -9,7 +9,7 @@ import { drawRaftLinks, membersOf } from '../architecture/raft-links.ts';
 import { ClusterIndex, isUserObject } from '../cluster-index.ts';
 import { fillHeight, type Size } from '../shapes/geometry.ts';
 import { muteEffects } from '../shapes/lines.ts';
-import { combineShapes, type Drawing } from '../shapes/shapes.ts';
+import { combineShapes, type Box, type Drawing } from '../shapes/shapes.ts';
 import { drawClients } from './clients.ts';
 import { drawConnections } from './connections.ts';
 import { drawNode } from './control-plane.ts';
@@ -51,5 +51,18 @@ export function drawFocus(
     ...drawExternalEtcd(index, layout),
     ...drawRaftLinks(index, membersOf(layout)),
   );
-  return { width, height, isFocused: true, ...muteEffects(shapes) };
+  const boxes = shapes.boxes.map((box) => standForHidden(index, box, shapes.boxes));
+  return { width, height, isFocused: true, ...muteEffects(shapes), boxes };
+}
+
+/** Lets a name in the text point at the host's card, for each component that has no box. */
+function standForHidden({ state }: ClusterIndex, box: Box, boxes: readonly Box[]): Box {
+  if (box.target?.type !== 'host') return box;
+  const { host } = box.target;
+  const hidden = state.components
+    .filter(
+      (one) => one.host === host && !boxes.some(({ id }) => id === `component/${host}/${one.name}`),
+    )
+    .flatMap(({ name }) => [name, `${host}/${name}`]);
+  return { ...box, subjects: [...(box.subjects ?? []), ...hidden] };
 }

@@ -74,8 +74,11 @@ function detailRows(kind: Box['kind'], { isOneLine, tone }: Appearance, height: 
 }
 
 /** A countdown takes the second row, or else as much of the first as it needs. */
-function statusLines({ countdown, details }: Appearance, rows: number): readonly TextVariants[] {
-  if (!countdown) return details.slice(0, Math.max(1, rows));
+function statusLines(
+  { countdown, details, hidesCause }: Appearance,
+  rows: number,
+): readonly TextVariants[] {
+  if (!countdown) return details.slice(0, hidesCause ? 1 : Math.max(1, rows));
   const [status = []] = details;
   if (rows > 1) return [status, countdown];
   return [[...status.map((text) => `${text} · ${countdown[0]}`), ...countdown]];

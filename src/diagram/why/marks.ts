@@ -8,7 +8,7 @@ export const MARK_RADIUS = 9;
 const PITCH = 2 * MARK_RADIUS + 2;
 
 /** A box of a view, or a card of the Raft ring. */
-export type Markable = Rect & Partial<Pick<Box, 'host' | 'kind' | 'target' | 'texts'>>;
+export type Markable = Rect & Partial<Pick<Box, 'host' | 'kind' | 'power' | 'target' | 'texts'>>;
 
 export interface Mark {
   readonly number: number;
@@ -52,13 +52,14 @@ function findBox(boxes: readonly Markable[], place: string): Markable | undefine
 function findRowStart(box: Markable, count: number): Point {
   const { kind, texts = [] } = box;
   const [title] = texts;
+  const end = box.power ? box.power.x - 3 : right(box);
   const width = count * PITCH;
   if (kind === 'card' && title) {
     const beside = texts.filter(({ x, y }) => x > title.x && Math.abs(y - title.y) < MARK_RADIUS);
-    const room = Math.min(right(box), ...beside.map(({ x }) => x)) - right(title);
+    const room = Math.min(end, ...beside.map(({ x }) => x)) - right(title);
     if (room >= width + 6) return [right(title) + MARK_RADIUS + 5, centerY(title)];
   }
-  const x = Math.max(MARK_RADIUS, right(box) - width + MARK_RADIUS);
+  const x = Math.max(MARK_RADIUS, end - width + MARK_RADIUS);
   const hasRoom =
     title && kind !== 'card' && texts.every((text) => right(text) + 4 < x - MARK_RADIUS);
   return hasRoom ? [x - 2, centerY(box)] : [x + 2, Math.max(MARK_RADIUS - 2, box.y - 2)];

@@ -67,7 +67,7 @@ export default function StartDiagram({ scene, steps, size: room, name }: StartPr
       {drawing.boxes.map(
         ({ id, power }) =>
           power && (
-            <g key={id} data-pick={id}>
+            <g key={id} data-pick={`power/${power.host}`}>
               <SwitchShape power={power} />
             </g>
           ),

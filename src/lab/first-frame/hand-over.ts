@@ -107,11 +107,12 @@ function coverDiagram(session: LabSession, stage: HTMLElement, frame: FrameEleme
     (place.querySelector('[data-target], .q-diagram-frame > .q-topology') !== null &&
       (diagram.tab.peek() !== 'inside' || story.peek() !== undefined));
   whenCaughtUp(session, isDrawn, () => {
-    const picked = place.querySelector<SVGElement>('[data-picked]')?.dataset['pick'];
+    const picked = place.querySelectorAll<SVGElement>('[data-picked]');
     // The components are already on screen, so they mustn't fade in.
     for (const box of place.querySelectorAll('.q-box')) box.getAnimations()[0]?.finish();
     uncover();
-    if (picked !== undefined && session.isReady.peek()) select(session, place, picked);
+    if (!session.isReady.peek()) return;
+    for (const { dataset } of picked) select(session, place, dataset['pick']!);
   });
 }
 
@@ -123,7 +124,7 @@ function select({ diagram }: LabSession, place: HTMLElement, id: string): void {
   const keepTyping = ({ relatedTarget: from }: FocusEvent): void => {
     if (from instanceof HTMLElement && from.matches('.q-screen *')) from.focus();
   };
-  place.addEventListener('focusin', keepTyping, { once: true });
+  if (!id.startsWith('power/')) place.addEventListener('focusin', keepTyping, { once: true });
   shape.dispatchEvent(new MouseEvent('click'));
 }
 

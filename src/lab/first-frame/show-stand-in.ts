@@ -35,6 +35,9 @@ function takeClicks(standIn: HTMLElement): void {
   standIn.addEventListener('click', ({ target }) => {
     const shape = (target as Element).closest('[data-pick]');
     for (const one of standIn.querySelectorAll('[data-pick]')) {
+      // Only one shape can be inspected, but every switch that's pressed counts.
+      if (one !== shape && [one, shape].some((each) => each?.matches('[data-pick^="power/"]')))
+        continue;
       one.toggleAttribute('data-picked', one === shape && !one.hasAttribute('data-picked'));
     }
   });

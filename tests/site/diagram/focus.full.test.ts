@@ -124,6 +124,13 @@ test('a hidden component gets a badge if it’s broken, but not if it merely suf
   expect(badges({ status: 'running', problem: 'not ready' })).toEqual([]);
 });
 
+test('a workload’s badge names the cause, and doesn’t make running pods look down', () => {
+  const scene = withComponent(stacked, { host: 'worker-1', name: 'kubelet', status: 'stopped' });
+  const { texts, tone } = boxesOf(scene, HIGH_AVAILABILITY).find(({ hidesCause }) => hidesCause)!;
+  expect(texts.map(({ text }) => text).join()).toMatch(/^shop,.*kubelet stopped$/);
+  expect(tone).toBe('unready');
+});
+
 test.each([
   ['cp-1/etcd', false],
   ['lb', false],
@@ -137,6 +144,7 @@ test.each([
 test('a name in the text points at whatever stands for it', () => {
   const pointed = (name: string, focus: Focus): string[] =>
     findPointed(boxesOf(stacked, focus), [name]).map(({ id }) => id);
+  expect(pointed('cp-2/kube-scheduler', HIGH_AVAILABILITY)).toEqual(['host/cp-2']);
   expect(pointed('workers', ['pods'])).toEqual(['host/worker-1', 'host/worker-2']);
   expect(pointed('worker-1', HIGH_AVAILABILITY)).toEqual(['workload/Deployment/default/shop']);
   expect(pointed('Deployment/shop', ['pods'])[0]).toMatch(/^pod\/default\/shop-/);

@@ -20,6 +20,14 @@ test('speaks the output, the task, the explanation and then the cluster', () => 
   expect(spoken).toEqual(['output', 'task', 'explanation', 'cluster']);
 });
 
+test('drops the news of a fault that was undone, and keeps the rest', () => {
+  queue.add({ kind: 'cluster', text: 'cp-1 powered off.' });
+  queue.add({ kind: 'task', text: 'Undid Power off cp-1.' });
+  queue.dropClusterNews();
+  vi.runAllTimers();
+  expect(spoken).toEqual(['Undid Power off cp-1.']);
+});
+
 test('says a message once, but repeats what a program repeats', () => {
   for (let round = 0; round < 2; round++) {
     for (const kind of ['task', 'task', 'output'] as const) queue.add({ kind, text: kind });
