@@ -1,9 +1,12 @@
-/* Checks the diagram after every step of every chapter. */
+/* Checks the diagram in every committed scene. */
 import { expect, test } from 'vitest';
+import { demos } from '../../../labs/demos/index.ts';
 import { lessons } from '../../../labs/lessons/index.ts';
+import { planFigures, readSources } from '../../../scripts/site/figure-scenes.ts';
+import { drawDemo, lastStep, LAYOUTS } from '../../../src/demos/draw-demo.ts';
 import { drawStep, drawView } from '../../../src/diagram/index.ts';
 import { isHighlighted } from '../../../src/diagram/subjects.ts';
-import { sceneAfter } from '../../../src/figures/scenes/scenes.ts';
+import { demoFigure, sceneAfter, sceneAtStart } from '../../../src/figures/scenes/scenes.ts';
 import { isSelected } from '../../lessons/selected-lessons.ts';
 import { geometryFlaws } from './geometry-flaws.ts';
 import { SIZES, STEP_SIZES, VIEWS } from './sizes.ts';
@@ -35,3 +38,35 @@ test.each(chapters)(
     expect(flaws).toEqual([]);
   },
 );
+
+test('every starting cluster is drawn cleanly', async () => {
+  const flaws: string[] = [];
+  const keys = [...planFigures(readSources(['content'])).keys()];
+  const labs = keys.flatMap((key) => /^(.*)\/start$/.exec(key)?.[1] ?? []);
+  expect(labs).toContain('landing');
+  for (const lab of labs) {
+    const scene = await sceneAtStart(lab);
+    const step = chapters.find(({ id }) => id === lab)?.steps[0];
+    for (const size of scene.cluster ? (['390×844', '1366×768', 'projector'] as const) : []) {
+      const found = VIEWS.flatMap((view) =>
+        geometryFlaws(drawStep(view, scene, STEP_SIZES[size], step)),
+      );
+      flaws.push(...found.map((flaw) => `${lab}, ${size}: ${flaw}`));
+    }
+  }
+  expect(flaws).toEqual([]);
+});
+
+test('every demo is drawn cleanly, before and after', async () => {
+  const flaws: string[] = [];
+  for (const { id } of demos) {
+    const { draws, first, outcome } = await demoFigure(id);
+    for (const frame of [first, outcome].filter(({ story }) => !story)) {
+      for (const width of Object.values(LAYOUTS)) {
+        const found = geometryFlaws(drawDemo(draws, frame, lastStep(frame), width));
+        flaws.push(...found.map((flaw) => `${id}, ${width}: ${flaw}`));
+      }
+    }
+  }
+  expect(flaws).toEqual([]);
+});
