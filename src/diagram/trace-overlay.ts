@@ -49,14 +49,14 @@ export function drawTrace(drawing: Drawing, { current, hops }: DiagramTrace): Tr
   return { legs, actor: hop && findBox(drawing, hop.actor), badges };
 }
 
-/** Beside the box's text if there is room, and otherwise on its top edge. */
+/** After the box's text if there is room, and otherwise on its top edge. */
 function badgeCenter(box: Box, place: number, count: number): Point {
   const pitch = 2 * BADGE_RADIUS + 2;
-  const room = Math.min(...box.texts.map(({ x }) => x)) - box.x;
-  const x = box.x + BADGE_RADIUS + place * pitch;
-  return room >= count * pitch + 5
-    ? [x + 5, centerY(box)]
-    : [x - 2, Math.max(BADGE_RADIUS, box.y - 2)];
+  const start = (box.power?.x ?? right(box)) - count * pitch - 3;
+  const offset = BADGE_RADIUS + place * pitch;
+  return box.kind !== 'card' && box.texts.every((text) => right(text) + 2 <= start)
+    ? [start + offset, centerY(box)]
+    : [box.x + offset - 2, Math.max(BADGE_RADIUS, box.y - 4)];
 }
 
 /** Falls back to the target's host, since no view draws everything. */

@@ -67,7 +67,11 @@ function inRows(
   const lane = isStacked ? 0 : 6;
   const height = isTight && isRoomy ? Math.max(box, WRAPPED_HEIGHT) : box;
   const upper = { ...row(rows - 2), width: row(0).width - lane, height };
-  const weights = isTight ? [SCHEDULER_WIDTH_MIN, MANAGER_WIDTH_MIN] : [86, 145];
+  const weights = isTight
+    ? [SCHEDULER_WIDTH_MIN, MANAGER_WIDTH_MIN]
+    : card.width < 225
+      ? [70, 124]
+      : [86, 145];
   const middle = splitColumns(
     upper,
     hasThree ? [1, 1, 1.2] : weights,

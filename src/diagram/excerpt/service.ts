@@ -13,7 +13,7 @@ import { drawLine, horizontalPath, path, verticalPath } from '../shapes/lines.ts
 import { combineShapes, type Box, type Drawing, type Shapes } from '../shapes/shapes.ts';
 import { CAPTION, drawPlainCard } from './cards.ts';
 
-const BOX = 34;
+const BOX = 36;
 const GAP = 14;
 const RULES = 52;
 /** Between the rules and the pods, for the request's line. */

@@ -12,7 +12,7 @@ export interface FocusSpacing {
 
 export function spacingOf(stretch: Stretch): FocusSpacing {
   return {
-    box: stretch(32, 46),
+    box: stretch(36, 46),
     gap: stretch(12, 22),
     tier: stretch(20, 40),
     pod: stretch(42, 54),

@@ -4,6 +4,7 @@ import { drawView } from '../../../src/diagram/index.ts';
 import { drawBox } from '../../../src/diagram/shapes/boxes.ts';
 import { rect, right } from '../../../src/diagram/shapes/geometry.ts';
 import { textWidth } from '../../../src/diagram/shapes/text.ts';
+import { drawTrace } from '../../../src/diagram/trace-overlay.ts';
 import { geometryFlaws, touches } from './geometry-flaws.ts';
 import { fakeScene } from './fake-scene.ts';
 import { SIZES, VIEWS } from './sizes.ts';
@@ -162,3 +163,10 @@ test.each([stackedTopology(3, 2), externalTopology(3, 3, 2)])(
     expect(texts.map(({ text }) => text)).toEqual(['cp-2', 'powered off', 'last: Ready']);
   },
 );
+
+test('a trace’s number leaves its box’s icon and name in view', () => {
+  const actor = { type: 'component', host: 'cp-1', name: 'kube-apiserver' } as const;
+  const drawing = drawView('architecture', scene, SIZES['1366×768']);
+  const traced = drawTrace(drawing, { current: 0, hops: [{ actor, path: [] }] });
+  expect(traced.badges[0]!.center[0]).toBeGreaterThan(Math.max(...traced.actor!.texts.map(right)));
+});
