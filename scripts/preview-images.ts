@@ -18,7 +18,9 @@ const [site = 'dist'] = process.argv.slice(2);
 
 /** Astro's image library. A palette makes each file about a third of a screenshot's size. */
 const sharp = createRequire(import.meta.resolve('astro'))('sharp') as (png: Buffer) => {
-  png(options: { colours: number; dither: number }): { toBuffer(): Promise<Buffer> };
+  png(options: { colours: number; dither: number; quality?: number }): {
+    toBuffer(): Promise<Buffer>;
+  };
 };
 
 function formatCard(heading: string, figure: string): string {
@@ -96,6 +98,7 @@ try {
     await page.evaluate('document.fonts.ready');
     const png = sharp(await page.screenshot()).png({
       colours: name.startsWith('answers') ? 24 : 128,
+      quality: 90,
       dither: 0,
     });
     writeFileSync(`public/previews/${name}.png`, await png.toBuffer());

@@ -26,7 +26,7 @@ export function needsCompactCards(workers: number): boolean {
 
 /** A narrow card has its status on a second line. */
 export function captionHeight(cardWidth: number): number {
-  return SWITCH.height + 2 + (cardWidth < 210 ? SECOND_LINE : 0);
+  return SWITCH.height + 2 + (cardWidth < 215 ? SECOND_LINE : 0);
 }
 
 export function captionOf(card: Rect, edge: 'top' | 'bottom'): Caption {

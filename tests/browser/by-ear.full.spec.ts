@@ -27,7 +27,10 @@ test('a step of Essentials can be followed by ear', async ({ page }) => {
     await expectHeard(/^Screen reader mode is on\. To review the output, press Alt\+Shift\+O\.$/);
     await lab.run('kubectl get nodes');
     await expectHeard(/^NAME, STATUS, .* cp-1, Ready, .*\nTask 1 is done\. Next task: /);
-    for (const line of ['touch a', 'mv a b', 'rm b']) {
+    // The task's advice comes a moment later, and mustn't fall between the next two messages.
+    await lab.run('touch a');
+    await expectHeard(/^Done, with no output\.[^]*That isn’t what this task asks for/m);
+    for (const line of ['mv a b', 'rm b']) {
       await lab.run(line);
       await expectHeard(/^Done, with no output\.$/m);
     }

@@ -49,7 +49,8 @@ export function hostAppearance(
   const readiness = node ? (node.isReady ? 'Ready' : 'NotReady') : 'not registered';
   if (!isOn) {
     const reported = isNode ? [node?.isReady ? LAST_READY : [readiness]] : [];
-    return { ...base, tone: 'fault', details: [['powered off', 'off'], ...reported] };
+    const needsBoth = node?.isReady === true && !isFocused;
+    return { ...base, tone: 'fault', needsBoth, details: [['powered off', 'off'], ...reported] };
   }
   const hidden = [...hiddenFaults(index, host, options), ...alsoHidden];
   const causes = [...hostFaults(index, host), ...hidden];

@@ -41,12 +41,13 @@ export interface ControlPlaneLayout {
 
 export function layOutControlPlane(
   card: Rect,
-  { isAlone, isStacked }: { readonly isAlone: boolean; readonly isStacked: boolean },
+  { nodes, isStacked }: { readonly nodes: number; readonly isStacked: boolean },
   spacing: Spacing,
 ): ControlPlaneLayout {
-  if (card.width < (isStacked ? 146 : 152)) return inOneColumn(card, isStacked, spacing);
+  if (card.width < (isStacked ? 146 : 152))
+    return inOneColumn(card, isStacked, { ...spacing, isRoomy: spacing.isRoomy || nodes <= 3 });
   // With several members, etcd needs its own row so that the Raft links can reach it.
-  return inRows(card, isStacked, isAlone && card.width >= 440, spacing);
+  return inRows(card, isStacked, nodes === 1 && card.width >= 440, spacing);
 }
 
 function inRows(

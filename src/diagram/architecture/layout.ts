@@ -60,7 +60,8 @@ export function layOutArchitecture(
     index.hosts('control-plane'),
     row(isStacked ? top : etcd.bottom + gap),
     { gap, minWidth: 96 },
-    (card) => layOutControlPlane(card, { isStacked, isAlone: card.width === width }, spacing),
+    (card) =>
+      layOutControlPlane(card, { isStacked, nodes: index.hosts('control-plane').length }, spacing),
   );
   // The API servers reach the kubelets directly, past the right end of the load balancer.
   const { length: workerCount } = index.hosts('worker');

@@ -30,13 +30,11 @@ export interface WorkerLayout {
 export function layOutWorker(card: Rect, spacing: Spacing, podRows: number): WorkerLayout {
   const { box, gap, pod } = spacing;
   const isOneRow = card.width >= ONE_ROW_WIDTH;
-  const row = rowOf(card, PADDING - 1, box);
-  // In a figure, the three icons need some of the card's padding.
-  const top = isOneRow && card.width < 290 ? { ...row, x: row.x - 2, width: row.width + 4 } : row;
+  const top = rowOf(card, PADDING - 1, box);
   const [proxy, kubelet, beside] = splitColumns(
     top,
     isOneRow ? [92, 70, 89] : [1.1, 1],
-    card.width >= 290 ? 10 : 6,
+    isOneRow ? 10 : 6,
   );
   const runtime = beside ?? { ...top, y: bottom(top) + gap };
   const height = podRows * (pod + POD_GAP) - POD_GAP;

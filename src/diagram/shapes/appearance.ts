@@ -23,6 +23,8 @@ export interface Appearance {
   readonly isOneLine?: boolean;
   /** For a status that needs a stronger tone than its frame. `fault` makes it a badge. */
   readonly statusTone?: Tone;
+  /** On a card, the first detail is shortened if that makes room for the second. */
+  readonly needsBoth?: boolean;
   readonly hidesCause?: boolean;
   /** Replaces the name for screen readers: `etcd on cp-1`. */
   readonly fullName?: string;

@@ -62,8 +62,8 @@ function neededWidth(kind: Box['kind'], appearance: Appearance, height: number):
   );
   const rounding = kind === 'pod' ? 4 : statusTone ? 2 * BADGE_PADDING : 0;
   if (count > 0) return Math.max(title, ...statuses) + rounding;
-  const isNews = isProblem(tone) || tone === 'pending';
-  return title + rounding + (isNews ? (statuses[0] ?? 0) + textWidth(' · ', 'name') : 0);
+  const keepsStatus = isProblem(tone) || tone === 'pending' || appearance.isOneLine;
+  return title + rounding + (keepsStatus ? (statuses[0] ?? 0) + textWidth(' · ', 'name') : 0);
 }
 
 function detailRows(kind: Box['kind'], { isOneLine, tone }: Appearance, height: number): number {

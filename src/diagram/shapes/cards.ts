@@ -23,10 +23,12 @@ function drawStatus(room: Rect, appearance: Appearance, anchor: Text['anchor']):
   const [wording, aside = []] = details;
   if (!wording) return [];
   const padding = tone === 'fault' ? BADGE_PADDING : 0;
+  const slack = appearance.needsBoth ? textWidth(aside.at(-1) ?? '', 'detail') + 4 : 0;
   const status = fitText(
     { ...room, x: room.x + padding, width: room.width - 2 * padding },
     {
       wording,
+      slack,
       anchor,
       icon: padding ? undefined : icon,
       style: isProblem(tone) ? 'name' : 'detail',

@@ -50,9 +50,12 @@ export function useDrawing(
     const focus = focusOfStep(step);
     const actors = trace.value?.hops.flatMap(({ actor }) => subjectsOf(actor).slice(-1)) ?? [];
     const isLeft = focus && leavesFocus(scene, focus, [...actors, ...explained.value]);
+    // Present decides for itself when the room sees a customer's request.
+    const drawn =
+      isPresenting() && view === 'architecture' ? { ...cluster, requests: [] } : cluster;
     const limits = isLeft ? undefined : step;
     return fitDrawing(focus && !isLeft && !isPresenting() ? enlargeFocus(size) : size, (room) => {
-      const plain = drawLimited(draw, { ...scene, atUs, cluster }, room, limits, subjects);
+      const plain = drawLimited(draw, { ...scene, atUs, cluster: drawn }, room, limits, subjects);
       return annotation.value?.(plain, cluster) ?? plain;
     });
   }, [

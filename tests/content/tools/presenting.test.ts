@@ -90,7 +90,9 @@ describe.each(Object.keys(slides))('the diagram %s', (name) => {
       fill: expect.stringMatching(/^#\w{6}$/),
     });
     expect(file).toContain('src:url(data:font/woff2;base64,');
-    expect(file).not.toMatch(/var\(|class=|href=|scale\(|…|NaN"|undefined/);
+    expect(file).not.toMatch(/var\(|class=|href=|…|NaN"|undefined/);
+    // Scaling anything but an icon's path could change the size of a text.
+    expect(file.replace(/<path [^>]*\/>/g, '')).not.toContain('scale(');
     const texts = svg.querySelectorAll('text');
     expect(texts.map(({ text }) => text)).toEqual(expect.arrayContaining(['etcd', 'kubelet']));
     for (const text of texts) {

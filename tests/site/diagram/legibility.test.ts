@@ -161,6 +161,8 @@ test.each([stackedTopology(3, 2), externalTopology(3, 3, 2)])(
     expect(switches.filter(({ height, width }) => Math.min(height, width) < 24)).toEqual([]);
     const { texts } = boxes.find(({ id }) => id === 'host/cp-2')!;
     expect(texts.map(({ text }) => text)).toEqual(['cp-2', 'powered off', 'last: Ready']);
+    const phone = drawView('architecture', { ...healthy, machines }, { width: 390, height: 640 });
+    expect(phone.boxes.find(({ id }) => id === 'host/cp-2')!.texts[2]?.text).toBe('last: Ready');
   },
 );
 
