@@ -106,7 +106,7 @@ function causesOn(
     ...hostFaults(index, host),
     ...hiddenFaults(index, host, { drawn, isFocused: true }),
   ];
-  return faults.map((wording) => [...wording.map((text) => `${name}: ${text}`), ...wording]);
+  return faults.map((wording) => [...wording.map((text) => `${name}: ${text}`), ...wording, name]);
 }
 
 function withBadge(appearance: Appearance, causes: readonly TextVariants[]): Appearance {

@@ -74,9 +74,7 @@ export function drawWorker(
     restyle: (group: PodGroup): Appearance => {
       const pod = withEviction(index, { ...group, appearance: nameAsPod(group) });
       const ip = showsAddresses && group.pods.length === 1 && group.pods[0]!.ip;
-      return ip && pod.tone === 'good'
-        ? { ...pod, details: pod.details.toSpliced(1, 0, [ip]) }
-        : pod;
+      return ip && pod.tone === 'good' ? { ...pod, details: [pod.details[0]!, [ip]] } : pod;
     },
   };
   const boxes = [
