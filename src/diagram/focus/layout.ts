@@ -30,12 +30,14 @@ export interface FocusLayout {
 
 /** Above the first tier, for the Raft link between the first and the last member. */
 const TOP = 7;
-/** On each side of a single control-plane node, for kubectl and for Pending pods. */
-const SIDE = 132;
+/**
+ * On each side of a single control-plane node, for kubectl and for Pending pods. It's a share of
+ * the width, because the first frame stretches a drawing that was made for another window.
+ */
+const SIDE_SHARE = 0.19;
 const BESIDE_WIDTH_MIN = 590;
 /** Around the workers, for a customer's request to a pod. */
 const CUSTOMER_LANE = 8;
-const NODE_WIDTH_MAX = 480;
 
 export function layOutFocus(
   index: ClusterIndex,
@@ -49,7 +51,7 @@ export function layOutFocus(
   const nodes = index.hosts('control-plane');
   const isDirect = nodes.length === 1 && !focus.includes('haproxy');
   const isBeside = hasClients && isDirect && width >= BESIDE_WIDTH_MIN;
-  const side = isBeside ? Math.max(SIDE, Math.round((width - NODE_WIDTH_MAX) / 2)) : 0;
+  const side = isBeside ? Math.round(width * SIDE_SHARE) : 0;
   const top = index.components('etcd').length > 2 ? TOP : 0;
   const etcd = new Tier(index.hosts('etcd'), row(top), { gap, minWidth: 98 }, (card) =>
     layOutEtcdHost(card, box),
@@ -84,9 +86,9 @@ export function layOutFocus(
 
 function layOutBeside(row: Rect, side: number): ClientRow {
   return {
-    kubectl: { ...row, x: side - SIDE, width: SIDE - 22 },
+    kubectl: { ...row, width: side - 22 },
     middle: row,
-    end: { ...row, x: row.width - side + 8, width: Math.min(170, side - 8) },
+    end: { ...row, x: row.width - side + 8, width: side - 8 },
   };
 }
 
