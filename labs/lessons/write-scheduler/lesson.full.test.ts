@@ -156,7 +156,7 @@ test('kube-scheduler doesn’t count a pod that waits for another scheduler', as
       .boxes.flatMap(({ texts }) => texts.map(({ text }) => text))
       .join(' ');
   expect(textOf('workloads')).toMatch(/theirs\S* Pending/);
-  expect(textOf('architecture')).toContain('kube-scheduler');
+  expect(textOf('architecture')).toContain('scheduler assigns pods to nodes');
   expect(textOf('architecture')).not.toContain('Pending');
 });
 
