@@ -1,6 +1,6 @@
 /*
  * Adds a customer's request to the Architecture view, which draws only the API's traffic. The
- * Network view has its path too, but among Services and iptables rules that a newcomer hasn't met yet.
+ * Network view has its path too, but among Services and iptables rules that a newcomer hasn't met.
  */
 import type { ClusterState } from '../../labs/host/protocol/protocol.ts';
 import { drawBox } from './shapes/boxes.ts';

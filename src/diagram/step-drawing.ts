@@ -1,6 +1,6 @@
 /* Applies a step's `focus` and `hides` to a view. */
 import type { Scene } from '../../labs/host/protocol/protocol.ts';
-import { FOCUS_NAMES } from '../../labs/lessons/kit/definition/focus.ts';
+import { FOCUS_NAMES } from './focus/names.ts';
 import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
 import { addCustomerRequest } from './customer-request.ts';
 import { drawFirstView, WIDTH_MIN, type DrawScene } from './first-view.ts';

@@ -1,6 +1,6 @@
 /* kubectl, the load balancer and the collapsed workers. Each reports the causes that it hides. */
 import type { ComponentName, MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
-import { showsWorkers } from '../../../labs/lessons/kit/definition/focus.ts';
+import { showsWorkers } from './names.ts';
 import { plural } from '../../ui/plural.ts';
 import { hiddenFaults, hostFaults, NODE_COMPONENTS, podFaults } from '../appearance/hosts.ts';
 import { kubectlAppearance } from '../appearance/kubectl.ts';

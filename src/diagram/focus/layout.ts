@@ -1,4 +1,4 @@
-import { showsWorkers } from '../../../labs/lessons/kit/definition/focus.ts';
+import { showsWorkers } from './names.ts';
 import { layOutEtcdHost, type EtcdHostLayout } from '../architecture/etcd-host.ts';
 import { Tier } from '../architecture/tier.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
