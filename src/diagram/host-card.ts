@@ -9,6 +9,7 @@ import type { Box, PowerSwitch } from './shapes/shapes.ts';
 import { textWidth } from './shapes/text.ts';
 
 export const SWITCH = { width: 30, height: 24 };
+const SWITCH_ROOM = SWITCH.width + 1;
 const SECOND_LINE = 14;
 const TEXT_INSET = 7;
 const ICON_SIZE = 15;
@@ -18,6 +19,7 @@ const STATUS_ROOM = 86;
 const TAG_WIDTH_MAX = 150;
 const TAG_HEIGHT = 15;
 const TAG_PADDING = 8;
+const TAG_OVERHANG = 5;
 
 /** With this many workers, full cards would push half of them out of view. */
 export function needsCompactCards(workers: number): boolean {
@@ -58,7 +60,7 @@ export function switchIn(row: Rect, { isOn, name }: MachineSnapshot): PowerSwitc
 
 /**
  * A host's card. Its caption has an icon, the name, a tag for its zone, the status and a switch.
- * If they don't all fit, the icon goes first, and then the switch.
+ * If they don't all fit, the icon goes, and the tag moves to the end of the status line.
  */
 export function drawHostCard(
   { scene }: ClusterIndex,
@@ -71,7 +73,8 @@ export function drawHostCard(
   const tagRoom = (text: string | undefined): number => (text ? tagWidth(text) + 4 : 0);
   const title = textWidth(host.name, 'title');
   const free = caption.name.width - title - (caption.status ? 0 : STATUS_ROOM);
-  const switchRoom = free - tagRoom(zones.at(-1)) >= SWITCH.width + 1 ? SWITCH.width + 1 : 0;
+  const overhang = Math.max(0, SWITCH_ROOM - free);
+  const switchRoom = overhang < TEXT_INSET ? SWITCH_ROOM - overhang : 0;
   const spare = free - switchRoom - tagRoom(zones[0]);
   // What the API last heard from a dead node matters more than the icon.
   const aside = caption.status ? 0 : textWidth(appearance.details[1]?.at(-1) ?? '', 'detail');
@@ -81,15 +84,21 @@ export function drawHostCard(
   const name = startingAt(row, row.x + iconRoom);
   const room = Math.min(TAG_WIDTH_MAX, free - switchRoom - iconRoom);
   const zone = zones.find((one) => tagRoom(one) <= room) ?? zones.at(-1);
-  const status = caption.status ?? startingAt(name, name.x + title + tagRoom(zone) + 5);
+  const line = caption.status ?? startingAt(name, name.x + title + tagRoom(zone) + 5);
+  const isTagBelow = caption.status !== undefined && zone !== undefined && tagRoom(zone) > room;
+  const status = isTagBelow ? { ...line, width: line.width - tagRoom(zone) + TAG_OVERHANG } : line;
   const icon = rect(row.x + 1, centerY(row) - ICON_SIZE / 2, ICON_SIZE, ICON_SIZE);
   const card: Box = {
     ...drawCard(area, { name, status }, appearance),
     subjects: [host.role === 'worker' ? 'workers' : host.role].filter((one) => one !== 'etcd'),
     tile: iconRoom > 0 ? { ...icon, icon: 'host' } : undefined,
-    power: switchRoom > 0 ? switchIn(caption.name, host) : undefined,
+    power: switchRoom > 0 ? switchIn({ ...row, width: row.width + SWITCH_ROOM }, host) : undefined,
   };
-  return zone ? [card, drawZoneTag(host, zone, name.x + title + 4, centerY(name))] : [card];
+  if (!zone) return [card];
+  const tag = isTagBelow
+    ? drawZoneTag(host, zone, right(status) + 2, bottom(name) + TAG_HEIGHT / 2)
+    : drawZoneTag(host, zone, name.x + title + 4, centerY(name));
+  return [card, tag];
 }
 
 function tagWidth(text: string): number {

@@ -13,7 +13,7 @@ import type { Spacing } from './spacing.ts';
 /** Below this width, a pair of load balancers has its captions above the components. */
 const INLINE_WIDTH = 680;
 const ONE_LINE_WIDTH = 400;
-const SWITCHED_WIDTH = 160;
+const ROOMY_WIDTH = 160;
 const INSET = 3;
 
 export function balancerHeight(index: ClusterIndex, width: number, spacing: Spacing): number {
@@ -38,15 +38,15 @@ export function balancerAppearance(index: ClusterIndex, host: MachineSnapshot): 
     name: ['Load balancer', 'LB'],
   };
   if (!host.isOn)
-    return { ...appearance, tone: 'fault', icon: 'cross', details: [['powered off']] };
+    return { ...appearance, tone: 'fault', icon: 'cross', details: [['powered off', 'off']] };
   const [fault] = hostFaults(index, host);
   if (!fault || appearance.tone === 'fault') return appearance;
   return { ...appearance, tone: 'degraded', icon: 'warning', details: [[...fault, 'fault']] };
 }
 
 export function drawSingle(host: MachineSnapshot, area: Rect, appearance: Appearance): Box {
-  const hasSwitch = area.width >= SWITCHED_WIDTH;
-  const width = area.width - (hasSwitch ? SWITCH.width + 6 : 0);
+  const margin = area.width < ROOMY_WIDTH ? 3 : 7;
+  const width = area.width - SWITCH.width - margin + 1;
   const name = appearance.isOneLine
     ? [`Load balancer (HAProxy on ${host.name})`, 'Load balancer']
     : appearance.name;
@@ -54,7 +54,7 @@ export function drawSingle(host: MachineSnapshot, area: Rect, appearance: Appear
     ...drawBox('component', { ...area, width }, { ...appearance, name }),
     width: area.width,
     host: host.name,
-    power: hasSwitch ? switchIn({ ...area, width: area.width - 7 }, host) : undefined,
+    power: switchIn({ ...area, width: area.width - margin }, host),
   };
 }
 

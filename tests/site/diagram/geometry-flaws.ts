@@ -30,6 +30,9 @@ interface Obstacle {
   readonly area: Rect;
 }
 
+/** Only figures, which draw no switches, have narrower cards. */
+const LIVE_CARD_WIDTH_MIN = 98;
+
 interface Mark extends Rect {
   readonly text: string;
 }
@@ -59,6 +62,9 @@ function boxFlaws(canvas: Rect, box: Box): string[] {
   const isFixedText =
     (kind === 'component' && box.target?.type !== 'program') || kind === 'meter' || kind === 'card';
   const flaws = contains(canvas, area) ? [] : [`${id} is outside the drawing`];
+  const isHost = kind === 'card' ? box.target?.type === 'host' : id === 'component/lb/haproxy';
+  if (isHost && box.width >= LIVE_CARD_WIDTH_MIN && !box.power)
+    flaws.push(`${id} has no room for its switch`);
   for (const [at, one] of texts.entries()) {
     if (!contains(area, one)) flaws.push(`"${one.text}" sticks out of ${id}`);
     if (one.text === '') flaws.push(`${id} has no room for a text`);
