@@ -1,4 +1,5 @@
 import type { MachineRole } from '../topology/spec.ts';
+import type { Health } from './health/health-shape.ts';
 import type { WebhookView } from './state/api-server-shape.ts';
 import type { ClusterState } from './state/state-shape.ts';
 
@@ -159,6 +160,8 @@ export interface Scene {
    * The Kubernetes state. Present only for a Kubernetes cluster, in scenes taken for the diagram.
    */
   readonly cluster?: ClusterState;
+  /** Present only in scenes taken for the diagram. */
+  readonly health?: Health;
 }
 
 /** One network message, for the diagram and the request log. */

@@ -9,6 +9,8 @@
  * Messages are plain data, so they can be sent to a Web Worker or over a pipe or socket.
  */
 import type { Decision } from '../../cluster/kernel/index.ts';
+import type { HistoryReply, LookBackRequest, PastReply } from './history.ts';
+import type { StepResult } from './step-result.ts';
 import type { SceneReply } from './scene.ts';
 import type { Fault } from '../../topology/fault.ts';
 import type {
@@ -28,6 +30,7 @@ import type { MarkdownLab } from './lab-file.ts';
 import type { LogReply, LogRequest } from './logs.ts';
 import type { FollowRequest, ShellsReply } from './shells.ts';
 
+export type { StepResult };
 export type { CrashCause } from './downloads.ts';
 export type { Fault } from '../../topology/fault.ts';
 export type {
@@ -252,6 +255,7 @@ export type LabRequest =
   /** The clock stops while the page is hidden, once any wait has finished. */
   | { readonly type: 'visibility'; readonly isHidden: boolean }
   | LogRequest
+  | LookBackRequest
   | RequestLogRequest
   /** Asks for the request and response bodies of a row in the Requests pane. */
   | { readonly type: 'ask-body'; readonly row: number }
@@ -280,25 +284,6 @@ export interface RequestLogRequest {
 }
 
 /** A step's status. `why` tells the reader what is still missing. */
-export interface StepResult {
-  readonly id: string;
-  /** 'current' is the first step that hasn't passed and isn't optional. */
-  readonly state: 'passed' | 'current' | 'later';
-  readonly why?: string;
-  /** Set if the step is unfinished, but the lab is complete without it. */
-  readonly isOptional?: true;
-  /** The unfinished step that must pass before this later step is checked. */
-  readonly waitsFor?: string;
-  /** For a checklist that's open or being retried: how many of its tasks are done. */
-  readonly tasksDone?: number;
-  /** Set if the checklist's current task only needs time to pass. */
-  readonly isWaiting?: true;
-  /** Set if the cluster isn't in the state that the step needs. */
-  readonly needsSetup?: true;
-  /** The setup that the reader asked for. It's 'done' until their next input or task. */
-  readonly setup?: 'running' | 'done';
-}
-
 /** The stages of opening a lab, as shown to the reader. */
 export type BootState = 'building' | 'booting' | 'preparing' | 'replaying' | 'ready';
 
@@ -342,6 +327,8 @@ export type LabReply =
   /** A command line has just ended. Replayed commands aren't reported. */
   | { readonly type: 'command'; readonly line: string; readonly code: number }
   | SceneReply
+  | HistoryReply
+  | PastReply
   | { readonly type: 'steps'; readonly steps: readonly StepResult[] }
   | { readonly type: 'clock'; readonly clock: ClockState }
   | ({ readonly type: 'record' } & Recording)

@@ -1,0 +1,18 @@
+export interface StepResult {
+  readonly id: string;
+  /** 'current' is the first step that hasn't passed and isn't optional. */
+  readonly state: 'passed' | 'current' | 'later';
+  readonly why?: string;
+  /** Set if the step is unfinished, but the lab is complete without it. */
+  readonly isOptional?: true;
+  /** The unfinished step that must pass before this later step is checked. */
+  readonly waitsFor?: string;
+  /** For a checklist that's open or being retried: how many of its tasks are done. */
+  readonly tasksDone?: number;
+  /** Set if the checklist's current task only needs time to pass. */
+  readonly isWaiting?: true;
+  /** Set if the cluster isn't in the state that the step needs. */
+  readonly needsSetup?: true;
+  /** The setup that the reader asked for. It's 'done' until their next input or task. */
+  readonly setup?: 'running' | 'done';
+}

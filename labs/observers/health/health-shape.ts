@@ -1,0 +1,27 @@
+/** What would happen to requests that were sent now. */
+export interface Health {
+  /** The Kubernetes API as kubectl sees it, or writes in an etcd lab. Absent until it's built. */
+  readonly api?: ServiceHealth;
+  /** Absent while the cluster runs no application. */
+  readonly app?: AppHealth;
+}
+
+/**
+ * 'partial': some requests fail. 'running': pods run, but nothing routes requests to them.
+ * 'unknown': the path goes through something that the observer can't follow.
+ */
+export type HealthLevel = 'up' | 'partial' | 'read-only' | 'down' | 'running' | 'unknown';
+
+export interface ServiceHealth {
+  readonly level: HealthLevel;
+  /** The mechanism behind a failure, as a clause: `etcd has 1 of 3 members, and needs 2`. */
+  readonly reason?: string;
+  /** What to ask _Why?_ about, such as `cp-3/etcd`. */
+  readonly subject?: string;
+}
+
+export interface AppHealth extends ServiceHealth {
+  readonly name: string;
+  /** Whether requests are routed to it. If not, the level is about its pods alone. */
+  readonly isServed: boolean;
+}
