@@ -1,4 +1,5 @@
 /* The order of a step's screens, and what the forward button says on each. It needs no DOM. */
+import { findAnsweringTask } from '../lab/session/step-times.ts';
 import type { Fault } from '../../labs/host/protocol/protocol.ts';
 import { solutionOf } from '../../labs/lessons/kit/checklists/steps.ts';
 import type { ChecklistTask } from '../../labs/lessons/kit/definition/steps.ts';
@@ -58,19 +59,6 @@ export function listScreens<Text, Question>(
     if (task === answering) screens.push(...answers.splice(0));
   }
   return [...screens, ...answers, ...explanation];
-}
-
-/**
- * The task whose result answers a prediction, since later ones may repair or change that result.
- * Unless one is marked, it's the last one with an expected output, before any spoiler.
- */
-export function findAnsweringTask(tasks: readonly Omit<TaskOutline, 'action'>[]): number {
-  const marked = tasks.findIndex(({ answersPrediction }) => answersPrediction);
-  if (marked !== -1) return marked;
-  const spoiler = tasks.findIndex(({ isSpoiler }) => isSpoiler);
-  const experiment = spoiler > 0 ? tasks.slice(0, spoiler) : tasks;
-  const observed = experiment.findLastIndex(({ fails, prints }) => (fails ?? prints) !== undefined);
-  return observed === -1 ? experiment.length - 1 : observed;
 }
 
 /** The label of the button that leads to `next`, which is undefined at the end of the step. */

@@ -283,7 +283,6 @@ export interface RequestLogRequest {
   readonly hasRaft: boolean;
 }
 
-/** A step's status. `why` tells the reader what is still missing. */
 /** The stages of opening a lab, as shown to the reader. */
 export type BootState = 'building' | 'booting' | 'preparing' | 'replaying' | 'ready';
 

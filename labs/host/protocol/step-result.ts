@@ -1,3 +1,4 @@
+/** A step's status. `why` tells the reader what is still missing. */
 export interface StepResult {
   readonly id: string;
   /** 'current' is the first step that hasn't passed and isn't optional. */
@@ -9,6 +10,8 @@ export interface StepResult {
   readonly waitsFor?: string;
   /** For a checklist that's open or being retried: how many of its tasks are done. */
   readonly tasksDone?: number;
+  /** When each task was done in this run. Absent if none was. */
+  readonly tasksDoneUs?: readonly number[];
   /** Set if the checklist's current task only needs time to pass. */
   readonly isWaiting?: true;
   /** Set if the cluster isn't in the state that the step needs. */

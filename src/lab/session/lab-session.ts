@@ -17,6 +17,7 @@ import type { FileRequest } from '../../../labs/host/protocol/files.ts';
 import type { LessonText } from '../../../labs/lessons/kit/definition/steps.ts';
 import { branchesOf } from './records/branches.ts';
 import { saveFastForward } from './fast-forward.ts';
+import { HistoryState } from './history-state.ts';
 import { nextPhase, type PhaseEvent } from './phase.ts';
 import type { ActionListener, DropReason } from './queue/action.ts';
 import { ActionQueue } from './queue/action-queue.ts';
@@ -55,10 +56,21 @@ type Question = 'wire' | 'ask-body' | 'ask-logs' | 'trace' | 'inside';
 /** How many times a saved lab that fails is automatically reopened one command earlier. */
 const RECOVERIES_MAX = 3;
 
+/** The requests that end a look back. */
+const ACTIONS = new Set<LabRequest['type']>([
+  'type',
+  'fault',
+  'save-file',
+  'write-file',
+  'skip',
+  'solve',
+]);
+
 export class LabSession extends LabState {
   /** Saves this lab. Undefined if saving is turned off. */
   readonly recordStore: RecordStore | undefined;
   readonly queue: ActionQueue;
+  readonly history: HistoryState;
   readonly #navigator = new StepNavigator(this, () => this.ask({ type: 'trace', isOn: false }));
   readonly #terminals = new LabTerminals(this, (request) => this.#send(request));
   readonly #actions: ReaderActions;
@@ -81,6 +93,7 @@ export class LabSession extends LabState {
       ? new RecordStore(words.id, buildOf(words.profile), addressed)
       : undefined;
     const send = (request: LabRequest): void => this.#send(request);
+    this.history = new HistoryState(this, () => this.recordStore?.inputs.value ?? [], send);
     this.queue = new ActionQueue(this.#terminals);
     this.#actions = new ReaderActions(this, this.queue, this.#navigator, send);
     this.#ticks = this.recordStore && new RunTicks(this, this.recordStore, send);
@@ -108,6 +121,7 @@ export class LabSession extends LabState {
     batch(() => {
       this.#endRun({ type: 'open' }, reason);
       this.#terminals.reset();
+      this.history.reset();
       this.reset(request);
     });
     const { signal } = this;
@@ -276,6 +290,14 @@ export class LabSession extends LabState {
     this.#send({ type: 'why', query });
   }
 
+  /** Shows the cluster as it was, or as it is if `atUs` is undefined. The lab keeps running. */
+  lookBack(atUs: number | undefined): void {
+    if (atUs === undefined) return this.history.returnToNow();
+    this.leaveTrace();
+    this.terminalSize.shrink();
+    this.history.lookBack(atUs);
+  }
+
   /** Calls `act` after any boot, replay or rewind, or `onDropped` if the lab fails or is reset. */
   whenReady(act: () => void, onDropped?: () => void): void {
     this.#actions.add({
@@ -304,6 +326,7 @@ export class LabSession extends LabState {
 
   #send(request: LabRequest): void {
     if (this.#connection === undefined) return;
+    if (ACTIONS.has(request.type)) this.history.returnToNow();
     this.#watchdog.expect();
     this.#connection.send(request);
   }
@@ -329,6 +352,9 @@ export class LabSession extends LabState {
       case 'steps':
         this.steps.value = reply.steps;
         return this.#ticks?.save();
+      case 'history':
+      case 'past':
+        return this.history.handleReply(reply);
       case 'clock':
         // Only the reader changes the speed, and a report may be older than their last choice.
         this.clock.value = { ...reply.clock, speed: this.clock.peek().speed };

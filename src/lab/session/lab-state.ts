@@ -22,10 +22,12 @@ import { bootOf, runPhaseOf, type Phase } from './phase.ts';
 import type { LabRecord } from './records/record-format.ts';
 import type { UrlOptions } from './records/record-store.ts';
 import { TerminalSize } from './terminal/terminal-size.ts';
-import { WhyState } from './why-state.ts';
+import { isOnPuzzleStep, WhyState } from './why-state.ts';
 
 /** The pane to show when the window only has room for one. */
 export type LabPane = 'ticket' | 'picture' | 'terminal';
+
+export type Disclosure = 'all' | 'symptoms' | 'none';
 
 /** A shared lab that hasn't been opened yet, or the reason why it can't be. */
 export type Invitation = LabRecord | { readonly problem: string };
@@ -104,6 +106,13 @@ export class LabState {
   /** What the open Inside view shows. */
   readonly story = signal<Story | undefined>(undefined);
   readonly why: WhyState;
+  /** Set by a page that hides the diagram or its status, because they'd give an answer away. */
+  readonly isCovered = signal(false);
+  /** How much the sentence and the strips may tell without spoiling a puzzle. */
+  readonly disclosure = computed((): Disclosure => {
+    if (this.isCovered.value) return 'none';
+    return this.why.isPuzzleOpen.value || isOnPuzzleStep(this) ? 'symptoms' : 'all';
+  });
   onFile: ((reply: Extract<LabReply, { type: 'file' }>) => void) | undefined;
   onIncident: ((reply: IncidentReply) => void) | undefined;
   readonly onOutput = new Set<(terminal: string, text: string) => void>();

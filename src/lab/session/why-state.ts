@@ -60,7 +60,7 @@ export class WhyState {
   }
 }
 
-function isOnPuzzleStep({ shownStep, steps, words }: LabState): boolean {
+export function isOnPuzzleStep({ shownStep, steps, words }: LabState): boolean {
   const step = words.steps.find(({ id }) => id === shownStep.value);
   if (!(step?.isUnguided ?? step?.suspects ?? step?.culprit)) return false;
   const result = steps.value.find(({ id }) => id === step.id);

@@ -8,7 +8,8 @@ import { classifyLine, classifyMark, findMarks } from '../../../src/present/mark
 import { offerOf } from '../../../src/present/offer.ts';
 import { EXTRAS } from '../../../src/present/room-extras.ts';
 import { wordForRoom } from '../../../src/present/room-wording.ts';
-import { findAnsweringTask, isReadOnly } from '../../../src/present/screens.ts';
+import { findAnsweringTask } from '../../../src/lab/session/step-times.ts';
+import { isReadOnly } from '../../../src/present/screens.ts';
 
 const STEP_PAGE = /<StepperPage lab=(?:"([^"]+)"|\{\w+\}) step="([^"]+)".*?<\/StepperPage>/gs;
 

@@ -1,0 +1,95 @@
+import { batch, computed, signal } from '@preact/signals';
+import { mergeHistory } from '../../../labs/host/protocol/history.ts';
+import type {
+  HistoryReply,
+  LookBackRequest,
+  PastReply,
+} from '../../../labs/host/protocol/history.ts';
+import type { RecordedInput, Scene } from '../../../labs/host/protocol/protocol.ts';
+import { isDiagramView } from '../../diagram/diagram-state.ts';
+import type { LabState } from './lab-state.ts';
+import { findStepStart } from './step-times.ts';
+
+/** What has happened in this run, and the moment that the reader is looking back at. */
+export class HistoryState {
+  readonly #known = signal<HistoryReply | undefined>(undefined);
+  readonly #past = signal<Scene | undefined>(undefined);
+  readonly entries = computed(() => this.#known.value?.entries ?? []);
+  /** The earliest time that can be shown. */
+  readonly startUs = computed(() => this.#known.value?.startUs ?? 0);
+  readonly stepStartUs = computed(() => {
+    const { shownStep, steps } = this.#lab;
+    return Math.max(
+      this.startUs.value,
+      findStepStart(steps.value, shownStep.value, this.#inputs()),
+    );
+  });
+  /** Undefined in the present. Set it with `lookBack`. */
+  readonly lookBackUs = signal<number | undefined>(undefined);
+  readonly isLookingBack = computed(() => this.lookBackUs.value !== undefined);
+  readonly shownScene = computed(() => this.#past.value ?? this.#lab.scene.value);
+  readonly isWholeRun = signal(false);
+  /** A cluster that isn't built yet has no strips, and a puzzle may hide them. */
+  readonly hasStrips = computed(
+    () =>
+      this.#lab.disclosure.value !== 'none' && this.entries.value.some(({ health }) => health.api),
+  );
+  readonly #lab: LabState;
+  readonly #inputs: () => readonly RecordedInput[];
+  readonly #send: (request: LookBackRequest) => void;
+  /** Only one request is open at a time, so that a fast drag builds up no backlog. */
+  #askedUs: number | undefined;
+
+  constructor(
+    lab: LabState,
+    inputs: () => readonly RecordedInput[],
+    send: (request: LookBackRequest) => void,
+  ) {
+    this.#lab = lab;
+    this.#inputs = inputs;
+    this.#send = send;
+    const { diagram, disclosure, isLive, shownStep, why } = lab;
+    shownStep.subscribe(this.returnToNow);
+    isLive.subscribe(this.returnToNow);
+    disclosure.subscribe((shown) => shown === 'none' && this.returnToNow());
+    // These can only describe the present.
+    diagram.tab.subscribe((tab) => isDiagramView(tab) || this.returnToNow());
+    diagram.selected.subscribe((target) => target && this.returnToNow());
+    why.query.subscribe((query) => query && this.returnToNow());
+  }
+
+  lookBack(atUs: number): void {
+    const { diagram, isLive, why } = this.#lab;
+    if (!isLive.peek() || !this.hasStrips.peek()) return;
+    batch(() => {
+      if (!isDiagramView(diagram.tab.peek())) diagram.tab.value = 'architecture';
+      diagram.selected.value = undefined;
+      why.close();
+      this.lookBackUs.value = Math.max(atUs, this.startUs.peek());
+    });
+    if (this.#askedUs === undefined) this.#ask();
+  }
+
+  readonly returnToNow = (): void => {
+    this.#askedUs = undefined;
+    batch(() => (this.lookBackUs.value = this.#past.value = undefined));
+  };
+
+  handleReply(reply: HistoryReply | PastReply): void {
+    if (reply.type === 'history') this.#known.value = mergeHistory(this.#known.peek(), reply);
+    else if (reply.scene.atUs === this.#askedUs) {
+      this.#past.value = reply.scene;
+      if (this.#askedUs === this.lookBackUs.peek()) this.#askedUs = undefined;
+      else this.#ask();
+    }
+  }
+
+  reset(): void {
+    this.#known.value = undefined;
+  }
+
+  #ask(): void {
+    this.#askedUs = this.lookBackUs.peek()!;
+    this.#send({ type: 'look-back', atUs: this.#askedUs });
+  }
+}

@@ -1,0 +1,51 @@
+import type { ComponentChildren } from 'preact';
+import { seekByKey, seekByPointer } from './seek.ts';
+import type { TimeScale } from './time-scale.ts';
+
+interface Props {
+  atUs?: number | undefined;
+  onSeek?: ((atUs: number | undefined) => void) | undefined;
+  momentsUs: readonly number[];
+  scale: TimeScale;
+  /** The value, for a screen reader. */
+  said: string;
+  children: ComponentChildren;
+}
+
+/** Makes the strips a slider. A native one can't have uneven steps for keys and none for a drag. */
+export default function Handle({ atUs, children, momentsUs, onSeek, said, scale }: Props) {
+  const drawing = <div aria-hidden="true">{children}</div>;
+  if (!onSeek) return drawing;
+  const percent = 100 * scale.shareOf(atUs ?? Infinity);
+  const follow = ({ button, clientX, currentTarget, pointerId, type }: PointerEvent): void => {
+    const slider = currentTarget as HTMLElement;
+    if (type === 'pointerdown' && button === 0) slider.setPointerCapture(pointerId);
+    if (!slider.hasPointerCapture(pointerId)) return;
+    const { left, width } = slider.getBoundingClientRect();
+    onSeek(seekByPointer(scale, momentsUs, clientX - left, width));
+  };
+  const handleKey = (event: KeyboardEvent): void => {
+    const next = seekByKey(event.key, momentsUs, atUs);
+    if (next === null || event.altKey || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    event.stopPropagation();
+    onSeek(next);
+  };
+  return (
+    <div
+      role="slider"
+      tabIndex={0}
+      aria-label="Look back in time"
+      aria-valuenow={Math.round(percent * 100) / 100}
+      aria-valuetext={said}
+      onPointerDown={follow}
+      onPointerMove={follow}
+      // The touch turned out to be a scroll.
+      onPointerCancel={() => onSeek(undefined)}
+      onKeyDown={handleKey}
+    >
+      {drawing}
+      <div class="q-strip-handle" title="Drag to look back" style={{ left: `${percent}%` }} />
+    </div>
+  );
+}

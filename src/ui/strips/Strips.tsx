@@ -1,0 +1,104 @@
+import './strips.css';
+import { useRef } from 'preact/hooks';
+import { formatSeconds } from '../format-clock.ts';
+import { useScaledSize } from '../use-size.ts';
+import Handle from './Handle.tsx';
+import { placeLabels, type Label } from './place-labels.ts';
+import { formatSpan, LEVEL_NAMES, levelAt, listMoments, spansOf } from './strip.ts';
+import type { Mark, Period, Strip } from './strip.ts';
+import { scaleTime } from './time-scale.ts';
+
+/** For a server's rendering, which can't measure. */
+const USUAL_WIDTH_PX = 240;
+/** A label may reach under the column of levels. */
+const OVERHANG_PX = 64;
+
+interface Props {
+  strips: readonly Strip[];
+  marks: readonly Mark[];
+  period: Period;
+  /** The handle's time, or undefined for the end. */
+  atUs?: number | undefined;
+  /** Without it, there's no handle. */
+  onSeek?: ((atUs: number | undefined) => void) | undefined;
+  formatTime?: (atUs: number) => string;
+}
+
+/** Whether the API and the app answered over time, with marks for what happened. */
+export default function Strips(props: Props) {
+  const { atUs, formatTime = formatSeconds, period, strips } = props;
+  const track = useRef<HTMLDivElement>(null);
+  const width = useScaledSize(track)?.width ?? USUAL_WIDTH_PX;
+  const marks = props.marks.filter(
+    (one) => one.atUs >= period.fromUs && one.atUs <= period.untilUs,
+  );
+  const moments = listMoments(strips, marks, period);
+  const momentsUs = moments.map((one) => one.atUs);
+  const scale = scaleTime(period, momentsUs);
+  const labels = placeLabels(marks, (us) => scale.shareOf(us) * width, width + OVERHANG_PX);
+  const percent = (us: number): number => Math.round(scale.shareOf(us) * 1_000) / 10;
+  const levels = strips.map((strip) => levelAt(strip, atUs ?? Infinity));
+  const said = [
+    atUs === undefined ? 'Now' : formatTime(atUs),
+    ...marks.flatMap((one) => (one.atUs === atUs ? one.text.replace(/\.$/, '') : [])),
+    ...levels.flatMap((level, at) => (level ? `${strips[at]!.name}: ${LEVEL_NAMES[level]}` : [])),
+  ].join('. ');
+  return (
+    <div class="q-time-strips">
+      <div class="q-strip-names" aria-hidden="true">
+        {strips.map(({ name }, at) => (
+          <span key={at} title={name}>
+            {name}
+          </span>
+        ))}
+      </div>
+      <div class="q-strip-track" ref={track}>
+        <Handle {...props} momentsUs={momentsUs} scale={scale} said={said}>
+          {strips.map((strip, row) => (
+            <div key={row} class="q-strip-row">
+              {spansOf(strip, period).map((span, at) => (
+                <i
+                  key={at}
+                  data-level={span.level}
+                  title={formatSpan(strip.name, span, period)}
+                  style={{
+                    left: `${percent(span.fromUs)}%`,
+                    right: `${100 - percent(span.untilUs)}%`,
+                  }}
+                />
+              ))}
+            </div>
+          ))}
+          {marks.map((mark, at) => (
+            <Tick key={at} mark={mark} label={labels.get(mark)} percent={percent(mark.atUs)} />
+          ))}
+        </Handle>
+      </div>
+      <div class="q-strip-levels" aria-hidden="true">
+        {levels.map((level, at) => (
+          <span key={at} data-level={level}>
+            {level && LEVEL_NAMES[level]}
+          </span>
+        ))}
+      </div>
+      <ol class="sr-only" aria-label="What happened">
+        {moments.map((one, at) => (
+          <li key={at}>{`${formatTime(one.atUs)}. ${one.text}`}</li>
+        ))}
+      </ol>
+    </div>
+  );
+}
+
+function Tick({ label, mark, percent }: { mark: Mark; label: Label | undefined; percent: number }) {
+  return (
+    <div
+      class="q-strip-mark"
+      data-kind={mark.kind}
+      title={mark.text}
+      style={{ left: `${percent}%` }}
+    >
+      {label && <span class={label.isBefore ? 'is-before' : undefined}>{label.text}</span>}
+    </div>
+  );
+}

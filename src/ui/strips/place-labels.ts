@@ -1,0 +1,49 @@
+import type { Mark } from './strip.ts';
+
+/** A generous average at 12 px. */
+const LETTER_PX = 6.3;
+const PADDING_PX = 8;
+/** An event this soon after a fault shares its label: `cp-2 off: quorum lost`. */
+const AT_ONCE_US = 3_000_000;
+
+export interface Label {
+  readonly text: string;
+  readonly left: number;
+  readonly right: number;
+  /** It ends at its mark, instead of starting there. */
+  readonly isBefore: boolean;
+}
+
+/** Labels as many marks as fit on one line, the most important and the latest first. */
+export function placeLabels(
+  marks: readonly Mark[],
+  xOf: (atUs: number) => number,
+  width: number,
+): Map<Mark, Label> {
+  const labels = new Map<Mark, Label>();
+  const place = (mark: Mark, text: string): boolean => {
+    const [x, length] = [xOf(mark.atUs), text.length * LETTER_PX + PADDING_PX];
+    const free = [
+      { text, left: x, right: x + length, isBefore: false },
+      { text, left: x - length, right: x, isBefore: true },
+    ].find(
+      ({ left, right }) =>
+        left >= 0 &&
+        right <= width &&
+        [...labels].every(([of, one]) => of === mark || one.right <= left || one.left >= right),
+    );
+    if (free) labels.set(mark, free);
+    return free !== undefined;
+  };
+  const ofKind = (kind: Mark['kind']): Mark[] =>
+    marks.filter((mark) => mark.kind === kind && mark.label !== '').reverse();
+  const [faults, events] = [ofKind('fault'), new Set(ofKind('event'))];
+  for (const fault of faults) place(fault, fault.label);
+  for (const fault of faults) {
+    const effect = [...events].findLast(({ atUs }) => atUs >= fault.atUs);
+    if (!effect || effect.atUs - fault.atUs > AT_ONCE_US) continue;
+    if (place(fault, `${fault.label}: ${effect.label}`)) events.delete(effect);
+  }
+  for (const mark of [...events, ...ofKind('command')]) place(mark, mark.label);
+  return labels;
+}

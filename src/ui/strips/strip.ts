@@ -1,0 +1,82 @@
+import type { HealthLevel } from '../../../labs/host/protocol/history.ts';
+
+/** A level that holds until the next change. Without one, there was nothing to measure. */
+export interface LevelChange {
+  readonly atUs: number;
+  readonly level: HealthLevel | undefined;
+}
+
+export interface Strip {
+  readonly name: string;
+  /** Oldest first. They may repeat a level, and start before the time that's shown. */
+  readonly changes: readonly LevelChange[];
+}
+
+export interface Mark {
+  readonly atUs: number;
+  /** Where labels collide, a fault's wins over an event's, and an event's over a command's. */
+  readonly kind: 'fault' | 'event' | 'command';
+  /** Two or three words, or '' for a mark that isn't worth any. */
+  readonly label: string;
+  /** In full, for a tooltip and for screen readers. */
+  readonly text: string;
+}
+
+export interface Period {
+  readonly fromUs: number;
+  readonly untilUs: number;
+}
+
+export interface Span extends Period {
+  readonly level: HealthLevel;
+}
+
+export const LEVEL_NAMES: Readonly<Record<HealthLevel, string>> = {
+  up: 'Up',
+  partial: 'Some fail',
+  'read-only': 'Read-only',
+  down: 'Down',
+  running: 'Running',
+  unknown: 'Unknown',
+};
+
+export function levelAt({ changes }: Strip, atUs: number): HealthLevel | undefined {
+  return changes.findLast((change) => change.atUs <= atUs)?.level;
+}
+
+export function spansOf({ changes }: Strip, period: Period): Span[] {
+  const distinct = changes.filter(({ level }, at) => level !== changes[at - 1]?.level);
+  return distinct.flatMap(({ atUs, level }, at) => {
+    const endUs = distinct[at + 1]?.atUs ?? Infinity;
+    if (!level || endUs <= period.fromUs || atUs > period.untilUs) return [];
+    return {
+      level,
+      fromUs: Math.max(atUs, period.fromUs),
+      untilUs: Math.min(endUs, period.untilUs),
+    };
+  });
+}
+
+/** `API: down for 1 min 5 s`. A span that's still going on has no length yet. */
+export function formatSpan(name: string, span: Span, period: Period): string {
+  const state = `${name}: ${LEVEL_NAMES[span.level].toLowerCase()}`;
+  if (span.untilUs >= period.untilUs) return state;
+  const seconds = Math.max(1, Math.round((span.untilUs - span.fromUs) / 1_000_000));
+  const minutes = seconds < 60 ? '' : `${Math.floor(seconds / 60)} min `;
+  return `${state} for ${minutes}${seconds % 60} s`;
+}
+
+/** The marks and the changes of level, oldest first. The handle's keys move between them. */
+export function listMoments(
+  strips: readonly Strip[],
+  marks: readonly Mark[],
+  period: Period,
+): Pick<Mark, 'atUs' | 'text'>[] {
+  const changes = strips.flatMap((strip) =>
+    spansOf(strip, period).map((span) => ({
+      atUs: span.fromUs,
+      text: formatSpan(strip.name, span, period),
+    })),
+  );
+  return [...marks, ...changes].sort((one, other) => one.atUs - other.atUs);
+}
