@@ -9,8 +9,7 @@ import type { Session } from '../../labs/host/session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
 import { jumped } from '../../labs/lessons/kit/starts/starts.ts';
-import { CrashLoops } from '../../src/lab/narration/crash-loops.ts';
-import { narrate } from '../../src/lab/narration/narrate.ts';
+import { followEvents } from '../../labs/observers/history/events/index.ts';
 import { formatLabDate } from '../../src/lab/session/lab-date.ts';
 import { actionsOf } from '../../src/lab/session/records/actions.ts';
 import { isFault } from '../../src/lab/session/records/record-input.ts';
@@ -45,7 +44,7 @@ describe('a calendar jump', () => {
       scene: session.takeScene(),
       traffic: [],
     });
-    expect(narrate(before, after, new CrashLoops())).toMatchObject([
+    expect(followEvents()(before, after)).toMatchObject([
       { text: 'The calendar jumped 366 days, to 3 Nov 2027.' },
     ]);
     expect(actionsOf(session.record)).toMatchObject([{ name: 'Jump the calendar 366 days ahead' }]);

@@ -5,8 +5,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { Scene } from '../../labs/host/protocol/protocol.ts';
 import { detailsOf } from '../../src/lab/inspector/details/index.ts';
-import { CrashLoops } from '../../src/lab/narration/crash-loops.ts';
-import { narrate } from '../../src/lab/narration/narrate.ts';
+import { followEvents } from '../../labs/observers/history/events/index.ts';
 import { drawView } from '../../src/diagram/index.ts';
 import { targetId } from '../../src/diagram/target.ts';
 import { geometryFlaws } from '../site/diagram/geometry-flaws.ts';
@@ -106,7 +105,7 @@ test('a trace stuck at a custom resource continues when an operator starts', asy
     expect(geometryFlaws(drawView('workloads', scene(own), size))).toEqual([]);
   const before = scene(own);
   own.run('pkill node', 1);
-  expect(narrate(before, scene(own), new CrashLoops()).map(({ text }) => text)).toContain(
+  expect(followEvents()(before, scene(own)).map(({ text }) => text)).toContain(
     'Your operator.ts is stopped.',
   );
 

@@ -105,9 +105,7 @@ test('stopping etcd is narrated before the load balancer reacts', () => {
 
 test('a dead worker looks healthy in the API until its pods are evicted', () => {
   lab.perform(worker, 'Power off');
-  expect(lab.wait(1)).toEqual([
-    'worker-1 powered off. Pod web-1 has no controller, so nothing will replace it.',
-  ]);
+  expect(lab.wait(1)).toEqual(['worker-1 powered off.']);
   const unreplaced = lab
     .scene()
     .cluster!.pods.filter(({ name, namespace }) =>

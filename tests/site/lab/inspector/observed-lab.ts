@@ -4,8 +4,7 @@ import type { Scene } from '../../../../labs/host/protocol/protocol.ts';
 import type { Session } from '../../../../labs/host/session.ts';
 import { findLesson } from '../../../../labs/lessons/index.ts';
 import { detailsOf } from '../../../../src/lab/inspector/details/index.ts';
-import { CrashLoops } from '../../../../src/lab/narration/crash-loops.ts';
-import { narrate } from '../../../../src/lab/narration/narrate.ts';
+import { followEvents } from '../../../../labs/observers/history/events/index.ts';
 import type { Target } from '../../../../src/diagram/target.ts';
 
 export interface ObservedLab {
@@ -23,7 +22,7 @@ export async function openObservedLab(id: string): Promise<ObservedLab> {
   const lesson = findLesson(id)!;
   const { readState: read, session } = await openObserved(lesson);
   const scene = (): Scene => ({ ...session.takeScene(), ...(read && { cluster: read() }) });
-  const loops = new CrashLoops();
+  const compare = followEvents();
   let before = scene();
   const run = (command: string): string => {
     const terminal = 'workstation';
@@ -46,7 +45,7 @@ export async function openObservedLab(id: string): Promise<ObservedLab> {
     Array.from({ length: seconds }).flatMap(() => {
       session.runTo(session.nowUs + SECOND);
       const after = scene();
-      const changes = narrate(before, after, loops);
+      const changes = compare(before, after);
       before = after;
       return changes.map(({ text }) => text);
     });

@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
 import type { ComponentState, Scene } from '../../../../labs/host/protocol/protocol.ts';
 import { stackedTopology } from '../../../../labs/topology/spec.ts';
-import { CrashLoops } from '../../../../src/lab/narration/crash-loops.ts';
 import { currentFault } from '../../../../src/lab/narration/current-fault.ts';
-import { narrate } from '../../../../src/lab/narration/narrate.ts';
+import { followEvents } from '../../../../labs/observers/history/events/index.ts';
 import { fakeScene } from '../../diagram/fake-scene.ts';
 
 const healthy = fakeScene(stackedTopology(3, 2), 'healthy', 0);
@@ -25,7 +24,7 @@ test('a lab that opens broken names its most important fault', () => {
 
 test('a scheduler restart is reported only while etcd has quorum', () => {
   const restart = (available: number) =>
-    narrate(sceneWith('running', available), sceneWith('crashing', available), new CrashLoops());
+    followEvents()(sceneWith('running', available), sceneWith('crashing', available));
   expect(restart(3)).toHaveLength(1);
   expect(restart(1)).toEqual([]);
 });

@@ -2,10 +2,9 @@ import { expect, test } from 'vitest';
 import type { ClusterState, Scene } from '../../../../labs/host/protocol/protocol.ts';
 import { stackedTopology } from '../../../../labs/topology/spec.ts';
 import { queryOfTarget } from '../../../../src/lab/inspector/why-query.ts';
-import { CrashLoops } from '../../../../src/lab/narration/crash-loops.ts';
 import { currentFault } from '../../../../src/lab/narration/current-fault.ts';
 import { queryOfLine } from '../../../../src/lab/narration/line-query.ts';
-import { narrate } from '../../../../src/lab/narration/narrate.ts';
+import { followEvents } from '../../../../labs/observers/history/events/index.ts';
 import { healthKey } from '../../../../src/lab/why/use-has-changed.ts';
 import { fakeScene } from '../../diagram/fake-scene.ts';
 
@@ -68,7 +67,7 @@ test.each([
   ['Deployment/web', short],
   ['service/web', noEndpoints],
 ])('the status line asks about %s until it’s repaired', (subject, scene) => {
-  const [line] = narrate(healthy, scene, new CrashLoops());
+  const [line] = followEvents()(healthy, scene);
   expect(queryOfLine(scene, line!.subject)?.subject).toBe(subject);
   expect(queryOfLine(healthy, line!.subject)).toBeUndefined();
 });
