@@ -17,7 +17,7 @@ test('opens the topology in the URL, and switches to another by a link', async (
 
   const deploy = lab.lab.getByRole('button', { name: 'Deploy the shop' });
   await expect(deploy).toHaveCount(0);
-  await lab.lab.getByRole('button', { name: 'Cluster: etcd-4' }).click();
+  await lab.lab.getByRole('button', { name: 'Cluster: Four etcd members' }).click();
   await page.getByRole('link', { name: 'One control-plane node' }).click();
   await lab.expectPrompt();
   await expect(page).toHaveURL(/topology=stacked-1-2$/);
@@ -26,6 +26,11 @@ test('opens the topology in the URL, and switches to another by a link', async (
   await expect(lab.screen).toContainText(/cp-1 +Ready/);
   await expect(lab.machine('cp-2')).toHaveCount(0);
 
+  await lab.run('export KUBECONFIG=/missing');
+  await deploy.click();
+  await expect(page.locator('.q-announcer')).toContainText('Deploying the shop failed.');
+  await lab.terminal('workstation').focus();
+  await lab.run('unset KUBECONFIG');
   await deploy.click();
   await expect(lab.screen).toContainText('service/shop created');
   await expect(deploy).toHaveCount(0);
