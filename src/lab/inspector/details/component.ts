@@ -13,32 +13,23 @@ import {
 import { kubectl, onHost } from '../actions/action.ts';
 import { componentActions, runModeOf } from '../actions/component-actions.ts';
 import { powerAction } from '../actions/host-actions.ts';
-import { partitionActions } from '../actions/network-actions.ts';
 import { componentLogs } from './component-logs.ts';
 import { connectionFacts } from './connection.ts';
 import { badValue, componentStatus, fact, hostLink, type Details, type Fact } from './details.ts';
+import { kubectlDetails } from './kubectl.ts';
 import { COMPONENT_SUMMARIES } from './summary-table.ts';
 
 export function componentDetails(scene: Scene, end: ConnectionEnd): Details | undefined {
   const machine = findHost(scene, end.host);
   if (!machine) return undefined;
-  const summary = COMPONENT_SUMMARIES[end.name];
-  if (end.name === 'kubectl') {
-    return {
-      status: machine.isOn ? { text: 'client' } : badValue('powered off'),
-      summary,
-      facts: [fact('Host', hostLink(end.host)), ...connectionFacts(scene, end)],
-      command: 'kubectl cluster-info',
-      actions: [powerAction(machine), ...partitionActions(scene, end.host)],
-    };
-  }
+  if (end.name === 'kubectl') return kubectlDetails(scene, machine);
   const component = findComponent(scene, end);
   if (!component) return undefined;
   // Load balancers and external etcd members may have no host card, so offer the power action here.
   const offersPower = !machine.isOn || machine.role === 'balancer' || machine.role === 'etcd';
   return {
     status: lacksApi(scene.cluster, component) ? badValue('no API') : componentStatus(component),
-    summary,
+    summary: COMPONENT_SUMMARIES[end.name],
     facts: [
       fact('Version', component.version),
       ...stateFacts(scene, component),

@@ -42,3 +42,13 @@ test('a stopped static pod can be started, but not killed', () => {
   lab.wait(25);
   expect(Object.keys(commandsOf('kube-scheduler'))).toEqual(['Start kube-scheduler']);
 });
+
+test('kubectl’s inspector says why it has no API', () => {
+  const read = () =>
+    detailsOf(lab.scene(), { type: 'component', host: 'workstation', name: 'kubectl' })!;
+  expect(read().status.text).toBe('client');
+  lab.perform({ type: 'host', host: 'cp-1' }, 'Power off');
+  lab.wait(15);
+  expect(read().status).toEqual({ text: 'no API', isBad: true });
+  expect(read().summary).toContain('no healthy API server behind it');
+});
