@@ -4,6 +4,7 @@ import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 import { useTeamPage } from './team-pages/use-team-page.ts';
+import { expectZoomedInspector } from './zoom.ts';
 
 test('the quorum lab can be completed by typing', { tag: '@firefox' }, async ({ page }) => {
   // Two of the commands take five seconds to time out.
@@ -333,6 +334,13 @@ test('opens on request on a phone, with buttons for the keys that a phone lacks'
     await expect(lab.terminalPanel).toBeInViewport({ ratio: 0.9 });
     expect(await lab.screen.locator('> div').count()).toBeGreaterThanOrEqual(5);
   }
+  await expectZoomedInspector(lab, lab.machine('etcd-2'));
+
+  await page.setViewportSize({ width: 390, height: 844 });
+  await lab.machine('etcd-2').press('Enter');
+  await lab.lab.getByRole('button', { name: 'Back to the text' }).press('Enter');
+  await expect(lab.inspector).toBeHidden();
+  await expect(page.getByRole('link', { name: 'Open the lab' })).toBeFocused();
 });
 
 test('detects an unresponsive worker', async ({ page }) => {

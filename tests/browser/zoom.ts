@@ -1,5 +1,5 @@
 // Checks a page at 400% zoom, by resizing the one that a test has already opened.
-import { expect, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import type { LabPage } from './lab-page.ts';
 
 /** Windows of 1280×1024 and 1366×768. */
@@ -32,6 +32,25 @@ export async function expectZoomedTerminal(lab: LabPage): Promise<void> {
     await expect(lab.page.locator('.q-screens')).toBeInViewport({ ratio: 0.98 });
     await expect.poll(() => rows.count()).toBeGreaterThanOrEqual(8);
     expect(await lab.page.evaluate(measureSideways)).toBe(0);
+  }
+}
+
+/** The Diagram tab shows the diagram, and a shape is in view with its inspector and after it. */
+export async function expectZoomedInspector(lab: LabPage, shape: Locator): Promise<void> {
+  for (const size of zoomedWindows) {
+    await lab.page.setViewportSize(size);
+    await lab.show('Terminal');
+    await lab.show('Diagram');
+    await expect(lab.stage).toBeInViewport({ ratio: 0.98 });
+    await shape.press('Enter');
+    await expect(lab.inspector.getByRole('heading')).toBeInViewport({ ratio: 0.98 });
+    await expect(shape).toBeInViewport({ ratio: 0.5 });
+    expect((await lab.inspector.boundingBox())!.y).toBeGreaterThan(size.height / 2);
+    await lab.inspector.getByRole('button').last().focus();
+    await lab.page.keyboard.press('Escape');
+    await expect(shape).toBeFocused();
+    await expect(lab.stage).toBeInViewport({ ratio: 0.98 });
+    await expect(shape).toBeInViewport({ ratio: 0.9 });
   }
 }
 

@@ -2,6 +2,7 @@ import type { Signal } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { targetId, type Target } from '../../diagram/target.ts';
+import { isLowWindow, revealStage } from './low-window.ts';
 
 export interface Panel {
   readonly close: () => void;
@@ -27,12 +28,14 @@ export function usePanel(
     const shape =
       shapeOf(trail.current[0]) ?? pane()?.querySelector<SVGElement>('[data-target][tabindex]');
     shape?.focus({ preventScroll: true });
+    if (shape?.closest('.q-view-stage')) revealStage(() => shape);
     selected.value = undefined;
   };
 
   useLayoutEffect(() => {
     const [panel, shape] = [element.current, shapeOf(target)];
-    if (panel && shape) reveal(shape, panel);
+    if (isLowWindow() && panel?.closest('.q-view-stage')) revealStage(() => shapeOf(target));
+    else if (panel && shape) reveal(shape, panel);
     focusTitle(panel);
   }, [target]);
 

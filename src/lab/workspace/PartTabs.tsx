@@ -1,5 +1,6 @@
 import type { LabSession } from '../session/lab-session.ts';
 import type { LabPane } from '../session/lab-state.ts';
+import { revealStage } from '../inspector/low-window.ts';
 
 interface Props {
   session: LabSession;
@@ -20,7 +21,10 @@ export default function PartTabs({ session: { shownPart }, hasTicket }: Props) {
           type="button"
           class="q-tab"
           aria-pressed={part === shownPart.value}
-          onClick={() => (shownPart.value = part)}
+          onClick={() => {
+            shownPart.value = part;
+            if (part === 'picture') revealStage();
+          }}
         >
           {NAMES[part]}
         </button>
