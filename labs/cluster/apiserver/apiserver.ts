@@ -23,6 +23,7 @@
  */
 import type { Certificate } from '../api/index.ts';
 import { Klog } from '../logging/klog.ts';
+import type { ChannelView } from '../net/grpc/channel.ts';
 import { formatListener, openSecurePort } from '../net/http/listen.ts';
 import { serveHttps } from '../net/tls/server.ts';
 import {
@@ -57,6 +58,12 @@ export interface ApiServerView extends ExtensionViews {
   readonly certificateExpiry: number;
   /** An etcd key that can't be decrypted, which keeps the server from becoming ready. */
   readonly unreadableKey?: string;
+  /** What a request depends on. `served` is the most recently served certificate. */
+  readonly dependencies: () => {
+    readonly config: ApiServerConfig;
+    readonly served: Certificate;
+    readonly etcd: ChannelView;
+  };
 }
 
 /** Source: etcd3 client `dialTimeout` */
@@ -145,7 +152,8 @@ function* run(
     auditFilters,
   );
   let served = files.serving();
-  process.view = () => viewOf(server, served);
+  const dependencies = () => ({ config, served, etcd: client.channel.view() });
+  process.view = () => viewOf(server, served, dependencies);
   yield* server.awaitRoles();
   const listener = openSecurePort(process, config.bindAddress, config.securePort);
   if (typeof listener === 'string') return listener;
@@ -176,7 +184,11 @@ function complete({ netns }: Process, config: ApiServerConfig, log: Klog): ApiSe
   return { ...config, advertiseAddress, allowsAnonymous: config.allowsAnonymous && !isOpen };
 }
 
-function viewOf(server: ApiServer, { notAfter }: Certificate): ApiServerView {
+function viewOf(
+  server: ApiServer,
+  { notAfter }: Certificate,
+  dependencies: ApiServerView['dependencies'],
+): ApiServerView {
   const { isReady, isLive, isDraining, watches, inFlight, unreadableKey } = server;
   const open = inFlight.reads + inFlight.writes;
   return {
@@ -187,6 +199,7 @@ function viewOf(server: ApiServer, { notAfter }: Certificate): ApiServerView {
     watches,
     inFlight: open,
     certificateExpiry: notAfter,
+    dependencies,
     ...(unreadableKey && { unreadableKey }),
     ...server.extensions.view(),
   };

@@ -38,6 +38,8 @@ export interface BalancerView {
   readonly kind: 'haproxy';
   readonly servers: readonly ServerView[];
   readonly sessions: number;
+  /** The backend that gets the connections to a port. */
+  readonly backendAt: (port: number) => Pick<Backend, 'proxy' | 'servers' | 'usable'> | undefined;
 }
 
 /**
@@ -79,7 +81,19 @@ export class Worker {
         };
       }),
     );
-    return { kind: 'haproxy', servers, sessions: this.#sessions };
+    return { kind: 'haproxy', servers, sessions: this.#sessions, backendAt: this.#backendAt };
+  }
+
+  readonly #backendAt = (port: number): Backend | undefined => {
+    const frontend = this.#frontends.find(({ proxy }) =>
+      proxy.binds.some((bind) => bind.port === port),
+    );
+    return frontend && this.#backendOf(frontend);
+  };
+
+  #backendOf({ proxy }: Frontend): Backend | undefined {
+    const target = proxy.defaultBackend ?? proxy.name;
+    return this.#backends.find((one) => one.proxy.name === target);
   }
 
   *#run(process: Process): Task<number> {
@@ -177,9 +191,7 @@ export class Worker {
       const { serveStats } = yield* loadModule('haproxy-stats');
       yield* serveStats(overview, frontend, proxy.stats, client);
     } else {
-      const target = proxy.defaultBackend ?? proxy.name;
-      const backend = this.#backends.find((one) => one.proxy.name === target);
-      const session = new Session(process, frontend, backend, client);
+      const session = new Session(process, frontend, this.#backendOf(frontend), client);
       yield* session.run();
       if (session.isLogged && LOGGED.some((option) => proxy.options.has(option))) {
         logger.log(session.describe(this.#sessions), 'info');

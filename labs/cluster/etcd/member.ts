@@ -78,6 +78,10 @@ export interface EtcdView {
   readonly history: (key: string) => readonly string[];
   /** Whether any member has a NOSPACE alarm. Writes are rejected until it is disarmed. */
   readonly hasNoSpace: boolean;
+  /** See `KeyIndex.recentKeys`. */
+  readonly recentKeys: readonly string[];
+  /** Whether a peer has answered this member within the election timeout. */
+  readonly hears: (id: string) => boolean;
 }
 
 /**
@@ -266,6 +270,8 @@ function viewOf(server: EtcdServer): EtcdView {
     under: (path) => store.index.under(path, store.revision),
     history: (key) => store.index.versions(key).flatMap(({ kv }) => kv?.value ?? []),
     hasNoSpace: alarms.has('NOSPACE'),
+    recentKeys: store.index.recentKeys,
+    hears: (id) => server.hears(id),
   };
 }
 

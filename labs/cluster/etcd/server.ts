@@ -31,7 +31,7 @@ import { Proposer } from './proposer.ts';
 import { publish } from './membership/publish.ts';
 import { Quota } from './apply/quota.ts';
 import { RaftNode, type RaftNodeHooks } from './raft-node.ts';
-import { Raft, withPeers, type Bug, type Entry } from './raft/index.ts';
+import { Raft, withPeers, type Bug, type Message, type Entry } from './raft/index.ts';
 import { ReadIndexLoop } from './read-index.ts';
 import { RequestIds } from './request-id.ts';
 import type { InternalRequest } from './apply/requests.ts';
@@ -90,6 +90,7 @@ export class EtcdServer {
   readonly #queue: ApplyQueue;
   readonly #apply: ApplyContext;
   readonly #ids: RequestIds;
+  readonly #heardUs = new Map<string, number>();
   /** The index of the latest snapshot, or 0 if there is none. */
   snapshotIndex = 0;
   isStopping = false;
@@ -145,7 +146,7 @@ export class EtcdServer {
       log,
       config,
       dialTimeoutUs: PEER_DIAL_TIMEOUT_US + electionUs,
-      receive: (message) => this.node.step(message),
+      receive: (message) => this.#handleMessage(message),
       reportUnreachable: (id) => raft.reportUnreachable(id),
       mergeSnapshot: (message) => mergeSnapshot(this, message),
       reportSnapshot: (id, isDelivered) => {
@@ -195,6 +196,17 @@ export class EtcdServer {
 
   get isLearner(): boolean {
     return this.membership.get(this.membership.localId)?.isLearner ?? false;
+  }
+
+  /** For observers: whether a peer has sent a message within the election timeout. */
+  hears(id: string): boolean {
+    const { electionTicks, heartbeatUs } = this.config;
+    return this.process.nowUs - (this.#heardUs.get(id) ?? -Infinity) < electionTicks * heartbeatUs;
+  }
+
+  #handleMessage(message: Message): void {
+    this.#heardUs.set(message.from, this.process.nowUs);
+    this.node.step(message);
   }
 
   /** Proposes a request through Raft and waits until this member has applied it. */

@@ -120,6 +120,11 @@ export class Connection {
     return this.#peer;
   }
 
+  /** Whether new messages would wait behind a lost one. For observers only. */
+  get isRetransmitting(): boolean {
+    return this.#sender.hasUnsent;
+  }
+
   /** Both ends as `address:port`, such as `10.0.0.21:40112`. */
   get ends(): { readonly local: string; readonly remote: string } {
     const { localAddress, localPort, remote } = this;

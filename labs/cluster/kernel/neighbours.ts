@@ -65,6 +65,14 @@ export class Neighbours {
     return found;
   }
 
+  /** Like `find`, but caches nothing. Without a cache entry, the oldest reachable holder wins. */
+  peek(address: string, from: NetworkNamespace): NetworkNamespace | undefined {
+    const holders = this.#holders.get(address) ?? [];
+    return [from, from.neighbours.get(address), ...holders].find(
+      (host) => host && holders.includes(host) && this.#isReachable(host, from),
+    );
+  }
+
   /** True if any host has ever held the address. */
   knows(address: string): boolean {
     return this.#holders.has(address);

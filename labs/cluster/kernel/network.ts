@@ -66,6 +66,12 @@ export class Network {
     return this.#owners.get(address) ?? this.#neighbours.find(address, from);
   }
 
+  /** Like `find`, for observers: it leaves the ARP cache alone and draws no random number. */
+  peek(address: string, from: NetworkNamespace): NetworkNamespace | undefined {
+    if (isLoopback(address)) return from;
+    return this.#owners.get(address) ?? this.#neighbours.peek(address, from);
+  }
+
   /** Assigns a pod CIDR to a host, replacing any previous one. */
   setPodRange(host: Host, range: PodRange): void {
     if (host.podRange) this.#owners.delete(host.podRange.gateway);

@@ -27,6 +27,8 @@ export class EtcdObserver {
   constructor(kernel: Kernel, hosts: readonly ObservedHost[]) {
     this.#hosts = hosts.filter(({ components }) => components.includes('etcd'));
     kernel.trace.observe(({ kind, what }) => {
+      // Once no member has a leader, it's too late to choose the source.
+      if (kind === 'role') this.update();
       if (kind !== 'spawn' && kind !== 'exit') return;
       if (['etcd', 'kubeadm'].includes(baseName(what))) this.update();
     });

@@ -15,6 +15,8 @@ import { findLoadedModule } from '../../cluster/kernel/index.ts';
 import { placeholdersOf } from '../../cluster/machine/index.ts';
 import type { NodeInfo } from '../../cluster/scheduler/node-info.ts';
 import type { Cluster } from '../../topology/cluster.ts';
+import type { Health } from '../health/health-shape.ts';
+import { followKubernetes } from '../health/kubernetes.ts';
 import type { ApiServerLog } from './api-servers.ts';
 import { componentStates } from './components.ts';
 import { ConnectionObserver } from './connections.ts';
@@ -34,7 +36,11 @@ import { storedObjects, type StoredObjects } from './stored-objects.ts';
 import { workloadStates } from './workloads.ts';
 
 /** Returns the current state. Unchanged fields keep their identity. */
-export type StateReader = (() => ClusterState) & { readonly sources: StateSources };
+export type StateReader = (() => ClusterState) & {
+  readonly sources: StateSources;
+  /** For `observeHealth`, which gets it from here so that etcd labs don't download its code. */
+  readonly checkHealth: () => Health;
+};
 
 /** What the state is built from, for an observer that needs more detail. */
 export interface StateSources {
@@ -132,7 +138,11 @@ function createReader(
     if (changed.length > 0) state = { ...state, ...Object.fromEntries(changed) };
     return state;
   };
-  return Object.assign(read, { sources: { ...sources, hosts, etcd } });
+  return withSources(read, cluster, { ...sources, hosts, etcd });
+}
+
+function withSources(read: () => ClusterState, cluster: Cluster, sources: StateSources) {
+  return Object.assign(read, { sources, checkHealth: followKubernetes(cluster, sources) });
 }
 
 function reuse<T>(previous: T, next: T): T {

@@ -10,6 +10,7 @@ export interface Version {
 
 /** With more new keys than this, sorting once is faster than inserting each. */
 const INSERTS_MAX = 64;
+const RECENT_KEYS_MAX = 256;
 
 /**
  * All keys in sorted order, each with at least one version, oldest first.
@@ -24,12 +25,22 @@ export class KeyIndex {
   /** New keys wait here until a range is read, which is much rarer than a write. */
   readonly #unsorted: string[] = [];
   readonly #versions = new Map<string, Version[]>();
+  #recent: string[] = [];
+
+  /**
+   * For observers: the keys that were last written, oldest first. The array only grows, and is
+   * replaced when it's full or the index is restored.
+   */
+  get recentKeys(): readonly string[] {
+    return this.#recent;
+  }
 
   versions(key: string): readonly Version[] {
     return this.#versions.get(key) ?? [];
   }
 
   add(key: string, version: Version): void {
+    if (this.#recent.push(key) > RECENT_KEYS_MAX) this.#recent = [];
     const versions = this.#versions.get(key);
     if (versions) {
       versions.push(version);
@@ -82,6 +93,7 @@ export class KeyIndex {
   restore(keys: readonly (readonly [key: string, versions: readonly Version[]])[]): void {
     this.#keys.length = 0;
     this.#versions.clear();
+    this.#recent = [];
     for (const [key, versions] of keys) {
       this.#keys.push(key);
       this.#versions.set(key, [...versions]);

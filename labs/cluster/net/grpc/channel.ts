@@ -34,6 +34,10 @@ export interface ChannelOptions extends LinkOptions {
   readonly onConnectError?: ((target: string, error: string) => void) | undefined;
 }
 
+export interface ChannelView extends Pick<ChannelOptions, 'targets' | 'tls'> {
+  readonly ready: readonly HttpLink[];
+}
+
 /** Source: grpc-go backoff.DefaultConfig */
 const BACKOFF_BASE_US = 1_000_000;
 const BACKOFF_FACTOR_TENTHS = 16;
@@ -70,6 +74,12 @@ export class Channel {
     this.#process = process;
     this.#options = options;
     for (const target of options.targets) process.go(this.#keepConnected(target));
+  }
+
+  /** For observers: the configuration, and the connections that calls are balanced over. */
+  view(): ChannelView {
+    const { targets, tls } = this.#options;
+    return { targets, tls, ready: this.#ready };
   }
 
   /** Makes a unary call. Returns the reply or an RpcError. */

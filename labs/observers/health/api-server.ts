@@ -1,0 +1,152 @@
+import { allowsClientAuth, isValidFor, verify, type Certificate } from '../../cluster/api/index.ts';
+import type { ApiServerView } from '../../cluster/apiserver/apiserver.ts';
+import type { Connection, Process } from '../../cluster/kernel/index.ts';
+import { fileReaderOf, machineOf } from '../../cluster/machine/index.ts';
+import type { ChannelView } from '../../cluster/net/grpc/channel.ts';
+import { readCredentials, type Credentials } from '../../cluster/net/tls/files.ts';
+import { wallSeconds, type TlsOptions } from '../../cluster/net/tls/tls.ts';
+import { proxyRulesOn } from '../state/services.ts';
+import { ETCD, type EtcdMembers } from './etcd.ts';
+import { cacheByFiles } from './file-cache.ts';
+import {
+  checkFrozen,
+  checkPath,
+  checkPower,
+  findServer,
+  serverDown,
+  type ServerKind,
+} from './network.ts';
+import { combine, down, UNKNOWN, UP, type Outcome } from './outcome.ts';
+import { checkBackends } from './service.ts';
+
+export const API_SERVER: ServerKind = { program: 'kube-apiserver', noun: 'API server' };
+
+const CERTIFICATE_PROBLEMS = {
+  expired: 'has expired',
+  'not yet valid': 'isn’t valid yet',
+  'unknown authority': 'isn’t trusted',
+};
+
+const credentials = new WeakMap<Process, () => Credentials | string>();
+
+/** What happens to a request for one API server, given the result of `findServer`. */
+export function checkApiServer(
+  server: Process | Outcome,
+  client: TlsOptions,
+  etcd: EtcdMembers,
+): Outcome {
+  if ('level' in server) return server;
+  const view = server.readView() as ApiServerView | undefined;
+  if (view?.kind !== 'apiserver') return UNKNOWN;
+  const outcome =
+    checkFrozen(server, API_SERVER) ??
+    checkTls(server, view, client) ??
+    checkStorage(server, view.dependencies().etcd, etcd);
+  return outcome === UP ? checkWebhooks(server, view) : outcome;
+}
+
+function checkTls(server: Process, view: ApiServerView, client: TlsOptions): Outcome | undefined {
+  const { config, served } = view.dependencies();
+  if (!credentials.has(server)) {
+    const paths = {
+      certFile: config.tlsCertFile,
+      keyFile: config.tlsKeyFile,
+      caFile: config.clientCaFile,
+    };
+    credentials.set(
+      server,
+      cacheByFiles(fileReaderOf(server), ({ files }) =>
+        readCredentials((path) => files.read(path), paths),
+      ),
+    );
+  }
+  // The server reloads its files, but keeps what it has if they're invalid.
+  const loaded = credentials.get(server)!();
+  const { authorities, certificate = served }: Credentials =
+    typeof loaded === 'string' ? { authorities: client.authorities } : loaded;
+  const problemOf = (one: Certificate, trusted: readonly Certificate[]): string | undefined => {
+    const error = verify(one, trusted, wallSeconds(server));
+    return error && CERTIFICATE_PROBLEMS[error];
+  };
+  const problem = isValidFor(certificate, client.serverName)
+    ? problemOf(certificate, client.authorities)
+    : `doesn’t list ${client.serverName}`;
+  if (problem && !client.isInsecure) {
+    const { name } = server.host;
+    return down(
+      `the API server’s certificate on ${name} ${problem}`,
+      `${name}/kube-apiserver`,
+      `each API server’s certificate ${problem}`,
+    );
+  }
+  const own = client.certificate;
+  const refusal = own && (allowsClientAuth(own) ? problemOf(own, authorities) : 'isn’t valid');
+  return refusal ? down(`kubectl’s client certificate ${refusal}`) : undefined;
+}
+
+/** gRPC keeps using a connection until it times out, and waits longer and longer to reconnect. */
+function checkStorage(
+  server: Process,
+  { ready, targets }: ChannelView,
+  etcd: EtcdMembers,
+): Outcome {
+  if (ready.length > 0) {
+    const paths = ready.map(({ connection }) => checkConnection(connection, etcd));
+    const outcome = combine(paths);
+    const dead =
+      outcome.level === 'partial' && ready.find(({ connection }) => !connection.remote.netns.isUp);
+    if (!dead) return outcome;
+    const { name } = dead.connection.remote.netns.host;
+    return {
+      level: 'partial',
+      reason: `an API server still sends requests to ${name}`,
+      subject: name,
+    };
+  }
+  const failures = targets.map((target) => {
+    const [host = '', port] = target.split(':');
+    const member = findServer(
+      server.netns,
+      machineOf(server).resolveName(host) ?? host,
+      Number(port),
+      ETCD,
+    );
+    return 'level' in member ? member : etcd.check(member);
+  });
+  const outcome = combine(failures);
+  return outcome.level === 'down' ? outcome : disconnected(server);
+}
+
+function checkConnection(connection: Connection, etcd: EtcdMembers): Outcome {
+  const { localPort, netns, process, remote } = connection;
+  const peer = connection.peer!;
+  const failure =
+    checkPower(remote.netns) ?? checkPath(netns, remote.netns, remote.port, localPort);
+  if (failure) return failure;
+  // After a partition, the next retransmission may be seconds away. Random loss is repaired sooner.
+  const isStalled = [connection, peer].some(
+    (end) =>
+      end.isRetransmitting && process.kernel.network.path(end.netns, end.remote.netns).loss === 0,
+  );
+  return isStalled || peer.isOver ? disconnected(process) : etcd.check(peer.process);
+}
+
+function disconnected({ netns }: Process): Outcome {
+  return serverDown(
+    API_SERVER,
+    netns,
+    'hasn’t reconnected to etcd',
+    'the API servers haven’t reconnected to etcd',
+  );
+}
+
+/** A webhook that fails closed blocks the writes that it matches. */
+function checkWebhooks({ host }: Process, { webhooks = [] }: ApiServerView): Outcome {
+  const isBlocking = webhooks.some(({ failurePolicy, lastOutcome, target }) => {
+    if (failurePolicy !== 'Fail' || lastOutcome === 'inactive') return false;
+    const rule = proxyRulesOn(host)?.find(({ name }) => name.split(':')[0] === target);
+    if (!rule) return lastOutcome === 'failed';
+    return checkBackends(host.netns, rule.backends).level === 'down';
+  });
+  return isBlocking ? { level: 'partial', reason: 'an admission webhook isn’t answering' } : UP;
+}

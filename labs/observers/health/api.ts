@@ -1,0 +1,119 @@
+import type { BalancerView } from '../../cluster/balancer/index.ts';
+import { restConfigOf } from '../../cluster/client/rest/kubeconfig.ts';
+import type { NetworkNamespace, Process } from '../../cluster/kernel/index.ts';
+import { resolveHostName } from '../../cluster/machine/hosts-file.ts';
+import type { FileReader } from '../../cluster/machine/index.ts';
+import type { TlsOptions } from '../../cluster/net/tls/tls.ts';
+import type { TopologySpec } from '../../topology/spec.ts';
+import { ADMIN_KUBECONFIG } from '../state/configured-servers.ts';
+import type { ObservedHost } from '../state/hosts.ts';
+import { API_SERVER, checkApiServer } from './api-server.ts';
+import type { EtcdMembers } from './etcd.ts';
+import { cacheByFiles } from './file-cache.ts';
+import { checkFrozen, findServer, runs, type ServerKind } from './network.ts';
+import { combine, down, UNKNOWN, type Outcome } from './outcome.ts';
+
+const BALANCER: ServerKind = { program: 'haproxy', noun: 'load balancer' };
+const NO_KUBECONFIG = down('kubectl’s kubeconfig is missing or invalid');
+
+interface Client extends TlsOptions {
+  readonly address: string;
+  readonly port: number;
+}
+
+/** Follows kubectl's requests. The result is undefined until the cluster is built. */
+export function followApi(
+  { isEmpty, virtual }: TopologySpec,
+  hosts: readonly ObservedHost[],
+): (etcd: EtcdMembers) => Outcome | undefined {
+  // Someone who is building a cluster may have a kubeconfig only on a node.
+  const clients = [
+    ...hosts.filter(({ role }) => role === 'workstation'),
+    ...hosts.filter(({ role }) => isEmpty && role === 'control-plane'),
+  ].map(({ machine }) => ({ netns: machine.netns, read: cacheByFiles(machine, parseClient) }));
+
+  const check = (from: NetworkNamespace, client: Client, etcd: EtcdMembers): Outcome => {
+    const { address, port } = client;
+    const to = from.host.kernel.network.peek(address, from);
+    if (!to && address === virtual?.address)
+      return down('no reachable load balancer holds the virtual IP');
+    const isBalanced = hosts.some(
+      ({ machine, role }) => role === 'balancer' && machine.netns === to,
+    );
+    const server = findServer(from, address, port, isBalanced ? BALANCER : API_SERVER);
+    if (!('level' in server) && runs(server, BALANCER)) {
+      return (
+        checkFrozen(server, BALANCER) ?? deepen(checkBalancer(server, client, etcd), hosts, etcd)
+      );
+    }
+    const outcome = checkApiServer(server, client, etcd);
+    return isBalanced ? outcome : deepen(outcome, hosts, etcd);
+  };
+
+  return (etcd) => {
+    if (!hosts.some((host) => host.hasRun(API_SERVER.program))) return undefined;
+    for (const { netns, read } of clients) {
+      const client = read();
+      if (client !== NO_KUBECONFIG) return 'level' in client ? client : check(netns, client, etcd);
+    }
+    return isEmpty ? undefined : NO_KUBECONFIG;
+  };
+}
+
+function parseClient(reader: FileReader): Client | Outcome {
+  try {
+    const config = restConfigOf(reader, ADMIN_KUBECONFIG, '');
+    if (typeof config === 'string') return NO_KUBECONFIG;
+    const [, host, port = 443] = /^https:\/\/([^:/]+)(?::(\d+))?$/.exec(config.server) ?? [];
+    if (host === undefined) return UNKNOWN;
+    const address = resolveHostName(reader.files, host);
+    if (address === undefined) return down('the server name in the kubeconfig doesn’t resolve');
+    return {
+      ...config,
+      address,
+      port: Number(port),
+      serverName: String(config.serverName ?? host),
+    };
+  } catch {
+    // Valid YAML, but not shaped like a kubeconfig.
+    return NO_KUBECONFIG;
+  }
+}
+
+/** Without etcd, API servers fail their health checks and crash, but the cause stays the same. */
+function deepen(outcome: Outcome, hosts: readonly ObservedHost[], etcd: EtcdMembers): Outcome {
+  if (outcome.level !== 'down') return outcome;
+  const nodes = hosts.filter((host) => host.hasRun(API_SERVER.program));
+  if (nodes.some(({ machine }) => machine.isOn)) return etcd.checkQuorum() ?? outcome;
+  const which = nodes.length > 1 ? 'every' : 'the only';
+  return down(`${which} control plane node is powered off`, nodes[0]!.name);
+}
+
+function checkBalancer(
+  { host, netns, parentPid }: Process,
+  client: Client,
+  etcd: EtcdMembers,
+): Outcome {
+  // HAProxy's worker owns the listener, but its master has the view.
+  const view = host.processes.get(parentPid)?.readView() as BalancerView | undefined;
+  if (view?.kind !== 'haproxy') return UNKNOWN;
+  const subject = `${host.name}/haproxy`;
+  const backend = view.backendAt(client.port);
+  if (!backend?.servers.length) return down('the load balancer has no backends', subject);
+  const { proxy, servers, usable } = backend;
+  const found = (usable.length > 0 ? usable : servers).map(({ config }) =>
+    findServer(netns, config.address, config.port, API_SERVER),
+  );
+  const connected = found.filter((server) => !('level' in server));
+  const isRetried = proxy.options.has('redispatch') && proxy.retries > 0 && connected.length > 0;
+  const outcome = combine(
+    (isRetried ? connected : found).map((server) => checkApiServer(server, client, etcd)),
+  );
+  if (outcome.level === 'down') return outcome;
+  if (usable.length === 0) return down('the load balancer has no backend in rotation', subject);
+  const dead = found.find((server): server is Outcome => 'level' in server && server !== UNKNOWN);
+  if (!dead || isRetried) return outcome;
+  const { config } = usable[found.indexOf(dead)]!;
+  const reason = `the load balancer still sends requests to ${config.name}`;
+  return { ...dead, level: 'partial', reason };
+}

@@ -1,0 +1,86 @@
+import { parseTimestamp, type Deployment } from '../../cluster/api/index.ts';
+import { EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
+import type { ObservedHost } from '../state/hosts.ts';
+import { memoize } from '../state/memoize.ts';
+import { conditionOf, isReady } from '../state/pod-status.ts';
+import { createdSeconds, isReplacement, type App } from './choose-app.ts';
+import type { AppHealth } from './health-shape.ts';
+import { down, healthOf, type Outcome } from './outcome.ts';
+import { checkBackends, checkService, NO_ENDPOINTS, NO_RULES } from './service.ts';
+
+const RUNNING: Outcome = { level: 'running' };
+const SAMPLE_PORT = 80;
+/** How long a new Service's rules may take to reach the nodes. */
+const FIRST_SYNC_SECONDS = 3;
+
+export function followApp(hosts: readonly ObservedHost[]): (app: App) => AppHealth {
+  const { kernel } = hosts[0]!.machine;
+  const cachedPods = memoize((app: App, ..._running: unknown[]) => checkPods(app, hosts));
+  const cachedStart = memoize(firstRoutedSeconds);
+  return (app) => {
+    const { name, service } = app;
+    const pods = (): Outcome =>
+      cachedPods(app, ...hosts.map((host) => host.machine.isOn && host.runningPods));
+    const routed = service
+      ? checkService(hosts, service.spec.clusterIP!, service.spec.ports![0]!.port)
+      : checkSample(app, hosts);
+    const isNew =
+      (routed?.reason === NO_RULES.reason || routed?.reason === NO_ENDPOINTS.reason) &&
+      EPOCH_SECONDS + kernel.wallUs / SECOND < cachedStart(app) + FIRST_SYNC_SECONDS;
+    if (!routed || isNew) return { name, isServed: false, ...healthOf(pods()) };
+    const outcome = routed.level === 'down' && pods() !== RUNNING ? pods() : routed;
+    return { name, isServed: true, ...healthOf(outcome) };
+  };
+}
+
+/** When the app first had both a Service and a ready pod, as far as its objects still show. */
+function firstRoutedSeconds(app: App): number {
+  const times = app.pods
+    .filter(
+      (pod) =>
+        isReady(pod) &&
+        !isReplacement(pod, app) &&
+        !pod.status?.containerStatuses?.[0]?.restartCount,
+    )
+    .map((pod) => parseTimestamp(conditionOf(pod, 'Ready')?.lastTransitionTime) ?? 0);
+  return Math.max(
+    createdSeconds(app.service ?? app.object),
+    times.length > 0 ? Math.min(...times) : 0,
+  );
+}
+
+/** The sample web server has no Service: each of its pods listens on its node's own address. */
+function checkSample({ name, pods }: App, hosts: readonly ObservedHost[]): Outcome | undefined {
+  const client = hosts.find(({ role }) => role === 'workstation');
+  if (name !== 'web' || !pods[0]?.spec.hostNetwork || !client) return undefined;
+  const nodes = hosts.filter((host) =>
+    pods.some(
+      ({ metadata, spec, status }) =>
+        spec.nodeName === host.name && status?.phase === 'Running' && !metadata.deletionTimestamp,
+    ),
+  );
+  const backends = nodes.map(({ machine }) => ({
+    address: machine.addresses[0]!,
+    port: SAMPLE_PORT,
+  }));
+  return nodes.length > 0 ? checkBackends(client.machine.netns, backends) : undefined;
+}
+
+/** Asks the hosts, because the API still lists a dead node's pods as running. */
+function checkPods({ object, pods }: App, hosts: readonly ObservedHost[]): Outcome {
+  const uids = new Set(pods.map(({ metadata }) => metadata.uid));
+  if (hosts.some((host) => host.runningPods.some(({ podUid }) => uids.has(podUid)))) return RUNNING;
+  if ((object as Partial<Deployment>).spec?.replicas === 0)
+    return down('it’s scaled to zero replicas');
+  if (pods.length === 0) return down('it has no pods');
+  const nodes = hosts.filter(({ name }) => pods.some(({ spec }) => spec.nodeName === name));
+  if (nodes.length === 0) return down('its pods aren’t scheduled to a node');
+  if (nodes.some(({ machine }) => machine.isOn)) return down('none of its containers is running');
+  const { name } = nodes[0]!;
+  return down(
+    nodes.length > 1
+      ? 'all the nodes that ran its pods are powered off'
+      : `it ran only on ${name}, which is powered off`,
+    name,
+  );
+}

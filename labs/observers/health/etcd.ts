@@ -1,0 +1,137 @@
+import type { EtcdView } from '../../cluster/etcd/index.ts';
+import { SECOND, type Process } from '../../cluster/kernel/index.ts';
+import type { Cluster } from '../../topology/cluster.ts';
+import { machinesOf } from '../../topology/spec.ts';
+import {
+  checkFrozen,
+  checkPath,
+  findServer,
+  runs,
+  serverDown,
+  type ServerKind,
+} from './network.ts';
+import { combine, down, UNKNOWN, UP, type Outcome } from './outcome.ts';
+
+export const ETCD: ServerKind = { program: 'etcd', noun: 'etcd member' };
+const CLIENT_PORT = 2379;
+const PEER_PORT = 2380;
+/** With slower fsyncs, a write's fate depends on the queue ahead of it. */
+const SYNC_MAX_US = SECOND;
+
+export interface Member {
+  readonly process: Process;
+  readonly view: EtcdView;
+}
+
+/** The etcd members that are running or frozen, at one moment. */
+export class EtcdMembers {
+  readonly all: Member[] = [];
+  /** The leaders that a majority still answers. */
+  readonly #leaders: readonly Member[];
+
+  constructor({ kernel }: Cluster) {
+    for (const { netns } of kernel.hosts) {
+      for (const { process } of netns.listeners.values()) {
+        if (!process.view || !runs(process, ETCD) || this.#find(process)) continue;
+        const view = process.readView() as EtcdView | undefined;
+        if (view) this.all.push({ process, view });
+      }
+    }
+    this.#leaders = this.all.filter((member) => {
+      if (member.view.role !== 'leader' || member.process.state !== 'running') return false;
+      const { needed, running } = this.#votersOf(member);
+      return running.filter((voter) => follows(voter, member)).length >= needed;
+    });
+  }
+
+  /** What happens to a request that reaches this process. */
+  check(process: Process): Outcome {
+    const { host, netns } = process;
+    const member = this.#find(process);
+    if (!member) return serverDown(ETCD, netns, 'isn’t running');
+    const frozen = checkFrozen(process, ETCD);
+    if (frozen) return frozen;
+    const leader = this.#leaders.find(({ view }) => view.clusterId === member.view.clusterId);
+    if (!leader)
+      return this.#checkVoters(member) ?? down('etcd is electing a leader', `${host.name}/etcd`);
+    if (!this.#leaders.some((one) => follows(member, one))) {
+      return serverDown(ETCD, netns, 'can’t reach the leader');
+    }
+    if (!member.view.hasNoSpace) return host.disk.syncUs > SYNC_MAX_US ? UNKNOWN : UP;
+    const reason = 'etcd has raised its NOSPACE alarm';
+    return { level: 'read-only', reason, subject: `${host.name}/etcd` };
+  }
+
+  /** Returns a failure if no leader can be elected. */
+  checkQuorum(): Outcome | undefined {
+    if (this.#leaders.length > 0) return undefined;
+    const [latest] = this.all.toSorted((a, b) => b.view.appliedIndex - a.view.appliedIndex);
+    return latest ? this.#checkVoters(latest) : down('etcd isn’t running');
+  }
+
+  #checkVoters(member: Member): Outcome | undefined {
+    const { count, needed, running } = this.#votersOf(member);
+    // A member that has just started hasn't read the member list yet.
+    if (count === 0) return undefined;
+    const subject = `${(running[0] ?? this.all[0]!).process.host.name}/etcd`;
+    if (running.length === 0 && member.process.state === 'stopped')
+      return down('etcd is frozen', subject);
+    if (running.length < needed) {
+      return down(`etcd has ${running.length} of ${count} members, and needs ${needed}`, subject);
+    }
+    const canWin = (one: Member): boolean =>
+      running.filter((other) => canDial(one, other) || canDial(other, one)).length >= needed;
+    if (running.some(canWin)) return undefined;
+    return down('etcd’s members can’t reach each other to form a quorum', subject);
+  }
+
+  #votersOf({ view: { clusterId, members } }: Member) {
+    const voters = members().filter(({ isLearner }) => !isLearner);
+    const running = this.all.filter(
+      ({ process, view }) =>
+        process.state === 'running' &&
+        view.clusterId === clusterId &&
+        voters.some(({ ID }) => ID === view.memberId),
+    );
+    return { count: voters.length, needed: Math.floor(voters.length / 2) + 1, running };
+  }
+
+  #find(process: Process): Member | undefined {
+    return this.all.find((member) => member.process === process);
+  }
+}
+
+/**
+ * The leader's heartbeats show whether the members' existing streams work. The paths are checked
+ * too, so that a partition counts before Raft has noticed it.
+ */
+function follows(member: Member, leader: Member): boolean {
+  if (member === leader) return true;
+  const { leaderId, memberId } = member.view;
+  if (leaderId !== leader.view.memberId || !leader.view.hears(memberId)) return false;
+  return canSend(leader, member) && canSend(member, leader);
+}
+
+/** A member sends on a stream that its peer dialled, or else dials the peer itself. */
+function canSend(from: Member, to: Member): boolean {
+  const { kernel, netns } = from.process;
+  const stream = kernel.network.path(netns, to.process.netns, { ports: { source: PEER_PORT } });
+  return !stream.isCut || canDial(from, to);
+}
+
+function canDial(from: Member, to: Member): boolean {
+  return checkPath(from.process.netns, to.process.netns, PEER_PORT)?.level !== 'down';
+}
+
+/** A write with etcdctl, which uses any member that accepts its connection. */
+export function checkEtcdLab(cluster: Cluster): Outcome {
+  const { topology } = cluster;
+  const [workstation] = machinesOf(topology, 'workstation');
+  const members = new EtcdMembers(cluster);
+  const servers = machinesOf(topology, 'etcd').map(({ address, name }) =>
+    findServer(cluster.machine(workstation?.name ?? name).netns, address, CLIENT_PORT, ETCD),
+  );
+  const outcomes = servers.map((server) => ('level' in server ? server : members.check(server)));
+  const connected = outcomes.filter((outcome, at) => outcome !== servers[at]);
+  return members.checkQuorum() ?? combine(connected.length > 0 ? connected : outcomes);
+}

@@ -1,0 +1,34 @@
+import type { ServiceHealth } from './health-shape.ts';
+
+/** What happens to the requests that take one path. */
+export interface Outcome extends ServiceHealth {
+  /** The reason to give if every path fails this way, each on a different host. */
+  readonly everywhere?: string | undefined;
+}
+
+export const UP: Outcome = { level: 'up' };
+export const UNKNOWN: Outcome = { level: 'unknown' };
+
+export function down(reason: string, subject?: string, everywhere?: string): Outcome {
+  return { level: 'down', reason, ...(subject && { subject }), everywhere };
+}
+
+/** The outcome of requests that are spread over one or more paths. */
+export function combine(paths: readonly Outcome[]): Outcome {
+  const failure =
+    paths.find(({ level }) => level === 'down' || level === 'partial') ??
+    paths.find(({ level }) => level === 'read-only');
+  if (!failure) return paths.includes(UNKNOWN) ? UNKNOWN : UP;
+  if (paths.some(({ level }) => level !== failure.level)) {
+    return { ...failure, level: 'partial', everywhere: undefined };
+  }
+  const { everywhere, reason } = failure;
+  const isEverywhere =
+    paths.every((path) => path.everywhere === everywhere) &&
+    paths.some((path) => path.reason !== reason);
+  return everywhere && isEverywhere ? { ...failure, reason: everywhere } : failure;
+}
+
+export function healthOf({ level, reason, subject }: Outcome): ServiceHealth {
+  return { level, ...(reason && { reason }), ...(subject && { subject }) };
+}
