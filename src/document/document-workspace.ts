@@ -5,6 +5,8 @@
 import { h, type ComponentChild, type ComponentType } from 'preact';
 import { withholdWhy } from '../chapter/frame/follow-chapter.ts';
 import { pointAtDiagram } from '../chapter/names/pointing.ts';
+import { embedding } from '../ui/embedding.ts';
+import { whenNarrow } from '../ui/sheet.ts';
 import MemberStrip from './MemberStrip.tsx';
 import Steps from './step-card/Steps.tsx';
 import Workspace, { type WorkspaceProps } from '../lab/workspace/Workspace.tsx';
@@ -25,6 +27,14 @@ export function createDocumentWorkspace(
   reportSessionActivity(session);
   session.recordStore?.inputs.subscribe(markRunBlocks);
   followTypedCommands(session, findChapterCommands());
+  if (embedding() !== 'lab') {
+    whenNarrow(() => {
+      // The text works without its pictures.
+      import('./picture/DocumentPicture.tsx')
+        .then(({ showDocumentPictures }) => showDocumentPictures(session))
+        .catch(() => undefined);
+    });
+  }
   const steps = hasSteps && h(Steps, { next, session });
   return h(view, { ...props, steps, members: h(MemberStrip, { session }) });
 }

@@ -21,6 +21,13 @@ function readSample(format: string): Record<string, string> {
   return JSON.parse(readFileSync(`tests/host/stored/${format}-1.json`, 'utf8'));
 }
 
+/** Every saved run, without its clock, which keeps going. */
+async function readSavedInputs(page: Page): Promise<Record<string, string>> {
+  const items = await page.evaluate(() => Object.entries<string>(localStorage));
+  const records = items.filter(([key]) => key.startsWith('quorate:record'));
+  return Object.fromEntries(records.map(([key, text]) => [key, text.replace(/"endUs":\d+/, '')]));
+}
+
 async function expectTicks(page: Page, count: number): Promise<void> {
   const ticks = page.locator('.q-page[data-shown] li.is-done');
   await expect(ticks).toHaveCount(count, { timeout: 60_000 });
@@ -221,6 +228,7 @@ test('a phone and an embed show the current task in the lab', async ({ page }) =
   await expect(picture(page).getByRole('img', { name: /cp-1/ })).toBeInViewport();
   await shown(page).getByText('Worker nodes', { exact: true }).click();
   await expect(picture(page).locator('.q-pointed')).toHaveCount(2);
+  await expect(picture(page)).toContainText('An example cluster. Tap to open yours.');
   expect(page.workers(), 'a picture starts no lab').toEqual([]);
   await page.getByRole('link', { name: 'Open the lab' }).click();
   const card = page.getByRole('region', { name: 'Current task' });
@@ -249,10 +257,25 @@ test('a phone and an embed show the current task in the lab', async ({ page }) =
   await lab.show('Terminal');
   await lab.expectLastLine(/deleted[^#]*~#$/);
 
+  await run(lab, 'kubectl run mine --image=nginx; sleep 10');
+  await lab.expectLastLine(/mine created[^#]*~#$/);
+
   await page.goto('/essentials/');
-  await page.goto(`${CONTROL_PLANE}#a-cluster-has-a-control-plane-and-workers`);
+  const saved = await readSavedInputs(page);
+  expect(saved).not.toEqual({});
+  const download = Promise.withResolvers<void>();
+  await page.route(/mount-lab[^/]*\.js$/, (route) => download.promise.then(() => route.continue()));
+  await page.goto(`${CONTROL_PLANE}#a-cluster-has-a-control-plane-and-workers`, {
+    waitUntil: 'commit',
+  });
   await expect(shown(page).locator('.q-checklist-static li.is-done')).toHaveCount(2);
   await expect(button(page, 'Show tasks')).toBeVisible();
+  await expect(picture(page)).toContainText('An example cluster. Restoring yours…');
+  download.resolve();
+  await expect(picture(page)).toContainText(/mine.*Your cluster now/, { timeout: 60_000 });
+  await expect(picture(page)).toBeInViewport();
+  await page.goto('/essentials/');
+  expect(await readSavedInputs(page)).toEqual(saved);
 
   // Without an anchor in the URL, the embedded lab resumes after the last finished step.
   await page.goto(`${CONTROL_PLANE}?embed=lab`);

@@ -151,6 +151,13 @@ test('an incident hides its status and debrief until it’s fixed, and reports p
   await expect(frame.getByRole('tab', { name: 'Requests' })).toHaveCount(0);
   await expect(frame.locator('[data-lab-text]')).not.toContainText(/selector|Debrief/);
   await expect(frame.getByRole('button', { name: 'Edit a copy' })).toBeHidden();
+  const picture = frame.locator('.q-step-picture');
+  const resize = (width: string) =>
+    page.locator('iframe').evaluate((one, to) => one.setAttribute('width', to), width);
+  await resize('390');
+  await expect(picture).toContainText('The live status is hidden', { timeout: 60_000 });
+  await expect(picture.locator('svg')).toHaveCount(0);
+  await resize('1200');
   await frame.getByRole('button', { name: 'Hint', exact: true }).click();
   await frame.getByRole('button', { name: 'Solve this step' }).click();
   await expect(frame.getByRole('heading', { name: 'Debrief' })).toBeVisible({ timeout: 30_000 });
@@ -158,6 +165,8 @@ test('an incident hides its status and debrief until it’s fixed, and reports p
   await expect
     .poll(() => page.evaluate(() => (globalThis as { last?: unknown }).last))
     .toMatchObject({ type: 'quorate:progress', steps: ['fix'], done: ['fix'] });
+  await resize('390');
+  await expect(picture.getByRole('img', { name: /cp-1/ })).toBeVisible();
 });
 
 test('a damaged link, a mistake and a failed setup are each explained', async ({ page }) => {
@@ -179,6 +188,15 @@ test('a lab that was saved in lab-file format 1 reopens', async ({ page }) => {
   const lab = new ContainerPage(page);
   await expect(lab.screen).toContainText(/etcdctl put team platform.*OK/s);
   await lab.expectDone(1);
+
+  const wide = page.viewportSize()!;
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page
+    .locator('.q-step-picture')
+    .getByRole('img', { name: /etcd-1/ })
+    .click();
+  await expect(page.locator('html')).toHaveAttribute('data-lab-sheet');
+  await page.setViewportSize(wide);
 
   // Without its text, an embedded lab still says where it came from.
   await page.goto(page.url().replace('#', '?embed=lab#'));

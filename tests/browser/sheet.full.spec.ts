@@ -24,6 +24,8 @@ test('Run shows its output inline, and Back returns from the terminal to the tex
   await run.getByRole('button', { name: `Run ${command}` }).click();
   await expect(run.getByRole('region', { name: 'Output' })).toHaveText('OK', { timeout: 30_000 });
   await expect(run).toContainText('Finished');
+  const picture = page.locator('#step-write ~ .q-step-picture:has(+ #step-one-down)');
+  await expect(picture.getByRole('img', { name: /etcd-1/ })).toBeVisible();
   const button = run.getByRole('button', { name: 'Open the terminal' });
   await button.click();
   const scrolledTo = await page.evaluate(() => window.scrollY);
@@ -47,6 +49,7 @@ test('Run shows its output inline, and Back returns from the terminal to the tex
   const first = page.locator('q-run[data-command^="etcdctl endpoint status"]').first();
   await first.getByRole('button', { name: /^Run/ }).click();
   await expect(lab.foot.locator('.q-frame-news')).toHaveText(/^Done: /);
+  await expect(page.locator('.q-step-picture + #step-write'), 'past a heading').toBeAttached();
   await expect(lab.progress).toHaveAccessibleName(/^[12] of 8 steps done$/);
   await page.reload();
   await expect(lab.progress).toHaveAccessibleName(/^[12] of 8 steps done$/);

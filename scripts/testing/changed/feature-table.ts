@@ -87,6 +87,7 @@ export const features: readonly Feature[] = [
     specs: ['diagram', 'diagram-files', 'motion', 'playground', 'stacked', 'trace'],
     pages: ['/', '/balancer/', '/names/', '/start/', '/wish/'],
   },
+  { folders: ['document/picture'], specs: ['markdown-lab', 'sheet'] },
   { folders: ['document/run'], specs: ['lab', 'loading', 'reading', 'sheet', 'upgrade-page'] },
   { folders: ['create', 'lab/sharing/make-lab'], specs: ['create'], pages: ['/create/'] },
   { folders: ['site/embed'], specs: ['embed', 'incident', 'markdown-lab', 'upgrade-wiki'] },

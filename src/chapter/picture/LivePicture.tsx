@@ -1,5 +1,4 @@
 import { signal, useComputed } from '@preact/signals';
-import { h, render } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
 import { showsEverything } from '../../lab/essentials/held-back.ts';
@@ -39,14 +38,4 @@ export default function LivePicture({ session, step }: Props) {
       />
     </div>
   );
-}
-
-/** Shows the cluster under a fault's button, unless it's there already. */
-export function showPictureIn(fault: Element, session: LabSession): void {
-  if (fault.querySelector('.q-step-picture')) return;
-  const place = document.createElement('div');
-  place.className = 'q-step-picture not-content';
-  fault.append(place);
-  const step = session.words.steps.find(({ id }) => id === session.shownStep.peek());
-  render(h(LivePicture, { session, step }), place);
 }

@@ -1,6 +1,7 @@
 /*
  * In a narrow window the lab isn't beside the text, so each step has its own picture. It shows the
- * cluster that the step starts with, and the reader's own cluster once the lab is running.
+ * reader's cluster, which is restored if they have a saved run. Until a lab is running, the example
+ * run's cluster stands in, labeled as such because its leader or its pods may differ.
  */
 import { render } from 'preact';
 import { useRef } from 'preact/hooks';
@@ -13,6 +14,7 @@ import { frame, selectStep } from '../frame/frame.ts';
 import { tappedName } from '../names/pointing.ts';
 import { liveLab } from './live-lab.ts';
 import LivePicture from './LivePicture.tsx';
+import { canRestore, restoreLab } from './restore-lab.ts';
 import ScenePicture from './ScenePicture.tsx';
 import type { StepStart } from './step-scenes.ts';
 import { useIsNear } from './use-is-near.ts';
@@ -46,12 +48,13 @@ function StepPicture({ at }: { at: number }) {
   const start = typeof loaded === 'object' ? loaded : undefined;
   // A running lab covers its own diagram, and the same rule in stepper.css covers this one.
   const isCovered = !isLive && start?.step.isDiagramSpoiler && chapter.awaitsGuess(at);
-  const caption =
-    loaded === 'failed'
-      ? 'This diagram couldn’t be loaded.'
-      : 'At the start of this step. Tap to open your cluster.';
+  const isSaved = !isLive && isNear && canRestore(lab);
+  const restored = useLoaded(null, restoreLab, { isWanted: isSaved });
+  const isRestoring = isSaved && restored !== 'failed' && !session?.failure.value;
+  const standIn = loaded === 'failed' ? 'This diagram couldn’t be loaded.' : 'An example cluster.';
+  const caption = `${standIn} ${isRestoring ? 'Restoring yours…' : 'Tap to open yours.'}`;
   return (
-    <div data-diagram-spoiler={isCovered || undefined}>
+    <div data-diagram-spoiler={isCovered || undefined} data-outdated={isSaved || undefined}>
       <div class="q-picture-stage" ref={stage}>
         {!isLive && <ScenePicture scene={start?.scene} step={start?.step} />}
         {isLive && wasNear.current && (

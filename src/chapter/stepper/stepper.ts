@@ -34,6 +34,7 @@ export const stepper: {
 let openedLab: string | undefined;
 let openedQuery = '';
 let isExplanationUnseen = false;
+let hasSeenSheet = false;
 
 export function startStepper(): void {
   if (root === null) return;
@@ -70,6 +71,7 @@ export function startStepper(): void {
   });
   // Closing the sheet makes the browser restore its old scroll position, so scroll a frame later.
   onSheetClose.add(() => {
+    hasSeenSheet = true;
     if (isExplanationUnseen) requestAnimationFrame(scrollToExplanation);
   });
   // The reader may have followed a link before this script had loaded.
@@ -131,6 +133,8 @@ function scrollToExplanation(): void {
 
 /** For a task that has become the current one, or has new advice. */
 export function scrollToTask(task: Element): void {
+  // A lab that's restored for the pictures mustn't pull the reader away from the text.
+  if (isNarrow() && !hasSeenSheet) return;
   const isTextShown = frame.isPaged && !(isSheetOpen() && isNarrow());
   if (isTextShown && shownPage().contains(task)) scrollToEnd(task, task, TASK_GAP_PX);
 }

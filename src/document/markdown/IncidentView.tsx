@@ -2,6 +2,7 @@ import { useComputed, useSignal, useSignalEffect } from '@preact/signals';
 import TopologyStage from '../../lab/diagram/TopologyStage.tsx';
 import LabStatus from '../../lab/narration/LabStatus.tsx';
 import Workspace, { type WorkspaceProps } from '../../lab/workspace/Workspace.tsx';
+import { isStatusCovered } from '../picture/status-cover.ts';
 
 /** The workspace of a Markdown incident, which hides the live status until it's asked for. */
 export default function IncidentView(props: WorkspaceProps) {
@@ -10,6 +11,7 @@ export default function IncidentView(props: WorkspaceProps) {
   const isResolved = useComputed(() => session.steps.value[0]?.state === 'passed');
   useSignalEffect(() => {
     session.diagram.hasInside.value = isResolved.value;
+    isStatusCovered.value = !isRevealed.value && !isResolved.value;
   });
   // Only the hosts are drawn, so there's no need to redraw for each new scene.
   const hasScene = useComputed(() => session.scene.value !== undefined);

@@ -16,6 +16,7 @@ import { FROM_LINK } from './LinkNote.tsx';
 import { outlineSections } from './outline-sections.ts';
 import type { PublishedLab } from './published-lab.ts';
 import { saveFile } from './saved-files.ts';
+import { isStatusCovered } from '../picture/status-cover.ts';
 import { markSavedCommands } from '../run/mark-saved-commands.ts';
 
 export interface ShowOptions {
@@ -39,6 +40,7 @@ export async function showLab(
   if (!published) dataset['labLink'] = await linkToLab(source);
 
   const isStatusHidden = file.isIncident || published?.isStatusHidden;
+  isStatusCovered.value = Boolean(isStatusHidden);
   const workloads = findCreatedWorkloads(source.text);
   const vocabulary = isStatusHidden
     ? undefined

@@ -76,8 +76,7 @@ function handleRunRequest(
       if (!('fault' in request)) return runCommand(session, request, report, end);
       if (session.isLive.peek()) report({ label: WAITING, isBusy: true });
       session.fault(request.fault, request.message, { isInOrder: true, onEnd: end });
-      // A Markdown lab may be an incident, which hides the cluster's status.
-      if (panel && !session.words.markdown) showPicture(source, session);
+      if (panel) showPicture(source, session);
     },
     () => end({ status: 'dropped', reason: 'unloaded', hasStarted: false }),
   );
@@ -85,7 +84,7 @@ function handleRunRequest(
 
 /** A fault prints nothing, so a phone shows what it does. The panel also links to the diagram. */
 function showPicture(fault: Element, session: LabSession): void {
-  import('../../chapter/picture/LivePicture.tsx')
+  import('../picture/DocumentPicture.tsx')
     .then(({ showPictureIn }) => showPictureIn(fault, session))
     .catch(() => undefined);
 }
