@@ -1,6 +1,7 @@
 import { SECOND } from '../cluster/kernel/index.ts';
 import { findLesson } from '../lessons/index.ts';
 import type { Lesson } from '../lessons/kit/definition/lesson.ts';
+import { observeScenes } from '../observers/history/whole-scene.ts';
 import type { Story } from '../observers/inside/inside-shape.ts';
 import type { Scene } from '../observers/scene-shape.ts';
 import type { StateReader } from '../observers/state/index.ts';
@@ -38,16 +39,16 @@ export async function scenesOf(
 ): Promise<ReadonlyMap<string, StepScene>> {
   const lesson = findLesson(lessonId);
   if (!lesson) throw new Error(`there is no lesson '${lessonId}'`);
-  const { readState, session } = await openObserved(lesson);
+  const { readScene, session } = await openObserved(lesson);
   const scenes = new Map<string, StepScene>();
   for (const { id, tasks } of lesson.words.steps) {
     playStep(session, id);
     const outputs = tasks && takeOutputs(session);
     session.advance(session.nowUs + REST_US, Number.MAX_SAFE_INTEGER);
-    const cluster = readState && withoutEndedPrograms(readState());
+    const scene = readScene();
     scenes.set(id, {
-      ...session.takeScene(),
-      ...(cluster && { cluster }),
+      ...scene,
+      ...(scene.cluster && { cluster: withoutEndedPrograms(scene.cluster) }),
       ...(outputs && { outputs }),
     });
     if (wanted?.every((step) => scenes.has(step))) break;
@@ -71,7 +72,8 @@ export async function openObserved(lesson: Lesson) {
   const session = await openSession({ lesson }, ({ cluster }) => {
     startReading = follow?.(cluster);
   });
-  return { session, readState: startReading?.() };
+  const readState = startReading?.();
+  return { session, readState, readScene: observeScenes(session.cluster, readState) };
 }
 
 /** Leaves out stopped programs. Solutions exit on purpose, but a figure would show a failure. */
@@ -83,9 +85,9 @@ function withoutEndedPrograms({ programs = [], ...state }: ClusterState): Cluste
 export async function startSceneOf(lessonId: string): Promise<Scene> {
   const lesson = findLesson(lessonId);
   if (!lesson) throw new Error(`there is no lesson '${lessonId}'`);
-  const { readState, session } = await openObserved(lesson);
+  const { readScene, session } = await openObserved(lesson);
   session.advance(session.nowUs + REST_US, Number.MAX_SAFE_INTEGER);
-  return { ...session.takeScene(), ...(readState && { cluster: readState() }) };
+  return readScene();
 }
 
 /** An example of each Inside view, by the view's name. */

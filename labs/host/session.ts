@@ -79,6 +79,8 @@ export class Session {
    * Called before an input takes effect, so that the page learns of it even if it hangs the lab.
    */
   beforeInput: ((input: Input) => void) | undefined;
+  /** Called once a fault, new or replayed, has had its immediate effects. */
+  afterFault: (() => void) | undefined;
   readonly #recorder: Recorder;
   readonly #terminals: Terminals;
   /** The terminal that was typed into last. */
@@ -350,6 +352,7 @@ export class Session {
   #apply(input: Input): void {
     withCause(this.#recorder.beginEffects(input), () => dispatchInput(input, this.#targets));
     this.cluster.kernel.settle();
+    if (input.type === 'fault' && this.afterFault) this.cluster.kernel.afterStall(this.afterFault);
   }
 
   #observe(event: TraceEvent): void {

@@ -39,7 +39,7 @@ const UNDRAWN = new Set(['ssh.service', 'containerd.service']);
 const WEB_PORT = 80;
 
 /** The state that each component exposes to observers. */
-type View =
+export type ComponentView =
   EtcdView | ApiServerView | ControllerManagerView | SchedulerView | BalancerView | KeepalivedView;
 
 /** Takes a snapshot of the cluster without affecting the simulation. */
@@ -198,14 +198,14 @@ function processOf(
  * Reads the state that a process exposes. If it exposes none, as with a daemon that forks, this
  * reads its newest child instead.
  */
-function viewOf(process: Process, machine: Machine): View | undefined {
+function viewOf(process: Process, machine: Machine): ComponentView | undefined {
   const { pid, view } = process;
-  if (view) return process.readView() as View | undefined;
+  if (view) return process.readView() as ComponentView | undefined;
   const children = [...machine.processes.values()].filter(({ parentPid }) => parentPid === pid);
-  return children.at(-1)?.readView() as View | undefined;
+  return children.at(-1)?.readView() as ComponentView | undefined;
 }
 
-function detailsOf(view: View | undefined): ComponentDetails {
+function detailsOf(view: ComponentView | undefined): ComponentDetails {
   switch (view?.kind) {
     case 'etcd':
       return { etcd: etcdOf(view) };

@@ -262,4 +262,23 @@ const incidents = [
   ),
 ];
 
-export const nodeWorkloads = [labs, deployments, apiRequests, etcd, waits, incidents].flat();
+const history = [
+  single(
+    { id: 'history-hour-memory', name: 'the history of an hour of faults', unit: 'MB', budget: 10 },
+    async () => (await import('./measures/history.ts')).historyOfHour(),
+  ),
+  single(
+    { id: 'history-1000-memory', name: 'the history of 1,000 new pods', unit: 'MB', budget: 10 },
+    async () => (await import('./measures/history.ts')).historyOfPods(1_000),
+  ),
+];
+
+export const nodeWorkloads = [
+  labs,
+  history,
+  deployments,
+  apiRequests,
+  etcd,
+  waits,
+  incidents,
+].flat();

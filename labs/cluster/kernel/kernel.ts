@@ -97,6 +97,8 @@ export class Kernel implements Timers {
   #atRest: (() => void)[] = [];
   #stall: Stall | undefined;
   readonly #afterStall: (() => void)[] = [];
+  #observeAtUs = Infinity;
+  #observe: (() => void) | undefined;
   #nowUs = 0;
   #steps = 0;
 
@@ -146,6 +148,15 @@ export class Kernel implements Timers {
     this.#atRest.push(run);
   }
 
+  /**
+   * Calls `observe` just before the clock moves past `atUs`, however the run is sliced. Unlike a
+   * timer, this isn't a step, and it must not affect the simulation. It replaces any earlier call.
+   */
+  observeAt(atUs: number, observe: () => void): void {
+    this.#observeAtUs = atUs;
+    this.#observe = observe;
+  }
+
   /** When the next step is due, or undefined if nothing is scheduled. */
   get nextAtUs(): number | undefined {
     return this.#firstRunnable ? this.#nowUs : this.#queue.peek()?.atUs;
@@ -162,7 +173,7 @@ export class Kernel implements Timers {
     for (let left = maxSteps; left > 0 && !this.isStalled; left--) {
       const { work } = this.cpu;
       if (!this.#step(untilUs)) {
-        this.#nowUs = Math.max(this.#nowUs, untilUs);
+        this.#moveClock(Math.max(this.#nowUs, untilUs));
         enterCause(undefined, undefined);
         return true;
       }
@@ -233,11 +244,20 @@ export class Kernel implements Timers {
     const event = this.#queue.takeUntil(untilUs);
     if (event === undefined) return false;
     this.#steps++;
-    this.#nowUs = event.atUs;
+    this.#moveClock(event.atUs);
     enterCause(this.#unlessExpired(event.cause), undefined);
     // Timer and packet callbacks don't belong to any process.
     this.guard(undefined, event.run!);
     return true;
+  }
+
+  #moveClock(toUs: number): void {
+    while (this.#observeAtUs < toUs) {
+      this.#nowUs = this.#observeAtUs;
+      this.#observeAtUs = Infinity;
+      this.#observe!();
+    }
+    this.#nowUs = toUs;
   }
 
   get #isSettled(): boolean {

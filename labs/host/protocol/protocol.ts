@@ -252,6 +252,8 @@ export type LabRequest =
   | { readonly type: 'solve'; readonly step: string; readonly isSetup?: true }
   /** Whether the diagram is visible. No scenes are sent while it isn't. */
   | { readonly type: 'watch'; readonly isWatching: boolean }
+  /** While the inspector is open, a change to a counter, such as a Raft index, sends a scene. */
+  | { readonly type: 'inspect'; readonly isOpen: boolean }
   /** The clock stops while the page is hidden, once any wait has finished. */
   | { readonly type: 'visibility'; readonly isHidden: boolean }
   | LogRequest

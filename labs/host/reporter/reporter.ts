@@ -1,10 +1,15 @@
-import { findLoadedModule } from '../../cluster/kernel/index.ts';
+import { findLoadedModule, SECOND } from '../../cluster/kernel/index.ts';
 import type { CommandRecord } from '../../lessons/kit/definition/lesson.ts';
+import { HistoryLog } from '../../observers/history/index.ts';
+import { observeScenes } from '../../observers/history/whole-scene.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import type { Pacer } from '../server/pacer.ts';
 import { hostsKey } from '../protocol/scene.ts';
 import type { LabReply } from '../protocol/protocol.ts';
 import type { FollowRequest } from '../protocol/shells.ts';
 import type { Session } from '../session.ts';
+import { Activity } from './activity.ts';
+import { HistoryReport } from './history-report.ts';
 import { describeShells } from './shell-report.ts';
 import type { StateFeed } from './state-feed.ts';
 
@@ -16,6 +21,10 @@ const REPLAY_SCENE_MS = 500;
 const PROGRESS_MS = 100;
 /** The minimum interval between step checks. */
 const CHECK_MS = 250;
+/** How often a quiet lab is read and checked anyway, for changes that only time brings about. */
+const QUIET_READ_US = 2 * SECOND;
+/** In a Kubernetes lab these change all the time, and only the inspector shows them. */
+const COUNTERS = /"(?:commitIndex|appliedIndex|revision|watches)":\d+/g;
 
 /**
  * Sends a lab's changes to the page. Output is sent immediately, scenes and step results are
@@ -24,6 +33,9 @@ const CHECK_MS = 250;
 export class Reporter {
   /** Whether the diagram is visible. */
   isWatched = true;
+  /** Whether the inspector is open. */
+  isInspected = false;
+  readonly activity: Activity;
   /** Additional reports that the page has asked for, such as request-report.ts. */
   readonly extras: ((isPaused: boolean) => void)[] = [];
   /** Whether to report the API endpoints for external clients. */
@@ -33,6 +45,10 @@ export class Reporter {
   readonly #session: Session;
   readonly #now: () => number;
   readonly #reply: (reply: LabReply) => void;
+  #history: HistoryReport | undefined;
+  #takeWholeScene: () => Scene;
+  #sceneUs = 0;
+  #checkUs = 0;
   #sceneMs = -SCENE_MS;
   #checkMs = -CHECK_MS;
   #progressMs = -PROGRESS_MS;
@@ -46,6 +62,20 @@ export class Reporter {
     this.#session = session;
     this.#now = now;
     this.#reply = reply;
+    this.activity = new Activity(now);
+    this.#takeWholeScene = observeScenes(session.cluster);
+  }
+
+  /** Call once the lab's own setup has run and `state` is set, and before the first input. */
+  startHistory(): void {
+    this.#takeWholeScene = observeScenes(this.#session.cluster, this.state?.read);
+    const log = new HistoryLog(this.#session.cluster.kernel, this.#takeWholeScene);
+    this.#session.afterFault = () => log.noteFault();
+    this.#history = new HistoryReport(log);
+  }
+
+  reportPast(atUs: number): void {
+    this.#reply({ type: 'past', scene: this.#history!.sceneAt(atUs) });
   }
 
   /** A command's output is sent before its end, and a prompt changes only along with output. */
@@ -59,6 +89,7 @@ export class Reporter {
       hasNews ||= text !== '';
     }
     if (!hasNews) return;
+    this.activity.note();
     const shells = describeShells(session.cluster, followed);
     this.#sendIfChanged('shells', JSON.stringify(shells), shells);
   }
@@ -85,16 +116,24 @@ export class Reporter {
       this.#sendIfChanged('entrances', JSON.stringify(entrances), { type: 'entrances', entrances });
     }
     const nowMs = this.#now();
-    if (nowMs - this.#checkMs >= CHECK_MS) {
+    if (this.#mayBeQuiet(pacer)) this.activity.compare(this.#history?.log.changes.read());
+    else this.activity.note();
+    const isStale = (readUs: number): boolean =>
+      !this.activity.isQuiet || session.nowUs - readUs >= QUIET_READ_US;
+    if (nowMs - this.#checkMs >= CHECK_MS && isStale(this.#checkUs)) {
+      this.#checkUs = session.nowUs;
       this.#checkMs = nowMs;
       this.reportSteps();
     }
     // Don't throttle while paused: reports stop soon, so the final scene might never be sent.
     const isPaused = pacer?.speed === 0 && !pacer.isBusy;
-    if (this.isWatched && (isPaused || nowMs - this.#sceneMs >= this.#scenePauseMs)) {
+    const isDue =
+      nowMs - this.#sceneMs >= this.#scenePauseMs && (this.isInspected || isStale(this.#sceneUs));
+    if (this.isWatched && (isPaused || isDue)) {
       this.#sceneMs = nowMs;
       this.#reportScene();
     }
+    this.#reportHistory();
     for (const reply of session.incident?.takeReplies() ?? []) this.#reply(reply);
     for (const report of this.extras) report(isPaused);
     if (pacer) this.#reportClock(pacer);
@@ -111,7 +150,7 @@ export class Reporter {
   reportIncidentBrief(): void {
     const brief = this.#session.incident?.brief;
     if (!brief || !this.state) return;
-    const scene = { ...this.#session.takeScene(), cluster: this.state.read() };
+    const scene = this.#takeWholeScene();
     const why = findLoadedModule('why')?.explainIncident(this.#session, this.state.read);
     this.#reply({ type: 'incident-brief', brief, scene, ...(why && { why }) });
   }
@@ -138,6 +177,8 @@ export class Reporter {
   reportReplayEnd(): void {
     this.#takeCommands();
     this.#reportScene();
+    this.#reportHistory();
+    this.activity.note();
     // A paused lab reports only once, so that report has to include the steps.
     this.#checkMs = -CHECK_MS;
   }
@@ -145,6 +186,14 @@ export class Reporter {
   sendReplayProgress(endUs: number): void {
     const { nowUs, record } = this.#session;
     this.#reply({ type: 'replaying', inputs: record.length, nowUs, endUs });
+  }
+
+  #mayBeQuiet(pacer: Pacer | undefined): boolean {
+    // An etcd lab draws every message, and a running command may print at any moment.
+    if (!pacer?.isInRealTime || (this.isWatched && !this.state)) return false;
+    return [...this.#session.cluster.consoles].every(
+      ([name, { tty }]) => tty.prompt !== undefined || this.#session.foreground(name) === undefined,
+    );
   }
 
   get #scenePauseMs(): number {
@@ -158,12 +207,24 @@ export class Reporter {
     return fresh;
   }
 
+  #reportHistory(): void {
+    const reply = this.#history?.takeReply();
+    if (!reply) return;
+    this.activity.note();
+    this.#reply(reply);
+  }
+
   #reportScene(): void {
-    const scene = this.#session.takeScene();
-    const cluster = this.state?.takeChanges();
-    const traffic = this.#session.takeTraffic();
+    const whole = this.#takeWholeScene();
+    this.#sceneUs = whole.atUs;
+    this.#history?.noteLiveScene(whole);
+    const { cluster: state, ...scene } = whole;
+    const cluster = state && this.state?.takeChanges(state);
+    // Only an etcd lab's ring draws messages.
+    const traffic = state ? [] : this.#session.takeTraffic();
+    const key = hostsKey(scene);
     if (cluster || traffic.length > 0) this.#lastSent.delete('scene');
-    this.#sendIfChanged('scene', hostsKey(scene), {
+    this.#sendIfChanged('scene', state && !this.isInspected ? key.replace(COUNTERS, '') : key, {
       type: 'scene',
       scene,
       traffic,
@@ -186,8 +247,9 @@ export class Reporter {
       ...(fastForward && { fastForward }),
     };
     // Redrawing the countdown after every slice would take CPU time from the simulation.
-    const tenths = Math.floor(fastForward ? this.#now() / 100 : nowUs / 100_000);
-    const news = JSON.stringify({ ...clock, nowUs: tenths });
+    const stepUs = this.activity.isQuiet ? SECOND : SECOND / 10;
+    const beat = Math.floor(fastForward ? this.#now() / 100 : nowUs / stepUs);
+    const news = JSON.stringify({ ...clock, nowUs: beat });
     this.#sendIfChanged('clock', news, { type: 'clock', clock });
   }
 

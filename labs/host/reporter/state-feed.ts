@@ -19,8 +19,8 @@ export class StateFeed {
     return Math.min(PAUSE_MAX_MS, (this.#sent?.pods.length ?? 0) * PAUSE_PER_POD_MS);
   }
 
-  takeChanges(): Partial<ClusterState> | undefined {
-    const [sent, state] = [this.#sent, this.read()];
+  takeChanges(state = this.read()): Partial<ClusterState> | undefined {
+    const sent = this.#sent;
     if (state === sent) return undefined;
     this.#sent = state;
     return Object.fromEntries(

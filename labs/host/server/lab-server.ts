@@ -20,8 +20,9 @@ import { StateFeed } from '../reporter/state-feed.ts';
 /**
  * Serves one lab over the protocol, on any host that can pass messages and has a clock.
  *
- * Requests that arrive while the lab is opening or loading a module are queued in order. An invalid
- * request or an internal error produces a 'crash' reply.
+ * Requests that arrive while the lab is opening or loading a module are queued in order, except
+ * that a running lab looks back at once. An invalid request or an internal error produces a 'crash'
+ * reply.
  */
 export class LabServer {
   readonly #clock: HostClock;
@@ -47,7 +48,7 @@ export class LabServer {
       this.#open(request).catch((error: unknown) => this.#fail(error));
     } else if (request.type === 'extend-replay') {
       this.#extensions.add(request);
-    } else if (this.#isLoading) {
+    } else if (this.#isLoading && !(request.type === 'look-back' && this.#running)) {
       this.#queue.push(request);
       // Send a heartbeat, so that the page doesn't give up on the lab during a slow download.
       if (request.type === 'ask-record') this.#reply({ type: 'loading' });
@@ -99,8 +100,9 @@ export class LabServer {
     const running = new RunningLab(labContext);
     const startReading = observer && (await observer)(session.cluster);
     await runWithImports(modules, running.complete(await toolbox));
+    reporter.state = startReading && new StateFeed(startReading());
+    reporter.startHistory();
     if (startReading) {
-      reporter.state = new StateFeed(startReading());
       reporter.reportIncidentBrief();
       reporter.report(undefined);
     }

@@ -1,4 +1,4 @@
-import { HOUR, MILLISECOND } from '../../cluster/kernel/index.ts';
+import { HOUR, MILLISECOND, SECOND } from '../../cluster/kernel/index.ts';
 import type { ClockState, SleepCause } from '../protocol/protocol.ts';
 import type { Session } from '../session.ts';
 import { IdleLimit } from './idle-limit.ts';
@@ -14,6 +14,8 @@ const LAG_MS = 250;
 /** The tick interval when idle, and while the reader is typing. */
 const IDLE_TICK_MS = 50;
 const BUSY_TICK_MS = 12;
+/** A quiet lab ticks on each half second of virtual time, so the page's clock stays even. */
+const QUIET_TICK_US = SECOND / 2;
 /** How long after a keystroke the reader still counts as typing. */
 const TYPING_MS = 1_500;
 
@@ -25,7 +27,7 @@ const FAST_FORWARD_MAX_US = HOUR;
 /** A host's real clock and timers, in milliseconds. */
 export interface HostClock {
   now(): number;
-  /** Calls `run` after about `ms`. The pacer has at most one timer pending. */
+  /** Calls `run` after about `ms`. */
   later(run: () => void, ms: number): void;
 }
 
@@ -58,7 +60,12 @@ export class Pacer {
   #skipFromUs = 0;
   #skipToUs = 0;
   #isStopped = false;
-  #isArmed = false;
+  /** The pending tick. A timer can't be cancelled, so one that has been replaced does nothing. */
+  #armed: { readonly ms: number } | undefined;
+  /** How long a quiet lab chose to wait, which doesn't count as falling behind. */
+  #restMs = 0;
+  /** Whether nothing is happening that a reader would see. */
+  isQuiet = (): boolean => false;
 
   /** @param speed Virtual seconds per real second. 0 is paused. */
   constructor(session: Session, clock: HostClock, speed: number, afterSlice: () => void) {
@@ -84,6 +91,12 @@ export class Pacer {
 
   get sleepCause(): SleepCause | undefined {
     return this.#idle.reached;
+  }
+
+  /** True while the clock runs at 1×, and no command or external program is waiting for it. */
+  get isInRealTime(): boolean {
+    const isAwaited = this.#isWaiting || this.isKeptAwake || this.skipUs > 0;
+    return this.#speed === 1 && !this.isAsleep && !isAwaited;
   }
 
   /** True while virtual time is behind its target. */
@@ -141,6 +154,12 @@ export class Pacer {
     this.#arm(0);
   }
 
+  /** Reports soon, even if the lab is quiet or paused. It doesn't count as an input. */
+  refresh(): void {
+    this.#follow();
+    this.#arm(0);
+  }
+
   stop(): void {
     this.#isStopped = true;
   }
@@ -153,13 +172,16 @@ export class Pacer {
   }
 
   #arm(ms: number): void {
-    if (this.#isArmed || this.#isStopped) return;
-    this.#isArmed = true;
-    this.#clock.later(() => this.#tick(), ms);
+    if (this.#isStopped || (this.#armed && this.#armed.ms <= IDLE_TICK_MS)) return;
+    const armed = { ms };
+    this.#armed = armed;
+    this.#clock.later(() => {
+      if (this.#armed === armed) this.#tick();
+    }, ms);
   }
 
   #tick(): void {
-    this.#isArmed = false;
+    this.#armed = undefined;
     if (this.#isStopped) return;
     this.#follow();
     if (this.#speed > 0 && !this.isKeptAwake) {
@@ -169,11 +191,18 @@ export class Pacer {
     this.#afterSlice();
     if (this.#isStopped) return;
     const isTyping = this.#clock.now() - this.#typedMs < TYPING_MS;
+    if (!this.isBusy) this.#restMs = 0;
     if (this.#session.isStalled) this.#arm(BUSY_TICK_MS);
     else if (this.isBusy) this.#arm(0);
+    else if (this.isQuiet()) this.#rest();
     else if (this.#speed > 0 && !this.isAsleep) this.#arm(isTyping ? BUSY_TICK_MS : IDLE_TICK_MS);
     // While paused, keep ticking briefly after an input so that throttled reports are still sent.
     else if (isTyping) this.#arm(IDLE_TICK_MS);
+  }
+
+  #rest(): void {
+    this.#restMs = Math.ceil((QUIET_TICK_US - (this.#session.nowUs % QUIET_TICK_US)) / MILLISECOND);
+    this.#arm(this.#restMs);
   }
 
   /** The reader's chosen speed, unless a wait is being fast-forwarded. */
@@ -207,7 +236,8 @@ export class Pacer {
     this.#lastMs = nowMs;
     const speedUs = this.isAsleep ? 0 : this.#speedNow * MILLISECOND;
     const baseUs = Math.max(this.#targetUs, this.#session.nowUs);
-    this.#targetUs = Math.min(baseUs + passedMs * speedUs, this.#session.nowUs + LAG_MS * speedUs);
+    const lagUs = LAG_MS * speedUs + this.#restMs * MILLISECOND;
+    this.#targetUs = Math.min(baseUs + passedMs * speedUs, this.#session.nowUs + lagUs);
     if (this.#wait) this.#targetUs = Math.min(this.#targetUs, deadlineOf(this.#wait));
   }
 

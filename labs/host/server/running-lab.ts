@@ -26,6 +26,9 @@ import type * as tracing from '../reporter/trace-report.ts';
 import type { InsideReport } from '../reporter/inside-report.ts';
 import type { RequestReport } from '../reporter/request-report.ts';
 
+/** The requests that leave a quiet lab quiet. The page repeats most of them on a timer. */
+const PASSIVE = new Set<LabRequest['type']>(['look-back', 'ask-record', 'ask-logs', 'read-path']);
+
 /** What `LabServer` provides to a running lab. */
 export interface LabContext {
   readonly session: Session;
@@ -69,6 +72,8 @@ export class RunningLab {
   start(speed: number): void {
     const { clock, guarded, reporter, session } = this.#context;
     const pacer = new Pacer(session, clock, speed, () => guarded(() => reporter.report(pacer)));
+    pacer.isQuiet = () => reporter.activity.isQuiet;
+    reporter.activity.note();
     this.#pacer = pacer;
     session.beforeInput = (input) => this.#announce(input);
   }
@@ -80,6 +85,10 @@ export class RunningLab {
   *executeRequest(request: Exclude<LabRequest, OpenRequest | ExtendReplayRequest>): HostTask {
     const { reporter, session } = this.#context;
     const pacer = this.#pacer!;
+    if (!PASSIVE.has(request.type)) {
+      if (reporter.activity.isQuiet) pacer.refresh();
+      reporter.activity.note();
+    }
     switch (request.type) {
       case 'type':
       case 'resize':
@@ -133,18 +142,28 @@ export class RunningLab {
       case 'ask-logs':
         this.#sendLogs(request);
         break;
+      case 'look-back':
+        reporter.reportPast(request.atUs);
+        break;
       case 'watch':
         reporter.isWatched = request.isWatching;
         session.takeTraffic();
         break;
+      case 'inspect':
+        reporter.isInspected = request.isOpen;
+        pacer.refresh();
+        break;
       case 'wire':
       case 'ask-body':
+        if (request.type === 'wire')
+          reporter.activity.setOpen('requests', request.look === 'shown');
         void this.#askRequestReport(request);
         break;
       case 'trace':
         (yield* this.#loadTrace()).reset(request.isOn);
         break;
       case 'inside':
+        reporter.activity.setOpen('inside', request.query !== undefined);
         (yield* this.#loadInside()).ask(request.query);
         break;
       case 'why':

@@ -1,6 +1,6 @@
 import './inspector.css';
 import './placement.css';
-import { useId, useRef } from 'preact/hooks';
+import { useEffect, useId, useRef } from 'preact/hooks';
 import { targetId, type Target } from '../../diagram/target.ts';
 import { codeSpan } from '../../ui/code-span.ts';
 import type { LabSession } from '../session/lab-session.ts';
@@ -26,6 +26,8 @@ export default function Inspector({ session }: { session: LabSession }) {
   const panel = usePanel(element, session.diagram.selected);
   const target = session.diagram.selected.value;
   const scene = session.scene.value;
+  const isOpen = target !== undefined;
+  useEffect(() => session.ask({ type: 'inspect', isOpen }), [session, isOpen, session.run.value]);
   if (!target) return null;
   const details = scene && limitActions(session, detailsOf(scene, target));
   const title = titleOf(target);

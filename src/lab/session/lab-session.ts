@@ -51,7 +51,7 @@ export interface SessionOptions {
   readonly addressed?: UrlOptions;
 }
 
-type Question = 'wire' | 'ask-body' | 'ask-logs' | 'trace' | 'inside';
+type Question = 'wire' | 'ask-body' | 'ask-logs' | 'trace' | 'inside' | 'inspect';
 
 /** How many times a saved lab that fails is automatically reopened one command earlier. */
 const RECOVERIES_MAX = 3;

@@ -64,6 +64,7 @@ export class Relay {
   #isWatching = true;
   #isHidden = false;
   #inside: LabRequest | undefined;
+  #inspect: LabRequest | undefined;
   #follow: LabRequest | undefined;
   #isFastForwardOn: boolean | undefined;
 
@@ -126,6 +127,7 @@ export class Relay {
     if (!this.#isWatching) connection.send({ type: 'watch', isWatching: false });
     if (this.#isHidden) connection.send({ type: 'visibility', isHidden: true });
     if (this.#inside) connection.send(this.#inside);
+    if (this.#inspect) connection.send(this.#inspect);
     if (this.#follow) connection.send(this.#follow);
   }
 
@@ -185,6 +187,7 @@ export class Relay {
     if (request.type === 'watch') this.#isWatching = request.isWatching;
     if (request.type === 'visibility') this.#isHidden = request.isHidden;
     if (request.type === 'inside') this.#inside = request.query && request;
+    if (request.type === 'inspect') this.#inspect = request;
     if (request.type === 'fast-forward') this.#isFastForwardOn = request.isOn;
     if (request.type === 'ask-record') {
       this.record(request.since ?? 0).catch(() => undefined);
@@ -195,7 +198,8 @@ export class Relay {
       this.#sendSpeed();
       return;
     }
-    if (this.#held !== undefined) {
+    // Looking back changes nothing, so it needn't wait for a move.
+    if (this.#held !== undefined && request.type !== 'look-back') {
       this.#held.push(request);
       return;
     }

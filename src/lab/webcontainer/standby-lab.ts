@@ -5,6 +5,7 @@ import {
   type LabReply,
   type Recording,
 } from '../../../labs/host/protocol/protocol.ts';
+import { mergeHistory } from '../../../labs/host/protocol/history.ts';
 import { mergeSceneReplies } from '../../../labs/host/protocol/scene.ts';
 import type { Relay } from '../session/relay.ts';
 import { withTimeout } from './with-timeout.ts';
@@ -90,6 +91,11 @@ export class StandbyLab {
       const merged = mergeSceneReplies(earlier?.type === 'scene' ? earlier : undefined, reply);
       this.#latest.set('scene', merged);
       this.#onScene?.(merged);
+    }
+    if (reply.type === 'history') {
+      const earlier = this.#latest.get('history');
+      const merged = mergeHistory(earlier?.type === 'history' ? earlier : undefined, reply);
+      this.#latest.set('history', merged);
     }
     if (reply.type === 'output') {
       const before = this.#printed.get(reply.terminal) ?? '';

@@ -3,6 +3,7 @@ import type { LabReply, Recording } from '../../../../labs/host/protocol/protoco
 import { Relay } from '../../../../src/lab/session/relay.ts';
 import { RecordingMirror } from '../../../../src/lab/webcontainer/recording-mirror.ts';
 import { moveLab, reviveLab } from '../../../../src/lab/webcontainer/move.ts';
+import { historyOf } from '../../../host/reporter/history-of.ts';
 import { ServerHost } from '../../../host/server-host.ts';
 
 const type = (text: string) => ({ type: 'type', terminal: 'workstation', text }) as const;
@@ -64,6 +65,18 @@ describe('a lab behind a relay', () => {
     await page.see('kept');
     expect(page.screen.match(/meanwhile\r\n/g)).toHaveLength(1);
     expect(page.crashes).toBe(0);
+  });
+
+  it('hands over the whole history on a move, and on the move back', async () => {
+    page = await new Page().open();
+    page.connection.send({ type: 'fault', fault: { kind: 'power-off', machine: 'etcd-1' } });
+    await page.run('true');
+    const known = historyOf(page.replies).entries.slice(0, 2);
+    for (const { host } of [page.there, page.here]) {
+      const count = page.replies.length;
+      await moveLab(page.relay, host);
+      expect(historyOf(page.replies.slice(count)).entries.slice(0, known.length)).toEqual(known);
+    }
   });
 
   it('queues requests and speed changes while the relay is on hold', async () => {

@@ -1,0 +1,117 @@
+/*
+ * A lab's history: its past scenes, and the moments when its health changed or something happened.
+ *
+ * Samples are taken at each fault, at the end of each command, and on whole virtual seconds while
+ * the cluster is changing. Those times depend only on the run, so a replay or a fast-forward gives
+ * the same history, and it's never stored. Sampling schedules no kernel event.
+ *
+ * Left out: a state that comes and goes between two samples.
+ */
+import { SECOND, type Kernel } from '../../cluster/kernel/index.ts';
+import type { Scene } from '../scene-shape.ts';
+import { ChangeDetector } from './change-detector.ts';
+import { followEvents } from './events/index.ts';
+import type { HistoryEntry } from './history-shape.ts';
+import { SceneStore } from './scene-store.ts';
+
+/** The most entries and events to keep, counted together. */
+export const ITEMS_MAX = 8_000;
+/** The seconds after a change at which to sample. The later ones catch its delayed effects. */
+const FOLLOW_UP_SECONDS = [0, 1, 3];
+/** The sampling interval when no change is detected. */
+const QUIET_SECONDS = 10;
+
+export class HistoryLog {
+  readonly changes: ChangeDetector;
+  readonly #kernel: Kernel;
+  readonly #takeScene: () => Scene;
+  readonly #findEvents = followEvents();
+  readonly #scenes: SceneStore;
+  readonly #entries: HistoryEntry[] = [];
+  #items = 0;
+  #latest: Scene;
+  #fingerprint = '';
+  #quietSeconds = 0;
+  #isSampleDue = false;
+
+  /** @param takeScene Returns the whole scene, with its health. */
+  constructor(kernel: Kernel, takeScene: () => Scene) {
+    this.#kernel = kernel;
+    this.#takeScene = takeScene;
+    this.#latest = takeScene();
+    this.#scenes = new SceneStore(this.#latest);
+    this.#addEntry({ atUs: kernel.nowUs, health: this.#latest.health ?? {}, events: [] });
+    this.changes = new ChangeDetector(kernel, this.#latest.cluster === undefined);
+    this.#awaitNextSecond();
+    kernel.trace.observe(({ atUs, kind }) => {
+      if (kind !== 'command' && kind !== 'power' && kind !== 'link') return;
+      this.#isSampleDue = true;
+      kernel.observeAt(atUs, this.#tick);
+    });
+  }
+
+  /** Oldest first. Only the last one can be replaced, by another for the same microsecond. */
+  get entries(): readonly HistoryEntry[] {
+    return this.#entries;
+  }
+
+  get startUs(): number {
+    return Math.max(this.#scenes.startUs, this.#entries[0]!.atUs);
+  }
+
+  /** The most recent sample. */
+  get latest(): Scene {
+    return this.#latest;
+  }
+
+  sceneAt(atUs: number): Scene {
+    return this.#scenes.at(atUs);
+  }
+
+  /** Call once a fault has taken effect. It's sampled at once, since the clock may be paused. */
+  noteFault(): void {
+    this.changes.note();
+    this.#sample();
+  }
+
+  readonly #tick = (): void => {
+    if (this.#kernel.nowUs % SECOND === 0) {
+      const fingerprint = this.changes.read();
+      const quiet = fingerprint === this.#fingerprint ? this.#quietSeconds + 1 : 0;
+      this.#fingerprint = fingerprint;
+      this.#quietSeconds = quiet;
+      this.#isSampleDue ||= FOLLOW_UP_SECONDS.includes(quiet) || quiet % QUIET_SECONDS === 0;
+    }
+    if (this.#isSampleDue) this.#sample();
+    this.#awaitNextSecond();
+  };
+
+  #awaitNextSecond(): void {
+    this.#kernel.observeAt((Math.floor(this.#kernel.nowUs / SECOND) + 1) * SECOND, this.#tick);
+  }
+
+  /** A reader can write anything to etcd, and an observer that trips over it mustn't end the lab. */
+  #sample(): void {
+    this.#isSampleDue = false;
+    try {
+      const before = this.#latest;
+      this.#latest = this.#scenes.add(this.#takeScene());
+      const { atUs, health = {} } = this.#latest;
+      const events = this.#findEvents(before, this.#latest);
+      const isNews = events.length > 0 || health !== this.#entries.at(-1)!.health;
+      if (isNews) this.#addEntry({ atUs, health, events });
+    } catch (error) {
+      this.#kernel.keepPanic('history', error);
+    }
+  }
+
+  #addEntry(entry: HistoryEntry): void {
+    const entries = this.#entries;
+    const replaced = entries.at(-1)?.atUs === entry.atUs ? entries.pop() : undefined;
+    entries.push({ ...entry, events: [...(replaced?.events ?? []), ...entry.events] });
+    this.#items += entry.events.length + (replaced ? 0 : 1);
+    while (entries.length > 1 && this.#items > ITEMS_MAX) {
+      this.#items -= 1 + entries.shift()!.events.length;
+    }
+  }
+}

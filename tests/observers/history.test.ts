@@ -1,0 +1,55 @@
+import { expect, it } from 'vitest';
+import { Kernel, SECOND } from '../../labs/cluster/kernel/index.ts';
+import { HistoryLog, ITEMS_MAX } from '../../labs/observers/history/index.ts';
+import { SceneStore } from '../../labs/observers/history/scene-store.ts';
+import type { Scene } from '../../labs/observers/scene-shape.ts';
+
+function sceneOf(atUs: number, ...names: string[]): Scene {
+  const host = { address: '', role: 'worker', isOn: true } as const;
+  return {
+    atUs,
+    links: [],
+    machines: names.map((name) => ({ ...host, name, units: [], pods: [] })),
+  };
+}
+
+it('shares an unchanged item between scenes, even if it has moved', () => {
+  const store = new SceneStore(sceneOf(0, 'b'));
+  store.add(sceneOf(5, 'a', 'b'));
+  expect([store.at(4), store.at(5)]).toEqual([sceneOf(4, 'b'), sceneOf(5, 'a', 'b')]);
+  expect(store.at(5).machines[1]).toBe(store.at(0).machines[0]);
+});
+
+it('drops the oldest scenes when it’s full, and spends nothing on a repeated one', () => {
+  const store = new SceneStore(sceneOf(0, 'a'), 5_000);
+  for (let at = 1; at < 100; at++) store.add(sceneOf(at, 'a'));
+  expect(store.startUs).toBe(0);
+  for (let at = 100; at < 200; at++) store.add(sceneOf(at, String(at)));
+  expect(store.startUs).toBeGreaterThan(180);
+  expect(store.at(195)).toEqual(sceneOf(195, '195'));
+});
+
+it('drops the oldest entries, and takes no kernel step', () => {
+  const kernel = new Kernel('history');
+  const log = new HistoryLog(kernel, () => ({
+    ...sceneOf(kernel.nowUs),
+    health: { api: { level: 'down', reason: String(kernel.nowUs) } },
+  }));
+  kernel.run(11 * ITEMS_MAX * SECOND);
+  expect(log.entries).toHaveLength(ITEMS_MAX);
+  expect(log.startUs).toBe(log.entries[0]!.atUs);
+  expect(kernel.steps).toBe(0);
+});
+
+it.each([1, 2, 1_000])('observes a time after its last event, in slices of %i steps', (steps) => {
+  const kernel = new Kernel('history');
+  const seen: string[] = [];
+  for (const atUs of [5, 5, 9]) kernel.after(atUs, () => seen.push(`event ${atUs}`));
+  const observe = (): void => {
+    seen.push(`look ${kernel.nowUs}`);
+    kernel.observeAt(kernel.nowUs + 3, observe);
+  };
+  kernel.observeAt(5, observe);
+  for (const untilUs of [5, 14]) while (!kernel.run(untilUs, steps));
+  expect(seen).toEqual(['event 5', 'event 5', 'look 5', 'look 8', 'event 9', 'look 11']);
+});
