@@ -53,7 +53,7 @@ const GIVES_UP_US = 924 * SECOND;
  * one like a hang. When a process exits, its peers read 'EOF'. A host that loses power sends
  * nothing, and after rebooting it answers old connections with a reset.
  *
- * Not modelled: TCP windows (a sender is never slowed down) and ACK packets.
+ * Not modelled: flow control (a sender is never slowed down), and ACKs as packets of their own.
  */
 export class Connection {
   /** The owning process. This end closes when it exits. */
@@ -111,6 +111,8 @@ export class Connection {
     far.#peer = near;
     near.#sender.passage = { via, ports: { source: client.port, destination: server.port } };
     far.#sender.passage = { via, ports: { source: server.port, destination: client.port } };
+    near.#sender.returnPassage = far.#sender.passage;
+    far.#sender.returnPassage = near.#sender.passage;
     if (!listener.offer(far)) far.release(false);
     return near;
   }
@@ -143,6 +145,16 @@ export class Connection {
   /** True once this end was closed, by us or by the peer. */
   get isOver(): boolean {
     return this.#isClosed || this.#end !== undefined;
+  }
+
+  /** Whether the network drops all of this end's data, or all of its acknowledgments. */
+  get isBlocked(): boolean {
+    return this.#sender.isBlocked;
+  }
+
+  /** How long this end's data has been unacknowledged, if it's blocked. Otherwise 0. */
+  get stalledUs(): number {
+    return this.#sender.stalledUs;
   }
 
   /** Wakes when there is a message to take, or when the connection has ended. */

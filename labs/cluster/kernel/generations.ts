@@ -99,6 +99,8 @@ export interface Generation {
   readonly expandsNestedAliases?: true;
   /** Whether a step keeps its ticks when the reader finishes the skipped step before it. */
   readonly keepsWorkAhead?: true;
+  /** Whether a TCP connection that is dropped in one direction stalls in the other too. */
+  readonly tcpNeedsAcks?: true;
 
   /** Whether an incident's check waits for back-offs. */
   readonly checkAwaitsBackOffs: boolean;
@@ -188,7 +190,7 @@ const sixth: Generation = {
   expandsNestedAliases: true,
 };
 
-const seventh: Generation = { ...sixth, keepsWorkAhead: true };
+const seventh: Generation = { ...sixth, keepsWorkAhead: true, tcpNeedsAcks: true };
 
 /** Numbered from 1. */
 export const generations: readonly Generation[] = [

@@ -11,6 +11,10 @@ export interface Link {
   readonly isCut: boolean;
 }
 
+export function dropsEverything({ isCut, loss }: Link): boolean {
+  return isCut || loss >= 1;
+}
+
 /** Delay and loss applied to outgoing packets, like Linux's `netem` queueing discipline. */
 export interface Netem {
   readonly delayUs: number;

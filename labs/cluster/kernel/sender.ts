@@ -1,5 +1,6 @@
 import type { Connection } from './connection.ts';
 import type { Kernel } from './kernel.ts';
+import { dropsEverything } from './link.ts';
 import type { NetworkNamespace } from './network-namespace.ts';
 import type { PacketRoute } from './packet-filter.ts';
 import { MILLISECOND, SECOND } from './time.ts';
@@ -7,6 +8,11 @@ import type { CancelWait } from './wait.ts';
 
 const FIRST_RETRY_US = 200 * MILLISECOND;
 const LONGEST_RETRY_US = 120 * SECOND;
+/** How many packets Linux sends before it needs an acknowledgment (`TCP_INIT_CWND`). */
+const WINDOW = 10;
+
+/** The retransmission of a message that the peer already has, and ignores. */
+const duplicate = (): void => undefined;
 
 interface SenderHooks {
   /** Another host refused our data, or it stayed unacknowledged for too long. */
@@ -21,6 +27,9 @@ interface SenderHooks {
  * Lost messages are retransmitted after 0.2 s, 0.4 s, 0.8 s and so on. If a later message gets
  * through, the peer reports the gap and the lost one is resent immediately.
  *
+ * If the return path drops everything, nothing is acknowledged. One window of messages still
+ * arrives, until the first retransmission, and the rest wait as if they were lost.
+ *
  * A connection to a virtual IP stays tied to the host that accepted it. After the IP moves, the
  * client's packets reach the new holder, which answers with a reset, or are dropped if no host
  * holds it. The old holder can no longer send from that IP.
@@ -28,12 +37,16 @@ interface SenderHooks {
 export class Sender {
   /** The ports and forwarding node that outgoing packets carry. */
   passage: PacketRoute = {};
+  /** The same for the peer's acknowledgments. */
+  returnPassage: PacketRoute = {};
   readonly #end: Connection;
   /** True if the server's address is a virtual IP, which can move to another host. */
   readonly #canMove: boolean;
   readonly #hooks: SenderHooks;
   #lastArrivalUs = 0;
   #unsent: (() => void)[] = [];
+  /** How many more messages may follow an unacknowledged one. */
+  #windowLeft = 0;
   #retryUs = FIRST_RETRY_US;
   #retrySinceUs = 0;
   #stopRetry: CancelWait = () => undefined;
@@ -48,16 +61,29 @@ export class Sender {
     return this.#unsent.length > 0;
   }
 
+  get isBlocked(): boolean {
+    const { netns, remote } = this.#end;
+    const path = this.#kernel.network.path(netns, remote.netns, this.passage);
+    return dropsEverything(path) || this.#losesAcks();
+  }
+
+  get stalledUs(): number {
+    return this.hasUnsent && this.isBlocked ? this.#kernel.nowUs - this.#retrySinceUs : 0;
+  }
+
   /** Sends in order. A lost message, and everything after it, is queued for retransmission. */
   send(arrive: () => void): number | undefined {
+    if (this.#windowLeft > 0) return this.#sendInWindow(arrive);
     if (this.#unsent.length > 0) {
       this.#unsent.push(arrive);
       if (this.#getsThrough()) this.#retrySoon();
       return undefined;
     }
     const arrivesAtUs = this.#trySend(arrive);
-    if (arrivesAtUs === undefined) {
-      this.#unsent.push(arrive);
+    const isLost = arrivesAtUs === undefined;
+    if (isLost || this.#losesAcks()) {
+      this.#unsent.push(isLost ? arrive : duplicate);
+      this.#windowLeft = isLost ? 0 : WINDOW - 1;
       this.#retryUs = FIRST_RETRY_US;
       this.#retrySinceUs = this.#kernel.nowUs;
       this.#armRetry();
@@ -74,6 +100,24 @@ export class Sender {
   stop(): void {
     this.#stopRetry();
     this.#unsent = [];
+    this.#windowLeft = 0;
+  }
+
+  #sendInWindow(arrive: () => void): number | undefined {
+    const arrivesAtUs = this.#trySend(arrive);
+    if (arrivesAtUs === undefined) {
+      this.#unsent.push(arrive);
+      this.#windowLeft = 0;
+    } else this.#windowLeft--;
+    return arrivesAtUs;
+  }
+
+  /** Partial loss doesn't count, because each acknowledgment covers all earlier data. */
+  #losesAcks(): boolean {
+    const { netns, remote } = this.#end;
+    const { network, settings } = this.#kernel;
+    if (!settings.tcpNeedsAcks) return false;
+    return dropsEverything(network.path(remote.netns, netns, this.returnPassage));
   }
 
   /** Whether a message sent after a lost one reaches the peer, which then reports the gap. */
@@ -82,7 +126,8 @@ export class Sender {
     const { network } = this.#kernel;
     const to = this.#reach();
     if (to === undefined || network.path(netns, to, this.passage).loss === 0) return false;
-    return network.transmit(netns, to, () => undefined, 0, this.passage) !== undefined;
+    const arrivesAtUs = network.transmit(netns, to, () => undefined, 0, this.passage);
+    return arrivesAtUs !== undefined && !this.#losesAcks();
   }
 
   /** Fast retransmit after one round trip, like Linux's RACK without its reordering window. */
@@ -135,7 +180,12 @@ export class Sender {
   #retry(): void {
     const { nowUs } = this.#kernel;
     const before = this.#unsent.length;
+    this.#windowLeft = 0;
     while (this.#unsent.length > 0 && this.#trySend(this.#unsent[0]!) !== undefined) {
+      if (this.#losesAcks()) {
+        this.#unsent[0] = duplicate;
+        break;
+      }
       this.#unsent.shift();
     }
     if (this.#unsent.length === 0) {

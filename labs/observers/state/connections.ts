@@ -1,8 +1,8 @@
 import type { Destination } from '../../cluster/kernel/index.ts';
 import type { TopologySpec } from '../../topology/spec.ts';
 import { configuredServers } from './configured-servers.ts';
-import { PEER_PORT } from './etcd.ts';
 import type { ObservedHost } from './hosts.ts';
+import { arePeersLinked, PEER_PORT } from './peer-links.ts';
 import { reachability } from './reachability.ts';
 import type {
   ComponentName,
@@ -179,7 +179,7 @@ function peerStatus({ from, to }: Route, find: FindState): ConnectionState['stat
     reachability(from.host.machine, to.host.machine, PEER_PORT),
     reachability(to.host.machine, from.host.machine, PEER_PORT),
   ];
-  if (directions.includes('blocked')) return 'blocked';
+  if (!arePeersLinked(from.host.machine, to.host.machine)) return 'blocked';
   const isOut = (member: ComponentState | undefined): boolean =>
     member?.status !== 'running' ||
     member.problem === 'other cluster' ||

@@ -2,10 +2,8 @@ import type { EtcdView } from '../../cluster/etcd/index.ts';
 import type { Kernel, Process } from '../../cluster/kernel/index.ts';
 import { baseName } from '../../cluster/machine/index.ts';
 import type { ObservedHost } from './hosts.ts';
-import { reachability } from './reachability.ts';
+import { arePeersLinked } from './peer-links.ts';
 import type { EtcdState } from './state-shape.ts';
-
-export const PEER_PORT = 2380;
 
 interface Member {
   readonly process: Process;
@@ -123,14 +121,9 @@ function arePeers(a: Member, b: Member): boolean {
   );
 }
 
-/**
- * Counts the members that `member` can exchange Raft messages with, including itself. Messages flow
- * both ways as long as either peer can connect to the other.
- */
+/** Counts the members that `member` can exchange Raft messages with, including itself. */
 function countReachable(member: Member, others: readonly Member[]): number {
-  const canDial = (from: Member, to: Member): boolean =>
-    reachability(from.process.host, to.process.host, PEER_PORT) !== 'blocked';
   return others.filter(
-    (other) => arePeers(member, other) && (canDial(member, other) || canDial(other, member)),
+    (other) => arePeers(member, other) && arePeersLinked(member.process.host, other.process.host),
   ).length;
 }

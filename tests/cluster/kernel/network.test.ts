@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import {
   type Connection,
+  generations,
   Listener,
   MILLISECOND,
   SECOND,
@@ -86,6 +87,56 @@ test('data sent during a partition arrives afterwards, in order and once', () =>
   client.connection!.send({ kind: 'x/4', body: 4 });
   kernel.run(8 * SECOND);
   expect(got).toEqual([0, 1, 2, 3, 4]);
+});
+
+/** Opens a connection, and then drops everything that the server sends. */
+function withoutAcks(fault: 'rule' | 'cut' | 'loss', generation = generations.length) {
+  const { kernel, hosts } = makeHosts(2);
+  kernel.settings = generations[generation - 1]!;
+  const got: unknown[] = [];
+  listen(hosts[1], got);
+  const client = dial(hosts[0]);
+  kernel.run(SECOND);
+  const { filter } = hosts[0].netns;
+  if (fault === 'rule') filter.rules.INPUT.push({ tcp: { source: 80 }, verdict: 'DROP' });
+  else kernel.network.setLink(hosts[1], hosts[0], fault === 'cut' ? { isCut: true } : { loss: 1 });
+  const repair = (): void => {
+    filter.clear();
+    kernel.network.restoreLink(hosts[1], hosts[0]);
+  };
+  return { kernel, got, repair, connection: client.connection! };
+}
+
+// Behind such a rule, Linux delivered 10 of 20 writes made 1 ms apart, and 1 of 20 made 1 s apart.
+test.each([
+  [7, 'rule', 1, 10],
+  [7, 'rule', 1000, 1],
+  [7, 'cut', 1000, 1],
+  [7, 'loss', 1000, 1],
+  [6, 'rule', 1000, 20],
+] as const)(
+  'generation %i, with a %s on the return path: of 20 writes %i ms apart, %i arrive before the fix',
+  (generation, fault, gapMs, count) => {
+    const { connection, got, kernel, repair } = withoutAcks(fault, generation);
+    const bodies = Array.from({ length: 20 }, (_, at) => at);
+    for (const body of bodies) {
+      connection.send({ kind: 'x/n', body });
+      kernel.run(kernel.nowUs + gapMs * MILLISECOND);
+    }
+    kernel.run(30 * SECOND);
+    expect(got).toEqual(bodies.slice(0, count));
+    repair();
+    kernel.run(60 * SECOND);
+    expect(got).toEqual(bodies);
+  },
+);
+
+test('a message that arrives but is never acknowledged times the connection out', () => {
+  const { connection, got, kernel } = withoutAcks('rule');
+  connection.userTimeoutUs = 10 * SECOND;
+  connection.send({ kind: 'x/n', body: 1 });
+  kernel.run(11 * SECOND);
+  expect([got, connection.ended]).toEqual([[1], 'ETIMEDOUT']);
 });
 
 test('a connection closes when data stays unacknowledged for its user timeout', () => {

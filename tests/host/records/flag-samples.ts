@@ -42,6 +42,7 @@ export const flagSamples: Readonly<Record<Flag, readonly [sample: string, comman
   hasExactFirewall: ['c46381be/generation-5-firewall', 'grep 10.0.0.10'],
   expandsNestedAliases: ['c46381be/generation-5', 'k get $('],
   keepsWorkAhead: ['ee9f1209/generation-6', 'auth whoami'],
+  tcpNeedsAcks: ['7326e937/generation-6-firewall', 'etcdctl put'],
 };
 
 /** For these, the command passes another step, and its exit status stays the same. */

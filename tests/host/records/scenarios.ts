@@ -146,6 +146,15 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
       'kubectl auth whoami',
     ],
   },
+  'generation-6-firewall': {
+    lab: 'playground/etcd-3',
+    generation: 6,
+    lines: [
+      'for n in 1 2 3; do ssh etcd-$n iptables -A INPUT -p tcp --dport 2380 -j DROP; done',
+      10,
+      'etcdctl put color blue',
+    ],
+  },
   'generation-5-firewall': {
     lab: 'playground/stacked-3-2-vip',
     generation: 5,

@@ -15,7 +15,7 @@ import { PeerStatus } from './peer-status.ts';
 import { MEMBER_REMOVED, CLUSTER_MISMATCH, peerHeaders } from './peer-post.ts';
 import { Pipeline } from './pipeline.ts';
 import { Prober } from './prober.ts';
-import { Silence } from './silence.ts';
+import { Silence, WRITE_TIMEOUT_US } from './silence.ts';
 import type { Id, Message, MessageOf } from '../raft/index.ts';
 
 export interface PeerContext extends PeerDialer {
@@ -55,7 +55,8 @@ export function traceNameOf({ type }: Message): string {
  * The connection to one other member: a stream that we dial to read its messages, and a stream that
  * it dials for us to write ours. Both are long-lived and are redialled when lost.
  *
- * Messages are never queued. Each is sent immediately or dropped, and drops are reported to Raft.
+ * A message is sent immediately or dropped, and drops are reported to Raft. It's queued only if the
+ * pipeline has to carry all the traffic to a live peer.
  *
  * Streams that are silent for 5 s are closed and redialled, so a healed partition recovers at once,
  * where etcd would wait for TCP to retransmit. But the peer's status and the log follow the streams
@@ -153,7 +154,7 @@ export class Peer {
       return;
     }
     this.#loseWriter(223, STREAM_TYPES[message.type === 'MsgApp' ? 0 : 1]);
-    this.#pipeline.send(message);
+    this.#pipeline.send(message, this.#isOneSided());
   }
 
   /** Runs on every tick to send link heartbeats and time out silent streams. */
@@ -165,6 +166,10 @@ export class Peer {
         timedOut === 'read' ? 'read: connection timed out' : 'i/o timeout',
       );
     }
+    // Real etcd turns to the pipeline a minute or more later, once the send buffer is full.
+    // tests/fidelity/peer-firewall.test.ts has the measurements.
+    const stalledUs = this.#writer?.link.connection.stalledUs ?? 0;
+    if (stalledUs >= WRITE_TIMEOUT_US && this.#isOneSided()) this.#loseWriter(223, ...STREAM_TYPES);
     const silentUs = nowUs - this.#lastSentUs;
     if (this.#writer && silentUs >= LINK_HEARTBEAT_US) {
       if (this.#writer.send('raft/linkHeartbeat', {})) this.#lastSentUs = nowUs;
@@ -173,6 +178,16 @@ export class Peer {
     if (this.#readerSinceUs === undefined || nowUs - this.#lastReceivedUs < READ_TIMEOUT_US) return;
     this.#isTimedOut = true;
     this.#link?.close();
+  }
+
+  /** Whether a firewall blocks the peer's connections to us, but not ours to the peer. */
+  #isOneSided(): boolean {
+    const { network, settings } = this.#context.process.kernel;
+    if (!settings.tcpNeedsAcks || !this.#isReading) return false;
+    const { isBlocked, netns, remote } = this.#link!.connection;
+    const syn = network.path(remote.netns, netns, { ports: { destination: remote.port } });
+    const answer = network.path(netns, remote.netns, { ports: { source: remote.port } });
+    return !isBlocked && (syn.isCut || answer.isCut);
   }
 
   *#keepReading(): Task<void> {

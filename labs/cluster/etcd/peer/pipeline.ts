@@ -5,11 +5,13 @@ import type { PeerContext } from './peer.ts';
 import type { Id, Message } from '../raft/index.ts';
 
 /**
- * The most requests in flight to one peer. Further messages are dropped, not queued.
+ * The most requests in flight to one peer.
  *
  * @see rafthttp/pipeline.go `connPerPipeline`
  */
 const POSTS_MAX = 4;
+/** @see rafthttp/pipeline.go `pipelineBufSize` */
+const QUEUED_MAX = 64;
 
 /**
  * Sends each message in its own HTTP request, for when no stream is open. This is the only way to
@@ -22,6 +24,7 @@ export class Pipeline {
   readonly #context: PeerContext;
   readonly #id: Id;
   readonly #status: PeerStatus;
+  readonly #queue: Message[] = [];
   url: string;
   #posts = 0;
 
@@ -40,9 +43,11 @@ export class Pipeline {
     this.#log(85, 'stopped');
   }
 
-  send(message: Message): void {
-    if (this.#posts >= POSTS_MAX) this.#context.reportUnreachable(this.#id);
-    else this.#context.process.go(this.#post(message));
+  /** While every request is in use, a message is dropped unless it `canWait`. */
+  send(message: Message, canWait = false): void {
+    if (this.#posts < POSTS_MAX) this.#context.process.go(this.#post(message));
+    else if (canWait && this.#queue.length < QUEUED_MAX) this.#queue.push(message);
+    else this.#context.reportUnreachable(this.#id);
   }
 
   *#post(message: Message): Task<void> {
@@ -59,6 +64,8 @@ export class Pipeline {
       if (error === MEMBER_REMOVED) this.#context.fail(error);
     }
     this.#posts--;
+    const next = this.#queue.shift();
+    if (next) this.#context.process.go(this.#post(next));
   }
 
   #log(line: number, what: string): void {

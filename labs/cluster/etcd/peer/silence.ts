@@ -4,7 +4,7 @@ import type { Message } from '../raft/index.ts';
 /** Go's TCP keep-alive gives up after 30 s of idleness and nine probes, 15 s apart. */
 const KEEP_ALIVE_US = (30 + 9 * 15) * SECOND;
 /** @see rafthttp/peer.go `ConnWriteTimeout` */
-const WRITE_TIMEOUT_US = 5 * SECOND;
+export const WRITE_TIMEOUT_US = 5 * SECOND;
 /** What Linux gives a new connection on Ethernet (`tcp_sndbuf_expand`). */
 const SEND_BUFFER_BYTES = 87_040;
 /** A message without entries, in its HTTP chunk and TLS record. */

@@ -6,7 +6,7 @@
 import type { EtcdView } from '../../../cluster/etcd/index.ts';
 import type { Entry, Message, Raft, Role } from '../../../cluster/etcd/raft/index.ts';
 import type { Process } from '../../../cluster/kernel/index.ts';
-import { reachability } from '../../state/reachability.ts';
+import { arePeersLinked } from '../../state/peer-links.ts';
 import type { Action, MemberStatus } from '../inside-shape.ts';
 import { setNewest, type Actions } from './actions.ts';
 
@@ -67,7 +67,6 @@ const PROPOSALS_MAX = 4;
 const FOLLOWED_MAX = 16;
 const TERMS_MAX = 6;
 const BOOKKEEPING = /"\/registry\/(events|leases|masterleases)\/|"lease_grant"/;
-const PEER_PORT = 2380;
 
 export class RaftRecorder {
   readonly episodes = new Map<Action, RaftEpisode>();
@@ -187,11 +186,9 @@ function snapshotOf({ process, raft }: Member, all: readonly Member[]): MemberSn
     terms.push([low, log.term(end)!]);
     end = low - 1;
   }
-  const isBlocked = (from: Process['host'], to: Process['host']): boolean =>
-    reachability(from, to, PEER_PORT) === 'blocked';
   const cut = all
     .map((other) => other.process.host)
-    .filter((other) => host.isOn && other.isOn && isBlocked(host, other) && isBlocked(other, host))
+    .filter((other) => host.isOn && other.isOn && !arePeersLinked(host, other))
     .map(({ name }) => name);
   const matches = Object.fromEntries([...progress].map(([peer, { match }]) => [peer, match]));
   const { learners, voters } = configuration;

@@ -3,8 +3,8 @@ import type { EtcdView } from '../../../cluster/etcd/index.ts';
 import { SECOND } from '../../../cluster/kernel/index.ts';
 import { etcdctlOn } from '../../../topology/empty-host.ts';
 import { manifestPath } from '../../../topology/static-pods.ts';
-import { PEER_PORT } from '../../state/etcd.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
+import { arePeersLinked, PEER_PORT } from '../../state/peer-links.ts';
 import { findCommand, listFaults } from '../blame/actions.ts';
 import { blameConfig } from '../blame/configuration.ts';
 import { blameFile, blameMissing } from '../blame/files.ts';
@@ -50,8 +50,7 @@ function whyNoQuorum(world: World, host: ObservedHost, view: EtcdView): Finding 
   const missing = voters
     .filter(({ ID }) => ID !== view.memberId)
     .map(({ name, peerURLs: [url = ''] }) => whyPeerLost(world, host, name, url))
-    // While it has a leader, its open connections are getting through, whatever blocks new ones.
-    .filter((findings) => findings.some(({ topic }) => !hasLeader || topic !== 'firewall'));
+    .filter((findings) => findings.length > 0);
   const [reached, needed] = [voters.length - missing.length, Math.floor(voters.length / 2) + 1];
   if (hasLeader && reached >= needed) return undefined;
   const etcdctl = `ssh ${host.name} ${etcdctlOn(world.cluster.topology, host.machine)}`;
@@ -87,12 +86,12 @@ function whyPeerLost(world: World, host: ObservedHost, name: string, url: string
     : isRunning
       ? undefined
       : whyNotRunning(world, peer, 'etcd');
-  const [outward, inward] = [
-    whyBlocked(world, host, peer, PEER_PORT),
-    whyBlocked(world, peer, host, PEER_PORT),
-  ];
-  // Either member's connection carries messages both ways.
-  const blocked = outward.length > 0 && inward.length > 0 ? [...outward, ...inward] : [];
+  const isLinked = arePeersLinked(host.machine, peer.machine);
+  // Members can get around a firewall rule, but not around a slow or lossy link.
+  const blocked = [
+    ...whyBlocked(world, host, peer, PEER_PORT),
+    ...whyBlocked(world, peer, host, PEER_PORT),
+  ].filter(({ topic }) => !isLinked || topic !== 'firewall');
   const isCutOff =
     !down && blocked.length === 0 && world.view<EtcdView>(host, 'etcd')?.leaderId === '';
   return present([down, ...blocked, isCutOff ? whyExpired(world, peer, 'etcd') : undefined]);
