@@ -45,7 +45,7 @@ import { viewLab } from './steps/lab-view.ts';
 import { withOwnVersions } from './steps/own-versions.ts';
 import { ReaderHistory } from './steps/reader-history.ts';
 import { LAST_LENIENT_GENERATION, ReleasedChecks } from './steps/released-checks.ts';
-import { runCheck, StepList } from './steps/step-list.ts';
+import { addTaskTimes, runCheck, StepList } from './steps/step-list.ts';
 import { TrafficBuffer } from './reporter/traffic-buffer.ts';
 import type { RepairContext } from './repair/repair-context.ts';
 import { Terminals } from './terminals.ts';
@@ -304,9 +304,11 @@ export class Session {
     return runCheck(this.lesson, step, this.#view) === undefined;
   }
 
-  checkSteps(): StepResult[] {
+  checkSteps({ hasTimes = false } = {}): StepResult[] {
+    const view = this.#view;
     const solver = this.#controls?.solver;
-    return this.#steps.check(this.#view, solver).map((result) => {
+    return this.#steps.check(view, solver).map((found) => {
+      const result = hasTimes ? addTaskTimes(this.lesson, found, view) : found;
       const setup = solver?.setupOf(result.id);
       return setup ? { ...result, setup } : result;
     });

@@ -95,7 +95,7 @@ export class Reporter {
   }
 
   reportSteps(): void {
-    const steps = this.#session.checkSteps();
+    const steps = this.#session.checkSteps({ hasTimes: true });
     this.#sendIfChanged('steps', JSON.stringify(steps), { type: 'steps', steps });
   }
 

@@ -67,6 +67,12 @@ export class StepList {
   }
 }
 
+/** Adds when each task was done, for the page's strips and key moments. */
+export function addTaskTimes(lesson: Lesson, result: StepResult, view: LabView): StepResult {
+  const tasksDoneUs = lesson.tasksDoneUs?.[result.id]?.(view) ?? [];
+  return tasksDoneUs.length > 0 ? { ...result, tasksDoneUs } : result;
+}
+
 /**
  * Returns what is still missing for a step, or undefined if it passes. A check that throws is
  * reported as the step's message, so that it doesn't crash the reader's lab.

@@ -218,6 +218,7 @@ export const lab = declareLab({
         {
           id: 'delete-again',
           text: 'Delete a `shop` pod again, and see if it’s replaced.',
+          isKeyMoment: true,
           ...deleteShopPod,
           check: sent('delete', 'pods/shop-*'),
         },

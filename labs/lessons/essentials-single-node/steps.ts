@@ -26,6 +26,7 @@ export const lab = declareLab({
         {
           id: 'change',
           text: 'Try to change something: `kubectl scale deployment shop --replicas=3`.',
+          isKeyMoment: true,
           hint: '`kubectl` retries for a few seconds before it gives up.',
           command: 'kubectl scale deployment shop --replicas=3',
           waitSeconds: 30,

@@ -67,6 +67,7 @@ export const lab = declareLab({
         {
           id: 'request',
           text: 'Check whether `kubectl` still works.',
+          isKeyMoment: true,
           hint: 'List the pods, for example.',
           command: 'kubectl get pods',
           waitSeconds: 10,
@@ -132,6 +133,7 @@ export const lab = declareLab({
         {
           id: 'new-holder',
           text: 'When the star has moved, check the Lease again.',
+          isKeyMoment: true,
           hint: 'It takes about 15 seconds. The Up arrow brings back earlier commands.',
           command: GET_LEASE,
           waitSeconds: 20,

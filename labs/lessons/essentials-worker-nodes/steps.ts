@@ -257,6 +257,7 @@ export const lab = declareLab({
         {
           id: 'list',
           text: 'List the pods with their nodes.',
+          isKeyMoment: true,
           ...listPods,
           // The eviction can't be undone, so powering the node on early costs nothing.
           check: undoing(listPods.check, 'power'),

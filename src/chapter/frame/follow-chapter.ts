@@ -13,12 +13,13 @@ export function watchChapter(): Chapter {
   return frame;
 }
 
-/** Withholds *Why?* while a prediction waits for its answer. */
-export function withholdWhy({ shownStep, why }: LabSession): void {
+/** Withholds causes and *Why?* until the reader makes the prediction or starts the tasks. */
+export function withholdWhy({ shownStep, steps, why }: LabSession): void {
   effect(() => {
     const chapter = watchChapter();
+    const { tasksDone = 0 } = steps.value.find(({ id }) => id === shownStep.value) ?? {};
     // Without predictions, the puzzle may be an incident's.
     if (chapter.predictions.length > 0)
-      why.isPuzzleOpen.value = chapter.isPuzzleOpen(shownStep.value);
+      why.isPuzzleOpen.value = tasksDone === 0 && chapter.isPuzzleOpen(shownStep.value);
   });
 }

@@ -164,6 +164,11 @@ export class Chapter {
     this.#notify();
   }
 
+  /** Shows the verdicts of a page's guesses. */
+  answer(at: number): void {
+    for (const one of this.#onPage(at)) if (one.state === 'guessed') one.show();
+  }
+
   addPrediction(question: Question, place: Place): Prediction {
     const prediction = new Prediction(question, place);
     prediction.onChange.add(() => this.#notify());
@@ -184,9 +189,9 @@ export class Chapter {
   /** Whether explaining the cluster would give away a prediction, with `shownStep` in the lab. */
   isPuzzleOpen(shownStep: string | undefined): boolean {
     const isOpenInDocument = ({ place, state }: Prediction): boolean =>
-      'step' in place &&
-      (state === 'guessed' || (state === 'open' && (place.step ?? shownStep) === shownStep));
-    return this.waitingAt(this.at).length > 0 || this.predictions.some(isOpenInDocument);
+      'step' in place && state === 'open' && (place.step ?? shownStep) === shownStep;
+    const isOpen = this.waitingAt(this.at).some(({ state }) => state === 'open');
+    return isOpen || this.predictions.some(isOpenInDocument);
   }
 
   #onPage(at: number): Prediction[] {
@@ -196,7 +201,7 @@ export class Chapter {
   /** A prediction without a guess stays open, for a reader who asked for the explanation. */
   #uncover(at: number): void {
     this.#revealed.add(at);
-    for (const one of this.#onPage(at)) if (one.state === 'guessed') one.show();
+    this.answer(at);
   }
 
   #visit(): void {

@@ -17,7 +17,8 @@ import { pointAtDiagram } from '../names/pointing.ts';
 import { liveLab } from '../picture/live-lab.ts';
 import { announceProgress } from './announce-progress.ts';
 import Checklist from './Checklist.tsx';
-import { coverSpoilers } from './diagram-spoiler.ts';
+import { spoilsPrediction } from './diagram-spoiler.ts';
+import KeyMoment from './KeyMoment.tsx';
 import { isUnsolved } from './mystery.ts';
 import { labOf, outlines, pages, shownPage, stepOf } from './pages.ts';
 import { skip } from './repeat-notes.ts';
@@ -48,6 +49,10 @@ export function createStepperWorkspace(props: WorkspaceProps): ComponentChild {
     staticLists.set(place, [...place.children]);
     place.replaceChildren();
     render(withTerminal(h(Checklist, { session, step, fold, outputs })), place);
+    const offer = pageOf(step.id)!.querySelector('.q-key-moment');
+    if (!offer) continue;
+    staticLists.set(offer, []);
+    render(h(KeyMoment, { session, step }), offer);
   }
   page.subscribe((shown) => labOf(shown) === session.words.id && showStep(session, stepOf(shown)));
   // Starting over goes back to the lab's first step, and the text follows.
@@ -56,17 +61,9 @@ export function createStepperWorkspace(props: WorkspaceProps): ComponentChild {
     if (id !== known && id !== stepOf(page.peek())) goToPage(pageOf(id));
     known = id;
   });
-  effect(() => {
-    const step = session.words.steps.find(({ id }) => id === stepOf(page.value));
-    const isHidden = step !== undefined && isUnsolved(session, step);
-    document.documentElement.toggleAttribute('data-diagram-hidden', isHidden);
-    // Long output mustn't squeeze the diagram while the task is to select something in it.
-    const { terminalSize } = session;
-    const isInDiagram = step && progressOf(session, step).task?.select !== undefined;
-    if (isInDiagram && terminalSize.outputHeight.value > 0) terminalSize.shrink();
-  });
+  followCovers(session, page);
   setUpAfterSkip(session, page);
-  coverSpoilers(session);
+  answerInTime(session, page);
   withholdWhy(session);
   followTask(session);
   followResults(session);
@@ -89,6 +86,31 @@ export function createStepperWorkspace(props: WorkspaceProps): ComponentChild {
   pointAtDiagram(session);
   liveLab.value = session;
   return h(Workspace, { ...props, card: withTerminal(h(TaskCard, { session })) });
+}
+
+function followCovers(session: LabSession, page: Signal<HTMLElement>): void {
+  effect(() => {
+    const step = session.words.steps.find(({ id }) => id === stepOf(page.value));
+    const isHidden = step !== undefined && isUnsolved(session, step);
+    const isSpoiler = step !== undefined && spoilsPrediction(session, step);
+    document.documentElement.toggleAttribute('data-diagram-hidden', isHidden);
+    document.documentElement.toggleAttribute('data-diagram-spoiler', isSpoiler);
+    session.isCovered.value = isHidden || isSpoiler;
+    // Long output mustn't squeeze the diagram while the task is to select something in it.
+    const { terminalSize } = session;
+    const isInDiagram = step && progressOf(session, step).task?.select !== undefined;
+    if (isInDiagram && terminalSize.outputHeight.value > 0) terminalSize.shrink();
+  });
+}
+
+/** Shows a verdict while the diagram still agrees with it, before later tasks change the result. */
+function answerInTime(session: LabSession, page: Signal<HTMLElement>): void {
+  const answered = computed(() => {
+    const step = session.words.steps.find(({ id }) => id === stepOf(page.value));
+    const done = step?.tasks?.slice(0, progressOf(session, step).tasksDone);
+    return done?.some(({ answersPrediction }) => answersPrediction) ? page.value : undefined;
+  });
+  answered.subscribe((shown) => shown && frame.answer(pages.indexOf(shown)));
 }
 
 function disconnect(follow: () => void, staticLists: ReadonlyMap<Element, Element[]>): void {

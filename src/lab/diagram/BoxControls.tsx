@@ -55,7 +55,9 @@ export default function BoxControls({ box, session, isFocused, onFocus }: Props)
           role="switch"
           aria-checked={power.isOn}
           data-target={`power/${power.host}`}
-          {...control(() => togglePower(session, findHost(session.scene.peek()!, power.host)!))}
+          {...control(() =>
+            togglePower(session, findHost(session.history.shownScene.peek()!, power.host)!),
+          )}
         >
           <title>{`Power of ${power.host}`}</title>
           <SwitchShape power={power} />

@@ -21,7 +21,9 @@ export default function LiveDiagram({ session }: { session: LabSession }) {
   const { view, drawing: whole, scale, hasFailed } = useDrawing(session, size);
   const stages = whole && shownStages(session);
   const covered =
-    stages && view === 'architecture' ? coverWorkers(whole, session.scene.value!) : undefined;
+    stages && view === 'architecture'
+      ? coverWorkers(whole, session.history.shownScene.value!)
+      : undefined;
   const drawing = covered?.drawing ?? whole;
   useDiagramFocus(frame);
   const { overlay, trace } = session.diagram;

@@ -51,9 +51,9 @@ export default function LiveShapes({
   );
 }
 
-function nodeOf({ target }: Box | Line, { scene }: LabSession): string | undefined {
+function nodeOf({ target }: Box | Line, { history }: LabSession): string | undefined {
   if (target?.type !== 'pod') return undefined;
-  const pods = scene
+  const pods = history.shownScene
     .peek()
     ?.cluster?.pods.filter(({ namespace }) => namespace === target.namespace);
   const named = pods?.filter(({ name }) => name === target.name) ?? [];

@@ -7,7 +7,7 @@ import type { LabSession } from '../session/lab-session.ts';
  */
 export function shownStages({
   diagram,
-  scene,
+  history,
   shownStep,
   words,
 }: LabSession): { readonly request: ApiRequestState | undefined } | undefined {
@@ -17,5 +17,5 @@ export function shownStages({
     return request && { request };
   }
   const step = words.steps.find(({ id }) => id === shownStep.value);
-  return step?.showsApiStages && { request: scene.value?.cluster?.apiRequest };
+  return step?.showsApiStages && { request: history.shownScene.value?.cluster?.apiRequest };
 }

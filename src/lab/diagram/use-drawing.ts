@@ -41,8 +41,11 @@ export function useDrawing(
   const subjects = [...traced, ...picked.current, ...highlight.value];
 
   const step = limitingStep(session);
-  const scene = session.scene.value;
-  const atUs = useComputed(() => drawingTime(session.scene.value, session.clock.value.nowUs)).value;
+  const { isLookingBack, shownScene } = session.history;
+  const scene = shownScene.value;
+  const atUs = useComputed(() =>
+    drawingTime(shownScene.value, isLookingBack.value ? 0 : session.clock.value.nowUs),
+  ).value;
   const { drawing, scale } = useMemo(() => {
     if (!scene?.cluster || !size || typeof draw !== 'function')
       return { drawing: undefined, scale: 1 };

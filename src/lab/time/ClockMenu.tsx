@@ -3,7 +3,7 @@ import { rewinderOf } from '../timeline/rewinder.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import type { Relay } from '../session/relay.ts';
 import Dropdown from '../../ui/Dropdown.tsx';
-import LazyTimeline from '../timeline/LazyTimeline.tsx';
+import LazyTimeline from '../history/LazyTimeline.tsx';
 import Clock from './Clock.tsx';
 import LazyCalendarJump from './LazyCalendarJump.tsx';
 import SkipButton from './SkipButton.tsx';

@@ -7,6 +7,7 @@ import { diagramDivider, textDivider } from './dividers.ts';
 import ContainerNote from '../webcontainer/ContainerNote.tsx';
 import FailureNote from '../session/FailureNote.tsx';
 import LazyInvitation from '../sharing/LazyInvitation.tsx';
+import HistoryPane from '../history/HistoryPane.tsx';
 import LabHeader from './LabHeader.tsx';
 import LazyManifests from '../manifests/LazyManifests.tsx';
 import LazyWhy from '../why/LazyWhy.tsx';
@@ -60,6 +61,7 @@ export default function Workspace(props: WorkspaceProps) {
       data-tab={session.diagram.tab.value}
       data-files-enlarged={session.isFilesAbove.value || undefined}
       data-crowded={session.isCrowded.value || undefined}
+      data-looking-back={session.history.isLookingBack.value || undefined}
       data-terminal={session.terminalSize.mode.value}
     >
       <Separator border={textDivider} />
@@ -99,6 +101,7 @@ export default function Workspace(props: WorkspaceProps) {
         )}
         {extras?.status}
       </div>
+      <HistoryPane session={session} relay={relay} />
       <LazyWhy session={session} relay={relay} />
       <Separator border={diagramDivider} />
       {!cover && members}

@@ -74,10 +74,11 @@ test('sections stay read through the reload that changes the cluster', () => {
 });
 
 test('a guess waits for its step, across a reload, and can’t change after the verdict', () => {
+  expect(load().isPuzzleOpen('a')).toBe(true);
   load().predictions[0]!.choose(1);
   const chapter = load();
   const [prediction] = chapter.predictions;
-  expect([prediction!.state, chapter.isPuzzleOpen('a')]).toEqual(['guessed', true]);
+  expect([prediction!.state, chapter.isPuzzleOpen('a')]).toEqual(['guessed', false]);
   chapter.setRun('one', ['a']);
   prediction!.choose(0);
   expect(chapter.isPuzzleOpen('a')).toBe(false);
@@ -90,13 +91,13 @@ test('asking for the explanation leaves a prediction open, but offers Why?', () 
   expect([chapter.predictions[0]!.state, chapter.isPuzzleOpen('a')]).toEqual(['open', false]);
 });
 
-test('a document’s prediction withholds Why? in its own step, and anywhere once guessed', () => {
+test('a document’s prediction withholds Why? in its own step, until it’s guessed', () => {
   const chapter = new Chapter();
   const prediction = chapter.addPrediction(question, { step: 'b' });
   const withheld = (): boolean[] => ['a', 'b'].map((step) => chapter.isPuzzleOpen(step));
   expect(withheld()).toEqual([false, true]);
   prediction.choose(0);
-  expect(withheld()).toEqual([true, true]);
+  expect(withheld()).toEqual([false, false]);
   prediction.show();
   expect(withheld()).toEqual([false, false]);
 });

@@ -122,6 +122,8 @@ export interface Lesson {
   readonly optionalSteps?: readonly string[];
   /** By step id, for a step with a checklist: how many of its tasks are done. */
   readonly tasksDone?: Readonly<Record<string, (view: LabView) => number>>;
+  /** By step id, for a declared step: when each task was done. */
+  readonly tasksDoneUs?: Readonly<Record<string, (view: LabView) => readonly number[]>>;
   /** By step id, for a step with a checklist: whether its current task only needs time to pass. */
   readonly isWaiting?: Readonly<Record<string, (view: LabView) => boolean>>;
   /** By step id: whether the cluster has to be set up before the step can be done. */

@@ -28,8 +28,10 @@ export interface ChecklistTask {
   readonly fails?: string;
   /** Hides the task until the reader gets to it, because it gives a prediction away. */
   readonly isSpoiler?: true;
-  /** When presenting, the prediction is answered here, because later tasks change its result. */
+  /** The prediction is answered here, because later tasks change its result. */
   readonly answersPrediction?: true;
+  /** Its end shows the step's point. Default: the task that answers the prediction */
+  readonly isKeyMoment?: true;
   /** Plays the path of the reader's command through the cluster, in the diagram. */
   readonly isTraced?: true;
   /** What the hint offers to select: `cp-1/etcd`, `leader/etcd`, `stopped/etcd`, or host names. */

@@ -78,6 +78,11 @@ export function declareLab({ findLoss, steps, ...text }: LabDeclaration): Declar
     starts: byStep(({ starts = [] }) => starts),
     needs: byStep(({ after = [] }) => after),
     tasksDone: byStep((step, at) => (view: LabView) => countDone(step, at, view)),
+    tasksDoneUs: byStep((_, at) => (view: LabView) => {
+      const { stages } = plans[at]!;
+      const { doneUs = [] } = progressOf(at, view);
+      return doneUs.filter((_us, stage) => stages[stage]!.task !== stages[stage + 1]?.task);
+    }),
     checks: byStep((step, at) => (view: LabView) => {
       const found = adviceOf(step, at, view);
       return found && (found.why || step.tasks[countDone(step, at, view)]!.text);

@@ -39,6 +39,8 @@ export interface Progress {
   readonly at: number;
   readonly before: Scene;
   readonly programs: readonly ProgramRun[];
+  /** When each stage was done. */
+  readonly doneUs?: readonly number[];
   /** Set if the open stage was done, and then undone too soon. */
   readonly isUndone?: boolean;
   /** A program counted for this step and no earlier one, before the previous step was begun. */
@@ -70,7 +72,10 @@ export function observe(plans: readonly Plan[], view: LabView, program?: Program
     if (next.at > Math.max(0, old.at)) advanced ??= index;
     const isSkippedTo = advanced === index && isAfterUnstarted && program !== undefined;
     const isAhead = view.keepsWorkAhead !== false && next.at > 0 && (wasAhead || isSkippedTo);
-    ledger.set(plan.id, { ...next, isAhead });
+    // A state may be noticed just before the input that ends it, in the same microsecond.
+    const atUs = view.scene.atUs - (program ? 0 : 1);
+    const doneUs = Array.from({ length: next.at }, (_, stage) => old.doneUs?.[stage] ?? atUs);
+    ledger.set(plan.id, { ...next, isAhead, doneUs });
     isAfterUnstarted = next.at <= 0;
     isAfterCompleted = !wasComplete && next.at === plan.stages.length;
   }

@@ -31,7 +31,9 @@ const HANDLE = { width: 26, height: 26 };
 export default function Drawing({ session, scene, layout, scale }: Props) {
   const { diagram } = session;
   const { width, height, cards } = layout;
-  const counts = useCounts(session);
+  const isPast = session.history.isLookingBack.value;
+  const liveCounts = useCounts(session);
+  const counts = isPast ? undefined : liveCounts;
   const trace = diagram.trace.value;
   const hosts = scene.machines.map((machine) => viewHost(scene, machine));
   const hostNamed = (wanted: string) => hosts.find(({ name }) => name === wanted)!;
@@ -49,11 +51,11 @@ export default function Drawing({ session, scene, layout, scale }: Props) {
     >
       <g aria-hidden="true">
         <QuorumBadge quorum={viewQuorum(scene, hosts)} place={layout.quorum} />
-        {!counts && <Legend place={layout.legend} />}
+        {!liveCounts && <Legend place={layout.legend} />}
         {links.map(({ key, ...props }) => (
           <Link key={key} {...props} />
         ))}
-        <Messages session={session} layout={layout} />
+        {!isPast && <Messages session={session} layout={layout} />}
         {hosts.map((host) => (
           <Card
             key={host.name}

@@ -12,7 +12,7 @@ import type { TextSection } from '../../../ui/text-dialog.ts';
 /** The diagram of an etcd-only lab: its members, their links and the Raft messages on them. */
 export default function Ring({ session }: { session: LabSession }) {
   const frame = useRef<HTMLDivElement>(null);
-  const scene = session.scene.value;
+  const scene = session.history.shownScene.value;
   const size = useScaledSize(frame);
   const members = (scene?.machines ?? []).flatMap(({ name, role }) =>
     role === 'etcd' ? name : [],

@@ -1,12 +1,17 @@
 import { useSignal } from '@preact/signals';
-import type { Rewinder } from './rewinder.ts';
+import type { Rewinder } from '../timeline/rewinder.ts';
+import type { Action } from '../session/records/actions.ts';
 import { formatClock } from '../../ui/format-clock.ts';
 import CodeText from '../../ui/CodeText.tsx';
 import { nextIndex } from '../../ui/roving.ts';
 
-/** The reader's commands and faults, newest first. Choosing one rewinds to just before it. */
-export default function ActionList({ rewinder }: { rewinder: Rewinder }) {
-  const actions = rewinder.actions.value.toReversed();
+interface Props {
+  actions: readonly Action[];
+  rewinder: Rewinder;
+}
+
+/** Commands and faults, newest first. Choosing one rewinds to just before it. */
+export default function ActionList({ actions, rewinder }: Props) {
   const focused = useSignal(0);
   const tabStop = Math.min(focused.value, actions.length - 1);
   const onKeyDown = (event: KeyboardEvent): void => {

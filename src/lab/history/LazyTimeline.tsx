@@ -1,4 +1,4 @@
-import { rewinderOf } from './rewinder.ts';
+import { rewinderOf } from '../timeline/rewinder.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import type { Relay } from '../session/relay.ts';
 import { useLoaded } from '../../ui/use-loaded.ts';
@@ -15,7 +15,9 @@ export default function LazyTimeline({ session, relay }: Props) {
   // The lab still works if the timeline fails to load.
   return (
     <div class="q-timeline">
-      {typeof loaded === 'object' && <loaded.default rewinder={rewinderOf(session, relay)} />}
+      {typeof loaded === 'object' && (
+        <loaded.default session={session} rewinder={rewinderOf(session, relay)} />
+      )}
     </div>
   );
 }

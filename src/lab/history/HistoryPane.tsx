@@ -1,0 +1,18 @@
+import './history.css';
+import { useLoaded } from '../../ui/use-loaded.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import type { Relay } from '../session/relay.ts';
+import { rewinderOf } from '../timeline/rewinder.ts';
+
+/** The strips' place, which has its height from the start. Their code loads after the boot. */
+export default function HistoryPane({ relay, session }: { relay: Relay; session: LabSession }) {
+  const isWanted = session.isReady.value;
+  const loaded = useLoaded('The history', () => import('./LabStrips.tsx'), { isWanted });
+  return (
+    <div class="q-history">
+      {typeof loaded === 'object' && isWanted && session.history.hasStrips.value && (
+        <loaded.default session={session} rewinder={rewinderOf(session, relay)} />
+      )}
+    </div>
+  );
+}

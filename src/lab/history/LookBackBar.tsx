@@ -1,0 +1,50 @@
+import { useLayoutEffect } from 'preact/hooks';
+import { splitCodeSpans } from '../../ui/code-span.ts';
+import { formatSeconds } from '../../ui/format-clock.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import type { Rewinder } from '../timeline/rewinder.ts';
+import { focusHandle } from './focus-handle.ts';
+import { markedActions } from './marks.ts';
+import WholeRun from './WholeRun.tsx';
+
+interface Props {
+  atUs: number;
+  rewinder: Rewinder;
+  session: LabSession;
+}
+
+/** Says that the diagram shows the past. It covers the terminal's tabs, so that nothing resizes. */
+export default function LookBackBar({ atUs, rewinder, session }: Props) {
+  const { returnToNow } = session.history;
+  useLayoutEffect(() => {
+    const terminals = document.querySelector('.q-terminals');
+    terminals?.addEventListener('focusin', returnToNow);
+    return () => terminals?.removeEventListener('focusin', returnToNow);
+  }, []);
+  const actions = markedActions(session);
+  const action = actions.findLast((one) => one.atUs <= atUs) ?? actions[0];
+  const rewind = (): void => {
+    // The strips go with their run, and the clock's menu has Cancel and the previous runs.
+    document.querySelector<HTMLElement>('.q-clock-menu > button')?.focus();
+    void rewinder.goBefore(action!);
+  };
+  return (
+    <div class="q-look-back">
+      <strong>Looking back at {formatSeconds(atUs)}</strong>
+      <WholeRun session={session} />
+      {action && (
+        <>
+          <small id="q-rewind-point">
+            Rewinds to before: {splitCodeSpans(action.name).join('')}
+          </small>
+          <button type="button" aria-describedby="q-rewind-point" onClick={rewind}>
+            Rewind to here
+          </button>
+        </>
+      )}
+      <button type="button" class="q-primary" onClick={() => (focusHandle(), returnToNow())}>
+        Back to now
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,72 @@
+import '../timeline/timeline.css';
+import { useSignal } from '@preact/signals';
+import type { Rewinder } from '../timeline/rewinder.ts';
+import { BRANCHES_KEPT } from '../session/records/branches.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import { focusHandle } from './focus-handle.ts';
+import { markedActions } from './marks.ts';
+import WholeRun from './WholeRun.tsx';
+import ActionList from './ActionList.tsx';
+import { useRewindFocus } from '../timeline/use-rewind-focus.ts';
+import MomentMenu from '../timeline/MomentMenu.tsx';
+import CancelRewind from '../timeline/CancelRewind.tsx';
+import { branchEntriesOf } from '../timeline/labels.ts';
+
+/** The clock menu's rewind controls: the way to the strips, what they lack, and previous runs. */
+export default function Timeline({
+  rewinder,
+  session,
+}: {
+  rewinder: Rewinder;
+  session: LabSession;
+}) {
+  const menuAnchor = useSignal<HTMLElement | undefined>(undefined);
+  const isRewinding = rewinder.progress.value !== undefined;
+  const parts = useRewindFocus(rewinder);
+  const hasStrips =
+    session.history.hasStrips.value && document.querySelector('.q-history') !== null;
+  // The handle can't tell apart the actions that were made while the clock was paused.
+  const marked = new Map(
+    hasStrips ? markedActions(session).map((one) => [one.atUs, one.before]) : [],
+  );
+  const others = rewinder.actions.value.filter(({ atUs, before }) => marked.get(atUs) !== before);
+  const lookBack = (): void => {
+    session.shownPart.value = 'picture';
+    session.lookBack(Math.max(session.history.stepStartUs.value, ...marked.keys()));
+    setTimeout(focusHandle);
+  };
+  return (
+    <div class="q-timeline-parts" ref={parts}>
+      {hasStrips && !isRewinding && (
+        <div class="q-row">
+          <button type="button" onClick={lookBack}>
+            Look back
+          </button>
+          <WholeRun session={session} />
+        </div>
+      )}
+      {isRewinding ? (
+        <CancelRewind rewinder={rewinder} />
+      ) : (
+        <ActionList actions={others.reverse()} rewinder={rewinder} />
+      )}
+      {!isRewinding && rewinder.branches.all.value.length > 0 && (
+        <button
+          type="button"
+          aria-haspopup="menu"
+          onClick={({ currentTarget }) => (menuAnchor.value = currentTarget)}
+        >
+          Previous runs
+        </button>
+      )}
+      {menuAnchor.value !== undefined && (
+        <MomentMenu
+          title={`Return to a previous run (the last ${BRANCHES_KEPT} are kept)`}
+          moments={branchEntriesOf(rewinder)}
+          anchor={menuAnchor.value}
+          onClose={() => (menuAnchor.value = undefined)}
+        />
+      )}
+    </div>
+  );
+}
