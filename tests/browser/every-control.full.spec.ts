@@ -111,12 +111,20 @@ async function useTimeline(lab: ContainerPage): Promise<void> {
   await lab.runHere('echo rewound');
   const rewind = async (): Promise<void> => {
     await lab.openClock();
-    await lab.lab.getByRole('toolbar', { name: 'Rewind' }).getByRole('button').last().click();
+    await button(lab, 'Look back').click();
+    await expect(lab.handle).toBeFocused();
+    await lab.lab.getByRole('checkbox', { name: 'Whole run' }).check();
+    await lab.handle.press('Home');
+    await button(lab, 'Rewind to here').click();
   };
+  await lab.handle.click();
+  await button(lab, 'Back to now').click();
+  await expect(lab.handle).toHaveAttribute('aria-valuetext', /^Now/);
   // A rewind replays in a new worker. Stalling its download leaves time to cancel.
   const worker = /worker[^/]*\.js$/;
   await lab.page.route(worker, () => undefined, { times: 1 });
   await rewind();
+  await lab.openClock();
   await button(lab, 'Cancel').click();
   await expect(lab.screen).toContainText('rewound');
   await lab.page.unroute(worker);

@@ -78,6 +78,31 @@ export class LabPage {
     if ((await this.clock.getAttribute('aria-expanded')) === 'false') await this.clock.click();
   }
 
+  /** The strips' handle. */
+  get handle(): Locator {
+    return this.lab.getByRole('slider', { name: 'Look back in time' });
+  }
+
+  /** Moves the handle back to the latest mark that has this text. */
+  async lookBackAt(text: string): Promise<void> {
+    await expect(this.lab.getByRole('list', { name: 'What happened' })).toContainText(text);
+    await this.handle.press('End');
+    await expect(async () => {
+      await this.handle.press('ArrowLeft');
+      expect(await this.handle.getAttribute('aria-valuetext')).toContain(text);
+    }).toPass({ intervals: [0], timeout: 15_000 });
+  }
+
+  async rewindBefore(action: string): Promise<void> {
+    await this.clock.press('Enter');
+    await this.lab.getByRole('button', { name: 'Look back' }).press('Enter');
+    await expect(this.handle).toBeFocused();
+    const wholeRun = this.lab.getByRole('checkbox', { name: 'Whole run' });
+    if (await wholeRun.isVisible()) await wholeRun.check();
+    await this.lookBackAt(action);
+    await this.lab.getByRole('button', { name: 'Rewind to here' }).press('Enter');
+  }
+
   async setSpeed(speed: 1 | 10 | 60): Promise<void> {
     await this.openClock();
     await this.lab.getByRole('button', { name: `Speed ${speed}×` }).click();

@@ -9,14 +9,16 @@ test('rewinds to before a fault and returns, by keyboard', async ({ page }) => {
   await lab.terminal('workstation').focus();
   await lab.run('marker=kept');
   await lab.perform(lab.machine('etcd-2'), 'Stop etcd');
-  await lab.clock.press('Enter');
-  const line = lab.lab.getByRole('toolbar', { name: 'Rewind' });
-  const fault = line.getByRole('button', { name: 'Before Stop etcd on etcd-2' });
-  await expect(fault).toHaveAttribute('tabindex', '0');
-  await fault.focus();
-  await page.keyboard.press('ArrowDown');
-  await expect(line.getByRole('button', { name: 'Before marker=kept' })).toBeFocused();
-  await page.keyboard.press('ArrowUp');
+  const line = lab.lab.getByRole('button', { name: 'Rewind to here' });
+  await expect(lab.machine('etcd-2')).toHaveAccessibleName(/stopped/);
+  await expect(lab.handle).toHaveAttribute('tabindex', '0');
+  await lab.lookBackAt('marker=kept');
+  await expect(lab.machine('etcd-2')).not.toHaveAccessibleName(/stopped/);
+  await expect(line).toHaveAccessibleDescription(/before: marker=kept/);
+  expect(await findViolations(page, '.q-history')).toEqual([]);
+  await lab.lookBackAt('Stop etcd on etcd-2');
+  await expect(lab.machine('etcd-2')).toHaveAccessibleName(/stopped/);
+  await lab.tabTo(line);
   await page.keyboard.press('Enter');
 
   const ways = lab.lab.getByRole('button', { name: 'Previous runs' });
@@ -39,15 +41,14 @@ test('rewinds to before a fault and returns, by keyboard', async ({ page }) => {
   await page.keyboard.press('Enter');
   await expect(lab.machine('etcd-2')).toHaveAccessibleName(/stopped/);
   await expect(lab.clock).toHaveAttribute('aria-expanded', 'false');
-  await lab.openClock();
-  await expect(fault).toBeVisible();
+  await lab.lookBackAt('Stop etcd on etcd-2');
   await expect(lab.screen).not.toContainText('echo');
 
   // Hold back the worker's download to stall the rewind. Half of the line is then typed during the
   // rewind, and half after it.
   const download = Promise.withResolvers<void>();
   await page.route(/etcd-worker/, (route) => download.promise.then(() => route.continue()));
-  await fault.click();
+  await line.click();
   await lab.terminal('workstation').focus();
   await page.keyboard.type('echo $((40 ');
   await expect(lab.lab.locator('.q-wait, .q-input-note')).toHaveText([
@@ -74,12 +75,48 @@ test('saving a new file during a rewind completes after the rewind', async ({ pa
 
   const download = Promise.withResolvers<void>();
   await page.route(/etcd-worker/, (route) => download.promise.then(() => route.continue()));
-  await lab.clock.press('Enter');
-  await lab.lab.getByRole('button', { name: 'Before Stop etcd on etcd-2' }).click();
-  await page.keyboard.press('Escape');
+  await lab.rewindBefore('Stop etcd on etcd-2');
   await pane.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(pane.getByRole('status')).toContainText('will be saved when it’s ready');
   download.resolve();
   await expect(pane.getByRole('status')).toContainText('Saved /root/a.txt');
   await expect(toggle).toHaveText('Files');
+});
+
+test('an outage can be dragged through, and its key moment survives a reload', async ({ page }) => {
+  const lab = new LabPage(page);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await lab.open('/essentials/control-plane/#applications-outlive-the-control-plane');
+  const step = page.locator('.q-page[data-shown]');
+  const server = lab.shape('component/cp-1/kube-apiserver');
+  const keyMoment = step.getByRole('button', { name: 'Show the key moment' });
+  await step.getByRole('radio').first().check();
+  await lab.perform(server, 'Stop kube-apiserver');
+  await expect(lab.handle).toHaveAttribute('aria-valuetext', 'Now. API: Down. shop: Up');
+  await lab.terminal('workstation').focus();
+  await lab.run('kubectl get pods');
+  await expect(step.locator('.verdict')).toHaveText('Now find out.');
+  await lab.run('curl worker-1:30080');
+  await expect(step.locator('.predict')).toHaveAttribute('data-verdict');
+  await expect(keyMoment).toBeHidden();
+
+  await lab.lab.locator('.q-strip-handle').hover();
+  await page.mouse.down();
+  await page.mouse.move(0, 0, { steps: 8 });
+  await page.mouse.up();
+  await expect(server).not.toContainText('stopped');
+  await expect(lab.lab).toContainText('Looking back at');
+  await lab.run('true');
+  await expect(server).toContainText('stopped');
+
+  await lab.perform(server, 'Start kube-apiserver');
+  await expect(keyMoment).toBeVisible();
+  const label = await keyMoment.textContent();
+  await page.reload();
+  await expect(keyMoment).toHaveText(label!);
+  await keyMoment.click();
+  await expect(server).toContainText('stopped');
+  await expect(lab.lab.locator('.q-status')).toContainText('The API is down');
+  await lab.lab.getByRole('button', { name: 'Back to now' }).click();
+  await expect(server).not.toContainText('stopped');
 });

@@ -15,6 +15,8 @@ const addresses = [
   '/playground/?topology=stacked-3-zones',
 ];
 
+/** On a laptop, the strips take their room from the diagram's box. */
+const STRIPS_PX = 52;
 const waitOptions = { timeout: 15_000 };
 
 /**
@@ -48,7 +50,12 @@ for (const address of addresses) {
       if (address === '/stacked/')
         await expect(page.locator('.q-checklist').first()).toBeInViewport();
       else if (!isPlayground) await expectDockedCard(lab);
-      expect((await lab.stage.boundingBox())?.height).toBeGreaterThanOrEqual(stageHeight);
+      const [diagram, strips = 0] = await lab.lab
+        .locator('.q-view-stage, .q-history')
+        .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().height));
+      expect(diagram).toBeGreaterThanOrEqual(stageHeight - (height === 768 ? STRIPS_PX : 0));
+      expect(diagram! + strips).toBeGreaterThanOrEqual(stageHeight);
+      expect(strips > 0).toBe(height >= 768 && !address.includes('incidents'));
       await expect.poll(() => lab.lab.evaluate(findSmallText, fontSize), waitOptions).toEqual([]);
     }
     expect(await page.evaluate(listAnimations), 'with reduced motion').toEqual([]);

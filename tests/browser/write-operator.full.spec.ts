@@ -56,13 +56,7 @@ test('an operator saved in the editor passes, and survives a reload and a rewind
   await lab.expectDone(5, 90_000);
   await expect(lab.screen).toContainText('The drill passed.');
 
-  const beforePatch = lab.lab.getByRole('button', { name: /^Before kubectl patch/ });
-  // The last step has just been completed, and a click can miss while the card changes size.
-  await expect(async () => {
-    await lab.openClock();
-    await expect(beforePatch).toBeVisible({ timeout: 5_000 });
-  }).toPass({ timeout: 30_000 });
-  await beforePatch.press('Enter');
+  await lab.rewindBefore('kubectl patch');
   await expect(lab.clock).toBeFocused();
   await expectRestored(2);
   expect(errors).toEqual([]);

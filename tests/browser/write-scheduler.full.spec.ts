@@ -46,8 +46,7 @@ test('a scheduler saved in the editor passes, and survives a reload and a rewind
   await expect(lab.screen).toContainText(/scaled[^]*mine-\S+ -> worker/);
   await expectPlaced(3);
 
-  await lab.openClock();
-  await lab.lab.getByRole('button', { name: /^Before kubectl scale/ }).press('Enter');
+  await lab.rewindBefore('kubectl scale');
   await expect(lab.clock).toBeFocused();
   await expectPlaced(2);
   await lab.type('node -e "for (;;);"');

@@ -128,7 +128,7 @@ export const features: readonly Feature[] = [
     ],
   },
   { folders: ['lab/time'], specs: ['every-control', 'lab'] },
-  { folders: ['lab/timeline'], specs: ['every-control', 'timeline', 'undo'] },
+  { folders: ['lab/history', 'lab/timeline'], specs: ['every-control', 'timeline', 'undo'] },
   { folders: ['lab/trace'], specs: ['reading', 'trace'] },
   { folders: ['lab/webcontainer'], specs: webContainer },
   {

@@ -11,7 +11,7 @@ export default function KeyMoment({ session, step }: { session: LabSession; step
   const result = steps.value.find(({ id }) => id === step.id);
   const atUs = result?.tasksDoneUs?.[findKeyTask(step.tasks ?? [])];
   if (atUs === undefined || atUs < history.startUs.value) return null;
-  if (!history.hasStrips.value || shownStep.value !== step.id) return null;
+  if (!session.isLive.value || !history.hasStrips.value || shownStep.value !== step.id) return null;
   const isShown = history.lookBackUs.value === atUs;
   const toggle = (): void => {
     openSheet();

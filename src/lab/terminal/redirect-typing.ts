@@ -1,6 +1,7 @@
 /** The controls that readers typically click between two commands. */
 const BETWEEN_COMMANDS =
   'q-run, .q-md-block, .q-steps, .q-dialog, .q-failure, .q-record, .q-timeline, .q-undo, ' +
+  '.q-history, ' +
   '.q-queue, .q-wait, .q-maximize, .q-incident-actions, .q-frame-foot, .q-frame-head, .q-task-help';
 const FIELD = '#lab :is(.q-screen:not([hidden]), .q-first-screen) textarea';
 
@@ -28,7 +29,7 @@ export function redirectTyping(isBetween: boolean): void {
     // If the button was removed, the focus is on the body. The frame focuses a step's start.
     const isHere =
       target instanceof Element &&
-      target.matches('body, button, h1, h2, [data-step], [data-keeps-focus]');
+      target.matches('body, button, h1, h2, [role=slider], [data-step], [data-keeps-focus]');
     const terminal = document.querySelector<HTMLElement>(FIELD);
     if (!isHere || terminal === null) return;
     terminal.focus({ preventScroll: true });

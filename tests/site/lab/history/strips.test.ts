@@ -1,0 +1,91 @@
+import { expect, test } from 'vitest';
+import { labelCommand, stripsOf } from '../../../../src/lab/history/marks.ts';
+import { placeLabels } from '../../../../src/ui/strips/place-labels.ts';
+import { seekByKey, seekByPointer } from '../../../../src/ui/strips/seek.ts';
+import { listMoments, type Mark, type Strip } from '../../../../src/ui/strips/strip.ts';
+import { scaleTime } from '../../../../src/ui/strips/time-scale.ts';
+
+const S = 1_000_000;
+
+test('a ten-second blip stays visible beside a five-minute wait and an idle hour', () => {
+  const scale = scaleTime({ fromUs: 0, untilUs: 3_910 * S }, [3_600 * S, 3_610 * S]);
+  const blip = scale.shareOf(3_610 * S) - scale.shareOf(3_600 * S);
+  expect(blip).toBeGreaterThan(0.05);
+  expect(1 - scale.shareOf(3_610 * S)).toBeGreaterThan(3 * blip);
+  expect(scale.timeAt(scale.shareOf(3_604 * S))).toBe(3_604 * S);
+});
+
+test('the list has each change of level in the period, with its length', () => {
+  const levels = ['down', 'up', 'partial', 'partial', 'up'] as const;
+  const api: Strip = {
+    name: 'API',
+    changes: levels.map((level, at) => ({ level, atUs: at * 35 * S })),
+  };
+  expect(listMoments([api], [], { fromUs: 60 * S, untilUs: 200 * S })).toEqual([
+    { atUs: 60 * S, text: 'API: up for 10 s' },
+    { atUs: 70 * S, text: 'API: some fail for 1 min 10 s' },
+    { atUs: 140 * S, text: 'API: up' },
+  ]);
+});
+
+test.each([
+  ['ArrowLeft', undefined, 30],
+  ['ArrowLeft', 20, 10],
+  ['ArrowLeft', 10, 10],
+  ['ArrowRight', 15, 20],
+  ['ArrowRight', 30, undefined],
+  ['Home', 30, 10],
+  ['End', 10, undefined],
+  ['Escape', 10, undefined],
+  ['Escape', undefined, null],
+  ['Tab', 10, null],
+])('%s moves the handle from %s to %s', (key, from, to) => {
+  expect(seekByKey(key, [10, 20, 20, 30], from)).toBe(to);
+});
+
+test('a pointer snaps to a near mark, and the right end is the present', () => {
+  const scale = scaleTime({ fromUs: 0, untilUs: 100 }, [50]);
+  const times = [-9, 30, 47, 98].map((x) => seekByPointer(scale, [50], x, 100));
+  expect(times).toEqual([0, 30, 50, undefined]);
+});
+
+test('labels never overlap, and a fault shares its label with its effect', () => {
+  const mark = (kind: Mark['kind'], label: string, seconds: number): Mark => ({
+    kind,
+    label,
+    text: '',
+    atUs: seconds * S,
+  });
+  const marks = [
+    mark('command', 'kubectl get', 95),
+    mark('fault', 'cp-2 off', 100),
+    mark('event', 'quorum lost', 101),
+    mark('command', 'kubectl scale', 150),
+    mark('fault', 'cp-2 on', 399),
+  ];
+  const labels = [...placeLabels(marks, (atUs) => atUs / S, 400).values()];
+  expect(labels.map(({ isBefore, text }) => [text, isBefore])).toEqual([
+    ['cp-2 on', true],
+    ['cp-2 off: quorum lost', false],
+    ['kubectl get', true],
+  ]);
+});
+
+test.each([
+  ['kubectl scale deployment shop', 'kubectl scale'],
+  ['ssh cp-1 systemctl stop kubelet', 'systemctl stop'],
+  ['curl worker-1:30080', 'curl'],
+  ['sleep 30', ''],
+])('`%s` is labeled “%s”', (line, label) => expect(labelCommand(line)).toBe(label));
+
+test('an app’s strip leaves out the outage of an earlier app', () => {
+  const entries = ['web', 'shop'].map((name, atUs) => ({
+    atUs,
+    events: [],
+    health: { app: { name, isServed: true, level: 'down' as const } },
+  }));
+  expect(stripsOf(entries, false)[1]).toEqual({
+    name: 'shop',
+    changes: [{ atUs: 0 }, { atUs: 1, level: 'down' }],
+  });
+});
