@@ -122,7 +122,7 @@ test('the lab gives away neither the culprit of Your turn nor a prediction', asy
   const lines = new Set<string>();
   const readLines = async (): Promise<string> =>
     [...lines.add(await lab.lab.locator('.q-notes').innerText())].join('\n');
-  await expect.poll(readLines, { intervals: [100] }).toContain('Deployment shop was created');
+  await expect.poll(readLines, { intervals: [100] }).toMatch(/The API is|API requests/);
   expect(await readLines()).not.toContain('pod-reporter');
 
   await (await lab.openStepMenu()).nth(2).click();

@@ -300,7 +300,7 @@ async function useFaults(lab: ContainerPage): Promise<void> {
     [worker, 'Power on', 'power on'],
     [worker, 'Reboot', 'reboot'],
   ];
-  // Narration soon replaces a fault's notice, so record every text that the status line shows.
+  // The sentence soon replaces a fault's notice, so record every text that the status line shows.
   const notices = await lab.lab.locator('.q-status').evaluateHandle((status) => {
     const texts: string[] = [];
     const options = { subtree: true, childList: true, characterData: true };

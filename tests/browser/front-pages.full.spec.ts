@@ -38,7 +38,7 @@ test('the front page fast-forwards to an eviction, restores and resets', async (
   await live.getByRole('button', { name: 'Lose a worker' }).click();
   await expect(live.locator('.q-live-stage')).toBeInViewport({ ratio: 0.99 });
   await expect(explanation).toBeInViewport({ ratio: 1 });
-  await expect(explanation).toContainText('worker-1 were replaced', { timeout: 45_000 });
+  await expect(explanation).toContainText('Replacements run on worker-2', { timeout: 45_000 });
   await expect(live.locator('.q-live-clock')).toContainText('Live');
   await live.getByRole('button', { name: 'Restore power' }).click();
   await expect(explanation).toContainText('worker-1 is back', { timeout: 15_000 });

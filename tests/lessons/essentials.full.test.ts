@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { openSession } from '../../labs/host/open-session.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { solutionOf } from '../../labs/lessons/kit/checklists/steps.ts';
 import { findLesson, lessons } from '../../labs/lessons/index.ts';
 import { describeQuorum } from '../../src/chapter/stepper/quorum.ts';
 import { perform, resultOf } from './essentials-tasks.ts';
+import { openSentenceLog } from './sentence-log.ts';
 import { isSelected } from './selected-lessons.ts';
 import { readPageSource } from '../../src/curriculum/page-files.ts';
 
@@ -37,14 +37,15 @@ const PRINTS: Readonly<Record<string, RegExp>> = {
 };
 
 describe.each(labs.filter(({ words }) => isSelected(words.id)))('the lab $words.id', (lesson) => {
-  test('ticks off each task when it is done, and not before', async () => {
-    const session = await openSession({ lesson });
+  test('ticks off each task when it is done, and not before, and describes its result', async () => {
+    const { session, sentences } = await openSentenceLog(lesson);
     const name = lesson.words.id.replace('essentials-', '');
     const ids = lesson.words.steps.map(({ id }) => id);
     for (const [index, { id, tasks = [] }] of lesson.words.steps.entries()) {
       // The solution assumes that cp-1 is the leader, whereas a reader looks for the star in the
       // diagram.
       if (id === 'leader-election') moveLeaseToCp1(session);
+      sentences.startStep(id);
       for (const [at, task] of tasks.entries()) {
         const place = `${name}/${id}/${at + 1}`;
         // Waiting, or running an unrelated command, must not complete the task.
@@ -53,10 +54,12 @@ describe.each(labs.filter(({ words }) => isSelected(words.id)))('the lab $words.
         const output = perform(session, solutionOf(task));
         const expected = PRINTS[place];
         if (expected) expect(output, place).toMatch(expected);
+        sentences.endTask(task);
       }
       const passed = session.checkSteps().filter(({ state }) => state === 'passed');
       expect(passed.map((step) => step.id)).toEqual(ids.slice(0, index + 1));
     }
+    await expect(sentences.format()).toMatchFileSnapshot(`sentences/${name}.txt`);
   });
 });
 

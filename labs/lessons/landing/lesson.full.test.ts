@@ -7,9 +7,13 @@ test('the pods of a lost worker are replaced after two fast-forwarded waits', as
   const loss = run('worker');
   expect(loss.slice(0, 2).map((one) => [one.title, one.fastForward?.speed])).toEqual([
     ['worker-1 lost power', 10],
-    ['worker-1 is NotReady', 60],
+    ['worker-1 is NotReady: it’s powered off', 60],
   ]);
-  expect(loss.at(-1)).toMatchObject({ title: 'The pods on worker-1 were replaced', tone: 'good' });
+  expect(loss.at(-1)).toMatchObject({
+    title: 'The pods on worker-1 were evicted',
+    text: expect.stringContaining('Replacements run on worker-2'),
+    tone: 'good',
+  });
   expect(loss.at(-1)?.fastForward).toBeUndefined();
   expect(nodes()).toEqual(Array(4).fill('worker-2'));
   expect(run('pod').at(-1)?.title).toMatch(/was replaced$/);
@@ -18,11 +22,11 @@ test('the pods of a lost worker are replaced after two fast-forwarded waits', as
 
 test('the cluster survives losing one control-plane node, but not two', async () => {
   const { run, scene } = await openLanding();
-  expect(run('control-plane').at(-1)?.title).toMatch(/^The cluster survived losing cp-\d$/);
+  expect(run('control-plane').at(-1)?.title).toMatch(/^The API still works without cp-\d$/);
   expect(run('pod').at(-1)?.title).toMatch(/was replaced$/);
   expect(run('control-plane').at(-1)).toMatchObject({
-    title: 'etcd has lost quorum',
-    text: expect.stringMatching(/^1 of 3 members.*4 pods on the workers still run/),
+    title: 'The API is down: etcd has 1 of 3 members, and needs 2',
+    text: expect.stringMatching(/^The shop is still running.*nothing can be created/),
   });
   expect(run('pod').at(-1)?.title).toBe('The pod can’t be deleted without an etcd quorum');
   expect(run('restore').at(-1)?.title).toMatch(/^cp-\d and cp-\d are back$/);

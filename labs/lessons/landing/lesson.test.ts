@@ -21,5 +21,5 @@ test('the explanation names a fault injected from the inspector', async () => {
   const { session, now } = await openLanding();
   session.input({ type: 'fault', fault: { kind: 'stop', machine: 'worker-2', unit: 'kubelet' } });
   session.runTo(session.nowUs + SECOND);
-  expect(now()).toMatchObject({ title: 'kubelet on worker-2: stopped', tone: 'bad' });
+  expect(now()).toMatchObject({ title: 'The kubelet on worker-2 is stopped', tone: 'bad' });
 });

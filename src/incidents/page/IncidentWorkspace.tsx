@@ -81,7 +81,7 @@ export default function IncidentWorkspace({ session, relay, play }: Props) {
       <div class="q-status">
         {isLive ? (
           <TraceBar session={session}>
-            <Narration session={session} hint="Select anything in the diagram to inspect it." />
+            <Narration session={session} />
           </TraceBar>
         ) : (
           <LabStatus session={session} />

@@ -2,7 +2,7 @@ import type { LabSession } from '../session/lab-session.ts';
 import CodeText from '../../ui/CodeText.tsx';
 import { labStatus } from './status-text.ts';
 
-/** Replaces the narration line in an incident, where it would give away the fault. */
+/** Replaces the sentence in an incident, where it would give away the fault. */
 export default function LabStatus({ session }: { session: LabSession }) {
   const text = labStatus(session) ?? session.statusMessage.value;
   return (

@@ -1,106 +1,126 @@
-import { signal } from '@preact/signals';
-import type { Scene } from '../../../labs/host/protocol/protocol.ts';
-import { isHoldingBack, untaughtTermsOf } from '../essentials/held-back.ts';
-import type { LabSession } from '../session/lab-session.ts';
-import { namesCulprit } from '../session/culprit.ts';
-import { formatClock } from '../../ui/format-clock.ts';
-import { CHANGE_RANK } from './change.ts';
-import { LineQueue, type Line } from './line-queue.ts';
-import type * as Sentences from './sentences.ts';
+import { computed, effect, signal, type ReadonlySignal } from '@preact/signals';
+import { announce, dropClusterNews } from '../../ui/announce.ts';
 import { load } from '../../ui/loading/report.ts';
+import { isHoldingBack, untaughtTermsOf } from '../essentials/held-back.ts';
+import { namesCulprit } from '../session/culprit.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import type { Sentence } from './model/sentence.ts';
+import type * as Sentences from './sentences.ts';
 
-/** The minimum time that a line stays on screen, unless a new fault or repair replaces it. */
-const HOLD_MS = 2_200;
-/** With scenes further apart than this, the time of a change is only an upper bound. */
-const EXACT_US = 10_000_000;
+/** The lab's own message stays at least this long, and then until the sentence changes. */
+const MESSAGE_MS_MIN = 2_200;
+/** After this, it also gives way to an unchanged sentence that has something to report. */
+const MESSAGE_MS_MAX = 10_000;
+/** A lab's scene, history and steps arrive separately. Until they all have, nothing is news. */
+const OPENING_MS = 500;
 
 const narrators = new WeakMap<LabSession, Narrator>();
 
-/** A session has one narrator, which keeps listening while its line is off screen. */
+/** A session has one narrator, which outlasts its line's trips off screen. */
 export function narratorOf(session: LabSession): Narrator {
   const narrator = narrators.get(session) ?? new Narrator(session);
   narrators.set(session, narrator);
   return narrator;
 }
 
-/** Turns a session's scenes and messages into one line at a time. */
+/** Connects the sentence's model to a session, and to the screen reader. */
 class Narrator {
-  readonly line = signal<Line | undefined>(undefined);
-  /** True while there is still something to read. */
-  readonly isBusy = signal(false);
-  /** Undefined until they have loaded. */
-  readonly sentences = signal<typeof Sentences | undefined>(undefined);
-  #queue = new LineQueue();
-  #loops: Sentences.CrashLoops | undefined;
-  #scene: Scene | undefined;
-  #seenUs = 0;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly sentence: ReadonlySignal<Sentence | undefined>;
+  /** The lab's own message, while it takes the sentence's place. */
+  readonly message = signal('');
+  /** Nothing is spoken unless the line is on screen. */
+  isShown = (): boolean => false;
+  readonly #model = signal<typeof Sentences | undefined>(undefined);
 
   constructor(session: LabSession) {
-    session.run.subscribe(() => {
-      this.#queue = new LineQueue();
-      this.#loops = undefined;
-      this.#scene = session.scene.peek();
-      this.#publish();
+    const { boot, disclosure, history, isReady } = session;
+    const untilUs = computed(() =>
+      history.isLookingBack.value ? history.shownScene.value?.atUs : undefined,
+    );
+    const events = computed(
+      () =>
+        this.#model.value?.eventsBetween(
+          history.entries.value,
+          history.stepStartUs.value,
+          untilUs.value,
+        ) ?? [],
+    );
+    this.sentence = computed(() => {
+      const scene = history.shownScene.value;
+      if (!scene || !isReady.value) return undefined;
+      return this.#model.value?.describeCluster({
+        scene,
+        sinceUs: history.stepStartUs.value,
+        events: events.value,
+        disclosure: disclosure.value,
+        isSpoiler: (text) => namesCulprit(session, text),
+        untaught: isHoldingBack(session) ? untaughtTermsOf(session) : [],
+      });
     });
-    session.statusMessage.subscribe((text) => {
-      if (text !== '') this.#queue.interrupt({ subject: '', rank: CHANGE_RANK.cause, text });
-      else if (this.#queue.current?.time === undefined) {
-        this.#queue.current = undefined;
-        this.#queue.advance();
-      }
-      this.#publish();
-    });
-    // Unlike the scene signal, this also fires for scenes in which nothing has changed.
-    session.onTraffic.add(() => this.#see(session));
-    session.boot.subscribe((state) => {
+    this.#followMessages(session);
+    boot.subscribe((state) => {
       // A restored lab may have a fault to name as soon as it's ready.
-      if (state === 'ready' || state === 'replaying' || state === 'preparing') this.#load(session);
+      if (state === 'ready' || state === 'replaying' || state === 'preparing')
+        void this.#load(session);
     });
   }
 
-  #load(session: LabSession): void {
-    if (this.sentences.peek()) return;
-    void load('The narration', import('./sentences.ts')).then((sentences) => {
-      if (!sentences) return;
-      this.sentences.value = sentences;
-      this.#see(session);
+  async #load(session: LabSession): Promise<void> {
+    const model = await load('The narration', import('./sentences.ts'));
+    if (!model || this.#model.peek()) return;
+    this.#model.value = model;
+    this.#speak(
+      session,
+      new model.SentenceSpeech((text) => this.isShown() && announce(text, 'cluster', 'sentence')),
+    );
+  }
+
+  #speak(session: LabSession, speech: Sentences.SentenceSpeech): void {
+    const { disclosure, history, isLive, onCommand, onFault, run } = session;
+    let quietUntilMs = 0;
+    const stayQuiet = (): void => {
+      quietUntilMs = performance.now() + OPENING_MS;
+      speech.reset(this.sentence.peek());
+    };
+    isLive.subscribe(stayQuiet);
+    run.subscribe(stayQuiet);
+    // What's still waiting to be spoken may be a puzzle's answer by now.
+    disclosure.subscribe((shown) => shown === 'all' || dropClusterNews());
+    onCommand.add(() => speech.handleAction());
+    onFault.add(() => {
+      quietUntilMs = 0;
+      speech.handleAction();
+    });
+    effect(() => {
+      const [sentence, lookBackUs] = [this.sentence.value, history.lookBackUs.value];
+      if (isLive.value && performance.now() >= quietUntilMs) speech.update(sentence, lookBackUs);
+      else speech.reset(sentence);
     });
   }
 
-  #see(session: LabSession): void {
-    const { scene, boot, clock } = session;
-    const [before, after] = [this.#scene, scene.peek()];
-    // Don't narrate changes during a boot or a replay.
-    if (before && after && before !== after && boot.peek() === 'ready') {
-      const sentences = this.sentences.peek();
-      // Keep the earlier scene, so that the change is narrated once they have loaded.
-      if (!sentences) return;
-      const { CrashLoops, isSideEffect, narrate } = sentences;
-      const isCatchUp = after.atUs - this.#seenUs > EXACT_US;
-      const time = (isCatchUp ? 'By ' : '') + formatClock(after.atUs).slice(0, -2);
-      // The order of changes within a gap is unknown, so only the most important one is shown.
-      const untaught = isHoldingBack(session) ? untaughtTermsOf(session) : [];
-      const changes = narrate(before, after, (this.#loops ??= new CrashLoops()))
-        .filter((one) => !namesCulprit(session, one.text) && !isSideEffect(one, untaught))
-        .slice(0, isCatchUp ? 1 : undefined);
-      this.#queue.add(changes.map((change) => ({ ...change, time })));
-      if (after.cluster) this.#queue.dropOutdated(after.cluster);
-      this.#publish();
-    }
-    this.#scene = after;
-    this.#seenUs = Math.max(after?.atUs ?? 0, clock.peek().nowUs);
-  }
-
-  #publish(): void {
-    const { current, isHeld } = this.#queue;
-    this.isBusy.value = isHeld;
-    if (current === this.line.peek()) return;
-    this.line.value = current;
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => {
-      this.#queue.advance();
-      this.#publish();
-    }, HOLD_MS);
+  #followMessages({ onFault, statusMessage }: LabSession): void {
+    const age = signal<'new' | 'read' | 'old'>('new');
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let covered: string | undefined;
+    const release = (oldInMs: number): void => {
+      clearTimeout(timer);
+      age.value = 'read';
+      timer = setTimeout(() => (age.value = 'old'), oldInMs);
+    };
+    statusMessage.subscribe((text) => {
+      clearTimeout(timer);
+      covered = this.sentence.peek()?.lead;
+      age.value = 'new';
+      this.message.value = text;
+      if (text) timer = setTimeout(() => release(MESSAGE_MS_MAX - MESSAGE_MS_MIN), MESSAGE_MS_MIN);
+    });
+    // A fault's notice mustn't hide what the fault does. The notice may be set in a batch.
+    onFault.add(() => queueMicrotask(() => release(MESSAGE_MS_MIN)));
+    effect(() => {
+      const sentence = this.sentence.value;
+      covered ??= sentence?.lead;
+      if (age.value === 'new' || !sentence || sentence.isIdle) return;
+      if (age.value === 'old' || sentence.lead !== covered) this.message.value = '';
+    });
   }
 }

@@ -1,6 +1,3 @@
-/* All that describes a cluster. Nothing is narrated during a boot, so this loads after it. */
-export { CrashLoops } from './crash-loops.ts';
-export { currentFault } from './current-fault.ts';
-export { queryOfLine } from './line-query.ts';
-export { narrate } from './narrate.ts';
-export { isSideEffect } from './side-effects.ts';
+/* All that describes a cluster. Nothing is described during a boot, so this loads after it. */
+export { describeCluster, eventsBetween } from './model/index.ts';
+export { SentenceSpeech } from './sentence-speech.ts';

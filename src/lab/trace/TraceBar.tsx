@@ -9,7 +9,7 @@ interface Props {
 }
 
 /**
- * Shows the trace player while a trace is open, and otherwise its children (the narration line). A
+ * Shows the trace player while a trace is open, and otherwise its children (the sentence). A
  * warning that the lab is paused takes priority over the player.
  */
 export default function TraceBar({ session, children }: Props) {

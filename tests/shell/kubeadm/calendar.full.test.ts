@@ -9,7 +9,8 @@ import { findFileActions } from '../../../labs/host/repair/files.ts';
 import type { Session } from '../../../labs/host/session.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
 import { stackedTopology, withKubeadm } from '../../../labs/topology/spec.ts';
-import { describeExpiry, hostChanges } from '../../../src/lab/narration/host-changes.ts';
+import { hostChanges } from '../../../labs/observers/history/events/host-changes.ts';
+import { say } from '../../site/lab/narration/say.ts';
 import { componentsOf } from '../../../src/diagram/scene/scene-queries.ts';
 import { run, wait } from '../../host/records/terminal.ts';
 
@@ -136,12 +137,12 @@ describe('after 366 days', () => {
 
   it('the diagram shows the expired certificate', () => {
     const readState = observeCluster(session.cluster);
-    expect(describeExpiry({ ...session.takeScene(), cluster: readState() })).toBe(
+    expect(say({ ...session.takeScene(), cluster: readState() })).toContain(
       'The API server certificate has expired on cp-1.',
     );
   });
 
-  it('the event line reports when the certificate is valid again', () => {
+  it('the history reports when the certificate is valid again', () => {
     const cluster = observeCluster(session.cluster)();
     const expired = { ...session.takeScene(), cluster };
     const renewed = structuredClone(expired);

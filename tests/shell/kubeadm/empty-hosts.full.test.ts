@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { SECOND } from '../../../labs/cluster/kernel/index.ts';
 import { detailsOf } from '../../../src/lab/inspector/details/index.ts';
-import { currentFault } from '../../../src/lab/narration/current-fault.ts';
+import { say } from '../../site/lab/narration/say.ts';
 import { drawView } from '../../../src/diagram/index.ts';
 import { isProblem } from '../../../src/diagram/shapes/appearance.ts';
 import { geometryFlaws } from '../../site/diagram/geometry-flaws.ts';
@@ -45,7 +45,7 @@ describe('building a stacked cluster', () => {
 
   test('empty hosts are ready at once, and look empty rather than broken', () => {
     expect(lab.session.nowUs).toBeLessThan(SECOND);
-    expect(currentFault(lab.scene())?.text).toContain('The hosts are empty');
+    expect(say(lab.scene())).toContain('The hosts are empty');
     expectNoFaultsDrawn(lab);
     expect(lab.run('ssh cp-1 kubeadm version; true')).not.toContain('not part of this lab');
     // The kubelet now restarts every ten seconds, waiting for its configuration.

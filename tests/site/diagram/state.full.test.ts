@@ -7,7 +7,7 @@ import { drawView } from '../../../src/diagram/index.ts';
 import type { Box, Drawing } from '../../../src/diagram/shapes/shapes.ts';
 import { summarize } from '../../../src/diagram/summary.ts';
 import { detailsOf } from '../../../src/lab/inspector/details/index.ts';
-import { hostChanges } from '../../../src/lab/narration/host-changes.ts';
+import { hostChanges } from '../../../labs/observers/history/events/host-changes.ts';
 import { openObservedCluster, type ObservedLab } from '../../observers/observed-lab.ts';
 import { run } from '../../topology/playground-lab.ts';
 import { geometryFlaws, touches } from './geometry-flaws.ts';

@@ -39,8 +39,8 @@ function* quorumChanges(before: Scene, after: Scene): Generator<ClusterEvent> {
     const text = etcd.hasQuorum
       ? `etcd has quorum: ${count}.`
       : `etcd lost quorum: ${count}, so writes fail.`;
-    const label = etcd.hasQuorum ? 'quorum back' : 'quorum lost';
-    yield { subject: 'quorum', rank: RANK.outage, text, label };
+    const label = etcd.members > 1 && (etcd.hasQuorum ? 'quorum back' : 'quorum lost');
+    yield { subject: 'quorum', rank: RANK.outage, text, ...(label && { label }) };
   } else if (old.members !== etcd.members) {
     yield reaction('membership', `etcd’s membership changed: ${count}.`);
   }

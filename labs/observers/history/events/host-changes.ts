@@ -15,7 +15,7 @@ export function* hostChanges(before: Scene, after: Scene): Generator<ClusterEven
       .filter(([old, now]) => old.isOn !== isOn && now.isOn === isOn)
       .map(([{ name }]) => name);
     if (names.length === 0) continue;
-    const list = formatList(names);
+    const list = formatList(names, Infinity);
     yield cause(`power/${list}`, `${list} powered ${isOn ? 'on' : 'off'}.`);
   }
   yield* linkChanges(before, after);

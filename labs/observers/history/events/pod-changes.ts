@@ -1,6 +1,6 @@
 import { countOf } from '../../inside/wording.ts';
 import type { ClusterState, PodState } from '../../state/state-shape.ts';
-import type { ClusterEvent } from '../history-shape.ts';
+import type { ClusterEvent, PodChange } from '../history-shape.ts';
 import { nameKey, qualifiedName, RANK } from './change.ts';
 import { isAwaitingRestart, type CrashLoops } from './crash-loops.ts';
 
@@ -41,9 +41,19 @@ export function* podChanges(
     known.delete(key);
   }
   for (const pod of known.values())
-    if (pod.status !== 'Terminating') add(pod, [RANK.reaction, 'was deleted']);
+    if (pod.status !== 'Terminating') add(pod, [RANK.reaction, 'was deleted', 'deleted']);
+  const evicted = [...groups.values()].filter(({ first }) => first.isEvicted);
   for (const { first, update, count } of groups.values()) {
-    const [rank, text] = update;
+    const [rank, text, change] = update;
+    const { name, namespace, owner, replicaSet } = first;
+    const pod = change && {
+      change,
+      count,
+      namespace,
+      name,
+      ...(owner && { owner: owner.name }),
+      ...(replicaSet && { replicaSet }),
+    };
     const where = first.namespace === 'default' ? '' : ` in ${first.namespace}`;
     const pluralText = text
       .replace(/^was/, 'were')
@@ -52,12 +62,20 @@ export function* podChanges(
       .replace(' its ', ' their ');
     const sentence =
       count === 1 ? `Pod ${qualifiedName(first)} ${text}.` : `${count} pods${where} ${pluralText}.`;
-    const label = first.isEvicted && `${count === 1 ? 'pod' : 'pods'} evicted`;
-    yield { subject: `pod/${nameKey(first)}`, rank, text: sentence, ...(label && { label }) };
+    const label =
+      first === evicted[0]?.first &&
+      `${count === 1 && evicted.length === 1 ? 'pod' : 'pods'} evicted`;
+    yield {
+      subject: `pod/${nameKey(first)}`,
+      rank,
+      text: sentence,
+      ...(label && { label }),
+      ...(pod && { pod }),
+    };
   }
 }
 
-type PodUpdate = readonly [rank: number, predicate: string];
+type PodUpdate = readonly [rank: number, predicate: string, change?: PodChange['change']];
 
 function podUpdate(
   old: PodState | undefined,
@@ -69,7 +87,9 @@ function podUpdate(
   const fate = !pod.owner && !pod.isFinished ? ', with no controller to replace it' : '';
   if (status === 'Terminating') {
     if (old?.status === status) return undefined;
-    return [RANK.reaction, pod.isEvicted ? `was evicted from ${node}${fate}` : 'was deleted'];
+    return pod.isEvicted
+      ? [RANK.reaction, `was evicted from ${node}${fate}`]
+      : [RANK.reaction, 'was deleted', 'deleted'];
   }
   const failure = failureOf(old, pod, loops);
   if (failure) return [RANK.workload, failure];
@@ -90,11 +110,13 @@ function podUpdate(
     return [
       RANK.workload,
       node ? `was created and assigned to ${node}` : 'was created, with no node yet',
+      'created',
     ];
-  if (node !== old.node && node) return [RANK.workload, `was assigned to ${node}`];
+  if (node !== old.node && node) return [RANK.workload, `was assigned to ${node}`, 'assigned'];
   if (loops.changeOf(pod) === 'ended' && pod.isReady) return [RANK.workload, 'stopped crashing'];
   if (loops.has(pod)) return undefined;
-  if (pod.restarts > old.restarts) return [RANK.workload, `had a container restarted on ${node}`];
+  if (pod.restarts > old.restarts)
+    return [RANK.workload, `had a container restarted on ${node}`, 'restarted'];
   if (status === 'Completed' && pod.isFinished && !old.isFinished)
     return [RANK.detail, 'completed'];
   // A pod with an owner is skipped, because readiness is reported for its workload as a whole.

@@ -3,8 +3,10 @@ import { findLesson, lessons } from '../../../../labs/lessons/index.ts';
 import { readPageSource } from '../../../../src/curriculum/page-files.ts';
 import { positionOfLab, VIEWS } from '../../../../src/lab/essentials/introductions.ts';
 import { findUntaughtTerms, TERMS, type Term } from '../../../../src/lab/essentials/terms.ts';
-import { CHANGE_RANK } from '../../../../src/lab/narration/change.ts';
-import { isSideEffect } from '../../../../src/lab/narration/side-effects.ts';
+import { isAside } from '../../../../src/lab/narration/model/sentence.ts';
+import { stackedTopology } from '../../../../labs/topology/spec.ts';
+import { fakeScene } from '../../diagram/fake-scene.ts';
+import { say } from '../narration/say.ts';
 import { splitAtTerms } from '../../../../src/ui/glossary-terms.ts';
 
 const labs = lessons
@@ -70,16 +72,21 @@ test('a term links to the glossary until its step, and only in Essentials', () =
   expect(findLinks(text, untaughtAt('wish', 'no-node'))).toEqual([]);
 });
 
-test('the status line skips side effects on untaught things, but never the reader’s action', () => {
-  const isSkipped = (rank: number, text: string, lab: string, step: string): boolean =>
-    isSideEffect({ subject: '', rank, text }, untaughtAt(`essentials-${lab}`, step));
-  const { cause, reaction } = CHANGE_RANK;
+test('the sentence skips side effects on untaught things, but never the reader’s action', () => {
+  const isSkipped = (text: string, lab: string, step: string): boolean =>
+    isAside(text, untaughtAt(`essentials-${lab}`, step));
   const lease = 'kube-scheduler on cp-1 acquired the Lease and is now the leader.';
-  expect(isSkipped(reaction, lease, 'control-plane', 'scheduler')).toBe(true);
-  expect(isSkipped(reaction, lease, 'stacked', 'leader-election')).toBe(false);
+  expect(isSkipped(lease, 'control-plane', 'scheduler')).toBe(true);
+  expect(isSkipped(lease, 'stacked', 'leader-election')).toBe(false);
   const proxy = 'kube-proxy on worker-1 stopped.';
-  expect(isSkipped(reaction, proxy, 'control-plane', 'outage')).toBe(true);
-  expect(isSkipped(cause, proxy, 'control-plane', 'outage')).toBe(false);
+  expect(isSkipped(proxy, 'control-plane', 'outage')).toBe(true);
+  const scene = fakeScene(stackedTopology(1, 2), 'healthy', 0);
+  Object.assign(
+    scene.cluster!.components.find(({ name }) => name === 'kube-proxy')!,
+    { status: 'stopped' },
+  );
+  const untaught = untaughtAt('essentials-control-plane', 'outage');
+  expect(say(scene, { untaught })).toMatch(/^kube-proxy on \S+ is stopped/);
   const node = 'Node worker-1 is NotReady: its kubelet stopped sending heartbeats.';
-  expect(isSkipped(reaction, node, 'control-plane', 'nodes')).toBe(false);
+  expect(isSkipped(node, 'control-plane', 'nodes')).toBe(false);
 });

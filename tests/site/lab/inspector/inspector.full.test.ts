@@ -3,6 +3,7 @@ import { recentLogs } from '../../../../labs/host/server/recent-logs.ts';
 import { detailsOf } from '../../../../src/lab/inspector/details/index.ts';
 import { targetId, type Target } from '../../../../src/diagram/target.ts';
 import { openObservedLab, type ObservedLab } from './observed-lab.ts';
+import { say } from '../narration/say.ts';
 
 const shop = { namespace: 'default', name: 'shop' };
 const deployment: Target = { type: 'workload', kind: 'Deployment', ...shop };
@@ -106,6 +107,7 @@ test('stopping etcd is narrated before the load balancer reacts', () => {
 test('a dead worker looks healthy in the API until its pods are evicted', () => {
   lab.perform(worker, 'Power off');
   expect(lab.wait(1)).toEqual(['worker-1 powered off.']);
+  expect(say(lab.scene())).toContain('Pod web-1 has no controller, so nothing will replace it.');
   const unreplaced = lab
     .scene()
     .cluster!.pods.filter(({ name, namespace }) =>
@@ -151,4 +153,6 @@ test('an etcd-only lab can be inspected and is narrated', async () => {
     .machines.find(({ units }) => units.some(({ etcd }) => etcd?.role === 'leader'))!;
   ring.perform({ type: 'host', host: leader.name }, 'Power off');
   expect(ring.wait(5).at(-1)).toMatch(/was elected etcd leader for term \d/);
+  expect(ring.labels.at(-1)).toBe('new etcd leader');
+  expect(say(ring.scene())).toContain(`Writes still work without ${leader.name}. etcd has 2 of 3`);
 });

@@ -16,13 +16,15 @@ export interface ObservedLab {
   perform(target: Target, label: string): void;
   /** Returns everything narrated since the previous wait. */
   wait(seconds: number): string[];
+  /** The turning points of all waits so far. */
+  readonly labels: readonly string[];
 }
 
 export async function openObservedLab(id: string): Promise<ObservedLab> {
   const lesson = findLesson(id)!;
-  const { readState: read, session } = await openObserved(lesson);
-  const scene = (): Scene => ({ ...session.takeScene(), ...(read && { cluster: read() }) });
+  const { readScene: scene, session } = await openObserved(lesson);
   const compare = followEvents();
+  const labels: string[] = [];
   let before = scene();
   const run = (command: string): string => {
     const terminal = 'workstation';
@@ -46,8 +48,9 @@ export async function openObservedLab(id: string): Promise<ObservedLab> {
       session.runTo(session.nowUs + SECOND);
       const after = scene();
       const changes = compare(before, after);
+      labels.push(...changes.flatMap(({ label }) => label ?? []));
       before = after;
       return changes.map(({ text }) => text);
     });
-  return { session, scene, run, perform, wait };
+  return { session, scene, run, perform, wait, labels };
 }

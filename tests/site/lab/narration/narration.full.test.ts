@@ -1,6 +1,7 @@
 /* Tests the narration of changes in a running cluster. The tests share one and run in order. */
 import { beforeAll, expect, test } from 'vitest';
 import { openObservedLab, type ObservedLab } from '../inspector/observed-lab.ts';
+import { say } from './say.ts';
 
 let lab: ObservedLab;
 
@@ -31,6 +32,7 @@ test('a failure that the kubelet keeps retrying is narrated once', () => {
     expect.stringContaining('Pod typo can’t pull its image'),
   ]);
   expect(later).toEqual([]);
+  expect(say(lab.scene())).toContain('in a crash loop');
   lab.run('kubectl delete deployment,service fails');
   after('kubectl delete pods --all');
 });
@@ -94,6 +96,7 @@ test('stale proxy rules are narrated only while kube-proxy can’t update them',
     'The rules for Service late on worker-1 are missing: kube-proxy is frozen.',
     'The rules for Service shop on worker-1 are stale: kube-proxy is frozen.',
   ]);
+  expect(say(lab.scene())).toMatch(/kube-proxy.*rules/);
   expect(after('ssh worker-1 pkill -CONT kube-proxy')).toContain(
     'The rules for Service shop on worker-1 are up to date again.',
   );
@@ -132,4 +135,6 @@ test('the narration reports when two load balancers hold the virtual IP', async 
   expect(vip(after('ssh lb-1 systemctl kill -s SIGSTOP keepalived'))).toEqual([both]);
   after('ssh lb-1 systemctl kill -s SIGCONT keepalived');
   expect(vip(after('ssh lb-1 systemctl stop keepalived')).at(-1)).toBe('lb-2 took the virtual IP.');
+  expect(lab.labels).toContain('virtual IP moved');
+  expect(say(lab.scene())).toBe('keepalived on lb-1 is stopped. lb-2 holds the virtual IP.');
 });

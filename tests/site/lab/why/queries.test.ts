@@ -2,9 +2,7 @@ import { expect, test } from 'vitest';
 import type { ClusterState, Scene } from '../../../../labs/host/protocol/protocol.ts';
 import { stackedTopology } from '../../../../labs/topology/spec.ts';
 import { queryOfTarget } from '../../../../src/lab/inspector/why-query.ts';
-import { currentFault } from '../../../../src/lab/narration/current-fault.ts';
-import { queryOfLine } from '../../../../src/lab/narration/line-query.ts';
-import { followEvents } from '../../../../labs/observers/history/events/index.ts';
+import { describeCluster } from '../../../../src/lab/narration/model/index.ts';
 import { healthKey } from '../../../../src/lab/why/use-has-changed.ts';
 import { fakeScene } from '../../diagram/fake-scene.ts';
 
@@ -66,14 +64,13 @@ test.each([
   ['pod/web', noImage],
   ['Deployment/web', short],
   ['service/web', noEndpoints],
-])('the status line asks about %s until it’s repaired', (subject, scene) => {
-  const [line] = followEvents()(healthy, scene);
-  expect(queryOfLine(scene, line!.subject)?.subject).toBe(subject);
-  expect(queryOfLine(healthy, line!.subject)).toBeUndefined();
+])('the sentence asks about %s until it’s repaired', (subject, scene) => {
+  expect(describeCluster({ scene })?.query?.subject).toBe(subject);
+  expect(describeCluster({ scene: healthy })?.query).toBeUndefined();
 });
 
 test('a lab that opens broken can be asked about its fault', () => {
-  expect(queryOfLine(stopped, currentFault(stopped)!.subject)).toEqual({ subject: 'cp-2/etcd' });
+  expect(describeCluster({ scene: stopped })?.query).toEqual({ subject: 'cp-2/etcd' });
 });
 
 test('an answer goes out of date with the cluster’s health, not with time', () => {

@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest';
 import type { ClusterState, Scene } from '../../../../labs/host/protocol/protocol.ts';
 import { stackedTopology } from '../../../../labs/topology/spec.ts';
-import { CrashLoops } from '../../../../src/lab/narration/crash-loops.ts';
-import { LineQueue } from '../../../../src/lab/narration/line-queue.ts';
-import { narrate } from '../../../../src/lab/narration/narrate.ts';
+import { followEvents } from '../../../../labs/observers/history/events/index.ts';
 import { fakeScene } from '../../diagram/fake-scene.ts';
+import { say } from './say.ts';
 
 const base = fakeScene(stackedTopology(1, 2), 'healthy', 1);
 const cluster: ClusterState = base.cluster!;
@@ -27,32 +26,36 @@ function scene(isReady: boolean, exits: number): Scene {
   return { ...base, cluster: { ...cluster, pods: [pod], workloads, services } };
 }
 
-/** What the reader sees after these scenes have arrived in quick succession. */
-function shown(...scenes: readonly Scene[]): string[] {
-  const [queue, loops] = [new LineQueue(), new CrashLoops()];
-  for (const [at, after] of scenes.slice(1).entries()) {
-    queue.add(narrate(scenes[at]!, after, loops));
-    queue.dropOutdated(after.cluster!);
-  }
-  const texts: string[] = [];
-  for (; queue.isHeld; queue.advance()) texts.push(queue.current!.text);
-  return texts;
+function eventsOf(...scenes: readonly Scene[]) {
+  const compare = followEvents();
+  return scenes
+    .slice(1)
+    .flatMap((after, atUs) => compare(scenes[atUs]!, after).map((event) => ({ ...event, atUs })));
 }
 
-test('ready counts are narrated only while they are current', () => {
-  expect(shown(scene(false, 0), scene(true, 0))).toEqual([
+const reported = (...scenes: readonly Scene[]): string[] =>
+  eventsOf(...scenes).map(({ text }) => text);
+
+test('ready counts are reported', () => {
+  expect(reported(scene(false, 0), scene(true, 0))).toEqual([
     'Deployment shop has 1 of 1 pod ready.',
     'Service shop has 1 ready endpoint.',
   ]);
+});
+
+test('pods that haven’t changed aren’t read', () => {
+  const pods = new Proxy(cluster.pods, { get: () => expect.unreachable() });
+  const same = (): Scene => ({ ...base, cluster: { ...cluster, pods } });
+  expect(reported(same(), same())).toEqual([]);
 });
 
 test.each([1, 2])(
   'a pod isn’t narrated as ready after its container has exited %i times',
   (exits) => {
     const runs = Array.from({ length: exits }, (_, at) => [scene(true, at), scene(false, at + 1)]);
-    const text = shown(scene(false, 0), ...runs.flat()).join('\n');
+    const text = say(scene(false, exits), { events: eventsOf(scene(false, 0), ...runs.flat()) });
     expect(text).not.toMatch(/1 of 1 pod ready|1 ready endpoint/);
-    expect(text).toMatch(exits === 1 ? /OOMKilled/ : /crash loop/);
+    expect(text).toMatch(exits === 1 ? /out of memory/ : /crash loop/);
   },
 );
 
@@ -63,6 +66,6 @@ test('a pod that lands on a node as its taint is removed isn’t said to await e
     cluster: { ...cluster, pods },
   });
   const doomed = withPods({ ...pod, evictionUs: base.atUs + 300_000_000 });
-  expect(shown(withPods(), doomed).join()).toMatch(/was created and assigned/);
-  expect(shown(withPods(pod), doomed).join()).toMatch(/will be evicted in about 5 minutes/);
+  expect(reported(withPods(), doomed).join()).toMatch(/was created and assigned/);
+  expect(reported(withPods(pod), doomed).join()).toMatch(/will be evicted in about 5 minutes/);
 });

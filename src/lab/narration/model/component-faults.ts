@@ -1,0 +1,139 @@
+/* Components that aren't doing their job, and what the cluster lacks without them. */
+import type { ComponentState, Scene } from '../../../../labs/host/protocol/protocol.ts';
+import { hasFailingServer, lacksApi } from '../../../diagram/scene/failing-servers.ts';
+import { componentsOf } from '../../../diagram/scene/scene-queries.ts';
+import { plural } from '../../../ui/plural.ts';
+import { formatWhatWorks } from './outages.ts';
+import {
+  askAbout,
+  askComponent,
+  formatHosts,
+  formatPods,
+  formatQuorum,
+  formatStatus,
+  hasReplicas,
+  isLive,
+  qualifiedName,
+  replicasOf,
+  victimsOf,
+} from './phrases.ts';
+import { isAside, type Moment, type Sentence } from './sentence.ts';
+
+type Effect = Pick<Sentence, 'rest'> & Partial<Sentence>;
+
+const ELECTED = [
+  ['kube-controller-manager', 'controller manager', withoutControllers],
+  ['kube-scheduler', 'scheduler', withoutScheduler],
+] as const;
+
+/** From likely causes to likely effects. */
+const STATUS_ORDER = ['stopped', 'frozen', 'crashing', 'absent', 'running', 'starting'];
+
+/** A scheduler or a controller manager of which no replica is working. */
+export function* leaderFaults({ scene, untaught }: Moment): Generator<Sentence> {
+  const waits: Sentence[] = [];
+  for (const [name, noun, effectOf] of ELECTED) {
+    const all = componentsOf(scene).filter((one) => one.name === name && one.status !== 'absent');
+    const running = all.filter(({ status }) => status === 'running');
+    if (all.length === 0 || running.some(({ role }) => role !== 'standby')) continue;
+    const broken = all.find((one) => !running.includes(one)) ?? all[0]!;
+    const standby = running.find((one) => !lacksApi(scene.cluster, one));
+    const state = standby
+      ? 'isn’t active yet'
+      : running.length > 0
+        ? 'can’t reach the API'
+        : formatStatus(broken);
+    const lead = all.length > 1 ? `No ${noun} is active` : `The ${noun} ${state}`;
+    const fault: Sentence = { lead, tone: 'bad', query: askComponent(broken), ...effectOf(scene) };
+    const rest = `${all.length > 1 ? `A standby ${noun}` : 'It'} takes over once the old Lease expires.`;
+    const isFailover = all.length > 1 && !fault.victims;
+    if (standby?.leaseExpiryUs === undefined) yield fault;
+    else
+      waits.push({
+        ...fault,
+        tone: 'waiting',
+        isFailover,
+        ...(!isAside(rest, untaught) && { rest }),
+      });
+  }
+  yield* waits;
+}
+
+function withoutScheduler({ cluster }: Scene): Effect {
+  const pending = cluster!.pods.filter((pod) => isLive(pod) && !pod.node && !pod.awaitedScheduler);
+  if (pending.length === 0)
+    return { rest: 'Running pods carry on, but new ones won’t get a node.' };
+  return {
+    rest: `${formatPods(pending, 'stays', 'stay')} Pending, because nothing assigns pods to nodes.`,
+    query: askAbout('pod', pending[0]!),
+    victims: victimsOf(pending),
+  };
+}
+
+function withoutControllers(scene: Scene): Effect {
+  for (const one of scene.cluster!.workloads) {
+    if (!hasReplicas(one) || one.ready >= one.desired!) continue;
+    const missing = one.desired! - replicasOf(scene, one).length;
+    const rest = `Nothing creates the ${plural(missing, 'pod')} that ${qualifiedName(one)} is missing.`;
+    if (missing > 0) return { rest, victims: [one.name] };
+  }
+  return { rest: 'Running pods carry on, but a lost one won’t be replaced.' };
+}
+
+export function* componentFaults(scene: Scene): Generator<Sentence> {
+  const broken = componentsOf(scene)
+    .filter(
+      ({ problem, status }) => status !== 'off' && (problem ?? !/running|absent/.test(status)),
+    )
+    .sort((a, b) => STATUS_ORDER.indexOf(a.status) - STATUS_ORDER.indexOf(b.status));
+  for (const one of broken) {
+    const state = formatStatus(one);
+    const alike = broken.filter(
+      (other) => other.name === one.name && formatStatus(other) === state,
+    );
+    if (alike[0] !== one) continue;
+    const hosts = formatHosts(alike.map(({ host }) => host));
+    const lead =
+      one.problem === 'cert expired'
+        ? `The API server certificate has expired on ${hosts}`
+        : `${one.name} on ${hosts} ${state}`;
+    yield one.status === 'starting'
+      ? { lead, rest: '', tone: 'good' }
+      : { lead, tone: 'good', query: askComponent(one), ...withoutComponent(scene, one) };
+  }
+  for (const one of componentsOf(scene)) {
+    if (one.name !== 'kube-proxy' || one.status !== 'running') continue;
+    if (!hasFailingServer(scene.cluster!, one)) continue;
+    const lead = `kube-proxy on ${one.host} can’t reach the API`;
+    yield { lead, query: askComponent(one), ...withoutComponent(scene, one), tone: 'good' };
+  }
+}
+
+function withoutComponent(scene: Scene, { host, name }: ComponentState): Effect {
+  const peers = componentsOf(scene).filter(
+    (one) => one.name === name && one.status === 'running' && !one.problem,
+  );
+  const leader = peers.find(({ role }) => role === 'leader')?.host;
+  const isUp = scene.health?.api?.level === 'up';
+  if (name === 'kube-proxy') {
+    const stale = scene.cluster!.services.find(({ expectedRules }) => expectedRules[host]);
+    const rest = stale
+      ? `The node’s rules for Service ${qualifiedName(stale)} are ${stale.rules[host] ? 'stale' : 'missing'}.`
+      : 'Its rules still forward requests, but nothing updates them.';
+    return { rest, tone: 'bad' };
+  }
+  if (name === 'containerd')
+    return { rest: 'Running containers carry on, but no new one can start.', tone: 'bad' };
+  if (name === 'etcd')
+    return {
+      rest: `${isUp ? `${scene.cluster ? 'The API still works' : 'Writes still work'}: ` : ''}${formatQuorum(scene)}.`,
+    };
+  if (name === 'kube-apiserver' && isUp && peers.length > 0)
+    return {
+      rest: `The API still works: requests go to ${formatHosts(peers.map((one) => one.host))}.`,
+    };
+  if (!leader) return { rest: formatWhatWorks(scene) };
+  return name.startsWith('kube-')
+    ? { rest: `The one on ${leader} holds the Lease, and does the work.` }
+    : { rest: `${leader} holds the virtual IP.` };
+}

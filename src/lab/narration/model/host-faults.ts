@@ -1,0 +1,98 @@
+/* Power, the network and disks, and hosts that aren't set up yet. */
+import type { Scene } from '../../../../labs/host/protocol/protocol.ts';
+import {
+  componentsOf,
+  linksBetween,
+  quorumOf,
+  raftStateOf,
+} from '../../../diagram/scene/scene-queries.ts';
+import { formatWhatWorks } from './outages.ts';
+import { askComponent, formatHosts, formatQuorum, hostsAre } from './phrases.ts';
+import type { Sentence } from './sentence.ts';
+
+export function* missingParts(scene: Scene): Generator<Sentence> {
+  const components = componentsOf(scene);
+  const joining = scene.machines.find(({ isJoining }) => isJoining);
+  const rest = 'The diagram fills in as components start.';
+  const tone = 'waiting';
+  if (joining) yield { lead: `kubeadm is setting up ${joining.name}`, rest, tone };
+  if (components.some(({ problem }) => problem === 'no CNI yet'))
+    yield {
+      lead: 'There’s no pod network yet',
+      rest: 'Nodes stay NotReady until a CNI plugin is installed.',
+      tone,
+    };
+  if (quorumOf(scene).members === 0 && components.some(({ status }) => status === 'absent'))
+    yield { lead: 'The hosts are empty', rest, tone };
+}
+
+export function* hostFaults(scene: Scene): Generator<Sentence> {
+  const fault = (
+    lead: string,
+    hosts: readonly string[],
+    rest = formatWhatWorks(scene),
+  ): Sentence => {
+    const failing = componentsOf(scene).find(
+      ({ host, problem, status }) => hosts.includes(host) && (problem ?? status === 'crashing'),
+    );
+    return { lead, rest, tone: 'bad', query: failing && askComponent(failing) };
+  };
+  const holders = scene.machines
+    .filter(({ heldAddresses, isOn }) => isOn && heldAddresses?.length)
+    .map(({ name }) => name);
+  if (holders.length > 1) yield fault(`${formatHosts(holders)} both hold the virtual IP`, holders);
+  if (scene.links.length > 0) {
+    const { available, members } = quorumOf(scene);
+    const ends = scene.links.flatMap(({ from, to }) => [from, to]);
+    yield fault(
+      formatLinks(scene, ends),
+      ends,
+      available < members ? `${formatQuorum(scene)}.` : undefined,
+    );
+  }
+  for (const { closedPorts = [], disk, name } of scene.machines) {
+    if (raftStateOf(scene, name)?.hasNoSpace)
+      yield fault('etcd has a NOSPACE alarm', [name], 'It rejects new data.');
+    if (disk?.isFull)
+      yield { ...fault(`The disk on ${name} is full`, []), query: { subject: name } };
+    else if (disk)
+      yield fault(`The disk on ${name} is slow: each fsync takes ${disk.syncMs} ms`, [name]);
+    for (const port of closedPorts)
+      yield fault(`A firewall rule on ${name} blocks port ${port}`, [name]);
+  }
+  yield* powerFaults(scene, holders[0]);
+}
+
+/** Describes the host with the most faulty links, so that an isolated one is named as such. */
+function formatLinks(scene: Scene, ends: readonly string[]): string {
+  const count = (host: string): number => ends.filter((end) => end === host).length;
+  const [host = '', ...others] = [...new Set(ends)].sort((a, b) => count(b) - count(a));
+  const links = others.flatMap((other) => linksBetween(scene, host, other));
+  const { from, state, to } = links.find((link) => link.state === 'cut') ?? links[0]!;
+  const alike = links.filter((link) => link.state === state);
+  const peers = formatHosts(alike.map((link) => (link.from === host ? link.to : link.from)));
+  if (state !== 'cut') return `The network from ${host} to ${peers} is ${state}`;
+  return alike.length === 1
+    ? `Packets from ${from} to ${to} are being dropped`
+    : `${host} is partitioned from ${peers}`;
+}
+
+function* powerFaults(scene: Scene, holder: string | undefined): Generator<Sentence> {
+  const off = scene.machines.filter(({ isOn }) => !isOn);
+  const names = off.map(({ name }) => name);
+  if (off.length === 0) return;
+  const works = scene.cluster ? 'The API still works' : 'Writes still work';
+  const lead =
+    scene.health?.api?.level === 'up'
+      ? `${works} without ${formatHosts(names)}`
+      : `${hostsAre(names)} powered off`;
+  const { available, members } = quorumOf(scene);
+  const leader = componentsOf(scene).find(({ name, role }) => name === 'etcd' && role === 'leader');
+  let rest = '';
+  if (available < members)
+    rest = `${formatQuorum(scene)}.${leader ? ` Its leader is ${leader.host}.` : ''}`;
+  else if (off.some(({ role }) => role === 'control-plane'))
+    rest = 'One API server is enough, and etcd has lost no member.';
+  else if (holder) rest = `${holder} holds the virtual IP.`;
+  yield { lead, rest, tone: 'good', query: { subject: names[0]! } };
+}

@@ -1,0 +1,75 @@
+/*
+ * The sentence that says how a cluster is, and why. It's a pure function of one moment, so it's the
+ * same after a reload and while looking back. The first of these that applies is the sentence:
+ *
+ *   1. an outage of the API, then of the application
+ *   2. a fault that's still doing harm, then one that the cluster has survived
+ *   3. the reader's last change in this step
+ *   4. that all is well
+ *
+ * Aim at 105 characters, which is one line on a laptop. Never count down: it's also spoken.
+ */
+import type { HistoryEntry } from '../../../../labs/host/protocol/history.ts';
+import { componentFaults, leaderFaults } from './component-faults.ts';
+import { hostFaults, missingParts } from './host-faults.ts';
+import { describeHealthy, lastChanges } from './last-change.ts';
+import { nodeFaults } from './node-faults.ts';
+import { describeSymptoms, outages } from './outages.ts';
+import {
+  formatSentence,
+  isAside,
+  type Moment,
+  type Sentence,
+  type TimedEvent,
+} from './sentence.ts';
+import { workloadFaults } from './workload-faults.ts';
+
+export function describeCluster(moment: Moment): Sentence | undefined {
+  const { disclosure = 'all', isSpoiler, scene } = moment;
+  if (disclosure === 'none') return undefined;
+  const isSafe = (one: Sentence): boolean => !isSpoiler?.(formatSentence(one));
+  const found = disclosure === 'all' ? explain(moment, isSafe) : undefined;
+  if (found && isSafe(found)) return found;
+  const symptoms = describeSymptoms(scene);
+  return symptoms && [symptoms, { ...symptoms, rest: '' }].find(isSafe);
+}
+
+function explain(moment: Moment, isSafe: (one: Sentence) => boolean): Sentence {
+  const { scene } = moment;
+  const faults = [
+    ...missingParts(scene),
+    ...leaderFaults(moment),
+    ...nodeFaults(scene),
+    ...hostFaults(scene),
+    ...componentFaults(scene),
+    ...workloadFaults(scene),
+  ];
+  const [outage] = outages(scene, faults);
+  const harmful = outage ?? faults.find(({ isFailover, tone }) => tone !== 'good' && !isFailover);
+  if (harmful) return harmful;
+  const survived = faults.find(({ tone }) => tone === 'good');
+  const failover = faults.find(({ isFailover }) => isFailover);
+  if (survived && failover && !isAside('Lease', moment.untaught)) {
+    // The lead may have named the component already.
+    const isNamed = survived.query?.subject === failover.query?.subject;
+    const rest = isNamed
+      ? failover.rest.replace(/standby .* takes/, 'standby takes')
+      : failover.rest;
+    return { ...survived, rest, tone: 'waiting' };
+  }
+  const fault = survived ?? failover;
+  if (fault) return fault;
+  for (const change of lastChanges(moment)) if (isSafe(change)) return change;
+  return describeHealthy(moment);
+}
+
+/** What happens at the very start of a step is the end of the one before. */
+export function eventsBetween(
+  entries: readonly HistoryEntry[],
+  sinceUs: number,
+  untilUs = Infinity,
+): TimedEvent[] {
+  return entries
+    .filter(({ atUs }) => atUs > sinceUs && atUs <= untilUs)
+    .flatMap(({ atUs, events }) => events.map((event) => ({ ...event, atUs })));
+}

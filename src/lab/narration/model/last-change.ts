@@ -1,0 +1,250 @@
+/*
+ * What to say while nothing is broken. An event only chooses the topic: whatever is in the present
+ * tense comes from the scene, so that it can't go out of date.
+ */
+import type { EventRanks } from '../../../../labs/host/protocol/history.ts';
+import type { PodState, Scene } from '../../../../labs/host/protocol/protocol.ts';
+import { componentsOf, quorumOf } from '../../../diagram/scene/scene-queries.ts';
+import { plural } from '../../../ui/plural.ts';
+import {
+  appWorkload,
+  askAbout,
+  formatAppReplicas,
+  formatHosts,
+  formatPods,
+  formatQuorum,
+  formatReplicas,
+  hasReplicas,
+  hostsAre,
+  isLive,
+  podName,
+  qualifiedName,
+  replicasOf,
+} from './phrases.ts';
+import { isAside, type Moment, type Sentence, type TimedEvent } from './sentence.ts';
+
+const CAUSE: EventRanks['cause'] = 4;
+/** Subjects of a lower rank that only change because someone asked. */
+const DELIBERATE = /^(taint\/|member|outcome\/|alarm|certificates|request)/;
+/** Subjects that are news if nothing else is. */
+const NOTABLE = /^(leader\/etcd|node\/|virtual-ip)/;
+/** Components that start this soon after their host are part of its boot. */
+const BOOT_US = 60_000_000;
+/** An event is noticed up to a second late, and a pod's creation time is rounded down. */
+const LAG_US = 2_000_000;
+
+function news(text: string, rest = ''): Sentence {
+  return { lead: text.replace(/\.$/, ''), rest, tone: 'good' };
+}
+
+/** The latest comes first. */
+export function* lastChanges(moment: Moment): Generator<Sentence> {
+  const { events = [], scene, sinceUs = 0, untaught } = moment;
+  const request = scene.cluster?.requests.findLast(
+    ({ atUs, kind, pod }) => atUs > sinceUs && kind === 'request' && !pod,
+  );
+  const target =
+    request?.result === 'ok' && scene.cluster!.pods.find(({ ip }) => ip && ip === request.target);
+  const service = request?.service?.replace(/^default\//, '');
+  const routed =
+    target && service && !isAside('Service', untaught)
+      ? [
+          news(
+            `Service ${service} sent the request to one of its pods`,
+            `This time, it was ${podName(target)} on ${target.node}.`,
+          ),
+        ]
+      : [];
+  const latestFirst = events.toSorted((a, b) => b.atUs - a.atUs);
+  for (const event of latestFirst) {
+    if (request && request.atUs > event.atUs) yield* routed;
+    const change = event.pod ? describePod(moment, event) : describeChange(moment, event);
+    if (change) yield change;
+  }
+  yield* routed;
+  const notable = latestFirst.find(({ subject }) => NOTABLE.test(subject));
+  if (notable && !/NotReady|no leader/.test(notable.text))
+    yield news(notable.text, formatOverview(moment));
+}
+
+function describeChange(
+  moment: Moment,
+  { atUs, rank, subject, text }: TimedEvent,
+): Sentence | undefined {
+  if (rank !== CAUSE && !DELIBERATE.test(subject)) return undefined;
+  const { events = [], scene, untaught } = moment;
+  if (subject === 'request') return news(text, 'Nothing changed.');
+  const booted = events
+    .filter(
+      (one) => one.text.endsWith('powered on.') && one.atUs <= atUs && one.atUs > atUs - BOOT_US,
+    )
+    .flatMap((one) => one.subject.split(/\/|, | and /).slice(1));
+  if (subject.startsWith('power/'))
+    return booted.length > 0 ? describeReturn(scene, [...new Set(booted)]) : undefined;
+  const component = componentsOf(scene).find(({ host, name }) => subject === `${name} on ${host}`);
+  if (component && !text.endsWith('removed.')) {
+    if (booted.includes(component.host) || component.status !== 'running') return undefined;
+    const assigned =
+      component.name === 'kube-scheduler' &&
+      events.findLast(
+        (one) => one.atUs >= atUs && one.pod?.change === 'assigned' && !isAside(one.text, untaught),
+      );
+    const leader = componentsOf(scene).find(
+      ({ name, role }) => name === component.name && role === 'leader',
+    );
+    const rest =
+      component.role === 'standby' && leader
+        ? `It’s a standby, and ${leader.host} stays the leader.`
+        : component.name === 'etcd'
+          ? `${formatQuorum(scene)}.`
+          : formatAppReplicas(scene);
+    return news(`${subject} is running again`, assigned ? assigned.text : rest);
+  }
+  const isSubject = (kind: string, one: Pick<PodState, 'name' | 'namespace'>): boolean =>
+    subject.replace(/^outcome\//, '') === `${kind}/${one.namespace}/${one.name}`;
+  const workload = scene.cluster?.workloads.find((one) => isSubject(one.kind, one));
+  if (workload) {
+    const { desired = 0, kind, problem, ready, replicaSets } = workload;
+    if (!hasReplicas(workload))
+      return { ...news(text), query: problem ? askAbout(kind, workload) : undefined };
+    if (rank !== CAUSE) return undefined;
+    const isDone = ready === desired && replicaSets.length < 2;
+    return {
+      ...news(
+        isDone ? text.replace('is rolling', 'rolled') : text,
+        `It has ${formatReplicas(scene, workload)}.`,
+      ),
+      query: ready < desired ? askAbout(kind, workload) : undefined,
+    };
+  }
+  const endpoints = scene.cluster?.services.find((one) => isSubject('service', one))?.endpoints;
+  if (endpoints)
+    return news(
+      text,
+      `It has ${plural(endpoints.filter(({ isReady }) => isReady).length, 'ready endpoint')}.`,
+    );
+  const cordoned = scene.cluster?.nodes.find(
+    ({ isCordoned, name }) => isCordoned && subject === `cordon/${name}`,
+  );
+  if (cordoned)
+    return {
+      ...news(text, 'The scheduler puts no new pods there.'),
+      query: { subject: cordoned.name },
+    };
+  return news(text, subject.startsWith('member') ? '' : formatOverview(moment));
+}
+
+function describePod(
+  { scene, untaught }: Moment,
+  { atUs, pod, text }: TimedEvent,
+): Sentence | undefined {
+  const { change, count, name, namespace, owner, replicaSet } = pod!;
+  if (isAside(text, untaught)) return undefined;
+  const pods =
+    scene.cluster?.pods.filter((one) => one.namespace === namespace && !one.isOrphan) ?? [];
+  const now = pods.find((one) => one.name === name);
+  if (change === 'restarted' && now && namespace !== 'kube-system')
+    return news(
+      `The kubelet on ${now.node} restarted a container in ${podName(now)}`,
+      'It’s still the same pod, on the same node.',
+    );
+  if (change === 'created' && now && !owner) {
+    if (count > 1) return news(text.replace(', with no node yet', ''));
+    const state = now.isReady
+      ? 'It’s running'
+      : now.isFinished
+        ? 'It has exited'
+        : now.isRunning
+          ? 'It’s not yet ready'
+          : 'It’s starting';
+    return {
+      ...news(
+        `Pod ${podName(now)} was created`,
+        now.node ? `${state} on ${now.node}.` : 'It has no node yet.',
+      ),
+      query: now.isReady || now.status === 'Completed' ? undefined : askAbout('pod', now),
+    };
+  }
+  if (change !== 'deleted') return undefined;
+  if (!owner)
+    return news(
+      text,
+      count > 1
+        ? ''
+        : now
+          ? 'It’s Terminating.'
+          : 'Its record is gone from etcd, and nothing recreates it.',
+    );
+  // A pod that a rollout or a scale-down removed has no successor in its ReplicaSet.
+  const added = pods.filter(
+    (one) =>
+      isLive(one) &&
+      one.owner?.name === owner &&
+      one.replicaSet === replicaSet &&
+      one.createdUs >= atUs - LAG_US,
+  );
+  if (added.length === 0) return undefined;
+  const newest = added.sort((a, b) => b.createdUs - a.createdUs).slice(0, count);
+  return describeReplacement(count > 1 ? `${count} pods were` : `${podName(pod!)} was`, newest);
+}
+
+/** @param subject The deleted pods, and their verb: `shop-x7k2p was`. */
+export function describeReplacement(subject: string, added: readonly PodState[]): Sentence {
+  const first = added[0]!;
+  const isOne = added.length === 1;
+  const created = `The ${first.replicaSet ? 'ReplicaSet' : first.owner?.kind} controller created ${isOne ? podName(first) : `${added.length} more`}.`;
+  const nodes = formatHosts(added.map(({ node }) => node));
+  const they = isOne ? 'It’s' : 'They’re';
+  if (added.every(({ isReady }) => isReady))
+    return news(`${subject} replaced`, `${created} ${they} now running on ${nodes}.`);
+  const rest = `${created} ${they} ${nodes ? `starting on ${nodes}` : 'waiting for a node'}.`;
+  return { lead: `${subject} deleted`, rest, tone: first.rejections ? 'bad' : 'waiting' };
+}
+
+export function describeReturn(scene: Scene, hosts: readonly string[]): Sentence {
+  const app = appWorkload(scene);
+  const [node, ...others] = app ? replicasOf(scene, app).map((pod) => pod.node) : [];
+  const hasWorker = scene.machines.some(
+    ({ name, role }) => role === 'worker' && hosts.includes(name),
+  );
+  const isLopsided =
+    node && !hosts.includes(node) && others.length > 0 && others.every((one) => one === node);
+  const rest = isLopsided
+    ? `Every replica stays on ${node}: Kubernetes doesn’t move running pods to rebalance them.`
+    : formatAppReplicas(scene);
+  return news(`${hostsAre(hosts)} back`, hasWorker ? rest : formatOverview({ scene }));
+}
+
+function formatOverview({ scene, untaught }: Moment): string {
+  const isTaught = !untaught?.some(({ anchor }) => anchor === 'member');
+  const isAboutEtcd = !scene.cluster || (quorumOf(scene).members > 1 && isTaught);
+  return isAboutEtcd ? `${formatQuorum(scene)}.` : formatAppReplicas(scene);
+}
+
+/** Pods that aren't ready may only be starting, but until they are, the cluster isn't "healthy". */
+export function describeHealthy(moment: Moment): Sentence {
+  const { scene } = moment;
+  const { pods = [], workloads = [] } = scene.cluster ?? {};
+  const short = workloads.find((one) => hasReplicas(one) && one.ready < one.desired!);
+  const unready = pods.filter((pod) => isLive(pod) && !pod.isReady && !pod.owner);
+  const waiting = { rest: '', tone: 'waiting' } as const;
+  if (short) {
+    const lead = `${short.kind} ${qualifiedName(short)} has ${short.ready} of ${plural(short.desired!, 'pod')} ready`;
+    return { ...waiting, lead, query: askAbout(short.kind, short) };
+  }
+  if (unready[0])
+    return {
+      ...waiting,
+      lead: `${formatPods(unready, 'isn’t', 'aren’t')} ready`,
+      query: askAbout('pod', unready[0]),
+    };
+  const isUnknown =
+    scene.health?.api?.level === 'unknown' || scene.health?.app?.level === 'unknown';
+  return {
+    ...news(
+      isUnknown ? 'Every component is running' : 'The cluster is healthy',
+      formatOverview(moment),
+    ),
+    isIdle: true,
+  };
+}

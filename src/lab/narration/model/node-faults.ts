@@ -1,0 +1,146 @@
+/* A lost node, from its last heartbeat to the replacement of its pods. */
+import type { NodeState, PodState, Scene } from '../../../../labs/host/protocol/protocol.ts';
+import { findComponent, findHost, linksBetween } from '../../../diagram/scene/scene-queries.ts';
+import { isBarePod } from '../bare-pods.ts';
+import { formatApp } from './outages.ts';
+import {
+  formatAppReplicas,
+  formatHosts,
+  formatPods,
+  formatStatus,
+  isLive,
+  victimsOf,
+} from './phrases.ts';
+import type { Sentence } from './sentence.ts';
+
+/** The default of kube-controller-manager's `--unhealthy-zone-threshold`. */
+const UNHEALTHY_ZONE_THRESHOLD = 0.55;
+/** With fewer NotReady nodes than this, the threshold doesn't apply. */
+const UNHEALTHY_NODES_MIN = 3;
+
+/** The latest loss of power comes first. */
+export function* nodeFaults(scene: Scene): Generator<Sentence> {
+  const lostUs = ({ name }: NodeState): number => findHost(scene, name)?.lostPowerUs ?? 0;
+  for (const node of scene.cluster?.nodes.toSorted((a, b) => lostUs(b) - lostUs(a)) ?? []) {
+    const { conditions, isReady, name } = node;
+    const query = { subject: name };
+    const cause = findCause(scene, name);
+    if (isReady && !cause) {
+      const lead = `${name} reports ${conditions[0]}`;
+      if (conditions.length > 0) yield { lead, rest: formatAppReplicas(scene), tone: 'bad', query };
+      continue;
+    }
+    const host = findHost(scene, name);
+    const pods = scene.cluster!.pods.filter((pod) => pod.node === name && isMovable(pod));
+    // What matters about a control-plane node is the API: see host-faults.ts.
+    const isCutOff = !cause && isPartitioned(scene, name);
+    if (host?.role === 'control-plane' && (!host.isOn || isCutOff) && pods.length === 0) continue;
+    const victims = victimsOf(pods);
+    if (!isReady)
+      yield {
+        query,
+        victims,
+        ...describeNotReady(scene, name, pods, isCutOff ? 'the network is partitioned' : cause),
+      };
+    else if (host?.isOn) {
+      const lead = cause!.replace(/^its (\w+)/, `The $1 on ${name}`);
+      const rest = 'Its containers keep running, but restarts, logs and exec don’t work.';
+      yield { lead, rest, tone: 'bad', query: { subject: `${name}/kubelet` } };
+    } else {
+      const rest =
+        formatBarePods(pods.filter(isBarePod)) ??
+        'It’s listed as Ready until its heartbeat times out.';
+      yield { lead: `${name} lost power`, rest, tone: 'waiting', query, victims };
+    }
+  }
+}
+
+/** Why a node sends no heartbeats, as a clause. */
+function findCause(scene: Scene, host: string): string | undefined {
+  const kubelet = findComponent(scene, { host, name: 'kubelet' });
+  if (!kubelet || /running|starting|absent/.test(kubelet.status)) return undefined;
+  return kubelet.status === 'off' ? 'it’s powered off' : `its kubelet ${formatStatus(kubelet)}`;
+}
+
+function isPartitioned(scene: Scene, host: string): boolean {
+  return scene.machines.some(
+    ({ name, role }) =>
+      role !== 'worker' && linksBetween(scene, host, name).some(({ state }) => state === 'cut'),
+  );
+}
+
+function isMovable({ isFinished, isOrphan, namespace, owner }: PodState): boolean {
+  const isTied = owner?.kind === 'Node' || owner?.kind === 'DaemonSet';
+  return !isTied && !isFinished && !isOrphan && namespace !== 'kube-system';
+}
+
+/** Undefined unless all of them are bare. */
+function formatBarePods(pods: readonly PodState[]): string | undefined {
+  if (pods.length === 0 || !pods.every(isBarePod)) return undefined;
+  return `${formatPods(pods, 'has', 'have')} no controller, so nothing will replace ${pods.length > 1 ? 'them' : 'it'}.`;
+}
+
+function describeNotReady(
+  scene: Scene,
+  name: string,
+  pods: readonly PodState[],
+  cause: string | undefined,
+): Sentence {
+  const { nodes } = scene.cluster!;
+  const problem = findComponent(scene, { host: name, name: 'kubelet' })?.problem;
+  const reason = cause ?? (problem && `its kubelet has ${problem}`);
+  const lead = `${name} is NotReady${reason ? `: ${reason}` : ''}`;
+  if (pods.length === 0) return { lead, rest: formatAppReplicas(scene), tone: 'good' };
+  const bare = formatBarePods(pods);
+  if (bare) return { lead, rest: bare, tone: 'bad' };
+  const stranded = pods.filter(isLive);
+  if (stranded.length === 0) return describeEviction(scene, name, pods);
+  const isDue = stranded.some(({ evictionUs }) => evictionUs !== undefined);
+  const down = nodes.filter(({ isReady }) => !isReady).length;
+  const hasZones = scene.machines.some(({ zone }) => zone);
+  if (
+    !isDue &&
+    !hasZones &&
+    down >= UNHEALTHY_NODES_MIN &&
+    down / nodes.length >= UNHEALTHY_ZONE_THRESHOLD
+  ) {
+    const rest = 'The node controller suspects a network problem, and stops evicting pods.';
+    return { lead: `${down} of ${nodes.length} nodes are NotReady`, rest, tone: 'bad' };
+  }
+  const fate = isDue ? 'will be evicted unless it returns' : 'haven’t been evicted';
+  let rest = `Its pods are down, and ${fate}.`;
+  if (stranded.some(({ isRunning }) => isRunning)) rest = `Its pods still run, and ${fate}.`;
+  else if (isDue && scene.health?.app?.level === 'up')
+    rest = `Its pods are down, and await eviction. ${formatApp(scene)}`;
+  return { lead, rest, tone: 'waiting' };
+}
+
+function describeEviction(scene: Scene, name: string, old: readonly PodState[]): Sentence {
+  const lead = `The pods on ${name} were ${old.some(({ isEvicted }) => isEvicted) ? 'evicted' : 'deleted'}`;
+  const stuck = old.filter(({ owner }) => owner?.kind === 'StatefulSet');
+  if (stuck.length > 0) {
+    const rest = `${formatPods(stuck, 'stays', 'stay')} Terminating, which blocks a StatefulSet’s replacement.`;
+    return { lead, rest, tone: 'bad' };
+  }
+  const ownerOf = ({ namespace, owner }: PodState): string => `${namespace}/${owner?.name}`;
+  const owners = new Set(old.map(ownerOf));
+  const others = scene.cluster!.pods.filter(
+    (pod) => pod.owner && isLive(pod) && owners.has(ownerOf(pod)),
+  );
+  if (others.length === 0)
+    return { lead, rest: 'They stay Terminating until it returns.', tone: 'waiting' };
+  if (others.some(({ rejections }) => rejections)) {
+    const hasWorker = scene.machines.some(({ isOn, role }) => role === 'worker' && isOn);
+    const rest = 'The replacement pods stay Pending: no node can take them.';
+    return { lead: hasWorker ? lead : 'No worker is left', rest, tone: 'bad' };
+  }
+  if (!others.every(({ isReady }) => isReady))
+    return { lead, rest: 'Their replacements aren’t ready yet.', tone: 'waiting' };
+  const bare = old.filter(isBarePod);
+  const running = `Replacements run on ${formatHosts(others.map(({ node }) => node))}`;
+  const rest =
+    bare.length > 0
+      ? `${running}. ${formatPods(bare, 'is lost: it has', 'are lost: they have')} no controller.`
+      : `${running}, and the old pods stay Terminating.`;
+  return { lead, rest, tone: 'good', victims: [] };
+}

@@ -1,0 +1,98 @@
+/* What the strips show, in words. */
+import type {
+  AppHealth,
+  HealthLevel,
+  ServiceHealth,
+} from '../../../../labs/host/protocol/history.ts';
+import type { Scene, WhyQuery } from '../../../../labs/host/protocol/protocol.ts';
+import { componentsOf, quorumOf } from '../../../diagram/scene/scene-queries.ts';
+import { appName, appWorkload, askComponent, formatAppReplicas, formatQuorum } from './phrases.ts';
+import type { Sentence } from './sentence.ts';
+
+const API_STATES: Partial<Record<HealthLevel, readonly [kubernetes: string, etcd: string]>> = {
+  up: ['The API is up', 'etcd accepts writes'],
+  partial: ['Some API requests fail', 'Some writes fail'],
+  'read-only': ['The API is read-only', 'etcd is read-only'],
+  down: ['The API is down', 'Writes fail'],
+};
+
+function formatApi({ cluster, health }: Scene): string | undefined {
+  return API_STATES[health?.api?.level ?? 'unknown']?.[cluster ? 0 : 1];
+}
+
+function isFailing(service: ServiceHealth | undefined): boolean {
+  return ['partial', 'read-only', 'down'].includes(service?.level ?? '');
+}
+
+function formatAppFailure({ isServed, level, name }: AppHealth): string {
+  if (level === 'down') return `The ${appName(name)} is down`;
+  return `Some ${name} ${isServed ? 'requests fail' : 'pods are down'}`;
+}
+
+/** @param isDespite Whether it follows bad news. */
+export function formatApp({ health }: Scene, isDespite = true): string {
+  const app = health?.app;
+  if (!app || app.level === 'unknown') return '';
+  if (isFailing(app)) return `${formatAppFailure(app)}.`;
+  const name = `The ${appName(app.name)}`;
+  if (app.level === 'running') return `${name} is ${isDespite ? 'still ' : ''}running.`;
+  return `${name} ${isDespite ? 'still serves' : 'is serving'}.`;
+}
+
+export function formatWhatWorks(scene: Scene): string {
+  if (scene.health?.api?.level !== 'up') return formatApp(scene);
+  return scene.cluster
+    ? `The API still works. ${formatApp(scene)}`.trimEnd()
+    : 'Writes still work.';
+}
+
+export function* outages(scene: Scene, faults: readonly Sentence[]): Generator<Sentence> {
+  const { api, app } = scene.health ?? {};
+  const outage = (
+    state: string,
+    reason: string | undefined,
+    rest: string,
+    query?: WhyQuery,
+  ): Sentence => ({
+    lead: reason ? `${state}: ${reason}` : state,
+    rest,
+    tone: 'bad',
+    query: query ?? faults[0]?.query,
+  });
+  if (api && isFailing(api))
+    yield outage(formatApi(scene)!, api.reason, formatApp(scene), queryOf(api));
+  const { hasQuorum, members } = quorumOf(scene);
+  // The API's health may be unknown, or kubectl may not be set up yet.
+  if (members > 0 && !hasQuorum) {
+    const left = componentsOf(scene).find(
+      ({ name, status }) => name === 'etcd' && status === 'running',
+    );
+    yield outage('Writes fail', formatQuorum(scene), formatApp(scene), left && askComponent(left));
+  }
+  if (!app?.isServed || !isFailing(app)) return;
+  const state = formatAppFailure(app);
+  const cause = faults.find(({ victims }) => victims?.includes(app.name));
+  if (cause) {
+    const clause = cause.lead.replace(/^(The|Pod|No) /, (word) => word.toLowerCase());
+    yield { ...cause, lead: `${state}${clause.includes(':') ? `. ${cause.lead}` : `: ${clause}`}` };
+  }
+  yield outage(state, app.reason, api?.level === 'up' ? 'The API still works.' : '', queryOf(app));
+}
+
+function queryOf({ subject }: ServiceHealth): WhyQuery | undefined {
+  return subject === undefined ? undefined : { subject };
+}
+
+/** Only what a user of the cluster would notice. It never calls a puzzle's cluster healthy. */
+export function describeSymptoms(scene: Scene): Sentence | undefined {
+  const { api, app } = scene.health ?? {};
+  const lead = formatApi(scene);
+  if (lead && isFailing(api)) return { lead, rest: formatApp(scene), tone: 'bad' };
+  if (app && isFailing(app))
+    return { lead: formatAppFailure(app), rest: lead ? `${lead}.` : '', tone: 'bad' };
+  if (!lead) return undefined;
+  const { desired = 0, ready = 0 } = appWorkload(scene) ?? {};
+  return ready < desired
+    ? { lead, rest: formatAppReplicas(scene), tone: 'waiting' }
+    : { lead, rest: formatApp(scene, false), tone: 'good', isIdle: true };
+}

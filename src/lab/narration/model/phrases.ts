@@ -1,0 +1,109 @@
+import type {
+  ComponentState,
+  PodState,
+  Scene,
+  WhyQuery,
+  WorkloadState,
+} from '../../../../labs/host/protocol/protocol.ts';
+import { quorumOf } from '../../../diagram/scene/scene-queries.ts';
+import { formatList } from '../../../ui/format-list.ts';
+import { plural } from '../../../ui/plural.ts';
+
+type Named = Pick<PodState, 'namespace' | 'name'>;
+
+const NAMES_MAX = 3;
+
+/** `shop` in the default namespace, `kube-system/coredns` in any other. */
+export function qualifiedName({ name, namespace }: Named): string {
+  return namespace === 'default' || namespace === '' ? name : `${namespace}/${name}`;
+}
+
+/** Drops the ReplicaSet's hash, as the diagram does. */
+export function podName(pod: Named & Pick<PodState, 'replicaSet'>): string {
+  const name = qualifiedName(pod);
+  return pod.replicaSet ? name.replace(/-[a-z\d]{6,10}(?=-[^-]+$)/, '') : name;
+}
+
+/** `Pod web stays`, or `2 pods stay`. */
+export function formatPods(pods: readonly PodState[], one: string, many: string): string {
+  return pods.length === 1 ? `Pod ${podName(pods[0]!)} ${one}` : `${pods.length} pods ${many}`;
+}
+
+export function formatHosts(hosts: readonly (string | undefined)[]): string {
+  const names = [...new Set(hosts.flatMap((host) => host ?? []))].sort();
+  return names.length > NAMES_MAX ? `${names.length} hosts` : formatList(names);
+}
+
+export function hostsAre(hosts: readonly string[]): string {
+  return `${formatHosts(hosts)} ${hosts.length > 1 ? 'are' : 'is'}`;
+}
+
+/** A predicate: `is stopped`. */
+export function formatStatus({ problem, status }: ComponentState): string {
+  if (status === 'crashing')
+    return problem ? `can’t start: ${problem}` : 'is restarting after an exit';
+  if (problem === 'not ready') return 'isn’t ready';
+  if (status === 'running' || status === 'absent') return `isn’t working: ${problem}`;
+  return status === 'off' ? 'is powered off' : `is ${status}`;
+}
+
+export function formatQuorum(scene: Scene): string {
+  const { available, members } = quorumOf(scene);
+  return `etcd has ${available} of ${plural(members, 'member')}, and needs ${Math.floor(members / 2) + 1}`;
+}
+
+export function appName(name: string): string {
+  return name === 'shop' ? 'shop' : `${name} app`;
+}
+
+export function appWorkload({ cluster, health }: Scene): WorkloadState | undefined {
+  const all = cluster?.workloads.filter(
+    (one) => hasReplicas(one) && one.namespace !== 'kube-system',
+  );
+  return health ? all?.find(({ name }) => name === health.app?.name) : all?.[0];
+}
+
+export function hasReplicas({ custom, desired, kind }: WorkloadState): boolean {
+  return desired !== undefined && !custom && !kind.endsWith('Job');
+}
+
+export function isLive({ isFinished, isOrphan, status }: PodState): boolean {
+  return !isFinished && !isOrphan && status !== 'Terminating';
+}
+
+export function replicasOf(
+  { cluster }: Scene,
+  { kind, name, namespace }: WorkloadState,
+): PodState[] {
+  return cluster!.pods.filter(
+    (pod) =>
+      pod.owner?.name === name &&
+      pod.owner.kind === kind &&
+      pod.namespace === namespace &&
+      isLive(pod),
+  );
+}
+
+/** `2 of 4 replicas running`, whatever the API believes. */
+export function formatReplicas(scene: Scene, workload: WorkloadState): string {
+  const up = replicasOf(scene, workload).filter(({ isReady, isRunning }) => isReady && isRunning);
+  return `${up.length} of ${plural(workload.desired ?? 0, 'replica')} running`;
+}
+
+/** A sentence about the application's replicas, or nothing if it has none. */
+export function formatAppReplicas(scene: Scene): string {
+  const app = appWorkload(scene);
+  return app ? `The ${appName(app.name)} has ${formatReplicas(scene, app)}.` : '';
+}
+
+export function victimsOf(pods: readonly PodState[]): string[] {
+  return pods.map(({ name, owner }) => owner?.name ?? name);
+}
+
+export function askAbout(kind: string, { name, namespace }: Named): WhyQuery {
+  return { subject: `${kind}/${name}`, namespace };
+}
+
+export function askComponent({ host, name }: ComponentState): WhyQuery {
+  return { subject: `${host}/${name}` };
+}

@@ -1,0 +1,45 @@
+import type { ClusterEvent } from '../../../../labs/host/protocol/history.ts';
+import type { Scene, WhyQuery } from '../../../../labs/host/protocol/protocol.ts';
+import type { Term } from '../../essentials/terms.ts';
+
+export interface Sentence {
+  /** The part in bold, without its period. */
+  readonly lead: string;
+  readonly rest: string;
+  /** 'good' includes a fault that the cluster has survived. */
+  readonly tone: 'good' | 'waiting' | 'bad';
+  /** What _Why?_ asks. */
+  readonly query?: WhyQuery | undefined;
+  /** The workloads and bare pods that are short of running pods because of this. */
+  readonly victims?: readonly string[];
+  /** Set for a failover that harms nothing yet, so the fault behind it is the better lead. */
+  readonly isFailover?: boolean;
+  /** Set if there's nothing to report. */
+  readonly isIdle?: boolean;
+}
+
+export interface TimedEvent extends ClusterEvent {
+  readonly atUs: number;
+}
+
+/** Everything that a sentence depends on. */
+export interface Moment {
+  readonly scene: Scene;
+  /** When the step started. */
+  readonly sinceUs?: number;
+  /** From the step's start to the scene's time, oldest first. */
+  readonly events?: readonly TimedEvent[];
+  readonly disclosure?: 'all' | 'symptoms' | 'none';
+  /** Whether a text names the culprit of an unsolved step. */
+  readonly isSpoiler?: (text: string) => boolean;
+  readonly untaught?: readonly Term[];
+}
+
+export function formatSentence({ lead, rest }: Sentence): string {
+  return `${lead}. ${rest}`.trimEnd();
+}
+
+/** Whether a text is about something that the reader hasn't met and doesn't need. */
+export function isAside(text: string, untaught: readonly Term[] = []): boolean {
+  return untaught.some((term) => term.isAside && term.pattern.test(text));
+}

@@ -1,0 +1,105 @@
+/* Pods, workloads and Services that are stuck. One that's only starting isn't a fault. */
+import type { PodState, Scene } from '../../../../labs/host/protocol/protocol.ts';
+import {
+  askAbout,
+  formatPods,
+  formatReplicas,
+  hasReplicas,
+  isLive,
+  qualifiedName,
+  victimsOf,
+} from './phrases.ts';
+import type { Sentence } from './sentence.ts';
+
+type Problem = readonly [one: string, many: string, rest: string];
+
+const WORKLOAD_PROBLEMS: Readonly<Record<string, string>> = {
+  ProgressDeadlineExceeded: 'has a stuck rollout',
+  FailedCreate: 'can’t create pods',
+  FailedDelete: 'can’t delete pods',
+};
+const REASONS_LENGTH_MAX = 100;
+
+export function* workloadFaults(scene: Scene): Generator<Sentence> {
+  const { pods = [], services = [], workloads = [] } = scene.cluster ?? {};
+  const live = pods.filter((pod) => isLive(pod) && pod.owner?.kind !== 'Node');
+  const unready = live.filter(({ isReady }) => !isReady).sort((a, b) => b.createdUs - a.createdUs);
+  const newest = unready.find(problemOf);
+  if (newest) {
+    const [one, many, rest] = problemOf(newest)!;
+    const alike = unready.filter((pod) => problemOf(pod)?.[2] === rest);
+    yield {
+      lead: formatPods(alike, one, many),
+      rest,
+      tone: 'bad',
+      query: askAbout('pod', newest),
+      victims: victimsOf(alike),
+    };
+  }
+  for (const workload of workloads) {
+    const { kind, name, problem } = workload;
+    if (!problem || !hasReplicas(workload)) continue;
+    yield {
+      lead: `${kind} ${qualifiedName(workload)} ${WORKLOAD_PROBLEMS[problem] ?? `reports ${problem}`}`,
+      rest: `It has ${formatReplicas(scene, workload)}.`,
+      tone: 'bad',
+      query: askAbout(kind, workload),
+      victims: [name],
+    };
+  }
+  for (const service of services) {
+    const { endpoints, selector } = service;
+    // A pod that's starting may be about to fill it.
+    if (!selector || unready.length > 0 || endpoints.some(({ isReady }) => isReady)) continue;
+    const lead = `Service ${qualifiedName(service)} has no ready endpoints`;
+    yield {
+      lead,
+      rest: `Its selector is ${selector}.`,
+      tone: 'bad',
+      query: askAbout('service', service),
+    };
+  }
+}
+
+/** A pod cycles through several statuses while the kubelet retries. They share one wording. */
+function problemOf({
+  awaitedScheduler,
+  node,
+  rejections,
+  restarts,
+  status,
+}: PodState): Problem | undefined {
+  if (awaitedScheduler && !node)
+    return ['is Pending', 'are Pending', `The scheduler ${awaitedScheduler} hasn’t chosen a node.`];
+  if (rejections) {
+    const all = Object.entries(rejections);
+    // Nobody expected the pod to run on the control plane.
+    const telling = all.filter(
+      ([host, reason]) => !(host.startsWith('cp-') && /taint/i.test(reason)),
+    );
+    const reasons = [
+      ...new Set((telling.length > 0 ? telling : all).map(([, reason]) => reason)),
+    ].join('; ');
+    const isShown = reasons !== '' && reasons.length <= REASONS_LENGTH_MAX;
+    return ['is Pending', 'are Pending', `No node fits${isShown ? `: ${reasons}` : ''}.`];
+  }
+  if (/ImagePull/.test(status))
+    return ['can’t pull its image', 'can’t pull their image', 'The kubelet keeps retrying.'];
+  if (
+    /^(Init:)?(Completed|Error|OOMKilled|CrashLoopBackOff|StartError|RunContainerError)$/.test(
+      status,
+    )
+  ) {
+    if (restarts > 0)
+      return [
+        'is in a crash loop',
+        'are in a crash loop',
+        'A container keeps exiting, and the kubelet waits longer to restart it.',
+      ];
+    const exit = status.endsWith('OOMKilled') ? 'ran out of memory' : 'exited';
+    return ['is down', 'are down', `A container ${exit}, and the kubelet will restart it.`];
+  }
+  return /Err|Invalid/.test(status)
+    ? ['can’t start', 'can’t start', `The kubelet reports ${status}.`]
+    : undefined;
+}

@@ -1,0 +1,77 @@
+import { expect, test } from 'vitest';
+import type { ComponentState, Scene } from '../../../../labs/host/protocol/protocol.ts';
+import { stackedTopology } from '../../../../labs/topology/spec.ts';
+import { eventsBetween } from '../../../../src/lab/narration/model/index.ts';
+import { followEvents } from '../../../../labs/observers/history/events/index.ts';
+import { fakeScene } from '../../diagram/fake-scene.ts';
+import { say } from './say.ts';
+
+const healthy = fakeScene(stackedTopology(3, 2), 'healthy', 0);
+
+function sceneWith(scheduler: ComponentState['status'], available: number): Scene {
+  const cluster = healthy.cluster!;
+  const components = cluster.components.map((one) =>
+    one.name === 'kube-scheduler' && one.host === 'cp-1' ? { ...one, status: scheduler } : one,
+  );
+  const etcd = { ...cluster.etcd, available, hasQuorum: available > 1 };
+  return { ...healthy, cluster: { ...cluster, components, etcd } };
+}
+
+test('a lab that opens broken names its most important fault', () => {
+  expect(say(healthy)).toMatch(/^The cluster is healthy/);
+  expect(say(sceneWith('stopped', 3))).toMatch(/^No scheduler is active/);
+  expect(say(sceneWith('stopped', 1))).toBe('Writes fail: etcd has 1 of 3 members, and needs 2.');
+});
+
+const app = { name: 'shop', level: 'up', isServed: true } as const;
+const outage: Scene = {
+  ...healthy,
+  health: { api: { level: 'down', reason: 'etcd is frozen' }, app },
+};
+
+test.each([
+  ['all', 'The API is down: etcd is frozen. The shop still serves.'],
+  ['symptoms', 'The API is down. The shop still serves.'],
+  ['none', undefined],
+] as const)('an outage is described as far as the disclosure "%s" allows', (disclosure, text) => {
+  expect(say(outage, { disclosure })).toBe(text);
+});
+
+test('a puzzle’s fault without symptoms reads like no fault', () => {
+  const health = { api: { level: 'up' }, app } as const;
+  const events = [{ atUs: 1, subject: 'disk/cp-1', rank: 4, text: 'The disk on cp-1 is full.' }];
+  for (const scene of [healthy, sceneWith('stopped', 3)])
+    expect(say({ ...scene, health }, { events, disclosure: 'symptoms' })).toBe(
+      'The API is up. The shop is serving.',
+    );
+});
+
+test('a culprit is named neither as a cause, nor as the app, nor in a change', () => {
+  const hiding = (name: string) => ({ isSpoiler: (text: string) => text.includes(name) });
+  expect(say(outage, hiding('etcd'))).toBe('The API is down. The shop still serves.');
+  expect(say(outage, hiding('shop'))).toBe('The API is down.');
+  const events = ['cart', 'noisy'].map((name, atUs) => ({
+    atUs,
+    subject: name,
+    rank: 4,
+    text: `Deployment ${name} was created.`,
+  }));
+  expect(say(healthy, { events })).toMatch(/^Deployment noisy/);
+  expect(say(healthy, { events, ...hiding('noisy') })).toMatch(/^Deployment cart/);
+});
+
+test('only events between the step’s start and the shown time count', () => {
+  const entries = [1, 2, 3, 4].map((atUs) => ({
+    atUs,
+    health: {},
+    events: [{ subject: '', rank: 4, text: '' }],
+  }));
+  expect(eventsBetween(entries, 1, 3).map(({ atUs }) => atUs)).toEqual([2, 3]);
+});
+
+test('a scheduler restart is reported only while etcd has quorum', () => {
+  const restart = (available: number) =>
+    followEvents()(sceneWith('running', available), sceneWith('crashing', available));
+  expect(restart(3)).toHaveLength(1);
+  expect(restart(1)).toEqual([]);
+});
