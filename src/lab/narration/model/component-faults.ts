@@ -2,7 +2,6 @@
 import type { ComponentState, Scene } from '../../../../labs/host/protocol/protocol.ts';
 import { hasFailingServer, lacksApi } from '../../../diagram/scene/failing-servers.ts';
 import { componentsOf } from '../../../diagram/scene/scene-queries.ts';
-import { plural } from '../../../ui/plural.ts';
 import { formatWhatWorks } from './outages.ts';
 import {
   askAbout,
@@ -74,7 +73,7 @@ function withoutControllers(scene: Scene): Effect {
   for (const one of scene.cluster!.workloads) {
     if (!hasReplicas(one) || one.ready >= one.desired!) continue;
     const missing = one.desired! - replicasOf(scene, one).length;
-    const rest = `Nothing creates the ${plural(missing, 'pod')} that ${qualifiedName(one)} is missing.`;
+    const rest = `Nothing creates the ${missing > 1 ? `${missing} pods` : 'pod'} that ${qualifiedName(one)} is missing.`;
     if (missing > 0) return { rest, victims: [one.name] };
   }
   return { rest: 'Running pods carry on, but a lost one won’t be replaced.' };

@@ -22,7 +22,7 @@ import {
   type Sentence,
   type TimedEvent,
 } from './sentence.ts';
-import { workloadFaults } from './workload-faults.ts';
+import { describeEmptyService, workloadFaults } from './workload-faults.ts';
 
 export function describeCluster(moment: Moment): Sentence | undefined {
   const { disclosure = 'all', isSpoiler, scene } = moment;
@@ -60,7 +60,7 @@ function explain(moment: Moment, isSafe: (one: Sentence) => boolean): Sentence {
   const fault = survived ?? failover;
   if (fault) return fault;
   for (const change of lastChanges(moment)) if (isSafe(change)) return change;
-  return describeHealthy(moment);
+  return describeEmptyService(scene) ?? describeHealthy(moment);
 }
 
 /** What happens at the very start of a step is the end of the one before. */

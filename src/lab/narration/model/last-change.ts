@@ -3,7 +3,7 @@
  * tense comes from the scene, so that it can't go out of date.
  */
 import type { EventRanks } from '../../../../labs/host/protocol/history.ts';
-import type { PodState, Scene } from '../../../../labs/host/protocol/protocol.ts';
+import type { PodState, RequestState, Scene } from '../../../../labs/host/protocol/protocol.ts';
 import { componentsOf, quorumOf } from '../../../diagram/scene/scene-queries.ts';
 import { plural } from '../../../ui/plural.ts';
 import {
@@ -32,6 +32,9 @@ const NOTABLE = /^(leader\/etcd|node\/|virtual-ip)/;
 const BOOT_US = 60_000_000;
 /** An event is noticed up to a second late, and a pod's creation time is rounded down. */
 const LAG_US = 2_000_000;
+/** This many requests, the last ones this evenly spaced, weren't typed one by one. */
+const LOOP_REQUESTS_MIN = 4;
+const LOOP_JITTER_US = 50_000;
 
 function news(text: string, rest = ''): Sentence {
   return { lead: text.replace(/\.$/, ''), rest, tone: 'good' };
@@ -40,9 +43,7 @@ function news(text: string, rest = ''): Sentence {
 /** The latest comes first. */
 export function* lastChanges(moment: Moment): Generator<Sentence> {
   const { events = [], scene, sinceUs = 0, untaught } = moment;
-  const request = scene.cluster?.requests.findLast(
-    ({ atUs, kind, pod }) => atUs > sinceUs && kind === 'request' && !pod,
-  );
+  const request = findOwnRequest(scene, sinceUs);
   const target =
     request?.result === 'ok' && scene.cluster!.pods.find(({ ip }) => ip && ip === request.target);
   const service = request?.service?.replace(/^default\//, '');
@@ -67,13 +68,27 @@ export function* lastChanges(moment: Moment): Generator<Sentence> {
     yield news(notable.text, formatOverview(moment));
 }
 
+/** The latest request from a host, unless it's one of a loop's, which would drown out all else. */
+function findOwnRequest({ cluster }: Scene, sinceUs: number): RequestState | undefined {
+  const all = cluster?.requests.filter(
+    ({ kind, pod, result }) => kind === 'request' && !pod && result !== 'pending',
+  );
+  const [last, second, third] = all?.toReversed() ?? [];
+  if (!last || last.atUs <= sinceUs) return undefined;
+  const isRegular =
+    second && third && Math.abs(last.atUs - 2 * second.atUs + third.atUs) < LOOP_JITTER_US;
+  return isRegular && all!.length >= LOOP_REQUESTS_MIN ? undefined : last;
+}
+
 function describeChange(
   moment: Moment,
   { atUs, rank, subject, text }: TimedEvent,
 ): Sentence | undefined {
   if (rank !== CAUSE && !DELIBERATE.test(subject)) return undefined;
   const { events = [], scene, untaught } = moment;
-  if (subject === 'request') return news(text, 'Nothing changed.');
+  // kubeadm runs Jobs of its own.
+  if (subject.includes('Job/kube-system/')) return undefined;
+  if (subject === 'request') return news(text, 'That request changed nothing.');
   const booted = events
     .filter(
       (one) => one.text.endsWith('powered on.') && one.atUs <= atUs && one.atUs > atUs - BOOT_US,
@@ -117,12 +132,12 @@ function describeChange(
       query: ready < desired ? askAbout(kind, workload) : undefined,
     };
   }
-  const endpoints = scene.cluster?.services.find((one) => isSubject('service', one))?.endpoints;
-  if (endpoints)
-    return news(
-      text,
-      `It has ${plural(endpoints.filter(({ isReady }) => isReady).length, 'ready endpoint')}.`,
-    );
+  const service = scene.cluster?.services.find((one) => isSubject('service', one));
+  if (service) {
+    const ready = service.endpoints.filter(({ isReady }) => isReady).length;
+    const query = service.selector && ready === 0 ? askAbout('service', service) : undefined;
+    return { ...news(text, `It has ${plural(ready, 'ready endpoint')}.`), query };
+  }
   const cordoned = scene.cluster?.nodes.find(
     ({ isCordoned, name }) => isCordoned && subject === `cordon/${name}`,
   );

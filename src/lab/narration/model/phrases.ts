@@ -43,6 +43,7 @@ export function formatStatus({ problem, status }: ComponentState): string {
   if (status === 'crashing')
     return problem ? `can’t start: ${problem}` : 'is restarting after an exit';
   if (problem === 'not ready') return 'isn’t ready';
+  if (status === 'running' && problem?.startsWith('no ')) return `has ${problem}`;
   if (status === 'running' || status === 'absent') return `isn’t working: ${problem}`;
   return status === 'off' ? 'is powered off' : `is ${status}`;
 }

@@ -21,7 +21,7 @@ const WORKLOAD_PROBLEMS: Readonly<Record<string, string>> = {
 const REASONS_LENGTH_MAX = 100;
 
 export function* workloadFaults(scene: Scene): Generator<Sentence> {
-  const { pods = [], services = [], workloads = [] } = scene.cluster ?? {};
+  const { pods = [], workloads = [] } = scene.cluster ?? {};
   const live = pods.filter((pod) => isLive(pod) && pod.owner?.kind !== 'Node');
   const unready = live.filter(({ isReady }) => !isReady).sort((a, b) => b.createdUs - a.createdUs);
   const newest = unready.find(problemOf);
@@ -47,18 +47,21 @@ export function* workloadFaults(scene: Scene): Generator<Sentence> {
       victims: [name],
     };
   }
-  for (const service of services) {
-    const { endpoints, selector } = service;
-    // A pod that's starting may be about to fill it.
-    if (!selector || unready.length > 0 || endpoints.some(({ isReady }) => isReady)) continue;
-    const lead = `Service ${qualifiedName(service)} has no ready endpoints`;
-    yield {
-      lead,
-      rest: `Its selector is ${selector}.`,
+}
+
+/** Often only a leftover, so the reader's last change comes before it. */
+export function describeEmptyService({ cluster }: Scene): Sentence | undefined {
+  const service = cluster?.services.find(
+    ({ endpoints, selector }) => selector && !endpoints.some(({ isReady }) => isReady),
+  );
+  return (
+    service && {
+      lead: `Service ${qualifiedName(service)} has no ready endpoints`,
+      rest: `Its selector is ${service.selector}.`,
       tone: 'bad',
       query: askAbout('service', service),
-    };
-  }
+    }
+  );
 }
 
 /** A pod cycles through several statuses while the kubelet retries. They share one wording. */

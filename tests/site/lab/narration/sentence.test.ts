@@ -75,3 +75,22 @@ test('a scheduler restart is reported only while etcd has quorum', () => {
   expect(restart(3)).toHaveLength(1);
   expect(restart(1)).toEqual([]);
 });
+
+test('a request that the reader typed is described, but a loop’s isn’t', () => {
+  const scene = fakeScene(stackedTopology(1, 2), 'healthy', 1);
+  const cluster = scene.cluster!;
+  const request = {
+    kind: 'request',
+    host: 'workstation',
+    program: 'curl',
+    result: 'ok',
+    service: 'default/shop',
+    target: cluster.pods[0]!.ip!,
+  } as const;
+  const after = (...seconds: number[]) => {
+    const requests = seconds.map((id) => ({ ...request, id, atUs: id * 1_000_000 }));
+    return say({ ...scene, cluster: { ...cluster, requests } });
+  };
+  expect(after(1, 2, 3, 5)).toContain('Service shop sent the request');
+  expect(after(1, 2, 3, 4)).not.toContain('request');
+});
