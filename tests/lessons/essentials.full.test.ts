@@ -37,7 +37,7 @@ const PRINTS: Readonly<Record<string, RegExp>> = {
 };
 
 describe.each(labs.filter(({ words }) => isSelected(words.id)))('the lab $words.id', (lesson) => {
-  test('ticks off each task when it is done, and not before, and describes its result', async () => {
+  test('ticks off each task only when it is done, and describes its result', async () => {
     const { session, sentences } = await openSentenceLog(lesson);
     const name = lesson.words.id.replace('essentials-', '');
     const ids = lesson.words.steps.map(({ id }) => id);

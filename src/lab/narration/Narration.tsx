@@ -61,7 +61,7 @@ export default function Narration({ session }: { session: LabSession }) {
   );
 }
 
-/** A text that's too long for its row gets smaller lines, so that the row's height never changes. */
+/** A text that's too long for its row gets smaller lines, so that the row keeps its height. */
 function fit(notes: HTMLElement | null): void {
   notes?.removeAttribute('data-long');
   notes?.toggleAttribute('data-long', notes.scrollHeight > notes.clientHeight + 2);

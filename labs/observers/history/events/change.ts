@@ -11,7 +11,7 @@ export const RANK = {
   cause: 4,
 } as const;
 
-/** Pairs each item of `after` with its earlier state. New items, and an unchanged list, are left out. */
+/** Pairs each item with its earlier state. New items, and an unchanged list, are left out. */
 export function pairWithPrevious<T>(
   before: readonly T[],
   after: readonly T[],

@@ -50,7 +50,8 @@ export function formatStatus({ problem, status }: ComponentState): string {
 
 export function formatQuorum(scene: Scene): string {
   const { available, members } = quorumOf(scene);
-  return `etcd has ${available} of ${plural(members, 'member')}, and needs ${Math.floor(members / 2) + 1}`;
+const majority = Math.floor(members / 2) + 1;
+  return `etcd has ${available} of ${plural(members, 'member')}, and needs ${majority}`;
 }
 
 export function appName(name: string): string {

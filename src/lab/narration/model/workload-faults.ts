@@ -39,8 +39,9 @@ export function* workloadFaults(scene: Scene): Generator<Sentence> {
   for (const workload of workloads) {
     const { kind, name, problem } = workload;
     if (!problem || !hasReplicas(workload)) continue;
-    yield {
-      lead: `${kind} ${qualifiedName(workload)} ${WORKLOAD_PROBLEMS[problem] ?? `reports ${problem}`}`,
+    const state = WORKLOAD_PROBLEMS[problem] ?? `reports ${problem}`;
+yield {
+      lead: `${kind} ${qualifiedName(workload)} ${state}`,
       rest: `It has ${formatReplicas(scene, workload)}.`,
       tone: 'bad',
       query: askAbout(kind, workload),
