@@ -1,5 +1,6 @@
 // Rewinding a lab to before an earlier input, and returning to the previous run.
 import { findViolations } from './accessibility.ts';
+import { recordAnnouncements } from './announcements.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
@@ -84,6 +85,7 @@ test('saving a new file during a rewind completes after the rewind', async ({ pa
 });
 
 test('an outage can be dragged through, and its key moment survives a reload', async ({ page }) => {
+  const heard = await recordAnnouncements(page);
   const lab = new LabPage(page);
   await page.setViewportSize({ width: 1366, height: 768 });
   await lab.open('/essentials/control-plane/#applications-outlive-the-control-plane');
@@ -93,6 +95,9 @@ test('an outage can be dragged through, and its key moment survives a reload', a
   await step.getByRole('radio').first().check();
   await lab.perform(server, 'Stop kube-apiserver');
   await expect(lab.handle).toHaveAttribute('aria-valuetext', 'Now. API: Down. shop: Up');
+  const sentence = lab.lab.locator('.q-narration strong');
+  await expect(sentence).toContainText('The API is down: ');
+  await expect.poll(() => heard.join(), { timeout: 30_000 }).toContain('The shop still serves.');
   await lab.terminal('workstation').focus();
   await lab.run('kubectl get pods');
   await expect(step.locator('.verdict')).toHaveText('Now find out.');
@@ -106,6 +111,7 @@ test('an outage can be dragged through, and its key moment survives a reload', a
   await page.mouse.up();
   await expect(server).not.toContainText('stopped');
   await expect(lab.lab).toContainText('Looking back at');
+  await expect(sentence).not.toContainText('The API is down');
   await lab.run('true');
   await expect(server).toContainText('stopped');
 

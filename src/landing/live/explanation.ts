@@ -109,7 +109,8 @@ function explainWait(scene: Scene, sentence: Sentence, lostUs: number): Explanat
   );
   if (!isDue) return undefined;
   const rest =
-    'Pods tolerate an unreachable node for five minutes, in case it comes back. ' + 'Then they’re evicted.';
+    'Pods tolerate an unreachable node for five minutes, in case it comes back. ' +
+    'Then they’re evicted.';
   return {
     ...show(subject ? { ...sentence, rest } : sentence),
     ...waiting(SPEEDS.eviction, lostUs),

@@ -44,7 +44,7 @@ export function* leaderFaults({ scene, untaught }: Moment): Generator<Sentence> 
         : formatStatus(broken);
     const lead = all.length > 1 ? `No ${noun} is active` : `The ${noun} ${state}`;
     const fault: Sentence = { lead, tone: 'bad', query: askComponent(broken), ...effectOf(scene) };
-const successor = all.length > 1 ? `A standby ${noun}` : 'It';
+    const successor = all.length > 1 ? `A standby ${noun}` : 'It';
     const rest = `${successor} takes over once the old Lease expires.`;
     const isFailover = all.length > 1 && !fault.victims;
     if (standby?.leaseExpiryUs === undefined) yield fault;
@@ -74,7 +74,7 @@ function withoutControllers(scene: Scene): Effect {
   for (const one of scene.cluster!.workloads) {
     if (!hasReplicas(one) || one.ready >= one.desired!) continue;
     const missing = one.desired! - replicasOf(scene, one).length;
-const pods = missing > 1 ? `${missing} pods` : 'pod';
+    const pods = missing > 1 ? `${missing} pods` : 'pod';
     const rest = `Nothing creates the ${pods} that ${qualifiedName(one)} is missing.`;
     if (missing > 0) return { rest, victims: [one.name] };
   }
@@ -119,17 +119,17 @@ function withoutComponent(scene: Scene, { host, name }: ComponentState): Effect 
   if (name === 'kube-proxy') {
     const stale = scene.cluster!.services.find(({ expectedRules }) => expectedRules[host]);
     const state = stale?.rules[host] ? 'stale' : 'missing';
-const rest = stale
+    const rest = stale
       ? `The node’s rules for Service ${qualifiedName(stale)} are ${state}.`
       : 'Its rules still forward requests, but nothing updates them.';
     return { rest, tone: 'bad' };
   }
   if (name === 'containerd')
     return { rest: 'Running containers carry on, but no new one can start.', tone: 'bad' };
-if (name === 'etcd') {
-const works = scene.cluster ? 'The API still works: ' : 'Writes still work: ';
-return { rest: `${isUp ? works : ''}${formatQuorum(scene)}.` };
-}
+  if (name === 'etcd') {
+    const works = scene.cluster ? 'The API still works: ' : 'Writes still work: ';
+    return { rest: `${isUp ? works : ''}${formatQuorum(scene)}.` };
+  }
   if (name === 'kube-apiserver' && isUp && peers.length > 0)
     return {
       rest: `The API still works: requests go to ${formatHosts(peers.map((one) => one.host))}.`,

@@ -207,8 +207,8 @@ function describePod(
 export function describeReplacement(subject: string, added: readonly PodState[]): Sentence {
   const first = added[0]!;
   const isOne = added.length === 1;
-const kind = first.replicaSet ? 'ReplicaSet' : first.owner?.kind;
-const what = isOne ? podName(first) : `${added.length} more`;
+  const kind = first.replicaSet ? 'ReplicaSet' : first.owner?.kind;
+  const what = isOne ? podName(first) : `${added.length} more`;
   const created = `The ${kind} controller created ${what}.`;
   const nodes = formatHosts(added.map(({ node }) => node));
   const they = isOne ? 'It’s' : 'They’re';
@@ -246,7 +246,7 @@ export function describeHealthy(moment: Moment): Sentence {
   const unready = pods.filter((pod) => isLive(pod) && !pod.isReady && !pod.owner);
   const waiting = { rest: '', tone: 'waiting' } as const;
   if (short) {
-const desired = plural(short.desired!, 'pod');
+    const desired = plural(short.desired!, 'pod');
     const lead = `${short.kind} ${qualifiedName(short)} has ${short.ready} of ${desired} ready`;
     return { ...waiting, lead, query: askAbout(short.kind, short) };
   }

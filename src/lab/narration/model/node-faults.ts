@@ -77,7 +77,7 @@ function isMovable({ isFinished, isOrphan, namespace, owner }: PodState): boolea
 /** Undefined unless all of them are bare. */
 function formatBarePods(pods: readonly PodState[]): string | undefined {
   if (pods.length === 0 || !pods.every(isBarePod)) return undefined;
-const them = pods.length > 1 ? 'them' : 'it';
+  const them = pods.length > 1 ? 'them' : 'it';
   return `${formatPods(pods, 'has', 'have')} no controller, so nothing will replace ${them}.`;
 }
 
@@ -117,11 +117,11 @@ function describeNotReady(
 }
 
 function describeEviction(scene: Scene, name: string, old: readonly PodState[]): Sentence {
-const fate = old.some(({ isEvicted }) => isEvicted) ? 'evicted' : 'deleted';
+  const fate = old.some(({ isEvicted }) => isEvicted) ? 'evicted' : 'deleted';
   const lead = `The pods on ${name} were ${fate}`;
   const stuck = old.filter(({ owner }) => owner?.kind === 'StatefulSet');
   if (stuck.length > 0) {
-const stay = formatPods(stuck, 'stays', 'stay');
+    const stay = formatPods(stuck, 'stays', 'stay');
     const rest = `${stay} Terminating, which blocks a StatefulSet’s replacement.`;
     return { lead, rest, tone: 'bad' };
   }

@@ -50,7 +50,7 @@ export function formatStatus({ problem, status }: ComponentState): string {
 
 export function formatQuorum(scene: Scene): string {
   const { available, members } = quorumOf(scene);
-const majority = Math.floor(members / 2) + 1;
+  const majority = Math.floor(members / 2) + 1;
   return `etcd has ${available} of ${plural(members, 'member')}, and needs ${majority}`;
 }
 

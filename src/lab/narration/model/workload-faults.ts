@@ -40,7 +40,7 @@ export function* workloadFaults(scene: Scene): Generator<Sentence> {
     const { kind, name, problem } = workload;
     if (!problem || !hasReplicas(workload)) continue;
     const state = WORKLOAD_PROBLEMS[problem] ?? `reports ${problem}`;
-yield {
+    yield {
       lead: `${kind} ${qualifiedName(workload)} ${state}`,
       rest: `It has ${formatReplicas(scene, workload)}.`,
       tone: 'bad',
