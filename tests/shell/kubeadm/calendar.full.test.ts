@@ -10,6 +10,7 @@ import type { Session } from '../../../labs/host/session.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
 import { stackedTopology, withKubeadm } from '../../../labs/topology/spec.ts';
 import { hostChanges } from '../../../labs/observers/history/events/host-changes.ts';
+import { observeScenes } from '../../../labs/observers/history/whole-scene.ts';
 import { say } from '../../site/lab/narration/say.ts';
 import { componentsOf } from '../../../src/diagram/scene/scene-queries.ts';
 import { run, wait } from '../../host/records/terminal.ts';
@@ -137,8 +138,8 @@ describe('after 366 days', () => {
 
   it('the diagram shows the expired certificate', () => {
     const readState = observeCluster(session.cluster);
-    expect(say({ ...session.takeScene(), cluster: readState() })).toContain(
-      'The API server certificate has expired on cp-1.',
+    expect(say(observeScenes(session.cluster, readState)())).toContain(
+      'The API is down: the API server’s certificate on cp-1 has expired.',
     );
   });
 
