@@ -37,6 +37,14 @@ test('leader and quorum match etcdctl, and clients follow the virtual IP', async
   );
   expect(component('cp-1', 'etcd').problem).toBe('removed');
   expect(read().etcd).toEqual({ members: 2, available: 2, hasQuorum: true });
+
+  const closePeerPort = 'iptables -A INPUT -p tcp --dport 2380 -j DROP';
+  sh(`${closePeerPort}; sleep 10`, 'cp-2');
+  expect([canWrite(), read().etcd.hasQuorum]).toEqual([true, true]);
+  expect(connections('ok')).toContain('cp-2/etcd > cp-3/etcd');
+  sh(closePeerPort, 'cp-3');
+  expect([canWrite(), read().etcd.hasQuorum]).toEqual([false, false]);
+  expect(connections('blocked')).toContain('cp-2/etcd > cp-3/etcd');
 });
 
 test('reading the state doesn’t affect the run, however often it’s read', async () => {
