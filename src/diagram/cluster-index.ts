@@ -88,8 +88,16 @@ export class ClusterIndex {
   }
 
   connections(from: Partial<ConnectionEnd>, to: Partial<ConnectionEnd> = {}): ConnectionState[] {
-    return this.state.connections.filter((one) => matches(one.from, from) && matches(one.to, to));
+    return this.state.connections
+      .filter((one) => matches(one.from, from) && matches(one.to, to))
+      .map((one) => withHealth(this.scene, one));
   }
+}
+
+/** A load balancer accepts kubectl's connections until it notices an outage, but they all fail. */
+function withHealth({ health }: Scene, call: ConnectionState): ConnectionState {
+  const isDoomed = call.from.name === 'kubectl' && health?.api?.level === 'down';
+  return isDoomed && call.status === 'ok' ? { ...call, status: 'failing' } : call;
 }
 
 function matches(end: ConnectionEnd, { host, name }: Partial<ConnectionEnd>): boolean {

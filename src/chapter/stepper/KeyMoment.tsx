@@ -1,7 +1,7 @@
 import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
 import { isDiagramView } from '../../diagram/diagram-state.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
-import { findKeyTask } from '../../lab/session/step-times.ts';
+import { findKeyMoment } from '../../lab/session/step-times.ts';
 import { formatSeconds } from '../../ui/format-clock.ts';
 import { openSheet } from '../../ui/sheet.ts';
 
@@ -9,7 +9,7 @@ import { openSheet } from '../../ui/sheet.ts';
 export default function KeyMoment({ session, step }: { session: LabSession; step: StepText }) {
   const { diagram, history, shownStep, steps } = session;
   const result = steps.value.find(({ id }) => id === step.id);
-  const atUs = result?.tasksDoneUs?.[findKeyTask(step.tasks ?? [])];
+  const atUs = findKeyMoment(step, result, session.recordStore?.inputs.value ?? []);
   if (atUs === undefined || atUs < history.startUs.value) return null;
   if (!session.isLive.value || !history.hasStrips.value || shownStep.value !== step.id) return null;
   const isShown = history.lookBackUs.value === atUs;

@@ -2,7 +2,7 @@ import { useRef } from 'preact/hooks';
 import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
 import { embedding } from '../../ui/embedding.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
-import { closeSheet, isNarrow } from '../../ui/sheet.ts';
+import { closeSheet, isNarrow, onSheetClose } from '../../ui/sheet.ts';
 import ApiStagesDock from '../../lab/diagram/ApiStagesDock.tsx';
 import { useSceneUpdates } from '../../lab/session/use-scene-updates.ts';
 import { pageNames } from '../names/show-names.ts';
@@ -46,6 +46,18 @@ export default function TaskCard({ session }: { session: LabSession }) {
   );
 }
 
+function readWhy(): void {
+  const focus = (): void => {
+    onSheetClose.delete(focus);
+    // Going back to a URL with a fragment clears the focus first.
+    setTimeout(() =>
+      shownPage().querySelector<HTMLElement>('.q-why')?.focus({ preventScroll: true }),
+    );
+  };
+  onSheetClose.add(focus);
+  closeSheet();
+}
+
 function CurrentTask({ session, step }: { session: LabSession; step: StepText }) {
   const { task, tasksDone } = progressOf(session, step);
   const command = task?.command;
@@ -65,7 +77,7 @@ function CurrentTask({ session, step }: { session: LabSession; step: StepText })
       <TaskHelp key={`${step.id} ${tasksDone}`} session={session} step={step} />
       {!task && <InsideButton session={session} step={step} />}
       {!task && hasText() && (
-        <button type="button" class="q-primary" onClick={closeSheet}>
+        <button type="button" class="q-primary" onClick={readWhy}>
           Read why
         </button>
       )}

@@ -23,6 +23,8 @@ function findProblem(index: ClusterIndex, host: MachineSnapshot): TextVariants |
   if (!host.isOn) return ['powered off', 'off'];
   const [call] = index.connections({ name: 'kubectl' });
   if (call?.status === 'failing' || call?.status === 'blocked') return ['no API'];
+  if (index.scene.health?.api?.level === 'partial')
+    return ['some requests fail', 'some fail', 'errors'];
   if (index.isEtcdFull) return ['no writes'];
   return hostFaults(index, host)[0];
 }

@@ -55,7 +55,10 @@ function listUplinks(index: ClusterIndex, { workers }: FocusLayout, hasTunnel: b
   return workers.hosts.flatMap(({ card, host: { name: host }, layout: { components } }) => {
     const [proxy, kubelet] = [components.get('kube-proxy'), components.get('kubelet')];
     const callOf = (name: 'kubelet' | 'kube-proxy'): ConnectionState | undefined =>
-      index.connections({ host, name }).find(({ to }) => to.name !== 'containerd');
+      reachingApi(
+        index,
+        index.connections({ host, name }).find(({ to }) => to.name !== 'containerd'),
+      );
     const [tunnel] = index.connections({ name: 'kube-apiserver' }, { host, name: 'kubelet' });
     const agent = kubelet ?? card;
     const links: Uplink[] = [];
@@ -75,6 +78,11 @@ function listUplinks(index: ClusterIndex, { workers }: FocusLayout, hasTunnel: b
       });
     return links;
   });
+}
+
+/** These lines end at an API server, so a working load balancer on the way isn't enough. */
+function reachingApi(index: ClusterIndex, call?: ConnectionState): ConnectionState | undefined {
+  return call?.status === 'ok' && !index.isApiServing ? { ...call, status: 'failing' } : call;
 }
 
 function drawDirect(

@@ -22,7 +22,8 @@ export default function LookBackBar({ atUs, rewinder, session }: Props) {
     return () => terminals?.removeEventListener('focusin', returnToNow);
   }, []);
   const actions = markedActions(session);
-  const action = actions.findLast((one) => one.atUs <= atUs) ?? actions[0];
+  const lastUs = actions.findLast((one) => one.atUs <= atUs)?.atUs ?? 0;
+  const action = actions.find((one) => one.atUs >= lastUs);
   const rewind = (): void => {
     // The strips go with their run, and the clock's menu has Cancel and the previous runs.
     document.querySelector<HTMLElement>('.q-clock-menu > button')?.focus();

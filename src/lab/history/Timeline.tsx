@@ -27,7 +27,11 @@ export default function Timeline({
     session.history.hasStrips.value && document.querySelector('.q-history') !== null;
   // The handle can't tell apart the actions that were made while the clock was paused.
   const marked = new Map(
-    hasStrips ? markedActions(session).map((one) => [one.atUs, one.before]) : [],
+    hasStrips
+      ? markedActions(session)
+          .reverse()
+          .map((one) => [one.atUs, one.before])
+      : [],
   );
   const others = rewinder.actions.value.filter(({ atUs, before }) => marked.get(atUs) !== before);
   const lookBack = (): void => {

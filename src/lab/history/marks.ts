@@ -70,6 +70,7 @@ function labelFault(fault: Fault): string {
   if (fault.kind === 'power-off') return `${fault.machine} off`;
   if (fault.kind === 'power-on') return `${fault.machine} on`;
   return formatFault(fault)
+    .replace(/(kube-(?:scheduler|controller-manager)) on \S+/, '$1')
     .replace('kube-apiserver', 'API server')
     .replace('kube-controller-manager', 'controller manager')
     .replace('kube-scheduler', 'scheduler');

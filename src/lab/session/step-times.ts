@@ -1,7 +1,7 @@
 /* Where a step is in the run's history. */
 import type { RecordedInput, StepResult } from '../../../labs/host/protocol/protocol.ts';
 import { parseSetupMark } from '../../../labs/host/protocol/setup-mark.ts';
-import type { ChecklistTask } from '../../../labs/lessons/kit/definition/steps.ts';
+import type { ChecklistTask, StepText } from '../../../labs/lessons/kit/definition/steps.ts';
 
 /** A step starts when an earlier one ends, or when its setup does. */
 export function findStepStart(
@@ -21,15 +21,19 @@ export function findStepStart(
   return Math.max(setup?.atUs ?? 0, ...ends.filter((endUs) => endUs <= firstUs));
 }
 
-type TaskMarks = Pick<
-  ChecklistTask,
-  'answersPrediction' | 'fails' | 'isKeyMoment' | 'isSpoiler' | 'prints'
->;
+type TaskMarks = Pick<ChecklistTask, 'answersPrediction' | 'fails' | 'isSpoiler' | 'prints'>;
 
-/** The task whose end shows the step's point. */
-export function findKeyTask(tasks: readonly TaskMarks[]): number {
+/** When the task that shows the step's point was done, if it was in this run. */
+export function findKeyMoment(
+  { tasks = [] }: Pick<StepText, 'tasks'>,
+  result: StepResult | undefined,
+  inputs: readonly RecordedInput[],
+): number | undefined {
   const marked = tasks.findIndex(({ isKeyMoment }) => isKeyMoment);
-  return marked === -1 ? findAnsweringTask(tasks) : marked;
+  const doneUs = result?.tasksDoneUs?.[marked === -1 ? findAnsweringTask(tasks) : marked];
+  // A solution injects its next fault in the microsecond that a command ends.
+  const isOverlaid = inputs.some(({ atUs, input }) => atUs === doneUs && input.type === 'fault');
+  return isOverlaid ? doneUs! - 1 : doneUs;
 }
 
 /**

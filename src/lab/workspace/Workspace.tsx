@@ -26,6 +26,8 @@ import PauseButton from '../time/PauseButton.tsx';
 import ToolbarActions from './ToolbarActions.tsx';
 import TraceBar from '../trace/TraceBar.tsx';
 import TraceButton from '../trace/TraceButton.tsx';
+import UndoButton from '../terminal/UndoButton.tsx';
+import { rewinderOf } from '../timeline/rewinder.ts';
 import ViewTabs from './ViewTabs.tsx';
 import WaitBar from './WaitBar.tsx';
 
@@ -87,6 +89,9 @@ export default function Workspace(props: WorkspaceProps) {
           {!cover && <TraceButton session={session} />}
           {/* After Trace, which it may reveal, so that it stays under the pointer. */}
           {hasSwitch && <ShowEverything session={session} />}
+          {isNarrowWindow.value && session.shownPart.value === 'picture' && (
+            <UndoButton rewinder={rewinderOf(session, relay)} isInToolbar />
+          )}
           <PauseButton session={session} />
           <ClockMenu session={session} relay={relay} />
           {!isMenuInHeader && more}

@@ -14,7 +14,7 @@ export interface Label {
   readonly isBefore: boolean;
 }
 
-/** Labels as many marks as fit on one line, the most important and the latest first. */
+/** Labels as many marks as fit on one line, the most important first. */
 export function placeLabels(
   marks: readonly Mark[],
   xOf: (atUs: number) => number,
@@ -38,11 +38,20 @@ export function placeLabels(
   const ofKind = (kind: Mark['kind']): Mark[] =>
     marks.filter((mark) => mark.kind === kind && mark.label !== '').reverse();
   const [faults, events] = [ofKind('fault'), new Set(ofKind('event'))];
-  for (const fault of faults) place(fault, fault.label);
-  for (const fault of faults) {
+  const groups = new Map<Mark, string>();
+  for (const fault of faults.toReversed()) {
+    const [first, text = ''] = [...groups].at(-1) ?? [];
+    const state = / o(ff|n)$/.exec(fault.label)?.[0];
+    // Hosts that are switched together share a label: `cp-2, cp-3 off`.
+    if (first && state && text.endsWith(state) && fault.atUs - first.atUs <= AT_ONCE_US)
+      groups.set(first, `${text.slice(0, -state.length)}, ${fault.label}`);
+    else groups.set(fault, fault.label);
+  }
+  for (const [fault, text] of groups) place(fault, text);
+  for (const [fault, text] of groups) {
     const effect = [...events].findLast(({ atUs }) => atUs >= fault.atUs);
     if (!effect || effect.atUs - fault.atUs > AT_ONCE_US) continue;
-    if (place(fault, `${fault.label}: ${effect.label}`)) events.delete(effect);
+    if (place(fault, `${text}: ${effect.label}`)) events.delete(effect);
   }
   for (const mark of [...events, ...ofKind('command')]) place(mark, mark.label);
   return labels;

@@ -18,7 +18,10 @@ export function kubectlDetails(scene: Scene, machine: MachineSnapshot): Details 
 }
 
 /** Explains the words in kubectl's box: see diagram/appearance/kubectl.ts. */
-function explainProblem({ cluster }: Scene): Pick<Details, 'status' | 'summary'> | undefined {
+function explainProblem({
+  cluster,
+  health,
+}: Scene): Pick<Details, 'status' | 'summary'> | undefined {
   if (!cluster) return undefined;
   const call = cluster.connections.find(({ from }) => from.name === 'kubectl');
   if (!call) {
@@ -38,6 +41,11 @@ function explainProblem({ cluster }: Scene): Pick<Details, 'status' | 'summary'>
       status: badValue('no API'),
       summary: `kubectl can’t use the Kubernetes API, because ${cause}.`,
     };
+  }
+  const { level, reason } = health?.api ?? {};
+  if (reason && (level === 'down' || level === 'partial')) {
+    const [status, share] = level === 'down' ? ['no API', 'All'] : ['some requests fail', 'Some'];
+    return { status: badValue(status), summary: `${share} of kubectl’s requests fail: ${reason}.` };
   }
   if (!cluster.components.some(({ problem }) => problem === 'NOSPACE')) return undefined;
   return {

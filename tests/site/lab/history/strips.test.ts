@@ -59,14 +59,15 @@ test('labels never overlap, and a fault shares its label with its effect', () =>
   const marks = [
     mark('command', 'kubectl get', 95),
     mark('fault', 'cp-2 off', 100),
+    mark('fault', 'cp-3 off', 101),
     mark('event', 'quorum lost', 101),
     mark('command', 'kubectl scale', 150),
     mark('fault', 'cp-2 on', 399),
   ];
   const labels = [...placeLabels(marks, (atUs) => atUs / S, 400).values()];
   expect(labels.map(({ isBefore, text }) => [text, isBefore])).toEqual([
+    ['cp-2, cp-3 off: quorum lost', false],
     ['cp-2 on', true],
-    ['cp-2 off: quorum lost', false],
     ['kubectl get', true],
   ]);
 });
