@@ -239,6 +239,7 @@ test('a phone and an embed show the current task in the lab', async ({ page }) =
   }
   await expect(card).toContainText('Swipe the terminal sideways');
   await button(page, 'Read why').click();
+  await expect(shown(page).locator('.q-why')).toBeFocused();
   await expect(picture(page)).toContainText('Your cluster now');
   await expect(shown(page).locator('.q-checklist ol')).toBeHidden();
   await expect(shown(page).locator('.q-why')).toBeVisible();

@@ -6,10 +6,15 @@ import { rewinderOf } from '../timeline/rewinder.ts';
 
 /** The strips' place, which has its height from the start. Their code loads after the boot. */
 export default function HistoryPane({ relay, session }: { relay: Relay; session: LabSession }) {
+  const { hasFocus } = session.history;
   const isWanted = session.isReady.value;
   const loaded = useLoaded('The history', () => import('./LabStrips.tsx'), { isWanted });
   return (
-    <div class="q-history">
+    <div
+      class="q-history"
+      onFocusIn={() => (hasFocus.value = true)}
+      onFocusOut={() => (hasFocus.value = false)}
+    >
       {typeof loaded === 'object' && isWanted && session.history.hasStrips.value && (
         <loaded.default session={session} rewinder={rewinderOf(session, relay)} />
       )}

@@ -28,6 +28,9 @@ export class HistoryState {
   readonly lookBackUs = signal<number | undefined>(undefined);
   readonly isLookingBack = computed(() => this.lookBackUs.value !== undefined);
   readonly shownScene = computed(() => this.#past.value ?? this.#lab.scene.value);
+  readonly hasFocus = signal(false);
+  /** Strips that are in use are shown even where height is short. */
+  readonly isInUse = computed(() => this.hasFocus.value || this.isLookingBack.value);
   readonly isWholeRun = signal(false);
   /** A cluster that isn't built yet has no strips, and a puzzle may hide them. */
   readonly hasStrips = computed(
@@ -86,6 +89,7 @@ export class HistoryState {
 
   reset(): void {
     this.#known.value = undefined;
+    this.hasFocus.value = false;
   }
 
   #ask(): void {

@@ -63,6 +63,7 @@ export default function Workspace(props: WorkspaceProps) {
       data-tab={session.diagram.tab.value}
       data-files-enlarged={session.isFilesAbove.value || undefined}
       data-crowded={session.isCrowded.value || undefined}
+      data-unfolded={session.history.isInUse.value || undefined}
       data-looking-back={session.history.isLookingBack.value || undefined}
       data-terminal={session.terminalSize.mode.value}
     >
