@@ -1,7 +1,9 @@
 import { allowsClientAuth, isValidFor, verify, type Certificate } from '../../cluster/api/index.ts';
 import type { ApiServerView } from '../../cluster/apiserver/apiserver.ts';
+import type { ApiServerConfig } from '../../cluster/apiserver/flags.ts';
 import type { Connection, Process } from '../../cluster/kernel/index.ts';
-import { fileReaderOf, machineOf } from '../../cluster/machine/index.ts';
+import { machineOf } from '../../cluster/machine/index.ts';
+import { locateFile } from '../../cluster/machine/mounts.ts';
 import type { ChannelView } from '../../cluster/net/grpc/channel.ts';
 import { readCredentials, type Credentials } from '../../cluster/net/tls/files.ts';
 import { wallSeconds, type TlsOptions } from '../../cluster/net/tls/tls.ts';
@@ -45,21 +47,22 @@ export function checkApiServer(
   return outcome === UP ? checkWebhooks(server, view) : outcome;
 }
 
+function followCredentials(server: Process, config: ApiServerConfig): () => Credentials | string {
+  // Reading through the container's mounts on every call would cost a third of the whole check.
+  const onHost = (path: string): string => path && locateFile(server, path).path;
+  const paths = {
+    certFile: onHost(config.tlsCertFile),
+    keyFile: onHost(config.tlsKeyFile),
+    caFile: onHost(config.clientCaFile),
+  };
+  return cacheByFiles(machineOf(server), ({ files }) =>
+    readCredentials((path) => files.read(path), paths),
+  );
+}
+
 function checkTls(server: Process, view: ApiServerView, client: TlsOptions): Outcome | undefined {
   const { config, served } = view.dependencies();
-  if (!credentials.has(server)) {
-    const paths = {
-      certFile: config.tlsCertFile,
-      keyFile: config.tlsKeyFile,
-      caFile: config.clientCaFile,
-    };
-    credentials.set(
-      server,
-      cacheByFiles(fileReaderOf(server), ({ files }) =>
-        readCredentials((path) => files.read(path), paths),
-      ),
-    );
-  }
+  if (!credentials.has(server)) credentials.set(server, followCredentials(server, config));
   // The server reloads its files, but keeps what it has if they're invalid.
   const loaded = credentials.get(server)!();
   const { authorities, certificate = served }: Credentials =

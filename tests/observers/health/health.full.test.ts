@@ -1,0 +1,129 @@
+import { expect, test } from 'vitest';
+import type { Health } from '../../../labs/observers/health/health-shape.ts';
+import { DEPLOY_SHOP, openHealthLab, type Action } from './health-lab.ts';
+
+const off = (machine: string): Action => ({ kind: 'power-off', machine });
+
+test('changes no trace, and gives the same result however often it is called', async () => {
+  const script: Action[][] = [
+    [{ host: 'workstation', line: DEPLOY_SHOP }],
+    [{ kind: 'cut', from: 'lb-1', to: 'lb-2' }, off('worker-1')],
+    [off('lb-1'), off('cp-1')],
+    [off('cp-2')],
+  ];
+  const play = async (callsPerStep: number) => {
+    const lab = await openHealthLab('stacked-3-2-vip');
+    const health = callsPerStep > 0 ? lab.observe() : undefined;
+    const results = script.map((actions) => {
+      lab.act(...actions);
+      for (let call = 1; call <= 64; call++) {
+        lab.run(1 / 8);
+        if (call < callsPerStep) health?.();
+      }
+      return health?.();
+    });
+    return { results, hash: lab.cluster.kernel.trace.hash };
+  };
+  const [never, rarely, often] = [await play(0), await play(1), await play(64)];
+  expect(often.hash).toBe(never.hash);
+  expect(often).toEqual(rarely);
+  expect(often.results.at(-1)).toMatchObject({
+    api: { level: 'down', reason: 'etcd has 1 of 3 members, and needs 2', subject: 'cp-3/etcd' },
+    app: {
+      name: 'shop',
+      level: 'partial',
+      reason: 'requests still go to worker-1, which is powered off',
+    },
+  });
+});
+
+test('follows an app from its first start, which is no outage', async () => {
+  const lab = await openHealthLab('stacked-1-2');
+  const health = lab.observe();
+  const during = (line: string): string[] => {
+    lab.act({ host: 'workstation', line });
+    const seen = Array.from({ length: 64 }, () => {
+      lab.run(1 / 8);
+      const { level, name, reason } = health().app ?? {};
+      return [name, level, reason].join(' ').trim();
+    });
+    return [...new Set(seen)];
+  };
+  expect(health().app).toEqual({ name: 'web', level: 'up', isServed: true });
+  expect(during('kubectl create deployment shop --image=nginx')).toEqual([
+    'web up',
+    'shop running',
+  ]);
+  expect(during('sleep 1; kubectl expose deployment shop --port=80')).toEqual([
+    'shop running',
+    'shop up',
+  ]);
+  expect(during('kubectl create deployment blog --image=nginx')).toEqual(['shop up']);
+  const patch = (spec: object) =>
+    during(`kubectl patch service shop -p '${JSON.stringify({ spec })}'`).at(-1);
+  expect(patch({ ports: [{ port: 80, targetPort: 81 }] })).toMatch(/down .* listening on port 81/);
+  expect(patch({ selector: { app: 'typo' } })).toBe('shop down its Service has no ready endpoints');
+  expect(during('kubectl scale deployment shop --replicas=0').at(-1)).toBe(
+    'shop down it’s scaled to zero replicas',
+  );
+  expect(during('kubectl delete deployment shop').at(-1)).toBe('blog running');
+});
+
+test('names what fails on the way to the API, for as long as it does', async () => {
+  const lab = await openHealthLab('stacked-3-2');
+  const health = lab.observe();
+  const { files } = lab.cluster.machine('workstation');
+  const kubeconfig = files.read('/root/.kube/config')!;
+  const reasonWith = (text: string) => {
+    files.write('/root/.kube/config', text);
+    return health().api?.reason;
+  };
+  for (const text of ['', '{', 'contexts: 3'])
+    expect(reasonWith(text)).toMatch(/missing or invalid/);
+  expect(reasonWith(kubeconfig.replace(':6443', ':6444'))).toBe(
+    'the load balancer on lb isn’t listening on port 6444',
+  );
+  expect(reasonWith(kubeconfig.replace(/certificate-authority-data: \S+/, ''))).toBe(
+    'each API server’s certificate isn’t trusted',
+  );
+  expect(reasonWith(kubeconfig)).toBeUndefined();
+
+  const webhook = {
+    name: 'policy.example.com',
+    admissionReviewVersions: ['v1'],
+    sideEffects: 'None',
+    clientConfig: { service: { namespace: 'default', name: 'policy' } },
+    rules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] }],
+  };
+  files.write(
+    '/root/hook.json',
+    JSON.stringify({
+      apiVersion: 'admissionregistration.k8s.io/v1',
+      kind: 'ValidatingWebhookConfiguration',
+      metadata: { name: 'policy' },
+      webhooks: [webhook],
+    }),
+  );
+  lab.sh(
+    'kubectl create service clusterip policy --tcp=443; kubectl create -f /root/hook.json; sleep 2',
+  );
+  expect(lab.sh('kubectl run one --image=nginx 2>&1').join()).toContain('failed calling webhook');
+  expect(health().api).toEqual({
+    level: 'partial',
+    reason: 'an admission webhook isn’t answering',
+  });
+
+  lab.act(off('cp-1'), off('cp-2'));
+  const seen = new Set<Health>();
+  // Meanwhile the load balancer drops every backend, and the last API server crashes.
+  for (let seconds = 0; seconds < 150; seconds++) {
+    seen.add(health());
+    lab.run(1);
+  }
+  expect([...seen].map(({ api }) => api?.reason)).toEqual(['etcd has 1 of 3 members, and needs 2']);
+});
+
+test('has one strip in an etcd lab, and none before a cluster is built', async () => {
+  expect((await openHealthLab('etcd-3')).observe()()).toEqual({ api: { level: 'up' } });
+  expect((await openHealthLab('empty-3-2')).observe()()).toEqual({});
+});
