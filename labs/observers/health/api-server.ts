@@ -3,7 +3,7 @@ import type { ApiServerView } from '../../cluster/apiserver/apiserver.ts';
 import type { ApiServerConfig } from '../../cluster/apiserver/flags.ts';
 import type { Connection, Process } from '../../cluster/kernel/index.ts';
 import { machineOf } from '../../cluster/machine/index.ts';
-import { locateFile } from '../../cluster/machine/mounts.ts';
+import { containerOf } from '../../cluster/machine/process-environment.ts';
 import type { ChannelView } from '../../cluster/net/grpc/channel.ts';
 import { readCredentials, type Credentials } from '../../cluster/net/tls/files.ts';
 import { wallSeconds, type TlsOptions } from '../../cluster/net/tls/tls.ts';
@@ -49,7 +49,7 @@ export function checkApiServer(
 
 function followCredentials(server: Process, config: ApiServerConfig): () => Credentials | string {
   // Reading through the container's mounts on every call would cost a third of the whole check.
-  const onHost = (path: string): string => path && locateFile(server, path).path;
+  const onHost = (path: string): string => path && (containerOf(server)?.locate(path).path ?? path);
   const paths = {
     certFile: onHost(config.tlsCertFile),
     keyFile: onHost(config.tlsKeyFile),
