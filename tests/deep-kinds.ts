@@ -30,7 +30,7 @@ export const deepKinds = {
   'designer verdicts': { secondsEach: 1, share: 3 },
   'real placements': { secondsEach: 2, share: 2 },
   'failover distributions': { secondsEach: 20, share: 2 },
-  'strips and real requests': { secondsEach: 1.8, share: 5, minimum: 50 },
+  'strips and real requests': { secondsEach: 2, share: 5, minimum: 50 },
   'etcd elections': { secondsEach: 0.025, share: 1 },
   'etcd simulations': { secondsEach: 0.22, share: 3 },
   'control plane simulations': { secondsEach: 3.4, share: 7, minimum: 50 },

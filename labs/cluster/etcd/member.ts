@@ -32,6 +32,7 @@ import {
   select,
   sleep,
   wait,
+  type Connection,
   type Environment,
   type Process,
   type Program,
@@ -82,6 +83,8 @@ export interface EtcdView {
   readonly recentKeys: readonly string[];
   /** Whether a peer has answered this member within the election timeout. */
   readonly hears: (id: string) => boolean;
+  /** The connection on which this member sends to a peer, if one is open. */
+  readonly streamTo: (id: string) => Connection | undefined;
 }
 
 /**
@@ -272,6 +275,7 @@ function viewOf(server: EtcdServer): EtcdView {
     hasNoSpace: alarms.has('NOSPACE'),
     recentKeys: store.index.recentKeys,
     hears: (id) => server.hears(id),
+    streamTo: (id) => server.transport.streamTo(id),
   };
 }
 

@@ -114,9 +114,8 @@ function follows(member: Member, leader: Member): boolean {
 
 /** A member sends on a stream that its peer dialled, or else dials the peer itself. */
 function canSend(from: Member, to: Member): boolean {
-  const { kernel, netns } = from.process;
-  const stream = kernel.network.path(netns, to.process.netns, { ports: { source: PEER_PORT } });
-  return !stream.isCut || canDial(from, to);
+  const stream = from.view.streamTo(to.view.memberId);
+  return stream ? !stream.isBlocked : canDial(from, to);
 }
 
 function canDial(from: Member, to: Member): boolean {

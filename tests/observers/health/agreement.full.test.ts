@@ -22,7 +22,13 @@ interface Window {
   readonly results: Result[];
 }
 
-const CI_KINDS = /power|firewall|full|expired/;
+/** The index in `setups` on which CI runs a kind of fault. */
+const CI_SETUPS: Record<string, number> = {
+  'firewall rules': 0,
+  'power cuts': 1,
+  'a full etcd': 3,
+  'expired certificates': 5,
+};
 const GENERATIONS = [7, 6];
 const setups = GENERATIONS.flatMap((generation) =>
   ['stacked-3-2', 'external-3-3-2', 'stacked-3-2-vip'].map((cluster) => ({ cluster, generation })),
@@ -34,7 +40,7 @@ const kubernetesRuns = Object.entries(faults).flatMap(([kind, variants], row) =>
     variants.flatMap((fault, variant) => {
       const turn = firstSeed + column + Math.floor(column / 3);
       if (!isExhaustive && variant !== turn % variants.length) return [];
-      const isInCi = CI_KINDS.test(kind) && column === (row + 2) % setups.length;
+      const isInCi = column === CI_SETUPS[kind];
       return {
         ...setup,
         name: `${kind} ${variant}`,

@@ -123,7 +123,16 @@ test('names what fails on the way to the API, for as long as it does', async () 
   expect([...seen].map(({ api }) => api?.reason)).toEqual(['etcd has 1 of 3 members, and needs 2']);
 });
 
-test('has one strip in an etcd lab, and none before a cluster is built', async () => {
-  expect((await openHealthLab('etcd-3')).observe()()).toEqual({ api: { level: 'up' } });
+test('sees a firewall stall an etcd lab’s writes before Raft does', async () => {
+  const lab = await openHealthLab('etcd-3');
+  const health = lab.observe();
+  expect(health()).toEqual({ api: { level: 'up' } });
+  const line = 'iptables -A INPUT -p tcp --dport 2380 -j DROP';
+  lab.act(...['etcd-1', 'etcd-2', 'etcd-3'].map((host) => ({ host, line })));
+  lab.run(0.25);
+  expect(health().api?.reason).toBe('etcd’s members can’t reach each other to form a quorum');
+});
+
+test('has no strip before a cluster is built', async () => {
   expect((await openHealthLab('empty-3-2')).observe()()).toEqual({});
 });

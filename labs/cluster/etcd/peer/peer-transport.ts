@@ -102,6 +102,10 @@ export class PeerTransport {
     return count;
   }
 
+  streamTo(id: Id): Peer['stream'] {
+    return this.#peers.get(id)?.stream;
+  }
+
   isActive(id: Id): boolean {
     return this.isActiveSince(id, Infinity);
   }

@@ -7,7 +7,7 @@
  *
  * @see etcd v3.5.30 server/etcdserver/api/rafthttp
  */
-import { sleep, type Task } from '../../kernel/index.ts';
+import { sleep, type Connection, type Task } from '../../kernel/index.ts';
 import { isStreamEnd, type Frame, type HttpLink, type HttpStream } from '../../net/http/http.ts';
 import type { EtcdLog, LogFields } from '../log.ts';
 import { dialPeer, type PeerDialer } from './peer-dial.ts';
@@ -94,6 +94,11 @@ export class Peer {
 
   get url(): string {
     return this.#pipeline.url;
+  }
+
+  /** For observers: the connection that carries our messages, unless the pipeline does. */
+  get stream(): Connection | undefined {
+    return this.#writer?.link.connection;
   }
 
   /** Changes the URL for future dials. Open streams aren't affected. */
