@@ -1,7 +1,7 @@
 import { machinesOf, type MachineRole, type TopologySpec } from '../../../labs/topology/spec.ts';
 import type { Action } from './health-lab.ts';
 
-export interface Breakage {
+interface Breakage {
   readonly cause: Action;
   readonly repair?: Action;
 }
@@ -43,11 +43,12 @@ const drop = (host: string, port: number): Breakage => ({
 
 const SHRINK_QUOTA = String.raw`if [ -f /etc/kubernetes/manifests/etcd.yaml ]
 then sed -i 's/- etcd$/&\n    - --quota-backend-bytes=8192/' /etc/kubernetes/manifests/etcd.yaml
-else sed -i 's|^ExecStart=/usr/bin/etcd|& --quota-backend-bytes=8192|' /etc/systemd/system/etcd.service
+else cd /etc/systemd/system
+sed -i 's|^ExecStart=/usr/bin/etcd|& --quota-backend-bytes=8192|' etcd.service
 systemctl daemon-reload; systemctl restart etcd; fi`;
 
 /** Each kind of fault, with its variants. Most hit the API and the app at once, to save runs. */
-export const faults = {
+export const faults: Record<string, readonly ((hosts: Hosts) => Breakage[])[]> = {
   'power cuts': [
     ({ members, workers }) => [off(members[0]!), off(workers[0]!)],
     ({ members, workers }) => [...members.slice(1), ...workers].map(off),
@@ -91,7 +92,7 @@ export const faults = {
   ],
   'a full etcd': [({ members }) => [{ cause: { host: members[0]!, line: SHRINK_QUOTA } }]],
   'expired certificates': [() => [{ cause: { kind: 'jump-calendar', days: 366 } }]],
-} satisfies Record<string, ((hosts: Hosts) => Breakage[])[]>;
+};
 
 export const etcdLabFaults: readonly ((hosts: Hosts) => Breakage[])[] = [
   ({ members }) => isolate(members),
