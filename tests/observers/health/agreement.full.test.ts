@@ -116,7 +116,8 @@ function agrees({ levels, results }: Window): boolean {
 }
 
 function formatWindow({ levels, results, strip, title }: Window): string {
-  return `${strip}: ${title}: ${levels.join()} ${results.map(({ isOk }) => (isOk ? '+' : '-')).join('')}`;
+  const answers = results.map(({ isOk }) => (isOk ? '+' : '-')).join('');
+  return `${strip}: ${title}: ${levels.join()} ${answers}`;
 }
 
 test('both strips agree with real requests, and never say up when all of them fail', async () => {
