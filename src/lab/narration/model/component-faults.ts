@@ -6,6 +6,7 @@ import { formatWhatWorks } from './outages.ts';
 import {
   askAbout,
   askComponent,
+  componentName,
   formatHosts,
   formatPods,
   formatQuorum,
@@ -97,7 +98,7 @@ export function* componentFaults(scene: Scene): Generator<Sentence> {
     const lead =
       one.problem === 'cert expired'
         ? `The API server certificate has expired on ${hosts}`
-        : `${one.name} on ${hosts} ${state}`;
+        : `${componentName(one)} on ${hosts} ${state}`;
     yield one.status === 'starting'
       ? { lead, rest: '', tone: 'good' }
       : { lead, tone: 'good', query: askComponent(one), ...withoutComponent(scene, one) };

@@ -9,6 +9,7 @@ import { plural } from '../../../ui/plural.ts';
 import {
   appWorkload,
   askAbout,
+  componentName,
   formatAppReplicas,
   formatHosts,
   formatPods,
@@ -113,7 +114,8 @@ function describeChange(
         : component.name === 'etcd'
           ? `${formatQuorum(scene)}.`
           : formatAppReplicas(scene);
-    return news(`${subject} is running again`, assigned ? assigned.text : rest);
+    const lead = `${componentName(component)} on ${component.host} is running again`;
+    return news(lead, assigned ? assigned.text : rest);
   }
   const isSubject = (kind: string, one: Pick<PodState, 'name' | 'namespace'>): boolean =>
     subject.replace(/^outcome\//, '') === `${kind}/${one.namespace}/${one.name}`;

@@ -12,6 +12,18 @@ import { plural } from '../../../ui/plural.ts';
 type Named = Pick<PodState, 'namespace' | 'name'>;
 
 const NAMES_MAX = 3;
+const COMPONENT_NOUNS: Readonly<Record<string, string>> = {
+  'kube-apiserver': 'The API server',
+  'kube-scheduler': 'The scheduler',
+  'kube-controller-manager': 'The controller manager',
+  kubelet: 'The kubelet',
+  haproxy: 'HAProxy',
+};
+
+/** As the chapters call it, for the start of a sentence. */
+export function componentName({ name }: ComponentState): string {
+  return COMPONENT_NOUNS[name] ?? name;
+}
 
 /** `shop` in the default namespace, `kube-system/coredns` in any other. */
 export function qualifiedName({ name, namespace }: Named): string {
