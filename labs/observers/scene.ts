@@ -125,12 +125,13 @@ function podsOf(
   const planned: readonly string[] =
     role === 'control-plane' ? staticPodsOf(topology) : role === 'etcd' ? ['etcd'] : [];
   const processes = [...machine.processes.values()];
+  const programs = processes.map(({ argv }) => baseName(argv[0] ?? ''));
   // kubeadm can be run on any host, so a host may have static pods that its role doesn't call for.
   const names = staticPodNames.filter(
     (pod) => planned.includes(pod) || hasManifestFile(machine, pod),
   );
   return names.map((name) => {
-    const found = processes.find(({ argv }) => baseName(argv[0] ?? '') === name);
+    const found = processes[programs.indexOf(name)];
     const process = isDraining(found) ? undefined : found;
     return {
       name,

@@ -1,8 +1,7 @@
 import { findLoadedModule, SECOND } from '../../cluster/kernel/index.ts';
 import type { CommandRecord } from '../../lessons/kit/definition/lesson.ts';
 import { HistoryLog } from '../../observers/history/index.ts';
-import { observeScenes } from '../../observers/history/whole-scene.ts';
-import type { Scene } from '../../observers/scene-shape.ts';
+import { observeScenes, type SceneReader } from '../../observers/history/whole-scene.ts';
 import type { Pacer } from '../server/pacer.ts';
 import { hostsKey } from '../protocol/scene.ts';
 import type { LabReply } from '../protocol/protocol.ts';
@@ -46,7 +45,7 @@ export class Reporter {
   readonly #now: () => number;
   readonly #reply: (reply: LabReply) => void;
   #history: HistoryReport | undefined;
-  #takeWholeScene: () => Scene;
+  #takeWholeScene: SceneReader;
   #sceneUs = 0;
   #checkUs = 0;
   #sceneMs = -SCENE_MS;

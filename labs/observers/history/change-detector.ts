@@ -1,5 +1,6 @@
-import { isCauseHidden } from '../../cluster/kernel/index.ts';
-import type { Kernel, Process, TraceEvent } from '../../cluster/kernel/index.ts';
+import { hash32, isCauseHidden } from '../../cluster/kernel/index.ts';
+import type { Host, Kernel, Process, TraceEvent } from '../../cluster/kernel/index.ts';
+import type { ProxyTranslation } from '../../cluster/proxy/iptables.ts';
 import type { ComponentView } from '../scene.ts';
 
 /** An API write, other than those that go on all the time and aren't drawn. */
@@ -41,6 +42,7 @@ export class ChangeDetector {
     }
     let fingerprint = String(this.#events);
     for (const process of this.#polled) fingerprint += process.state + this.#summarize(process);
+    for (const host of this.#kernel.hosts) fingerprint += summarizeNetwork(host);
     return fingerprint;
   }
 
@@ -59,6 +61,20 @@ export class ChangeDetector {
         return '';
     }
   }
+}
+
+const ruleHashes = new WeakMap<object, number>();
+
+/** A component has started once it listens, and kube-proxy writes its rules after a delay. */
+function summarizeNetwork({ netns }: Host): string {
+  let summary = ` ${netns.listeners.size}`;
+  for (const translation of netns.filter.translations) {
+    if (translation.owner !== 'kube-proxy') continue;
+    const { rules } = translation as ProxyTranslation;
+    if (!ruleHashes.has(rules)) ruleHashes.set(rules, hash32(JSON.stringify(rules)));
+    summary += ` ${ruleHashes.get(rules)}`;
+  }
+  return summary;
 }
 
 function isChange({ kind, what }: TraceEvent): boolean {

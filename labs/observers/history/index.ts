@@ -7,24 +7,26 @@
  *
  * Left out: a state that comes and goes between two samples.
  */
+import { isSame } from '../../cluster/api/index.ts';
 import { SECOND, type Kernel } from '../../cluster/kernel/index.ts';
 import type { Scene } from '../scene-shape.ts';
 import { ChangeDetector } from './change-detector.ts';
 import { followEvents } from './events/index.ts';
 import type { HistoryEntry } from './history-shape.ts';
 import { SceneStore } from './scene-store.ts';
+import type { SceneReader } from './whole-scene.ts';
 
 /** The most entries and events to keep, counted together. */
 export const ITEMS_MAX = 8_000;
-/** The seconds after a change at which to sample. The later ones catch its delayed effects. */
-const FOLLOW_UP_SECONDS = [0, 1, 3];
+/** One more sample follows this long after the last change, to catch its delayed effects. */
+const FOLLOW_UP_SECONDS = 4;
 /** The sampling interval when no change is detected. */
-const QUIET_SECONDS = 10;
+const QUIET_SECONDS = 30;
 
 export class HistoryLog {
   readonly changes: ChangeDetector;
   readonly #kernel: Kernel;
-  readonly #takeScene: () => Scene;
+  readonly #takeScene: SceneReader;
   readonly #findEvents = followEvents();
   readonly #scenes: SceneStore;
   readonly #entries: HistoryEntry[] = [];
@@ -32,10 +34,8 @@ export class HistoryLog {
   #latest: Scene;
   #fingerprint = '';
   #quietSeconds = 0;
-  #isSampleDue = false;
 
-  /** @param takeScene Returns the whole scene, with its health. */
-  constructor(kernel: Kernel, takeScene: () => Scene) {
+  constructor(kernel: Kernel, takeScene: SceneReader) {
     this.#kernel = kernel;
     this.#takeScene = takeScene;
     this.#latest = takeScene();
@@ -44,9 +44,7 @@ export class HistoryLog {
     this.changes = new ChangeDetector(kernel, this.#latest.cluster === undefined);
     this.#awaitNextSecond();
     kernel.trace.observe(({ atUs, kind }) => {
-      if (kind !== 'command' && kind !== 'power' && kind !== 'link') return;
-      this.#isSampleDue = true;
-      kernel.observeAt(atUs, this.#tick);
+      if (kind === 'command' || kind === 'power') kernel.observeAt(atUs, this.#tick);
     });
   }
 
@@ -71,18 +69,18 @@ export class HistoryLog {
   /** Call once a fault has taken effect. It's sampled at once, since the clock may be paused. */
   noteFault(): void {
     this.changes.note();
-    this.#sample();
+    this.#tick();
   }
 
   readonly #tick = (): void => {
-    if (this.#kernel.nowUs % SECOND === 0) {
+    this.#guard(() => {
       const fingerprint = this.changes.read();
       const quiet = fingerprint === this.#fingerprint ? this.#quietSeconds + 1 : 0;
       this.#fingerprint = fingerprint;
       this.#quietSeconds = quiet;
-      this.#isSampleDue ||= FOLLOW_UP_SECONDS.includes(quiet) || quiet % QUIET_SECONDS === 0;
-    }
-    if (this.#isSampleDue) this.#sample();
+      const isDue = quiet % QUIET_SECONDS === 0 || quiet === FOLLOW_UP_SECONDS;
+      if (isDue || this.#hasFailureChanged()) this.#sample();
+    });
     this.#awaitNextSecond();
   };
 
@@ -90,16 +88,26 @@ export class HistoryLog {
     this.#kernel.observeAt((Math.floor(this.#kernel.nowUs / SECOND) + 1) * SECOND, this.#tick);
   }
 
-  /** A reader can write anything to etcd, and an observer that trips over it mustn't end the lab. */
+  /** A failure can end with no sign but a retransmission, so its health is read every second. */
+  #hasFailureChanged(): boolean {
+    const { health = {} } = this.#latest;
+    const isFailing = [health.api, health.app].some((one) => /partial|down/.test(one?.level ?? ''));
+    return isFailing && !isSame(health, this.#takeScene.readHealth());
+  }
+
   #sample(): void {
-    this.#isSampleDue = false;
+    const before = this.#latest;
+    this.#latest = this.#scenes.add(this.#takeScene());
+    const { atUs, health = {} } = this.#latest;
+    const events = this.#findEvents(before, this.#latest);
+    const isNews = events.length > 0 || !isSame(health, this.#entries.at(-1)!.health);
+    if (isNews) this.#addEntry({ atUs, health, events });
+  }
+
+  /** A reader can write anything to etcd, and an observer that trips over it mustn't end the lab. */
+  #guard(observe: () => void): void {
     try {
-      const before = this.#latest;
-      this.#latest = this.#scenes.add(this.#takeScene());
-      const { atUs, health = {} } = this.#latest;
-      const events = this.#findEvents(before, this.#latest);
-      const isNews = events.length > 0 || health !== this.#entries.at(-1)!.health;
-      if (isNews) this.#addEntry({ atUs, health, events });
+      observe();
     } catch (error) {
       this.#kernel.keepPanic('history', error);
     }

@@ -49,11 +49,13 @@ export class SceneStore {
     if (!isObject(next)) return next;
     if (Array.isArray(next)) return this.#shareItems(Array.isArray(old) ? old : undefined, next);
     const known = isObject(old) ? old : undefined;
-    const [keys, copy] = [Object.keys(next), { ...next }];
+    const keys = Object.keys(next);
+    const copy = { ...next };
     let isSame = known !== undefined && Object.keys(known).length === keys.length;
     for (const key of keys) {
-      copy[key] = this.#share(known?.[key], next[key]);
-      isSame &&= copy[key] === known![key] && key in known!;
+      const was = known?.[key];
+      const value = (copy[key] = this.#share(was, next[key]));
+      isSame &&= value === was && (was !== undefined || key in known!);
     }
     return isSame ? old : this.#count(copy, keys.length);
   }

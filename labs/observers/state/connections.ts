@@ -85,8 +85,11 @@ export class ConnectionObserver {
   }
 
   read(components: readonly ComponentState[]): ConnectionState[] {
-    const find: FindState = (end) =>
-      components.find(({ host, name }) => name === end.name && host === end.host.name);
+    const byHost = new Map(
+      this.#hosts.map(({ name }) => [name, new Map<string, ComponentState>()]),
+    );
+    for (const state of components) byHost.get(state.host)!.set(state.name, state);
+    const find: FindState = (end) => byHost.get(end.host.name)!.get(end.name);
     const exists = (end: End): boolean =>
       end.name === 'kubectl' || (find(end)?.status ?? 'absent') !== 'absent';
     const bothExist = ({ from, to }: Route): boolean => exists(from) && exists(to);

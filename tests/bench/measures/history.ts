@@ -37,10 +37,11 @@ export function historyOfPods(pods: number): Promise<number> {
 async function measure(lesson: Lesson, play: (session: Session) => void): Promise<number> {
   const { readScene, session } = await openObserved(lesson);
   const times: number[] = [];
-  const log = new HistoryLog(session.cluster.kernel, () => {
+  const read = () => {
     times.push(session.nowUs);
     return readScene();
-  });
+  };
+  const log = new HistoryLog(session.cluster.kernel, Object.assign(read, readScene));
   play(session);
   const bytes = serialize([log.entries, times.map((atUs) => log.sceneAt(atUs))]);
   const before = heapUsed();
