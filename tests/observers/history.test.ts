@@ -29,12 +29,12 @@ it('drops the oldest scenes when it’s full, and spends nothing on a repeated o
   expect(store.at(195)).toEqual(sceneOf(195, '195'));
 });
 
-it('follows a failure every second with no kernel step, and drops the oldest entries', () => {
+it('follows a failure with no kernel step, and drops the oldest entries', () => {
   const kernel = new Kernel('history');
   const readHealth = () => ({ api: { level: 'down', reason: String(kernel.nowUs) } }) as const;
   const read = (): Scene => ({ ...sceneOf(kernel.nowUs), health: readHealth() });
   const log = new HistoryLog(kernel, Object.assign(read, { readHealth }));
-  kernel.run((ITEMS_MAX + 10) * SECOND);
+  kernel.run(2 * (ITEMS_MAX + 10) * SECOND);
   expect(log.entries).toHaveLength(ITEMS_MAX);
   expect(log.startUs).toBe(log.entries[0]!.atUs);
   expect(kernel.steps).toBe(0);

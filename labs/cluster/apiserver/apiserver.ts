@@ -189,14 +189,17 @@ function viewOf(
   { notAfter }: Certificate,
   dependencies: ApiServerView['dependencies'],
 ): ApiServerView {
-  const { isReady, isLive, isDraining, watches, inFlight, unreadableKey } = server;
+  const { isReady, isLive, isDraining, inFlight, unreadableKey } = server;
   const open = inFlight.reads + inFlight.writes;
   return {
     kind: 'apiserver',
     isReady,
     isLive,
     isDraining,
-    watches,
+    // Counting them visits every watch cache, and most readers of a view don't ask.
+    get watches() {
+      return server.watches;
+    },
     inFlight: open,
     certificateExpiry: notAfter,
     dependencies,

@@ -22,6 +22,8 @@ export const ITEMS_MAX = 8_000;
 const FOLLOW_UP_SECONDS = 4;
 /** The sampling interval when no change is detected. */
 const QUIET_SECONDS = 30;
+/** A failure can end with no sign but a retransmission, so its health is read this often. */
+const FAILURE_SECONDS = 2;
 
 export class HistoryLog {
   readonly changes: ChangeDetector;
@@ -79,7 +81,7 @@ export class HistoryLog {
       this.#fingerprint = fingerprint;
       this.#quietSeconds = quiet;
       const isDue = quiet % QUIET_SECONDS === 0 || quiet === FOLLOW_UP_SECONDS;
-      if (isDue || this.#hasFailureChanged()) this.#sample();
+      if (isDue || (quiet % FAILURE_SECONDS === 0 && this.#hasFailureChanged())) this.#sample();
     });
     this.#awaitNextSecond();
   };
@@ -88,7 +90,6 @@ export class HistoryLog {
     this.#kernel.observeAt((Math.floor(this.#kernel.nowUs / SECOND) + 1) * SECOND, this.#tick);
   }
 
-  /** A failure can end with no sign but a retransmission, so its health is read every second. */
   #hasFailureChanged(): boolean {
     const { health = {} } = this.#latest;
     const isFailing = [health.api, health.app].some((one) => /partial|down/.test(one?.level ?? ''));
