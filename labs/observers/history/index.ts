@@ -105,7 +105,7 @@ export class HistoryLog {
     if (isNews) this.#addEntry({ atUs, health, events });
   }
 
-  /** A reader can write anything to etcd, and an observer that trips over it mustn't end the lab. */
+  /** A reader can write anything to etcd, and tripping over it mustn't end the lab. */
   #guard(observe: () => void): void {
     try {
       observe();

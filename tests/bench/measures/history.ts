@@ -33,7 +33,7 @@ export function historyOfPods(pods: number): Promise<number> {
   });
 }
 
-/** Weighs a copy, which shares objects as the original does. It repeats strings, so it errs high. */
+/** Weighs a copy, which shares the same objects. It repeats strings, so it errs high. */
 async function measure(lesson: Lesson, play: (session: Session) => void): Promise<number> {
   const { readScene, session } = await openObserved(lesson);
   const times: number[] = [];

@@ -58,6 +58,14 @@ test('the request log shows what a command caused, without changing the trace', 
 
   const unobserved = await open('wish');
   run(unobserved, create);
+  // A quiet lab ticks less often, so bring both to the same virtual time.
+  const endUs = harness.recording().endUs + 1_000_000;
+  for (const lab of [harness, unobserved]) {
+    lab.send({ type: 'speed', speed: 0 });
+    lab.send({ type: 'skip', byUs: endUs - lab.recording().endUs });
+    lab.pass(100);
+    lab.send({ type: 'speed', speed: 1 });
+  }
   expect(harness.recording().traceHash).toBe(unobserved.recording().traceHash);
 
   // A log that is opened afterwards shows the same requests.
