@@ -49,7 +49,8 @@ async function formatAnswerCard(browser: Browser, slug: string): Promise<string>
   });
   await page.goto(`http://127.0.0.1/${slug}/`);
   await page.addStyleTag({
-    content: '.q-demo-text, .q-strips small { display: none } .q-demo-outcome { padding: 8px }',
+    content:
+      '.q-demo-text, .q-demo-strips small { display: none } .q-demo-outcome { padding: 8px }',
   });
   await page.evaluate('delete document.documentElement.dataset.scripted');
   const png = await page

@@ -1,28 +1,12 @@
-import type { DemoFrame, MonitorName } from '../../labs/host/protocol/demo.ts';
-import RequestStrip from '../diagram/request-strip/RequestStrip.tsx';
 import { formatSeconds } from '../ui/format-clock.ts';
-
-const NAMES: Readonly<Record<MonitorName, string>> = { api: 'kubectl', app: 'Your app' };
+import DemoStrips, { type StripsProps } from './DemoStrips.tsx';
 
 /** The results of a demo's requests, and the times of its milestones. */
-export default function DemoCharts({ frame }: { frame: DemoFrame }) {
-  const { milestones, monitors, uses } = frame;
+export default function DemoCharts(props: StripsProps) {
+  const { milestones } = props.frame;
   return (
     <>
-      {monitors.length > 0 && (
-        <div class="q-strips">
-          {monitors.map(({ health, name, samples }) => (
-            <RequestStrip
-              isMuted={uses === 0}
-              key={name}
-              name={NAMES[name]}
-              samples={samples}
-              health={{ label: health, detail: '' }}
-            />
-          ))}
-          <small>One request a second. A tall red bar is a failure.</small>
-        </div>
-      )}
+      <DemoStrips {...props} />
       {milestones.length > 0 && (
         <dl class="q-demo-times">
           {milestones.map(({ label, seconds }) => (

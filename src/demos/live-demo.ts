@@ -1,11 +1,12 @@
 /* One running demo: it passes on the reader's choices, and draws the frames that come back. */
 import { h, render, type ComponentChild } from 'preact';
 import type { DemoFrame, DemoRecord, DemoReply } from '../../labs/host/protocol/demo.ts';
-import type { DemoRequest, DemoView } from '../../labs/host/protocol/demo.ts';
+import type { DemoMoment, DemoRequest, DemoView } from '../../labs/host/protocol/demo.ts';
 import { formatSeconds } from '../ui/format-clock.ts';
 import CodeText from '../ui/CodeText.tsx';
 import DemoCharts from './DemoCharts.tsx';
 import DemoDrawing from './DemoDrawing.tsx';
+import { formatDemoTime } from './DemoStrips.tsx';
 import { describeStep, lastStep } from './draw-demo.ts';
 import { linkToRun } from './playground-link.ts';
 import type { Choice } from './prepare-demos.ts';
@@ -25,6 +26,9 @@ export class LiveDemo {
   readonly #taken = new Set<Element>();
   #first: DemoFrame | undefined;
   #frame: DemoFrame | undefined;
+  /** The handle's time, unless it's at the present. The clock waits while it's set. */
+  #lookBackUs: number | undefined;
+  #past: DemoMoment | undefined;
   #step = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The number of `use` and `reset` requests. A frame that reflects fewer is outdated. */
@@ -50,6 +54,8 @@ export class LiveDemo {
 
   choose(choice: Choice): void {
     const [frame, id] = [this.#frame, this.#id];
+    const wasPlaying = this.#isPlaying;
+    this.#lookBackUs = this.#past = undefined;
     if ('control' in choice || choice.tool === 'reset') {
       const action =
         'control' in choice
@@ -65,7 +71,7 @@ export class LiveDemo {
       return this.#send({ type: 'demo', id, action: 'show', isRunning: this.#isRunning });
     }
     if (choice.tool === 'play') {
-      this.#isPaused = this.#isPlaying;
+      this.#isPaused = wasPlaying;
       if (frame && this.#step === lastStep(frame)) this.#step = 0;
     } else if (frame) {
       this.#isPaused = true;
@@ -77,6 +83,11 @@ export class LiveDemo {
 
   receive(reply: DemoReply): void {
     if (reply.type === 'demo-failed') return this.fail();
+    if (reply.type === 'demo-past') {
+      if (this.#lookBackUs === undefined) return;
+      this.#past = reply.moment;
+      return this.#draw();
+    }
     this.#first ??= reply.frame;
 
     if (reply.handled < this.#sent) return;
@@ -89,19 +100,33 @@ export class LiveDemo {
     this.#root.dataset['state'] = 'failed';
   }
 
+  readonly #seek = (atUs: number | undefined): void => {
+    const beforeUs = this.#lookBackUs;
+    if (atUs === beforeUs) return;
+    this.#lookBackUs = atUs;
+    if (atUs === undefined) this.#past = undefined;
+    else this.#send({ type: 'demo', id: this.#id, action: 'look-back', atUs });
+    if (atUs === undefined || beforeUs === undefined) this.#updateRunning();
+    else this.#drawCharts(this.#frame!);
+  };
+
+  get #isHeld(): boolean {
+    return this.#isPaused || this.#lookBackUs !== undefined;
+  }
+
   get #hasSteps(): boolean {
     return this.#view.type === 'inside' || this.#view.type === 'trace';
   }
 
   get #isRunning(): boolean {
-    return this.#isInView && !document.hidden && !this.#isPaused;
+    return this.#isInView && !document.hidden && !this.#isHeld;
   }
 
   /** Whether the clock or the steps would advance if the demo were in view. */
   get #isPlaying(): boolean {
     const frame = this.#frame;
     const hasMore = !frame || (this.#hasSteps ? this.#step < lastStep(frame) : frame.speed > 0);
-    return hasMore && !this.#isPaused;
+    return hasMore && !this.#isHeld;
   }
 
   #updateRunning(): void {
@@ -120,13 +145,15 @@ export class LiveDemo {
   #draw(): void {
     const [frame, root, step] = [this.#frame, this.#root, this.#step];
     if (!frame) return;
-    const text = describeStep(frame, step);
+    const shown = { ...frame, ...this.#past };
+    const text = describeStep(shown, step);
     const isLast = step === lastStep(frame);
     // Until the first action only requests move, so the server's drawing can stay.
     this.#isRedrawn ||= frame.uses > 0 || this.#view.type === 'service';
     if (this.#isRedrawn)
-      this.#render('.q-demo-drawing', h(DemoDrawing, { view: this.#view, frame, step }));
-    this.#render('.q-demo-charts', h(DemoCharts, { frame }));
+      this.#render('.q-demo-drawing', h(DemoDrawing, { view: this.#view, frame: shown, step }));
+    this.#drawCharts(frame);
+    root.toggleAttribute('data-looking-back', this.#past !== undefined);
     this.#render('.q-demo-text', h(CodeText, { text }));
     // A page has several demos, and each boots by itself. Only one that's been used speaks.
     if (text !== this.#text && this.#sent > 0)
@@ -150,6 +177,11 @@ export class LiveDemo {
     );
   }
 
+  #drawCharts(frame: DemoFrame): void {
+    const props = { frame, atUs: this.#lookBackUs, onSeek: this.#seek };
+    this.#render('.q-demo-charts', h(DemoCharts, props));
+  }
+
   #drawControls(frame: DemoFrame): void {
     const [root, step, last] = [this.#root, this.#step, lastStep(frame)];
     const isUnused = this.#hasSteps && frame.uses === 0;
@@ -163,8 +195,9 @@ export class LiveDemo {
     root.toggleAttribute('data-stepping', step < last);
     root.querySelector('[data-tool=play]')!.textContent = this.#isPlaying ? 'Pause' : 'Play';
     const isFast = this.#isPlaying && frame.speed > 0 && frame.speed !== 1;
-    const time =
-      formatSeconds(frame.seconds * SECOND_US) + (isFast ? ` · ${frame.speed}× speed` : '');
+    const time = this.#past
+      ? `${formatDemoTime(frame.timeline!, this.#past.scene.atUs)} · earlier`
+      : formatSeconds(frame.seconds * SECOND_US) + (isFast ? ` · ${frame.speed}× speed` : '');
     const clock = root.querySelector('.q-demo-clock')!;
     clock.toggleAttribute('data-fast', isFast);
     clock.textContent = isUnused ? '' : this.#hasSteps ? `Step ${step + 1} of ${last + 1}` : time;

@@ -8,7 +8,8 @@ const DIRECTIONS: Readonly<Record<string, 'forward' | 'back'>> = {
 };
 /** These use the arrow keys themselves. */
 const USES_ARROWS =
-  'input, textarea, select, .q-terminals, .q-view-stage, [role=tablist], .q-present-lines';
+  'input, textarea, select, .q-terminals, .q-view-stage, [role=tablist], [role=slider], ' +
+  '.q-present-lines';
 /** These use the page keys too. */
 const USES_PAGES = 'dialog, .cm-editor';
 

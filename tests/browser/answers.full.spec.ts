@@ -1,12 +1,13 @@
 // The quick answers' demos in a browser. tests/demos/ checks what they show.
 import type { Locator, Page } from '@playwright/test';
+import { dragHandle } from './drag-handle.ts';
 import { expect, test } from './fixtures.ts';
 import { expectZoomedText } from './zoom.ts';
 
 const PHONE = { width: 390, height: 844 };
 const textOf = (demo: Locator): Locator => demo.locator('.q-demo-live .q-demo-text');
 const chartOf = (demo: Locator, name: string): Locator =>
-  demo.getByRole('group', { name: `${name} requests` });
+  demo.locator('.q-demo-live').getByText(`${name} requests:`);
 
 async function openDemo(page: Page, answer: string, id: string): Promise<Locator> {
   await page.goto(`/answers/${answer}/#demo-${id}`);
@@ -21,16 +22,44 @@ test('an early click is answered at once, and the playground continues the run',
   await page.route('**/live-demos*.js', (route) => released.then(() => route.continue()));
   const demo = await openDemo(page, 'two-control-plane-nodes', 'two-nodes');
   const power = demo.getByRole('switch', { name: 'Power of cp-2' });
+  const measure = (): Promise<number> =>
+    textOf(demo).evaluate(
+      (text) =>
+        text.getBoundingClientRect().top - text.closest('.q-demo')!.getBoundingClientRect().top,
+    );
+  await page.evaluate(() => document.fonts.ready);
+  const captionTop = await measure();
+  const firstText = await textOf(demo).innerText();
   await power.click();
   await expect(power).not.toBeChecked();
   await expect(demo).toContainText('Starting the cluster in your browser…');
   release();
   await expect(chartOf(demo, 'kubectl')).toContainText('Down', { timeout: 60_000 });
-  await expect(chartOf(demo, 'Your app')).toContainText('OK');
+  await expect(chartOf(demo, 'Your app')).toContainText('Up');
   await expect(demo.getByRole('img', { name: 'Done' })).toBeVisible();
   await expect(page.locator('.q-announcer')).toContainText('kubectl requests: Down');
   await expect(page.locator('.q-demo-live :is([role=status], [aria-live])')).toHaveCount(0);
   expect(page.workers()).toHaveLength(1);
+  expect(await measure()).toBeCloseTo(captionTop, 0);
+
+  const handle = demo.getByRole('slider');
+  const deadHost = demo.getByRole('img', { name: /cp-2: powered off/ });
+  await dragHandle(handle, 0);
+  await expect(textOf(demo)).toHaveText(firstText);
+  await expect(deadHost).toHaveCount(0);
+  await expect(demo).toContainText('Looking back at 00:00');
+  expect(await measure()).toBeCloseTo(captionTop, 0);
+  await handle.press('ArrowRight');
+  await expect(handle).toHaveAttribute('aria-valuetext', /Power of cp-2: off/);
+  await expect(deadHost).toBeVisible();
+  await demo.getByRole('button', { name: 'Back to now' }).click();
+  await expect(handle).toBeFocused();
+  await expect(demo.getByRole('button', { name: 'Pause' })).toBeVisible();
+  await handle.press('Home');
+  await expect(deadHost).toHaveCount(0);
+  await demo.getByRole('button', { name: 'Play' }).click();
+  await expect(deadHost).toBeVisible();
+  await expect(demo).not.toContainText('Looking back');
 
   await demo.getByRole('link', { name: 'Open with a terminal' }).click();
   await expect(page.getByRole('heading', { name: 'Continue from the demo' })).toBeVisible();

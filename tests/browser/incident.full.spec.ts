@@ -3,6 +3,7 @@ import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
 import { hostIndexOf } from '../../labs/host/protocol/attempt.ts';
 import { findViolations } from './accessibility.ts';
+import { dragHandle } from './drag-handle.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
@@ -21,7 +22,7 @@ test('an incident is played from the ticket to the debrief', async ({ page, cont
   const button = (name: string | RegExp) => page.getByRole('button', { name });
   const card = page.getByRole('region', { name: 'Incident status' });
   await lab.open(ADDRESS);
-  await expect(card).toContainText('Customer requests: Degraded', SLOW);
+  await expect(card).toContainText(/Customer requests: Some fail\. .+ \(\d+\/30\)/, SLOW);
   await expect(lab.stage.getByRole('img')).toHaveAccessibleName(/without status/);
   expect(await page.locator('main').textContent()).not.toMatch(/disabled|patch script/);
   expect(await lab.stage.innerHTML()).not.toMatch(/Ready|stopped|is-fault/);
@@ -54,6 +55,9 @@ test('an incident is played from the ticket to the debrief', async ({ page, cont
   await expect(lab.lab.getByRole('tab', { name: 'Architecture' })).toBeFocused();
   const inside = lab.lab.getByRole('tab', { name: 'Inside' });
   await expect(inside).toHaveCount(0);
+  await expect(page.locator('.q-strip-mark, .q-strip-handle')).toHaveCount(0);
+  for (const told of ['.q-incident > .q-status', '.q-announcer'])
+    await expect(page.locator(told)).not.toContainText(`${HOST} is`);
   await lab.machine(HOST).press('Enter');
   await lab.inspector.getByRole('tab', { name: 'All actions' }).click();
   await expect(
@@ -81,7 +85,16 @@ test('an incident is played from the ticket to the debrief', async ({ page, cont
   const markdown = await page.evaluate(() => navigator.clipboard.readText());
   expect(markdown).toContain(`## Cause: The kubelet on ${HOST} was disabled`);
   await lab.pause();
+  await expect(debrief.getByRole('list', { name: 'What happened' })).toContainText(
+    /You’re paged.*systemctl enable.*The check passes/,
+  );
+  await dragHandle(debrief.getByRole('slider'), 0);
+  await expect(lab.lab).toContainText('Looking back at +0:00');
+  await expect(lab.stage).toContainText('NotReady');
   expect(await findViolations(page)).toEqual([]);
+  await lab.terminal('workstation').press('x');
+  await expect(lab.stage).not.toContainText('NotReady');
+  await expect(lab.lab).not.toContainText('Looking back');
 
   await page.goto('/incidents/');
   await expect(page.locator('[data-id=node-not-ready]')).toContainText(/1 of \d+ resolved/);
@@ -104,6 +117,12 @@ test('an embedded incident is playable at phone width and reports its result', a
   await button('Check my fix').click();
   await button('Read the debrief').click(SLOW);
   await expect(frame.getByRole('heading', { name: 'Debrief' })).toBeInViewport();
+  const cluster = frame.locator('.q-debrief-strips').getByRole('img');
+  await dragHandle(frame.getByRole('slider'), 0);
+  await expect(cluster).toHaveAccessibleName(/kubelet on worker-\d: stopped/);
+  await expect(cluster).toBeInViewport();
+  await button('Back to now').click();
+  await expect(cluster).not.toHaveAccessibleName(/stopped/);
   const message = (state: string, isSolutionShown: boolean) => ({
     type: 'quorate:incident',
     incident: 'node-not-ready',

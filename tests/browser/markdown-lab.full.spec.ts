@@ -159,9 +159,11 @@ test('an incident hides its status and debrief until it’s fixed, and reports p
   await expect(picture.locator('svg')).toHaveCount(0);
   await resize('1200');
   await frame.getByRole('button', { name: 'Hint', exact: true }).click();
+  await expect(frame.locator('.q-time-strips')).toHaveCount(0);
   await frame.getByRole('button', { name: 'Solve this step' }).click();
   await expect(frame.getByRole('heading', { name: 'Debrief' })).toBeVisible({ timeout: 30_000 });
   await expect(frame.getByRole('tab', { name: 'Requests' })).toBeVisible();
+  await expect(frame.locator('.q-time-strips')).toHaveCount(1);
   await expect
     .poll(() => page.evaluate(() => (globalThis as { last?: unknown }).last))
     .toMatchObject({ type: 'quorate:progress', steps: ['fix'], done: ['fix'] });

@@ -198,8 +198,12 @@ test('a quick answer runs its demo, and an embed ignores ?present', async ({ pag
   await press(page, 'PageDown', 2);
   await expect(page.getByRole('switch')).toHaveAttribute('aria-checked', 'false');
   expect(await page.locator('[data-demo][data-done]').count(), 'it waits for the goal').toBe(1);
+  await page.getByRole('slider').press('ArrowLeft');
+  await expect(page.getByText('Looking back at')).toBeVisible();
+  await expectIdle(page);
   await press(page, 'PageUp');
   await expect(page.getByRole('switch')).toHaveAttribute('aria-checked', 'true');
+  await expect(page.getByText('Looking back at')).toBeHidden();
   expect(await readStorage(page)).toBe(before);
 
   await page.goto('/answers/control-plane-down/?present&embed=chapter');

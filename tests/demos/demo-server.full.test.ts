@@ -21,6 +21,7 @@ function serve(id: string) {
     timers,
     show: (isRunning: boolean) => server.receive({ type: 'demo', id, action: 'show', isRunning }),
     use: (control: string) => server.receive({ type: 'demo', id, action: 'use', control }),
+    lookBack: (atUs: number) => server.receive({ type: 'demo', id, action: 'look-back', atUs }),
     reset: () => server.receive({ type: 'demo', id, action: 'reset' }),
     last: () => replies.at(-1) as Extract<DemoReply, { type: 'demo-frame' }>,
     async pass(ms: number): Promise<void> {
@@ -59,6 +60,28 @@ test('a demo queues an early click, speeds up waits, and has no timer at rest', 
   await demo.pass(120_000);
   expect(demo.last().frame).toMatchObject({ isGoalMet: true, speed: 0 });
   expect(demo.timers).toEqual([]);
+
+  const end = demo.last();
+  const { fromUs, marks } = end.frame.timeline!;
+  expect(marks.map(({ label }) => label)).toEqual([
+    'worker-2 off',
+    'Node is NotReady',
+    'Pod is evicted',
+    'New pod is ready',
+  ]);
+  expect(end.frame.monitors[0]!.changes.map(({ level }) => level)).toEqual(['up', 'partial', 'up']);
+  // Each mark shows exactly what the reader saw then, and looking back changes nothing.
+  const frames = demo.replies.flatMap((one) => (one.type === 'demo-frame' ? one.frame : []));
+  expect(fromUs).toBeLessThan(frames[0]!.scene.atUs);
+  for (const { atUs } of marks) {
+    const { scene, text } = frames.findLast((one) => one.scene.atUs === atUs)!;
+    demo.lookBack(atUs);
+    await demo.pass(200);
+    expect(demo.replies.at(-1)).toEqual({ type: 'demo-past', id: end.id, moment: { scene, text } });
+  }
+  demo.show(false);
+  await demo.pass(200);
+  expect(demo.last()).toEqual(end);
 });
 
 test('a reset starts the same run again, and an unknown control is reported', async () => {

@@ -84,6 +84,12 @@ test('a check ignores the reader’s kubeconfig, survives Ctrl-C, and replays', 
   session.input({ type: 'type', terminal: 'workstation', text: '\u0003' });
   attempt.wait(300);
   expect(run.status.check.state).toBe('passed');
+  expect(run.status.customerLevels.slice(0, 3).map(({ level }) => level)).toEqual([
+    'up',
+    'partial',
+    'up',
+  ]);
+  expect(run.timeline.flatMap(({ label }) => label ?? [])).toEqual(['paged', 'resolved']);
   // The check took minutes, and the fix only seconds.
   expect(run.score!.seconds).toBeLessThan(30);
   expect(Math.round((run.status.resolvedUs! - run.brief.pagedUs) / 1e6)).toBe(run.score!.seconds);

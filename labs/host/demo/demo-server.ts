@@ -69,6 +69,10 @@ export class DemoServer {
   async #handle(request: DemoRequest): Promise<void> {
     if (request.action === 'reset') this.#run = undefined;
     const run = (this.#run ??= await this.#host.open(this.#id));
+    if (request.action === 'look-back') {
+      const moment = run.lookBack(request.atUs);
+      return this.#host.reply({ type: 'demo-past', id: this.#id, moment });
+    }
     if (request.action === 'use')
       await runWithImports(this.#host.modules, run.use(request.control));
     if (request.action !== 'show') this.#handled++;

@@ -5,7 +5,7 @@ import { parts } from '../parts.ts';
 import type { DemoFigure } from '../protocol/demo.ts';
 import { DemoRun, TICK_US } from './index.ts';
 
-/** How long a reader is assumed to watch an outcome. It fills half of a chart. */
+/** How long a reader is assumed to watch an outcome. */
 const WATCH_US = 15 * SECOND;
 
 /** Throws for an unknown demo. */

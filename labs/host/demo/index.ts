@@ -4,7 +4,7 @@
  * demo-server.ts plays runs for a page, and figure.ts for the build and the tests.
  */
 import { SECOND, type HostTask } from '../../cluster/kernel/index.ts';
-import type { Action, Demo, DemoState, Phase } from '../../demos/demo.ts';
+import type { Action, Control, Demo, DemoState, Phase } from '../../demos/demo.ts';
 import { findPlayground } from '../../lessons/playground/lesson.ts';
 import { tellStory } from '../../observers/inside/index.ts';
 import type { Story } from '../../observers/inside/inside-shape.ts';
@@ -12,11 +12,13 @@ import type { StateReader } from '../../observers/state/index.ts';
 import { Tracer } from '../../observers/trace/index.ts';
 import { runWithImports } from '../modules/index.ts';
 import type { Parts } from '../parts.ts';
-import type { DemoFrame, DemoRecord } from '../protocol/demo.ts';
+import type { DemoFrame, DemoMoment, DemoRecord } from '../protocol/demo.ts';
+import type { Mark } from '../protocol/history.ts';
 import { SAMPLES_KEPT } from '../protocol/incident.ts';
 import { Controls } from '../server/controls.ts';
 import { Session } from '../session.ts';
 import { scriptTask } from '../steps/play-script.ts';
+import { DemoHistory } from './demo-history.ts';
 import { Monitor } from './monitors.ts';
 
 /** Phases are judged at this interval, so their times don't depend on the speed of the host. */
@@ -35,6 +37,7 @@ export class DemoRun {
   readonly session: Session;
   readonly #readState: StateReader | undefined;
   #monitors: readonly Monitor[] = [];
+  #history: DemoHistory | undefined;
   #tracer: Tracer | undefined;
   #off: readonly string[];
   #used: readonly string[] = [];
@@ -69,10 +72,15 @@ export class DemoRun {
     const run = new DemoRun(demo, session, startReading?.());
     for (const action of demo.setup) await runStage(run.#perform([action], false));
     run.#monitors = (demo.monitors ?? []).map((one) => new Monitor(session.cluster, one));
-    const warmUpS = run.#monitors.length > 0 ? SAMPLES_KEPT + 1 : 1;
+    const warmUpS = run.#monitors.length > 0 ? SAMPLES_KEPT : 0;
     for (let second = 0; second < warmUpS; second++) await runStage(run.#wait(SECOND));
+    // The strips start a second early, so that the first frame has something to draw.
+    const scene = run.hasClock && run.#takeScene(run.state);
+    await runStage(run.#wait(SECOND));
     run.#usedUs = run.#switchedUs = run.#activeUs = session.nowUs;
     run.#judge();
+    if (scene)
+      run.#history = new DemoHistory({ scene, text: run.#describe(run.state) }, session.nowUs);
     return run;
   }
 
@@ -129,6 +137,7 @@ export class DemoRun {
     if ('off' in control) this.#switchedUs = this.session.nowUs;
     if ('off' in control && !wasOff) this.#milestones.clear();
     this.#firstStep = Math.max(0, (this.#tracer?.read().hops.length ?? 0) - 1);
+    this.#history?.mark(markUse(control, wasOff, this.session.nowUs));
     const actions = 'press' in control ? control.press : wasOff ? control.on : control.off;
     yield* this.#perform(actions(state), this.demo.draws.type === 'trace');
     this.#judge();
@@ -144,14 +153,19 @@ export class DemoRun {
     this.#activeUs = this.session.nowUs;
   }
 
+  /** Changes nothing. Throws for a demo without a clock. */
+  lookBack(atUs: number): DemoMoment {
+    if (!this.#history) throw new Error(`The demo '${this.demo.id}' has no clock.`);
+    return this.#history.at(atUs);
+  }
+
   takeFrame(): DemoFrame {
     const { demo, session, state } = this;
     const { controls, draws, phases } = demo;
     const { cluster } = state;
-    const { text } = this.#phase!;
     const { changes, hops = [] } = this.#tracer?.read() ?? {};
     return {
-      scene: { ...session.takeScene(), ...(cluster && { cluster }) },
+      scene: this.#takeScene(state),
       seconds: this.#clockSeconds,
       firstStep: this.#firstStep,
       speed: this.speed,
@@ -159,7 +173,7 @@ export class DemoRun {
       disabled: controls.flatMap((one) =>
         'press' in one && one.isEnabled?.(state) === false ? one.id : [],
       ),
-      text: typeof text === 'string' ? text : text(state),
+      text: this.#describe(state),
       isGoalMet: this.#isGoalMet,
       monitors: this.#monitors.map(({ report }) => report),
       milestones: phases
@@ -168,11 +182,21 @@ export class DemoRun {
           const seconds = this.#milestones.get(label);
           return { label, ...(seconds !== undefined && { seconds }) };
         }),
+      ...(this.#history && { timeline: this.#history.timeline }),
       ...(draws.type === 'inside' && {
         story: keepKeySteps(tellStory(session.cluster.kernel, cluster, draws.query), demo.keySteps),
       }),
       ...(draws.type === 'trace' && { trace: { hops, ...(changes && { changes }) } }),
     };
+  }
+
+  #takeScene({ cluster }: DemoState): DemoFrame['scene'] {
+    return { ...this.session.takeScene(), ...(cluster && { cluster }) };
+  }
+
+  #describe(state: DemoState): string {
+    const { text } = this.#phase!;
+    return typeof text === 'string' ? text : text(state);
   }
 
   get #clockSeconds(): number {
@@ -220,10 +244,21 @@ export class DemoRun {
     if (isWaiting) this.wake();
     this.#phase = phase;
     this.#isGoalMet ||= phase.isGoal === true;
-    if (phase.milestone !== undefined && !this.#milestones.has(phase.milestone)) {
-      this.#milestones.set(phase.milestone, this.#clockSeconds);
+    const [atUs, label] = [this.session.nowUs, phase.milestone];
+    if (label !== undefined && !this.#milestones.has(label)) {
+      this.#milestones.set(label, this.#clockSeconds);
+      this.#history?.mark({ atUs, kind: 'event', label, text: label });
     }
+    this.#history?.note(atUs, this.#describe(state), () => this.#takeScene(state));
   }
+}
+
+/** A control's id is its short name: `cp-2 off`. */
+function markUse(control: Control, wasOff: boolean, atUs: number): Mark {
+  const { id, label } = control;
+  if ('press' in control) return { atUs, kind: 'command', label: id, text: label };
+  const position = wasOff ? 'on' : 'off';
+  return { atUs, kind: 'fault', label: `${id} ${position}`, text: `${label}: ${position}` };
 }
 
 function keepKeySteps(story: Story, pattern = /./): Story {

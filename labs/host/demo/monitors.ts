@@ -7,6 +7,7 @@ import type { Health, MonitorName } from '../../demos/demo.ts';
 import { SHOP_PORT } from '../../demos/shop.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import { machinesOf } from '../../topology/spec.ts';
+import { LevelLog } from '../probe/level-log.ts';
 import { repeatRequest, shortenError, type Send } from '../probe/repeat-request.ts';
 import type { MonitorReport } from '../protocol/demo.ts';
 import { SAMPLES_KEPT, type Sample } from '../protocol/incident.ts';
@@ -14,28 +15,31 @@ import { SAMPLES_KEPT, type Sample } from '../protocol/incident.ts';
 /** Short, so that a request that hangs is charted before the next one. */
 const TIMEOUT_US = 0.9 * SECOND;
 /** If half of the app's pods are dead, this many requests rarely all have the same result. */
-const JUDGED: Readonly<Record<MonitorName, number>> = { api: 4, app: 10 };
+const JUDGED = { api: { up: 4, down: 4 }, app: { up: 10, down: 15 } };
 
 export class Monitor {
   readonly #name: MonitorName;
+  readonly #levels: LevelLog;
   #samples: readonly Sample[] = [];
 
   constructor(cluster: Cluster, name: MonitorName) {
     this.#name = name;
+    this.#levels = new LevelLog(JUDGED[name]);
     const send = name === 'api' ? readNamespace(cluster) : requestShop(cluster);
     const program = repeatRequest(SECOND, send, (atUs, error) => {
       const sample = { atUs, ...(error !== undefined && { error }) };
       this.#samples = [...this.#samples.slice(1 - SAMPLES_KEPT), sample];
+      this.#levels.add(atUs, error !== undefined);
     });
     const streams = [new NullStream(), new NullStream(), new NullStream()];
     cluster.machine('workstation').spawn({ program, argv: ['client'], streams });
   }
 
   get report(): MonitorReport {
-    const judged = this.#samples.slice(-JUDGED[this.#name]);
-    const failures = judged.filter(({ error }) => error !== undefined).length;
-    const health: Health = failures === 0 ? 'OK' : failures < judged.length ? 'Degraded' : 'Down';
-    return { name: this.#name, health, samples: this.#samples };
+    const { changes } = this.#levels;
+    const level = changes.at(-1)?.level;
+    const health: Health = level === 'down' ? 'Down' : level === 'partial' ? 'Degraded' : 'OK';
+    return { name: this.#name, health, samples: this.#samples, changes };
   }
 }
 

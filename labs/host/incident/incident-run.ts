@@ -116,6 +116,8 @@ export class IncidentRun {
     return {
       customers: this.customers.samples,
       api: this.api.samples,
+      customerLevels: this.customers.levels.changes,
+      apiLevels: this.api.levels.changes,
       check: this.check.state,
       hintsShown: this.hintsShown,
       isSolutionShown: this.isSolutionShown,
@@ -179,7 +181,7 @@ export class IncidentRun {
     const backOffs = this.#backOffs;
     const context = { cluster, scenario, host, customers, api, backOffs, ...audits };
     this.check = new Check(context, (verdict) => this.#noteVerdict(verdict));
-    this.#note({ atUs: kernel.nowUs, kind: 'monitor', text: 'You’re paged.' });
+    this.#note({ atUs: kernel.nowUs, kind: 'monitor', text: 'You’re paged.', label: 'paged' });
     placeholdersOf(kernel).isLocked = true;
     const programs = new Map([['/usr/local/bin/incident', incidentCommand(this)]]);
     for (const machine of cluster.machines.values()) machine.addPrograms(programs);
@@ -215,7 +217,8 @@ export class IncidentRun {
       for (const outage of this.#restartOutages.values()) this.#note(outage);
       this.#restartOutages.clear();
     }
-    this.#note({ atUs, kind: 'monitor', text: verdictEntries[state] });
+    const label = state === 'passed' ? 'resolved' : 'check failed';
+    this.#note({ atUs, kind: 'monitor', text: verdictEntries[state], label });
     if (state !== 'passed') return;
     const { spentUs } = this.check;
     // Attempts saved on earlier generations printed a time that included the checks.

@@ -1,4 +1,5 @@
 import { SECOND } from '../../cluster/kernel/index.ts';
+import { LevelLog } from '../probe/level-log.ts';
 import { SAMPLES_KEPT, type Sample } from '../protocol/incident.ts';
 import { Downtime } from './downtime.ts';
 
@@ -8,12 +9,17 @@ import { Downtime } from './downtime.ts';
  */
 export const STEADY_US = 30 * SECOND;
 
+/** Enough failures in a row to cover every worker, and both kinds of API request. */
+const OUTAGE_COUNT = 10;
+
 /** The results of one kind of request. */
 export class RequestHistory {
   /** Replaced on every change, so reports can compare it by identity. */
   samples: readonly Sample[] = [];
   failures = 0;
   readonly downtime = new Downtime();
+  /** Any failure among the samples counts, so an intermittent fault isn't up between bursts. */
+  readonly levels = new LevelLog({ up: SAMPLES_KEPT, down: OUTAGE_COUNT });
   #lastFailure: Sample | undefined;
   #isFailing = false;
   readonly #onChange: (sample: Sample) => void;
@@ -26,6 +32,7 @@ export class RequestHistory {
   add(atUs: number, error: string | undefined): void {
     const sample = { atUs, ...(error !== undefined && { error }) };
     this.samples = [...this.samples.slice(1 - SAMPLES_KEPT), sample];
+    this.levels.add(atUs, error !== undefined);
     if (error !== undefined) {
       this.failures++;
       this.#lastFailure = sample;

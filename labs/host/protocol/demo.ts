@@ -1,5 +1,6 @@
 /* The messages between a page and its demos. One worker serves them all, so each has an `id`. */
 import type { Demo, Health, MonitorName } from '../../demos/demo.ts';
+import type { LevelChange, Mark } from './history.ts';
 import type { Sample } from './incident.ts';
 import type { CommandTrace, Recording, Scene, Story } from './protocol.ts';
 
@@ -10,6 +11,7 @@ export type DemoRequest = { readonly type: 'demo'; readonly id: string } & (
     { readonly action: 'show'; readonly isRunning: boolean }
   | { readonly action: 'use'; readonly control: string }
   | { readonly action: 'reset' }
+  | { readonly action: 'look-back'; readonly atUs: number }
 );
 
 export type DemoReply = { readonly id: string } & (
@@ -20,6 +22,7 @@ export type DemoReply = { readonly id: string } & (
       readonly frame: DemoFrame;
       readonly run: DemoRecord;
     }
+  | { readonly type: 'demo-past'; readonly moment: DemoMoment }
   | { readonly type: 'demo-failed'; readonly message: string }
 );
 
@@ -48,14 +51,31 @@ export interface DemoFrame {
   readonly isGoalMet: boolean;
   readonly monitors: readonly MonitorReport[];
   readonly milestones: readonly { readonly label: string; readonly seconds?: number }[];
+  /** Only a demo with a clock has one. */
+  readonly timeline?: DemoTimeline;
   readonly story?: Story;
   readonly trace?: Pick<CommandTrace, 'changes' | 'hops'>;
+}
+
+/** The drawing and the caption of an earlier frame. */
+export type DemoMoment = Pick<DemoFrame, 'scene' | 'text'>;
+
+export interface DemoTimeline {
+  /** The earliest time that the demo can still show. */
+  readonly fromUs: number;
+  /** The time of the first frame. */
+  readonly readyUs: number;
+  /** A switch is a `fault`, a button is a `command`, and a milestone is an `event`. */
+  readonly marks: readonly Mark[];
+  /** Whether any of the app's pods ran. It's the strip of a demo that has no monitors. */
+  readonly pods: readonly LevelChange[];
 }
 
 export interface MonitorReport {
   readonly name: MonitorName;
   readonly health: Health;
   readonly samples: readonly Sample[];
+  readonly changes: readonly LevelChange[];
 }
 
 /** What the build puts in the page. */

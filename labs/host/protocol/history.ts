@@ -1,8 +1,26 @@
+import type { HealthLevel } from '../../observers/health/health-shape.ts';
 import type { HistoryEntry } from '../../observers/history/history-shape.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
 
 export type * from '../../observers/health/health-shape.ts';
 export type * from '../../observers/history/history-shape.ts';
+
+/** A level that holds until the next change. Without one, there was nothing to measure. */
+export interface LevelChange {
+  readonly atUs: number;
+  readonly level: HealthLevel | undefined;
+}
+
+/** An action or an event on the strips. */
+export interface Mark {
+  readonly atUs: number;
+  /** Where labels collide, a fault's wins over an event's, and an event's over a command's. */
+  readonly kind: 'fault' | 'event' | 'command';
+  /** Two or three words, or '' for a mark that isn't worth any. */
+  readonly label: string;
+  /** In full, for a tooltip and for screen readers. */
+  readonly text: string;
+}
 
 export interface HistoryReply {
   readonly type: 'history';

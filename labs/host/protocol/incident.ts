@@ -3,6 +3,7 @@ import type { Cause, Incident, Link, Verdict } from '../../incidents/incident.ts
 import type { Scene } from '../../observers/scene-shape.ts';
 import type { WhyAnswer } from '../../observers/why/why-shape.ts';
 import type { ProfileName } from '../../topology/spec.ts';
+import type { LevelChange } from './history.ts';
 
 export type { Link, Verdict } from '../../incidents/incident.ts';
 
@@ -57,6 +58,8 @@ export interface TimelineEntry {
   readonly kind: 'cause' | 'monitor' | 'command';
   /** Text with `code` in backticks, or for a command, the line as typed. */
   readonly text: string;
+  /** A short name for the debrief's strips. */
+  readonly label?: string;
   readonly host?: string;
   readonly exitCode?: number;
 }
@@ -74,6 +77,9 @@ export interface IncidentStatus {
   /** The latest requests, oldest first, at most `SAMPLES_KEPT` of each kind. */
   readonly customers: readonly Sample[];
   readonly api: readonly Sample[];
+  /** How those requests have fared since the monitor started. */
+  readonly customerLevels: readonly LevelChange[];
+  readonly apiLevels: readonly LevelChange[];
   readonly check: CheckState;
   /** When the check passed, less the time that checks took from generation 3. */
   readonly resolvedUs?: number;

@@ -12,6 +12,8 @@ export default function IncidentView(props: WorkspaceProps) {
   useSignalEffect(() => {
     session.diagram.hasInside.value = isResolved.value;
     isStatusCovered.value = !isRevealed.value && !isResolved.value;
+    // Even with live status, the sentence and the history would name the cause.
+    session.isCovered.value = !isResolved.value;
   });
   // Only the hosts are drawn, so there's no need to redraw for each new scene.
   const hasScene = useComputed(() => session.scene.value !== undefined);

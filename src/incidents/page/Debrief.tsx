@@ -11,6 +11,7 @@ import { pathOfCheck } from '../../progress/practice/check-link.ts';
 import { isHelpOff, pageCheck } from '../on-call/follow-incident.ts';
 import CodeText from '../../ui/CodeText.tsx';
 import CopyButton from '../../ui/CopyButton.tsx';
+import DebriefStrips from './DebriefStrips.tsx';
 import DebriefTimeline from './DebriefTimeline.tsx';
 import type { GuideProps } from './Guide.tsx';
 import Outage from './Outage.tsx';
@@ -50,6 +51,7 @@ export default function Debrief({ session, play, brief }: Props) {
         </>
       )}
       <h3>Timeline</h3>
+      <DebriefStrips session={session} play={play} brief={brief} />
       <DebriefTimeline timeline={play.timeline.value} pagedUs={brief.pagedUs} />
       {timeNote && <p class="q-notes">{timeNote}</p>}
       <h3>Shortest path to the evidence</h3>

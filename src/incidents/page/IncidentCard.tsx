@@ -12,7 +12,7 @@ import { isTextBeside } from '../../lab/session/page/text-beside.ts';
 import CheckClock from '../on-call/CheckClock.tsx';
 import { isHelpOff } from '../on-call/follow-incident.ts';
 import { showGuideSection } from './guide-navigation.ts';
-import RequestStrip from '../../diagram/request-strip/RequestStrip.tsx';
+import Monitor from './Monitor.tsx';
 import RewindMenu from './RewindMenu.tsx';
 import { useAnnounced } from '../../ui/use-announced.ts';
 import { announce } from '../../ui/announce.ts';
@@ -58,10 +58,7 @@ export default function IncidentCard({ session, relay, play }: Props) {
   return (
     <section class="q-incident-card" aria-label="Incident status" data-check={check.state}>
       <CheckClock />
-      <div class="q-strips">
-        <RequestStrip name="Customer" samples={status?.customers ?? []} />
-        <RequestStrip name="API" samples={status?.api ?? []} />
-      </div>
+      <Monitor status={status} />
       <div class="q-incident-actions">
         <button
           type="button"

@@ -31,6 +31,7 @@ import Guide from './Guide.tsx';
 import { isTicketShown, showLiveStatus } from './guide-navigation.ts';
 import IncidentCard from './IncidentCard.tsx';
 import Paragraphs from './Paragraphs.tsx';
+import PastNote from './PastNote.tsx';
 import Ticket from './Ticket.tsx';
 import TopologyStage from '../../lab/diagram/TopologyStage.tsx';
 import UsefulCommands from './UsefulCommands.tsx';
@@ -55,6 +56,7 @@ export default function IncidentWorkspace({ session, relay, play }: Props) {
       data-files-enlarged={session.isFilesAbove.value || undefined}
       data-crowded={session.isCrowded.value || undefined}
       data-terminal={session.terminalSize.mode.value}
+      data-looking-back={session.history.isLookingBack.value || undefined}
       data-stage={hasTicket && isTicketShown.value ? 'ticket' : 'diagram'}
     >
       <Separator border={textDivider} />
@@ -86,6 +88,7 @@ export default function IncidentWorkspace({ session, relay, play }: Props) {
         ) : (
           <LabStatus session={session} />
         )}
+        <PastNote session={session} play={play} />
       </div>
       <LazyWhy session={session} relay={relay} />
       <Separator border={diagramDivider} />

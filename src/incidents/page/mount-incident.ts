@@ -4,6 +4,7 @@ import { h, render } from 'preact';
 import type { IncidentSummary } from '../../../labs/host/protocol/incident.ts';
 import type { LabHost } from '../../../labs/host/protocol/protocol.ts';
 import { checkFromUrl } from '../attempt-url.ts';
+import { hideAnswer } from '../hide-answer.ts';
 import { IncidentPlay } from '../incident-play.ts';
 import { postResult } from '../post-result.ts';
 import { findEarlyField } from '../../lab/first-frame/carry-input.ts';
@@ -39,13 +40,7 @@ export function mountIncident(
     session.onIncident = (reply) => play.receive(reply);
     session.diagram.isPowerOnly = true;
     session.shownPart.value = isTyping ? 'terminal' : 'ticket';
-    effect(() => {
-      session.diagram.hasInside.value = play.isAnswered.value;
-      // The lab refuses until it has seen the fix, or shown the solution itself.
-      const { isSolutionShown, resolvedUs } = play.status.value ?? {};
-      session.why.isPuzzleOpen.value =
-        isHelpOff.value || (resolvedUs === undefined && !isSolutionShown);
-    });
+    hideAnswer(session, play, isHelpOff);
     postResult(session, play);
     const check = checkFromUrl(incident.id, attempt);
     if (check !== undefined && !session.isBeside) followIncident(check, session, play);

@@ -1,25 +1,11 @@
-import type { HealthLevel } from '../../../labs/host/protocol/history.ts';
+import type { HealthLevel, LevelChange, Mark } from '../../../labs/host/protocol/history.ts';
 
-/** A level that holds until the next change. Without one, there was nothing to measure. */
-export interface LevelChange {
-  readonly atUs: number;
-  readonly level: HealthLevel | undefined;
-}
+export type { LevelChange, Mark };
 
 export interface Strip {
   readonly name: string;
   /** Oldest first. They may repeat a level, and start before the time that's shown. */
   readonly changes: readonly LevelChange[];
-}
-
-export interface Mark {
-  readonly atUs: number;
-  /** Where labels collide, a fault's wins over an event's, and an event's over a command's. */
-  readonly kind: 'fault' | 'event' | 'command';
-  /** Two or three words, or '' for a mark that isn't worth any. */
-  readonly label: string;
-  /** In full, for a tooltip and for screen readers. */
-  readonly text: string;
 }
 
 export interface Period {

@@ -38,7 +38,7 @@ export function demoBlock(): Promise<number> {
     await page.goto(place.origin + PAGE);
     await startTracing(place.browser);
     await flipSwitch(page);
-    await page.locator('#demo-two-nodes .q-demo-live [data-health=Down]').waitFor();
+    await page.locator('#demo-two-nodes .q-demo-live .q-strip-levels [data-level=down]').waitFor();
     return longestTask(place.browser, page, MARK);
   });
 }

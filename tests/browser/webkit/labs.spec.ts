@@ -274,6 +274,6 @@ test('a demo runs, and charts its failure', async ({ window }) => {
   await window.visit('/answers/control-plane-down/');
   await window.click('//*[@id="demo-control-plane-off"]//button[@role="switch"]');
   await expect
-    .poll(() => window.read('#demo-control-plane-off .q-strips'), { timeout: 100_000 })
-    .toMatch(/kubectl.*Down.*Your app.*OK/s);
+    .poll(() => window.read('#demo-control-plane-off .q-demo-strips'), { timeout: 100_000 })
+    .toMatch(/kubectl requests: Down.*Your app requests: Up/s);
 });

@@ -186,6 +186,9 @@ describe('How long do pods take to leave a dead node?', () => {
     says('That button adds the out-of-service taint');
     expect(run.session.commands.at(-1)!.line).toContain('out-of-service');
     expect(podsIn(run)).toMatchObject([{ name: 'db-0', node: 'worker-1', isReady: true }]);
+    const { fromUs, marks, pods } = run.takeFrame().timeline!;
+    expect(pods.map(({ level }) => level)).toEqual(['running', 'down', 'running']);
+    expect(fromUs, 'the longest demo fits in its history').toBeLessThan(marks[0]!.atUs);
     expect(run.takeFrame().isGoalMet).toBe(true);
   });
 });

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { signal } from '@preact/signals';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { causeNumberOf } from '../../../labs/host/protocol/attempt.ts';
 import type {
@@ -9,7 +10,12 @@ import type {
 import { findOpenAttempt, makeAttempt, readHelp } from '../../../src/incidents/attempts.ts';
 import { setCurrentAttempt } from '../../../src/incidents/attempts.ts';
 import { IncidentPlay } from '../../../src/incidents/incident-play.ts';
-import { requestHealth } from '../../../src/diagram/request-strip/request-health.ts';
+import { hideAnswer } from '../../../src/incidents/hide-answer.ts';
+import { formatErrors } from '../../../src/incidents/monitor-strips.ts';
+import { HistoryState } from '../../../src/lab/session/history-state.ts';
+import { LabState } from '../../../src/lab/session/lab-state.ts';
+import { RequestHistory } from '../../../labs/host/incident/request-history.ts';
+import { words } from '../../../labs/lessons/wish/steps.ts';
 import { readResults } from '../../../src/progress/incident-results.ts';
 import { Storage } from '../lab/timeline/storage.ts';
 
@@ -45,7 +51,7 @@ function report(play: IncidentPlay, status: Partial<IncidentStatus> = {}): void 
   const start = { customers: [], api: [], hintsShown: 0, isSolutionShown: false };
   play.receive({
     type: 'incident-status',
-    status: { ...start, check: { state: 'idle' }, ...status },
+    status: { ...start, customerLevels: [], apiLevels: [], check: { state: 'idle' }, ...status },
   });
 }
 
@@ -148,14 +154,32 @@ describe('an attempt', () => {
   });
 });
 
-test('the monitor shows OK only if no request failed, else the latest error', () => {
+test.each([
+  ['a fix', { resolvedUs: 200e6 }, false, 'all'],
+  ['the solution', { isSolutionShown: true }, false, 'all'],
+  ['a fix during an on-call check', { resolvedUs: 200e6 }, true, 'symptoms'],
+])('the sentence and the history are hidden until %s', (_, answer, isOnCall, disclosure) => {
+  const [lab, play] = [new LabState({ ...words, steps: [] }, {}), openAttempt('1aaaaa')];
+  const history = new HistoryState(lab, () => [], vi.fn());
+  const entry = { atUs: 0, health: { api: { level: 'down' } }, events: [] } as const;
+  history.handleReply({ type: 'history', startUs: 0, entries: [entry] });
+  const shown = () => [lab.disclosure.value, history.hasStrips.value];
+  hideAnswer(lab, play, signal(isOnCall));
+  expect(shown()).toEqual(['none', false]);
+  play.recordHelp({ hints: 3, isDiagramLive: true });
+  expect(shown()).toEqual(['none', false]);
+  report(play, answer);
+  expect(shown()).toEqual([disclosure, true]);
+});
+
+test('the monitor shows up only if no request failed, else the latest error', () => {
   const health = (marks: string): string => {
-    const errors: Record<string, object> = { x: { error: 'HTTP 502' }, t: { error: 'timed out' } };
-    const samples = marks.split('').map((mark, atUs) => ({ atUs, ...errors[mark] }));
-    return Object.values(requestHealth(samples)).join(': ');
+    const history = new RequestHistory(() => undefined);
+    marks.split('').forEach((mark, at) => history.add(at, { x: 'HTTP 502', t: 'timed out' }[mark]));
+    return `${history.levels.changes.at(-1)!.level}: ${formatErrors(history.samples)}`;
   };
-  expect(health('xx..........')).toBe('Degraded: HTTP 502 (2/12)');
-  expect(health('............')).toBe('OK: no recent errors');
-  expect(health('.......x.t')).toBe('Degraded: timed out (2/10)');
-  expect(health('..txxxxxxxxx')).toBe('Down: HTTP 502 (10/12)');
+  expect(health('xx..........')).toBe('partial: HTTP 502 (2/12)');
+  expect(health('............')).toBe('up: no recent errors');
+  expect(health('.......x.t')).toBe('partial: timed out (2/10)');
+  expect(health('..txxxxxxxxx')).toBe('down: HTTP 502 (10/12)');
 });
