@@ -84,11 +84,9 @@ test('a check ignores the reader’s kubeconfig, survives Ctrl-C, and replays', 
   session.input({ type: 'type', terminal: 'workstation', text: '\u0003' });
   attempt.wait(300);
   expect(run.status.check.state).toBe('passed');
-  expect(run.status.customerLevels.slice(0, 3).map(({ level }) => level)).toEqual([
-    'up',
-    'partial',
-    'up',
-  ]);
+  const levels = run.status.customerLevels;
+  expect(levels.findLast(({ atUs }) => atUs <= run.brief.pagedUs)!.level).toBe('partial');
+  expect(levels.at(-1)!.level).toBe('up');
   expect(run.timeline.flatMap(({ label }) => label ?? [])).toEqual(['paged', 'resolved']);
   // The check took minutes, and the fix only seconds.
   expect(run.score!.seconds).toBeLessThan(30);

@@ -22,14 +22,17 @@ export class Monitor {
   readonly #levels: LevelLog;
   #samples: readonly Sample[] = [];
 
-  constructor(cluster: Cluster, name: MonitorName) {
+  /** @param usedUs returns when the reader last used a control */
+  constructor(cluster: Cluster, name: MonitorName, usedUs: () => number) {
     this.#name = name;
     this.#levels = new LevelLog(JUDGED[name]);
     const send = name === 'api' ? readNamespace(cluster) : requestShop(cluster);
-    const program = repeatRequest(SECOND, send, (atUs, error) => {
+    const program = repeatRequest(SECOND, send, (atUs, error, sentUs) => {
       const sample = { atUs, ...(error !== undefined && { error }) };
       this.#samples = [...this.#samples.slice(1 - SAMPLES_KEPT), sample];
-      this.#levels.add(atUs, error !== undefined);
+      // The first request after an action stands for the time since, which nothing else measured.
+      const fromUs = sentUs - usedUs() < SECOND ? Math.min(sentUs, usedUs()) : sentUs;
+      this.#levels.add(fromUs, error !== undefined);
     });
     const streams = [new NullStream(), new NullStream(), new NullStream()];
     cluster.machine('workstation').spawn({ program, argv: ['client'], streams });

@@ -8,11 +8,12 @@ export type Send = (process: Process, n: number) => Task<string | undefined>;
 export function repeatRequest(
   periodUs: number,
   send: Send,
-  onResult: (atUs: number, error: string | undefined) => void,
+  onResult: (atUs: number, error: string | undefined, sentUs: number) => void,
 ): Program {
   function* sample(process: Process, n: number): Task<void> {
+    const sentUs = process.nowUs;
     const error = yield* send(process, n);
-    onResult(process.nowUs, error);
+    onResult(process.nowUs, error, sentUs);
   }
   return function* (process) {
     for (let n = 0; ; n++) {

@@ -60,7 +60,11 @@ describe('Why does losing one of two control-plane nodes stop the cluster?', () 
 
   test('either node takes the API with it, and the app keeps serving', async () => {
     const run = await open('two-nodes');
+    watch(run, 0.5);
     solve(run);
+    const { monitors, timeline } = run.takeFrame();
+    // The outage starts at the switch, not when the next request times out.
+    expect(monitors[0]!.changes[1]).toEqual({ atUs: timeline!.marks[0]!.atUs, level: 'down' });
     says('Your app keeps serving');
     expect(watch(run, 10)).toEqual({ api: 1, app: 0 });
     says('Bring the failed node back, and the cluster recovers by itself');
