@@ -71,7 +71,9 @@ export class DemoRun {
     await runStage(session.complete(await parts.toolbox(name), Controls));
     const run = new DemoRun(demo, session, startReading?.());
     for (const action of demo.setup) await runStage(run.#perform([action], false));
-    run.#monitors = (demo.monitors ?? []).map((one) => new Monitor(session.cluster, one, () => run.#usedUs));
+    run.#monitors = (demo.monitors ?? []).map(
+      (one) => new Monitor(session.cluster, one, () => run.#usedUs),
+    );
     const warmUpS = run.#monitors.length > 0 ? SAMPLES_KEPT : 0;
     for (let second = 0; second < warmUpS; second++) await runStage(run.#wait(SECOND));
     // The strips start a second early, so that the first frame has something to draw.

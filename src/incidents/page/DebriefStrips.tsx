@@ -5,6 +5,7 @@ import type { IncidentBrief, TimelineEntry } from '../../../labs/host/protocol/i
 import StaticDiagram from '../../diagram/render/StaticDiagram.tsx';
 import { marksOf } from '../../lab/history/marks.ts';
 import { isTextBeside } from '../../lab/session/page/text-beside.ts';
+import { useSceneUpdates } from '../../lab/session/use-scene-updates.ts';
 import type { Mark } from '../../ui/strips/strip.ts';
 import Strips from '../../ui/strips/Strips.tsx';
 import { useSize } from '../../ui/use-size.ts';
@@ -38,7 +39,9 @@ export default function DebriefStrips({ brief, play, session }: Props) {
       />
       <div class="q-debrief-moment print:hidden">
         {atUs === undefined || isTextBeside.value ? (
-          <p class="q-notes">Drag the handle to see that moment in the diagram.</p>
+          <p class="q-notes">
+            Drag the handle to look back. A check’s own restarts can also fail some requests.
+          </p>
         ) : (
           <PastNote session={session} play={play} />
         )}
@@ -57,6 +60,7 @@ function markOf({ atUs, kind, label = '', text }: TimelineEntry): Mark[] {
 function ShownCluster({ brief, session }: Omit<Props, 'play'>) {
   const figure = useRef<HTMLElement>(null);
   const width = useSize(figure)?.width;
+  useSceneUpdates(figure, session);
   const scene = session.history.shownScene.value;
   return (
     <figure ref={figure} class="print:hidden">
