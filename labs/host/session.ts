@@ -79,7 +79,8 @@ export class Session {
    * Called before an input takes effect, so that the page learns of it even if it hangs the lab.
    */
   beforeInput: ((input: Input) => void) | undefined;
-  /** Called once a fault, new or replayed, has had its immediate effects. */
+  /** Called before a fault, new or replayed, and once it has had its immediate effects. */
+  beforeFault: (() => void) | undefined;
   afterFault: (() => void) | undefined;
   readonly #recorder: Recorder;
   readonly #terminals: Terminals;
@@ -352,6 +353,7 @@ export class Session {
   }
 
   #apply(input: Input): void {
+    if (input.type === 'fault') this.beforeFault?.();
     withCause(this.#recorder.beginEffects(input), () => dispatchInput(input, this.#targets));
     this.cluster.kernel.settle();
     if (input.type === 'fault' && this.afterFault) this.cluster.kernel.afterStall(this.afterFault);

@@ -108,6 +108,10 @@ async function useSteps(lab: ContainerPage): Promise<void> {
 }
 
 async function useTimeline(lab: ContainerPage): Promise<void> {
+  // The handle can't stop between two actions at the same time, so the clock's menu lists one.
+  await lab.pause();
+  for (const line of ['a=1', 'b=2']) await lab.runHere(line);
+  await button(lab, 'Resume').click();
   await lab.runHere('echo rewound');
   const rewind = async (): Promise<void> => {
     await lab.openClock();
@@ -123,8 +127,8 @@ async function useTimeline(lab: ContainerPage): Promise<void> {
   // A rewind replays in a new worker. Stalling its download leaves time to cancel.
   const worker = /worker[^/]*\.js$/;
   await lab.page.route(worker, () => undefined, { times: 1 });
-  await rewind();
   await lab.openClock();
+  await lab.lab.getByRole('toolbar', { name: 'Rewind' }).getByRole('button').last().click();
   await button(lab, 'Cancel').click();
   await expect(lab.screen).toContainText('rewound');
   await lab.page.unroute(worker);

@@ -99,6 +99,8 @@ test('an outage can be dragged through, and its key moment survives a reload', a
   await expect(sentence).toContainText('The API is down: ');
   await expect.poll(() => heard.join(), { timeout: 30_000 }).toContain('The shop still serves.');
   await lab.terminal('workstation').focus();
+  await lab.run('sleep 40');
+  await expect(server).toContainText('stopped');
   await lab.run('kubectl get pods');
   await expect(step.locator('.verdict')).toHaveText('Now find out.');
   await lab.run('curl worker-1:30080');

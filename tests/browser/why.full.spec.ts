@@ -107,14 +107,18 @@ async function checkPlaces(lab: LabPage): Promise<void> {
   await page.setViewportSize(size);
 }
 
-test('a team’s page hides Why? until a guessed prediction has its answer', async ({ page }) => {
+test('a team’s page hides Why? only until its step’s prediction is made', async ({ page }) => {
   await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);
   await lab.open();
   await lab.perform(lab.machine('etcd-2'), 'Stop etcd');
   await expect(button(lab.lab, 'Why?')).toBeVisible();
-  await page.locator('q-choice.predict').last().getByRole('radio').first().check();
+  const prediction = page.locator('q-choice.predict').last();
+  await prediction.hover();
+  await page.mouse.wheel(0, 100);
   await expect(button(lab.lab, 'Why?')).toHaveCount(0);
+  await prediction.getByRole('radio').first().check();
+  await expect(button(lab.lab, 'Why?')).toBeVisible();
   await button(page, 'Show it now').last().click();
   await expect(button(lab.lab, 'Why?')).toBeVisible();
 });

@@ -69,6 +69,7 @@ export class Reporter {
   startHistory(): void {
     this.#takeWholeScene = observeScenes(this.#session.cluster, this.state?.read);
     const log = new HistoryLog(this.#session.cluster.kernel, this.#takeWholeScene);
+    this.#session.beforeFault = () => log.prepareForFault();
     this.#session.afterFault = () => log.noteFault();
     this.#history = new HistoryReport(log);
   }

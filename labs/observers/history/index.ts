@@ -36,6 +36,7 @@ export class HistoryLog {
   #latest: Scene;
   #fingerprint = '';
   #quietSeconds = 0;
+  #commandEndUs = -1;
 
   constructor(kernel: Kernel, takeScene: SceneReader) {
     this.#kernel = kernel;
@@ -46,6 +47,7 @@ export class HistoryLog {
     this.changes = new ChangeDetector(kernel, this.#latest.cluster === undefined);
     this.#awaitNextSecond();
     kernel.trace.observe(({ atUs, kind }) => {
+      if (kind === 'command') this.#commandEndUs = atUs;
       if (kind === 'command' || kind === 'power') kernel.observeAt(atUs, this.#tick);
     });
   }
@@ -66,6 +68,13 @@ export class HistoryLog {
 
   sceneAt(atUs: number): Scene {
     return this.#scenes.at(atUs);
+  }
+
+  /** Keeps the result of a command that has only just ended, a microsecond before the fault. */
+  prepareForFault(): void {
+    const { nowUs } = this.#kernel;
+    if (this.#commandEndUs === nowUs && this.#latest.atUs < nowUs)
+      this.#guard(() => this.#sample(nowUs - 1));
   }
 
   /** Call once a fault has taken effect. It's sampled at once, since the clock may be paused. */
@@ -96,10 +105,10 @@ export class HistoryLog {
     return isFailing && !isSame(health, this.#takeScene.readHealth());
   }
 
-  #sample(): void {
+  #sample(atUs = this.#kernel.nowUs): void {
     const before = this.#latest;
-    this.#latest = this.#scenes.add(this.#takeScene());
-    const { atUs, health = {} } = this.#latest;
+    this.#latest = this.#scenes.add({ ...this.#takeScene(), atUs });
+    const { health = {} } = this.#latest;
     const events = this.#findEvents(before, this.#latest);
     const isNews = events.length > 0 || !isSame(health, this.#entries.at(-1)!.health);
     if (isNews) this.#addEntry({ atUs, health, events });

@@ -4,6 +4,8 @@ import { findSetupInputs } from '../../../labs/host/protocol/setup-mark.ts';
 import { splitCodeSpans } from '../../ui/code-span.ts';
 import { formatFault } from '../../ui/format-fault.ts';
 import type { Mark, Strip } from '../../ui/strips/strip.ts';
+import { isHoldingBack, untaughtTermsOf } from '../essentials/held-back.ts';
+import { isAside } from '../narration/model/sentence.ts';
 import { namesCulprit } from '../session/culprit.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { actionsOf, type Action } from '../session/records/actions.ts';
@@ -29,9 +31,10 @@ export function stripsOf(entries: readonly HistoryEntry[], isEtcdLab: boolean): 
 export function marksOf(session: LabSession): Mark[] {
   const inputs = session.recordStore?.inputs.value ?? [];
   const entries = session.disclosure.value === 'all' ? session.history.entries.value : [];
+  const untaught = isHoldingBack(session) ? untaughtTermsOf(session) : [];
   const events = entries.flatMap(({ atUs, events: all }) =>
     all.flatMap(({ label, text }): Mark[] =>
-      label && !namesCulprit(session, text)
+      label && !namesCulprit(session, text) && !isAside(text, untaught)
         ? [{ atUs, kind: 'event', label, text: plain(text) }]
         : [],
     ),
