@@ -52,3 +52,18 @@ it.each([1, 2, 1_000])('observes a time after its last event, in slices of %i st
   for (const untilUs of [5, 14]) while (!kernel.run(untilUs, steps));
   expect(seen).toEqual(['event 5', 'event 5', 'look 5', 'look 8', 'event 9', 'look 11']);
 });
+
+it('keeps a command’s result if a fault follows in the same microsecond', () => {
+  const kernel = new Kernel('history');
+  let state = 'start';
+  const read = (): Scene => sceneOf(kernel.nowUs, state);
+  const log = new HistoryLog(kernel, Object.assign(read, { readHealth: () => ({}) }));
+  kernel.run(10);
+  state = 'result';
+  kernel.trace.add({ atUs: 10, kind: 'command', from: 'workstation', what: 'true' });
+  log.prepareForFault();
+  state = 'fault';
+  log.noteFault();
+  const states = [8, 9, 10].map((atUs) => log.sceneAt(atUs).machines[0]!.name);
+  expect(states).toEqual(['start', 'result', 'fault']);
+});

@@ -228,7 +228,12 @@ export const lab = declareLab({
             waitUntil((view) => isNotReady(view, 'worker-1')),
           ),
         },
-        { id: 'status', text: 'Use `kubectl` to check the status of `worker-1`.', ...listNodes },
+        {
+          id: 'status',
+          text: 'Use `kubectl` to check the status of `worker-1`.',
+          isKeyMoment: true,
+          ...listNodes,
+        },
         {
           id: 'off',
           ...powerTask('off', ['worker-1'], 'Power off `worker-1` with its switch.'),

@@ -45,6 +45,7 @@ export default function Handle({ atUs, children, momentsUs, onSeek, said, scale 
       onKeyDown={handleKey}
     >
       {drawing}
+      <div class="q-strip-future" style={{ left: `${percent}%` }} />
       <div class="q-strip-handle" title="Drag to look back" style={{ left: `${percent}%` }} />
     </div>
   );

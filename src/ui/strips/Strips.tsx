@@ -12,6 +12,8 @@ import { scaleTime } from './time-scale.ts';
 const USUAL_WIDTH_PX = 240;
 /** A label may reach under the column of levels. */
 const OVERHANG_PX = 64;
+/** Stripes this long say what they mean. */
+const NAMED_SPAN_PX = 84;
 
 interface Props {
   strips: readonly Strip[];
@@ -55,19 +57,7 @@ export default function Strips(props: Props) {
       <div class="q-strip-track" ref={track}>
         <Handle {...props} momentsUs={momentsUs} scale={scale} said={said}>
           {strips.map((strip, row) => (
-            <div key={row} class="q-strip-row">
-              {spansOf(strip, period).map((span, at) => (
-                <i
-                  key={at}
-                  data-level={span.level}
-                  title={formatSpan(strip.name, span, period)}
-                  style={{
-                    left: `${percent(span.fromUs)}%`,
-                    right: `${100 - percent(span.untilUs)}%`,
-                  }}
-                />
-              ))}
-            </div>
+            <Row key={row} strip={strip} period={period} percent={percent} width={width} />
           ))}
           {marks.map((mark, at) => (
             <Tick key={at} mark={mark} label={labels.get(mark)} percent={percent(mark.atUs)} />
@@ -86,6 +76,35 @@ export default function Strips(props: Props) {
           <li key={at}>{`${formatTime(one.atUs)}. ${one.text}`}</li>
         ))}
       </ol>
+    </div>
+  );
+}
+
+interface RowProps {
+  strip: Strip;
+  period: Period;
+  percent: (atUs: number) => number;
+  width: number;
+}
+
+function Row({ percent, period, strip, width }: RowProps) {
+  return (
+    <div class="q-strip-row">
+      {spansOf(strip, period).map((span, at) => {
+        const [from, until] = [percent(span.fromUs), percent(span.untilUs)];
+        const isStriped = span.level === 'partial' || span.level === 'read-only';
+        const hasRoom = ((until - from) / 100) * width >= NAMED_SPAN_PX;
+        return (
+          <i
+            key={at}
+            data-level={span.level}
+            title={formatSpan(strip.name, span, period)}
+            style={{ left: `${from}%`, right: `${100 - until}%` }}
+          >
+            {isStriped && hasRoom && <b>{LEVEL_NAMES[span.level].toLowerCase()}</b>}
+          </i>
+        );
+      })}
     </div>
   );
 }

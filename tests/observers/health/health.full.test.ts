@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Health } from '../../../labs/observers/health/health-shape.ts';
+import { ADMIN_KUBECONFIG } from '../../../labs/observers/state/configured-servers.ts';
 import { DEPLOY_SHOP, openHealthLab, type Action } from './health-lab.ts';
 
 const off = (machine: string): Action => ({ kind: 'power-off', machine });
@@ -73,9 +74,9 @@ test('names what fails on the way to the API, for as long as it does', async () 
   const lab = await openHealthLab('stacked-3-2');
   const health = lab.observe();
   const { files } = lab.cluster.machine('workstation');
-  const kubeconfig = files.read('/root/.kube/config')!;
+  const kubeconfig = files.read(ADMIN_KUBECONFIG)!;
   const reasonWith = (text: string) => {
-    files.write('/root/.kube/config', text);
+    files.write(ADMIN_KUBECONFIG, text);
     return health().api?.reason;
   };
   for (const text of ['', '{', 'contexts: 3'])
@@ -96,7 +97,7 @@ test('names what fails on the way to the API, for as long as it does', async () 
     rules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] }],
   };
   files.write(
-    '/root/hook.json',
+    '/etc/hook.json',
     JSON.stringify({
       apiVersion: 'admissionregistration.k8s.io/v1',
       kind: 'ValidatingWebhookConfiguration',
@@ -105,7 +106,7 @@ test('names what fails on the way to the API, for as long as it does', async () 
     }),
   );
   lab.sh(
-    'kubectl create service clusterip policy --tcp=443; kubectl create -f /root/hook.json; sleep 2',
+    'kubectl create service clusterip policy --tcp=443; kubectl create -f /etc/hook.json; sleep 2',
   );
   expect(lab.sh('kubectl run one --image=nginx 2>&1').join()).toContain('failed calling webhook');
   expect(health().api).toEqual({

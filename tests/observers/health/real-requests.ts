@@ -7,6 +7,7 @@ import { RpcError } from '../../../labs/cluster/net/grpc/grpc.ts';
 import { getHttp } from '../../../labs/cluster/net/http/get.ts';
 import type { Cluster } from '../../../labs/topology/cluster.ts';
 import { machinesOf } from '../../../labs/topology/spec.ts';
+import { ADMIN_KUBECONFIG } from '../../../labs/observers/state/configured-servers.ts';
 import { SHOP_PORT } from './health-lab.ts';
 
 export interface Result {
@@ -41,7 +42,7 @@ function send(
 export function apiClient(cluster: Cluster): Client {
   const config = restConfigOf(
     cluster.machine('workstation'),
-    '/root/.kube/config',
+    ADMIN_KUBECONFIG,
     'test',
   ) as RestConfig;
   return (n) => {

@@ -175,7 +175,7 @@ test('a trace’s number leaves its box’s icon and name in view', () => {
 
 test('kubectl agrees with the strips before the load balancer has noticed an outage', () => {
   const health = { api: { level: 'down' } } as const;
-  const down = { ...fakeScene('stacked-3-2', 'healthy', 1), health };
+  const down = { ...fakeScene(stackedTopology(3, 2), 'healthy', 1), health };
   const { boxes } = drawView('architecture', down, SIZES['1366×768']);
   expect(boxes.find(({ id }) => id.endsWith('/kubectl'))!.label).toContain('no API');
 });

@@ -154,7 +154,8 @@ function* backendChanges(before: Scene, after: Scene): Generator<ClusterEvent> {
       yield reaction(
         `backend/${name}`,
         `${who} marked ${name} ${state}.${rest}`,
-        !isUp && `${name} marked down`,
+        // With only one backend, requests have nowhere else to go, so nothing turns on it.
+        !isUp && servers(after).length > 1 && `${name} marked down`,
       );
     }
   }

@@ -44,7 +44,13 @@ export function* leaderFaults({ scene, untaught }: Moment): Generator<Sentence> 
         ? 'can’t reach the API'
         : formatStatus(broken);
     const lead = all.length > 1 ? `No ${noun} is active` : `The ${noun} ${state}`;
-    const fault: Sentence = { lead, tone: 'bad', query: askComponent(broken), ...effectOf(scene) };
+    const fault: Sentence = {
+      lead,
+      tone: 'bad',
+      onlyBlocksRecovery: true,
+      query: askComponent(broken),
+      ...effectOf(scene),
+    };
     const successor = all.length > 1 ? `A standby ${noun}` : 'It';
     const rest = `${successor} takes over once the old Lease expires.`;
     const isFailover = all.length > 1 && !fault.victims;

@@ -52,7 +52,7 @@ export function* lastChanges(moment: Moment): Generator<Sentence> {
     target && service && !isAside('Service', untaught)
       ? [
           news(
-            `Service ${service} sent the request to one of its pods`,
+            `The request to Service ${service} reached one of its pods`,
             `This time, it was ${podName(target)} on ${target.node}.`,
           ),
         ]
@@ -190,7 +190,7 @@ function describePod(
         ? ''
         : now
           ? 'It’s Terminating.'
-          : 'Its record is gone from etcd, and nothing recreates it.',
+          : 'Its record is gone from etcd, and it has no controller to recreate it.',
     );
   // A pod that a rollout or a scale-down removed has no successor in its ReplicaSet.
   const added = pods.filter(

@@ -72,7 +72,10 @@ export function* outages(scene: Scene, faults: readonly Sentence[]): Generator<S
   if (!app?.isServed || !isFailing(app)) return;
   const state = formatAppFailure(app);
   const cause = faults.find(({ victims }) => victims?.includes(app.name));
-  if (cause) {
+  if (cause?.onlyBlocksRecovery && app.level === 'down') {
+    const lead = `${state}: it has no ready pod`;
+    yield { ...cause, lead, rest: `${cause.lead}, so no new one starts.` };
+  } else if (cause) {
     const clause = cause.lead.replace(/^(The|Pod|No) /, (word) => word.toLowerCase());
     yield { ...cause, lead: `${state}${clause.includes(':') ? `. ${cause.lead}` : `: ${clause}`}` };
   }

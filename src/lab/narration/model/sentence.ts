@@ -12,6 +12,8 @@ export interface Sentence {
   readonly query?: WhyQuery | undefined;
   /** The workloads and bare pods that are short of running pods because of this. */
   readonly victims?: readonly string[];
+  /** The fault harms no running pod, but keeps a lost one from being replaced. */
+  readonly onlyBlocksRecovery?: boolean;
   /** Set for a failover that harms nothing yet, so the fault behind it is the better lead. */
   readonly isFailover?: boolean;
   /** Set if there's nothing to report. */
