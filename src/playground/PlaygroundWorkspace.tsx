@@ -2,7 +2,7 @@ import { createDocumentWorkspace } from '../document/document-workspace.ts';
 import { isNarrowWindow } from '../lab/session/page/text-beside.ts';
 import Workspace, { type WorkspaceProps } from '../lab/workspace/Workspace.tsx';
 import DeployButton from './DeployButton.tsx';
-import { shortTitle } from './short-title.ts';
+import { buttonTitle } from './short-title.ts';
 
 export function createPlaygroundWorkspace(props: WorkspaceProps) {
   return createDocumentWorkspace(props, PlaygroundWorkspace);
@@ -16,7 +16,7 @@ function PlaygroundWorkspace(props: WorkspaceProps) {
     <div class="q-cluster-bar q-dropdown">
       <button type="button" popovertarget="cluster-menu" title={title}>
         <span class="q-hidden">Cluster: </span>
-        <strong>{shortTitle(title)}</strong>
+        <strong>{buttonTitle(title)}</strong>
         <svg viewBox="0 0 16 16" aria-hidden="true">
           <path d="m4 6 4 4 4-4" />
         </svg>

@@ -110,7 +110,10 @@ async function useSteps(lab: ContainerPage): Promise<void> {
 async function useTimeline(lab: ContainerPage): Promise<void> {
   // The handle can't stop between two actions at the same time, so the clock's menu lists one.
   await lab.pause();
-  for (const line of ['a=1', 'b=2']) await lab.runHere(line);
+  for (const checked of [false, true]) {
+    await lab.shape('power/worker-2').click();
+    await expect(lab.shape('power/worker-2')).toBeChecked({ checked });
+  }
   await button(lab, 'Resume').click();
   await lab.runHere('echo rewound');
   const rewind = async (): Promise<void> => {

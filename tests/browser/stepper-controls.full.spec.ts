@@ -28,6 +28,7 @@ test('every control of a chapter’s stepper works', async ({ page }) => {
       'quiz option': 'q-quiz input',
       'prediction option': '.predict input',
       command: '.q-command',
+      'key moment': '.q-key-moment button',
       'look inside': '.q-task-inside button',
     },
   });
@@ -35,6 +36,7 @@ test('every control of a chapter’s stepper works', async ({ page }) => {
   await lab.open('/kubelet/');
 
   await test.step('hints and commands', () => useHints(lab));
+  await test.step('the key moment', () => useKeyMoment(lab));
   await test.step('a prediction and a wait', () => usePrediction(lab));
   await test.step('Undo and Start over', () => startOver(lab));
   await test.step('the step menu and Your turn', () => useYourTurn(lab));
@@ -53,6 +55,13 @@ const button = (within: Locator, name: string | RegExp): Locator =>
 
 async function expectTicks(lab: LabPage, count: number): Promise<void> {
   await expect(shown(lab).locator('li.is-done')).toHaveCount(count, { timeout: 60_000 });
+}
+
+async function useKeyMoment(lab: LabPage): Promise<void> {
+  for (const count of [1, 0]) {
+    await button(shown(lab), /^Show the key moment/).click();
+    await expect(button(lab.lab, 'Back to now')).toHaveCount(count);
+  }
 }
 
 async function skip(lab: LabPage): Promise<void> {

@@ -17,7 +17,7 @@ test('rewinds to before a fault and returns, by keyboard', async ({ page }) => {
   await expect(lab.machine('etcd-2')).not.toHaveAccessibleName(/stopped/);
   await expect(line).toHaveAccessibleDescription(/before: marker=kept/);
   expect(await findViolations(page, '.q-history')).toEqual([]);
-  await lab.lookBackAt('Stop etcd on etcd-2');
+  await lab.lookBackAt('etcd on etcd-2 stopped');
   await expect(lab.machine('etcd-2')).toHaveAccessibleName(/stopped/);
   await lab.tabTo(line);
   await page.keyboard.press('Enter');

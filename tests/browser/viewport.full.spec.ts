@@ -16,7 +16,7 @@ const addresses = [
 ];
 
 /** On a laptop, the strips take their room from the diagram's box. */
-const STRIPS_PX = 52;
+const STRIPS_PX = 48;
 const waitOptions = { timeout: 15_000 };
 
 /**
@@ -27,8 +27,8 @@ const windows = [
   [1366, 768, 13, 9, 364, 12],
   [1366, 641, 8, 6, 312, 12],
   [1024, 768, 11, 8, 364, 12],
-  [1920, 1080, 16, 14, 500, 15],
-  [2560, 1440, 20, 18, 600, 18],
+  [1920, 1080, 14, 14, 500, 15],
+  [2560, 1440, 18, 18, 600, 18],
 ] as const;
 
 for (const address of addresses) {
@@ -55,7 +55,7 @@ for (const address of addresses) {
         .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().height));
       expect(diagram).toBeGreaterThanOrEqual(stageHeight - (height === 768 ? STRIPS_PX : 0));
       expect(diagram! + strips).toBeGreaterThanOrEqual(stageHeight);
-      expect(strips > 0).toBe(height >= 768 && !address.includes('incidents'));
+      expect(strips >= STRIPS_PX).toBe(height >= 768 && !address.includes('incidents'));
       await expect.poll(() => lab.lab.evaluate(findSmallText, fontSize), waitOptions).toEqual([]);
     }
     expect(await page.evaluate(listAnimations), 'with reduced motion').toEqual([]);

@@ -110,6 +110,8 @@ function checkBalancer(
     (isRetried ? connected : found).map((server) => checkApiServer(server, client, etcd)),
   );
   if (outcome.level === 'down') return outcome;
+  if (servers.length === 1 && !servers[0]!.isUp)
+    return down('the API server hasn’t passed its health checks', subject);
   if (usable.length === 0) return down('the load balancer has no backend in rotation', subject);
   const dead = found.find((server): server is Outcome => 'level' in server && server !== UNKNOWN);
   if (!dead || isRetried) return outcome;

@@ -1,4 +1,4 @@
-import type { HistoryEntry } from '../../../labs/host/protocol/history.ts';
+import type { EventRanks, HistoryEntry } from '../../../labs/host/protocol/history.ts';
 import type { Fault, RecordedInput } from '../../../labs/host/protocol/protocol.ts';
 import { findSetupInputs } from '../../../labs/host/protocol/setup-mark.ts';
 import { splitCodeSpans } from '../../ui/code-span.ts';
@@ -12,6 +12,10 @@ import { actionsOf, type Action } from '../session/records/actions.ts';
 
 /** Of each kind, the latest. More would be a solid block, and slow to draw. */
 const MARKS_MAX = 150;
+/** How soon after a command a failure has to start, to count as its effect. */
+const EFFECT_US = 10_000_000;
+const READ_ONLY = /^(curl|cat|ls|watch)\b| (get|describe|logs|status)$/;
+const CAUSE: EventRanks['cause'] = 4;
 const LABEL_LETTERS_MAX = 24;
 
 export function stripsOf(entries: readonly HistoryEntry[], isEtcdLab: boolean): Strip[] {
@@ -32,15 +36,36 @@ export function marksOf(session: LabSession): Mark[] {
   const inputs = session.recordStore?.inputs.value ?? [];
   const entries = session.disclosure.value === 'all' ? session.history.entries.value : [];
   const untaught = isHoldingBack(session) ? untaughtTermsOf(session) : [];
-  const events = entries.flatMap(({ atUs, events: all }) =>
-    all.flatMap(({ label, text }): Mark[] =>
-      label && !namesCulprit(session, text) && !isAside(text, untaught)
-        ? [{ atUs, kind: 'event', label, text: plain(text) }]
-        : [],
-    ),
-  );
   const actions = markedActions(session).map((one) => markOf(one, inputs[one.before]!));
-  return [...actions, ...events.slice(-MARKS_MAX)];
+  const actedUs = new Set(actions.map(({ atUs }) => atUs));
+  const events = entries.flatMap(({ atUs, events: all }) =>
+    all
+      // A component takes a moment to stop, and the arrow keys need a mark where it has.
+      .filter(({ label, rank }) => label ?? (rank === CAUSE && !actedUs.has(atUs)))
+      .filter(({ text }) => !namesCulprit(session, text) && !isAside(text, untaught))
+      .map(({ label = '', text }): Mark => ({
+        atUs,
+        kind: label ? 'event' : 'command',
+        label,
+        text: plain(text),
+      })),
+  );
+  return [...promoteCauses(actions, entries), ...events.slice(-MARKS_MAX)];
+}
+
+/** The last change before a failure is labeled first, even if it was made with a command. */
+export function promoteCauses(actions: readonly Mark[], entries: readonly HistoryEntry[]): Mark[] {
+  const changes = actions.filter(({ label }) => label !== '' && !READ_ONLY.test(label));
+  const causes = new Set<Mark | undefined>();
+  for (const [at, { atUs, health }] of entries.entries()) {
+    const before = entries[at - 1]?.health;
+    const isWorse = (['api', 'app'] as const).some(
+      (part) => before?.[part]?.level === 'up' && health[part]?.level !== 'up',
+    );
+    if (isWorse)
+      causes.add(changes.findLast((one) => one.atUs <= atUs && one.atUs > atUs - EFFECT_US));
+  }
+  return actions.map((one) => (causes.has(one) ? { ...one, kind: 'fault' } : one));
 }
 
 /** The actions that the handle can stop at. The clock's menu lists the others. */
@@ -82,7 +107,7 @@ function labelFault(fault: Fault): string {
 /** The program and its subcommand. Waiting isn't worth a label. */
 export function labelCommand(line: string): string {
   const [label = ''] =
-    /^[\w./-]+(?: [a-z]+(?= |$))?/.exec(line.replace(/^ssh \S+ ['"]?/, '')) ?? [];
+    /^[\w./-]+(?: [a-z]+(?= |$))?/.exec(line.replace(/^(for .*?; do )?(ssh \S+ ['"]?)?/, '')) ?? [];
   return /^(sleep|clear|for|while|until)\b/.test(label) ? '' : label.slice(0, LABEL_LETTERS_MAX);
 }
 

@@ -80,5 +80,7 @@ export function findFailedClient(line: string, code: number): string | undefined
     return undefined;
   if (/\|\s*grep[^|;&]*$/.test(line)) return undefined;
   if (code === EXIT.ssh && /^\s*ssh\s/.test(line)) return 'ssh';
-  return CLIENT.exec(line.replace(/^\s*k\s/, 'kubectl '))?.[1];
+  // The exit code of a list is its last command's.
+  const commands = line.replace(/^\s*k\s/, 'kubectl ').split(';');
+  return commands.map((command) => CLIENT.exec(command)?.[1]).findLast(Boolean);
 }

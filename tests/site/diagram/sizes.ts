@@ -5,8 +5,8 @@ export const VIEWS: readonly ViewName[] = ['architecture', 'workloads', 'network
 
 /** The space available for the diagram in each window size, in CSS pixels. */
 export const SIZES = {
-  '1366×641': { width: 784, height: 308 },
-  '1366×768': { width: 784, height: 308 },
+  '1366×641': { width: 784, height: 312 },
+  '1366×768': { width: 784, height: 312 },
   '1920×1080': { width: 1_060, height: 430 },
   'wiki embed': { width: 580, height: 268 },
   'small laptop': { width: 500, height: 296 },
@@ -20,6 +20,6 @@ export const SIZES = {
 /** Those, and the room that's left where a drawing is enlarged. */
 export const STEP_SIZES = {
   ...SIZES,
-  'focus at 1366×768': { width: 695, height: 273 },
+  'focus at 1366×768': { width: 695, height: 276 },
   projector: { width: 824, height: 280 },
 } satisfies Record<string, Size>;

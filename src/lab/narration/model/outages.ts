@@ -6,7 +6,14 @@ import type {
 } from '../../../../labs/host/protocol/history.ts';
 import type { Scene, WhyQuery } from '../../../../labs/host/protocol/protocol.ts';
 import { componentsOf, quorumOf } from '../../../diagram/scene/scene-queries.ts';
-import { appName, appWorkload, askComponent, formatAppReplicas, formatQuorum } from './phrases.ts';
+import {
+  appName,
+  appWorkload,
+  askComponent,
+  formatAppReplicas,
+  formatQuorum,
+  replicasOf,
+} from './phrases.ts';
 import type { Sentence } from './sentence.ts';
 
 const API_STATES: Partial<Record<HealthLevel, readonly [kubernetes: string, etcd: string]>> = {
@@ -71,7 +78,11 @@ export function* outages(scene: Scene, faults: readonly Sentence[]): Generator<S
   }
   if (!app?.isServed || !isFailing(app)) return;
   const state = formatAppFailure(app);
-  const cause = faults.find(({ victims }) => victims?.includes(app.name));
+  const workload = appWorkload(scene);
+  const replicas = workload ? replicasOf(scene, workload) : [];
+  // A fault that spared a replica doesn't explain why every request fails.
+  const isSpared = app.level === 'down' && replicas.some((pod) => pod.isReady && pod.isRunning);
+  const cause = isSpared ? undefined : faults.find(({ victims }) => victims?.includes(app.name));
   if (cause?.onlyBlocksRecovery && app.level === 'down') {
     const lead = `${state}: it has no ready pod`;
     yield { ...cause, lead, rest: `${cause.lead}, so no new one starts.` };

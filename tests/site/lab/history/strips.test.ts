@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { labelCommand, stripsOf } from '../../../../src/lab/history/marks.ts';
+import { labelCommand, promoteCauses, stripsOf } from '../../../../src/lab/history/marks.ts';
 import { placeLabels } from '../../../../src/ui/strips/place-labels.ts';
 import { seekByKey, seekByPointer } from '../../../../src/ui/strips/seek.ts';
 import { listMoments, type Mark, type Strip } from '../../../../src/ui/strips/strip.ts';
@@ -76,6 +76,7 @@ test.each([
   ['kubectl scale deployment shop', 'kubectl scale'],
   ['ssh cp-1 systemctl stop kubelet', 'systemctl stop'],
   ['curl worker-1:30080', 'curl'],
+  ['for h in a b; do ssh $h iptables -F; done', 'iptables'],
   ['sleep 30', ''],
 ])('`%s` is labeled “%s”', (line, label) => expect(labelCommand(line)).toBe(label));
 
@@ -89,4 +90,19 @@ test('an app’s strip leaves out the outage of an earlier app', () => {
     name: 'shop',
     changes: [{ atUs: 0 }, { atUs: 1, level: 'down' }],
   });
+});
+
+test('the command that starts an outage ranks as a fault, and a look at it doesn’t', () => {
+  const labels = ['kubectl scale', 'kubectl delete', 'kubectl get'];
+  const actions = labels.map((label, atUs): Mark => ({ atUs, label, kind: 'command', text: '' }));
+  const entries = (['up', 'down'] as const).map((level, at) => ({
+    atUs: at * S,
+    events: [],
+    health: { api: { level } },
+  }));
+  expect(promoteCauses(actions, entries).map(({ kind }) => kind)).toEqual([
+    'command',
+    'fault',
+    'command',
+  ]);
 });

@@ -91,6 +91,21 @@ test('a request that the reader typed is described, but a loop’s isn’t', () 
     const requests = seconds.map((id) => ({ ...request, id, atUs: id * 1_000_000 }));
     return say({ ...scene, cluster: { ...cluster, requests } });
   };
-  expect(after(1, 2, 3, 5)).toContain('Service shop sent the request');
+  expect(after(1, 2, 3, 5)).toContain('The request to Service shop reached');
   expect(after(1, 2, 3, 4)).not.toContain('request');
+});
+
+test('a dead node isn’t blamed for an outage that one of the replicas escaped', () => {
+  const scene = fakeScene(stackedTopology(1, 2), 'healthy', 2);
+  const { name } = scene.cluster!.pods[0]!.owner!;
+  const machines = scene.machines.map((one) => ({ ...one, isOn: one.name !== 'worker-2' }));
+  const components = scene.cluster!.components.map((one): ComponentState =>
+    one.host === 'worker-2' ? { ...one, status: 'off' } : one,
+  );
+  const sayAt = (level: 'partial' | 'down') => {
+    const health = { app: { ...app, name, level, reason: 'nothing listens' } };
+    return say({ ...scene, machines, health, cluster: { ...scene.cluster!, components } });
+  };
+  expect(sayAt('partial')).toContain('worker-2 lost power');
+  expect(sayAt('down')).toContain('is down: nothing listens');
 });

@@ -88,3 +88,7 @@ test.each([
 ])('`%s` with exit code %i failed against the cluster in: %s', (line, code, client) => {
   expect(findFailedClient(line, code)).toBe(client);
 });
+
+test('a list’s failure belongs to its last client', () => {
+  expect(findFailedClient('kubectl delete svc shop; curl worker-1:30080', 7)).toBe('curl');
+});
