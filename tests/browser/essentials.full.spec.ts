@@ -132,6 +132,7 @@ test('steps can be skipped, and the last step hides the diagram', async ({ page 
   await expect(page.locator('.q-announcer')).toContainText('One component is now down');
   await expect(lab.machine('cp-1')).toBeHidden();
   await expect(page.locator('.q-history')).toBeEmpty();
+  await expect(button(page, 'Undo')).toHaveAttribute('title', 'Undo Break something');
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(picture(page).locator('svg')).toBeAttached();
   await expect(picture(page).locator('svg')).toBeHidden();

@@ -123,6 +123,7 @@ test('an outage can be dragged through, and its key moment survives a reload', a
   await page.reload();
   await expect(keyMoment).toHaveText(label!);
   await keyMoment.click();
+  await expect(page.locator('.q-announcer')).toContainText('Looking back at');
   await expect(server).toContainText('stopped');
   await expect(lab.lab.locator('.q-status')).toContainText('The API is down');
   await lab.lab.getByRole('button', { name: 'Back to now' }).click();

@@ -45,24 +45,26 @@ interface Arrival {
 const arrival = signal<Arrival | undefined>(undefined);
 
 export function noteArrival(session: LabSession, id: string): void {
-  const actions = untracked(() => countActions(session));
+  const actions = untracked(() => countActions(session, id));
   arrival.value = { id, actions, isEarly: !session.isReady.peek() };
 }
 
-function countActions({ recordStore }: LabSession): number {
+/** A fault that the page injects in secret isn't an attempt at the task. */
+function countActions({ recordStore, words }: LabSession, id: string): number {
   const inputs = recordStore?.inputs.value.map(({ input }) => input) ?? [];
+  const hasSecret = words.steps.some((step) => step.id === id && step.suspects);
   return inputs.filter((one) =>
-    one.type === 'type' ? one.text.includes('\r') : one.type !== 'resize',
+    one.type === 'type' ? one.text.includes('\r') : one.type !== 'resize' && !hasSecret,
   ).length;
 }
 
 /** The lab judges each command for every step, but the reader meant it for the one on screen. */
 function isAboutAnotherStep(session: LabSession, step: StepText, result?: StepResult): boolean {
   const { actions, id, isEarly } = arrival.value ?? {};
-  if (id === undefined || step.isUnguided || result?.isWaiting) return false;
+  if (id === undefined || (step.isUnguided && !step.suspects) || result?.isWaiting) return false;
   if (isEarly && result?.state !== 'later') return false;
   if (id !== step.id) return result?.state === 'later';
-  return result?.tasksDone === 0 && actions === countActions(session);
+  return result?.tasksDone === 0 && actions === countActions(session, id);
 }
 
 export function progressOf(session: LabSession, step: StepText): StepProgress {

@@ -25,7 +25,7 @@ export default function LabStrips({
     const lastUs = Math.max(
       history.stepStartUs.value,
       history.entries.value.at(-1)?.atUs ?? 0,
-      rewinder.actions.value.at(-1)?.atUs ?? 0,
+      ...marks.value.map(({ atUs }) => atUs),
     );
     const sinceUs = Math.max(0, clock.value.nowUs - lastUs);
     const stepUs = sinceUs < QUIET_US ? SECOND_US : QUIET_US;

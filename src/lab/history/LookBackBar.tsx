@@ -1,4 +1,5 @@
 import { useLayoutEffect } from 'preact/hooks';
+import { announce } from '../../ui/announce.ts';
 import { splitCodeSpans } from '../../ui/code-span.ts';
 import { formatSeconds } from '../../ui/format-clock.ts';
 import type { LabSession } from '../session/lab-session.ts';
@@ -19,11 +20,19 @@ export default function LookBackBar({ atUs, rewinder, session }: Props) {
   useLayoutEffect(() => {
     const terminals = document.querySelector('.q-terminals');
     terminals?.addEventListener('focusin', returnToNow);
-    return () => terminals?.removeEventListener('focusin', returnToNow);
+    // The handle says where it is, but other controls can start and end a look back too.
+    const say = (text: string): void => {
+      if (document.activeElement?.role !== 'slider') announce(text, 'reply');
+    };
+    say(`Looking back at ${formatSeconds(atUs)}.`);
+    return () => {
+      terminals?.removeEventListener('focusin', returnToNow);
+      if (session.isLive.peek()) say('Back to now.');
+    };
   }, []);
   const actions = markedActions(session);
-  const lastUs = actions.findLast((one) => one.atUs <= atUs)?.atUs ?? 0;
-  const action = actions.find((one) => one.atUs >= lastUs);
+  const lastUs = actions.findLast((one) => one.markUs <= atUs)?.markUs ?? 0;
+  const action = actions.find((one) => one.markUs >= lastUs);
   const rewind = (): void => {
     // The strips go with their run, and the clock's menu has Cancel and the previous runs.
     document.querySelector<HTMLElement>('.q-clock-menu > button')?.focus();

@@ -30,10 +30,11 @@ export default function Timeline({
     hasStrips
       ? markedActions(session)
           .reverse()
-          .map((one) => [one.atUs, one.before])
+          .map((one) => [one.markUs, one.before])
       : [],
   );
-  const others = rewinder.actions.value.filter(({ atUs, before }) => marked.get(atUs) !== before);
+  const reachable = new Set(marked.values());
+  const others = rewinder.actions.value.filter(({ before }) => !reachable.has(before));
   const lookBack = (): void => {
     session.shownPart.value = 'picture';
     session.lookBack(Math.max(session.history.stepStartUs.value, ...marked.keys()));

@@ -18,6 +18,10 @@ const READ_ONLY = /^(curl|cat|ls|watch)\b| (get|describe|logs|status)$/;
 const CAUSE: EventRanks['cause'] = 4;
 const LABEL_LETTERS_MAX = 24;
 
+interface MarkedAction extends Action {
+  readonly markUs: number;
+}
+
 export function stripsOf(entries: readonly HistoryEntry[], isEtcdLab: boolean): Strip[] {
   const changesOf = (part: 'api' | 'app'): Strip['changes'] =>
     entries.map(({ atUs, health }) => ({ atUs, level: health[part]?.level }));
@@ -69,7 +73,7 @@ export function promoteCauses(actions: readonly Mark[], entries: readonly Histor
 }
 
 /** The actions that the handle can stop at. The clock's menu lists the others. */
-export function markedActions(session: LabSession): Action[] {
+export function markedActions(session: LabSession): MarkedAction[] {
   const { disclosure, history, recordStore, shownStep, words } = session;
   if (!history.hasStrips.value) return [];
   const inputs = recordStore?.inputs.value ?? [];
@@ -80,10 +84,23 @@ export function markedActions(session: LabSession): Action[] {
   return actionsOf(inputs)
     .filter(({ atUs, before }) => atUs >= history.startUs.value && !ofSetups.has(before))
     .filter(({ line }) => !hidesFaults || line !== undefined)
-    .slice(-MARKS_MAX);
+    .slice(-MARKS_MAX)
+    .map((one) => ({ ...one, markUs: findEnterUs(one, inputs) }))
+    .sort((one, other) => one.markUs - other.markUs);
 }
 
-function markOf({ atUs, line, name }: Action, { input }: RecordedInput): Mark {
+/** A command's action starts with its first key, but takes effect with Enter. */
+function findEnterUs({ atUs, before }: Action, inputs: readonly RecordedInput[]): number {
+  const first = inputs[before]!.input;
+  for (let at = before; first.type === 'type' && at < inputs.length; at++) {
+    const { input } = inputs[at]!;
+    const isOwn = input.type === 'type' && input.terminal === first.terminal;
+    if (isOwn && /[\r\n]/.test(input.text)) return inputs[at]!.atUs;
+  }
+  return atUs;
+}
+
+function markOf({ markUs: atUs, line, name }: MarkedAction, { input }: RecordedInput): Mark {
   const text = plain(name);
   if (input.type === 'fault') return { atUs, text, kind: 'fault', label: labelFault(input.fault) };
   return {

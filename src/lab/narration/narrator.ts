@@ -71,7 +71,10 @@ class Narrator {
     this.#model.value = model;
     this.#speak(
       session,
-      new model.SentenceSpeech((text) => this.isShown() && announce(text, 'cluster', 'sentence')),
+      new model.SentenceSpeech((text) => {
+        const tense = session.history.isLookingBack.peek() ? 'At that time: ' : '';
+        if (this.isShown()) announce(tense + text, 'cluster', 'sentence');
+      }),
     );
   }
 
@@ -82,7 +85,18 @@ class Narrator {
       quietUntilMs = performance.now() + OPENING_MS;
       speech.reset(this.sentence.peek());
     };
-    isLive.subscribe(stayQuiet);
+    let lastLive: Sentence | undefined;
+    isLive.subscribe((isNowLive) => {
+      stayQuiet();
+      const before = lastLive;
+      if (!isNowLive || !before) return;
+      // A rewind's replay is silent, but the cluster that it ends on may be news.
+      setTimeout(() => {
+        if (!isLive.peek()) return;
+        speech.reset(before);
+        speech.update(this.sentence.peek());
+      }, OPENING_MS);
+    });
     run.subscribe(stayQuiet);
     // What's still waiting to be spoken may be a puzzle's answer by now.
     disclosure.subscribe((shown) => shown === 'all' || dropClusterNews());
@@ -93,8 +107,9 @@ class Narrator {
     });
     effect(() => {
       const [sentence, lookBackUs] = [this.sentence.value, history.lookBackUs.value];
-      if (isLive.value && performance.now() >= quietUntilMs) speech.update(sentence, lookBackUs);
-      else speech.reset(sentence);
+      if (!isLive.value || performance.now() < quietUntilMs) return speech.reset(sentence);
+      if (lookBackUs === undefined) lastLive = sentence;
+      speech.update(sentence, lookBackUs);
     });
   }
 

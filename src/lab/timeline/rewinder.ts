@@ -9,6 +9,7 @@
  */
 import { computed, signal, type ReadonlySignal } from '@preact/signals';
 import type { CrashCause, LabHost, OpenRequest } from '../../../labs/host/protocol/protocol.ts';
+import { findSecretFault } from '../session/culprit.ts';
 import { loadFailures } from '../session/lab-failure.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import type { LabRecord } from '../session/records/record-format.ts';
@@ -53,7 +54,13 @@ export function rewinderOf(session: LabSession, relay: Relay): Rewinder {
 
 export class Rewinder {
   /** What the reader has done, oldest first. */
-  readonly actions = computed(() => actionsOf(this.#recordStore.inputs.value));
+  readonly actions = computed(() => {
+    const inputs = this.#recordStore.inputs.value;
+    const secret = findSecretFault(this.#session, inputs);
+    return actionsOf(inputs).map((one) =>
+      one.before === secret ? { ...one, name: 'Break something' } : one,
+    );
+  });
   /** What Undo would take back. */
   readonly undoable = computed(() =>
     this.#session.queue.hasEarlyInput.value ? 'the waiting input' : this.actions.value.at(-1)?.name,
