@@ -29,7 +29,7 @@ export default function Timeline({
   const marked = new Map(
     hasStrips
       ? markedActions(session)
-          .reverse()
+          .toReversed()
           .map((one) => [one.markUs, one.before])
       : [],
   );
@@ -53,7 +53,7 @@ export default function Timeline({
       {isRewinding ? (
         <CancelRewind rewinder={rewinder} />
       ) : (
-        <ActionList actions={others.reverse()} rewinder={rewinder} />
+        <ActionList actions={others.toReversed()} rewinder={rewinder} />
       )}
       {!isRewinding && rewinder.branches.all.value.length > 0 && (
         <button

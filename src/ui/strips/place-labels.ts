@@ -36,7 +36,7 @@ export function placeLabels(
     return free !== undefined;
   };
   const ofKind = (kind: Mark['kind']): Mark[] =>
-    marks.filter((mark) => mark.kind === kind && mark.label !== '').reverse();
+    marks.filter((mark) => mark.kind === kind && mark.label !== '').toReversed();
   const [faults, events] = [ofKind('fault'), new Set(ofKind('event'))];
   const groups = new Map<Mark, string>();
   for (const fault of faults.toReversed()) {
