@@ -110,6 +110,7 @@ async function useSteps(lab: ContainerPage): Promise<void> {
 async function useTimeline(lab: ContainerPage): Promise<void> {
   // The handle can't stop between two actions at the same time, so the clock's menu lists one.
   await lab.pause();
+  await expect(lab.lab.locator('.q-countdown')).toHaveCount(0);
   for (const checked of [false, true]) {
     await lab.shape('power/worker-2').click();
     await expect(lab.shape('power/worker-2')).toBeChecked({ checked });

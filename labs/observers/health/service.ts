@@ -94,9 +94,9 @@ export function checkBackends(from: NetworkNamespace, backends: readonly Backend
     const listener = pod.listeners.get(port);
     if (!listener?.isBoundTo(address)) {
       return down(
-        `a pod on ${pod.host.name} isn’t listening on port ${port}`,
+        `a pod on ${pod.host.name} isn’t listening on target port ${port}`,
         undefined,
-        `its pods aren’t listening on port ${port}`,
+        `its pods aren’t listening on the Service’s target port, ${port}`,
       );
     }
     if (listener.process.state === 'running') return UP;

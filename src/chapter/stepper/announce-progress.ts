@@ -9,6 +9,10 @@ import { progressOf, type StepProgress } from './step-progress.ts';
 const EXPLAINED =
   'The explanation is now shown. Press Alt+Shift+Y to read it, or Alt+Shift+J to go on.';
 
+/** A check may object to a command just before its effect arrives, and then pass. */
+const ADVICE_DELAY_MS = 600;
+let adviceTimer: ReturnType<typeof setTimeout> | undefined;
+
 export function announceProgress(session: LabSession): void {
   let known: { readonly step: StepText; readonly progress: StepProgress } | undefined;
   effect(() => {
@@ -18,6 +22,7 @@ export function announceProgress(session: LabSession): void {
     known = step && isJudged ? { step, progress: progressOf(session, step) } : undefined;
     if (known && known.step === before?.step && session.isLive.peek())
       announceChange(known.step, before.progress, known.progress);
+    else clearTimeout(adviceTimer);
   });
 }
 
@@ -33,5 +38,7 @@ function announceChange(step: StepText, before: StepProgress, now: StepProgress)
   // A count that goes up isn't news, and a puzzle gives its advice only when asked.
   const isNews = advice?.replace(/\d+/g, '') !== before.advice?.replace(/\d+/g, '');
   const isWithheld = step.isUnguided && task?.moreHints;
-  if (advice && isNews && !isWithheld) announce(advice, 'task', 'advice');
+  if (isNews) clearTimeout(adviceTimer);
+  if (advice && isNews && !isWithheld)
+    adviceTimer = setTimeout(() => announce(advice, 'task', 'advice'), ADVICE_DELAY_MS);
 }

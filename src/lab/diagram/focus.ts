@@ -2,6 +2,9 @@ import type { RefObject } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import { nextIndex } from '../../ui/roving.ts';
 
+/** Rounding, or a highlight's ring, can put the boxes of one row this far apart. */
+const SAME_ROW_PX = 2.5;
+
 /** Left, Right, Home and End go through a diagram's shapes in order. Up and Down go by layout. */
 export function moveFocus(event: KeyboardEvent): void {
   const shapes = [
@@ -25,7 +28,7 @@ function findInNextRow(shapes: readonly SVGElement[], current: number, direction
     if (!from || /^(?:connection|power|badge)\//.test(shape.dataset['target']!)) return Infinity;
     const { left, right, top } = shape.getBoundingClientRect();
     const rise = (top - from.top) * direction;
-    return rise > 0 ? rise + Math.max(0, left - from.right, from.left - right) : Infinity;
+    return rise > SAME_ROW_PX ? rise + Math.max(0, left - from.right, from.left - right) : Infinity;
   });
   const nearest = Math.min(...distances);
   return nearest === Infinity ? current : distances.indexOf(nearest);

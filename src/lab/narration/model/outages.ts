@@ -9,6 +9,7 @@ import { componentsOf, quorumOf } from '../../../diagram/scene/scene-queries.ts'
 import {
   appName,
   appWorkload,
+  askAbout,
   askComponent,
   formatAppReplicas,
   formatQuorum,
@@ -90,7 +91,9 @@ export function* outages(scene: Scene, faults: readonly Sentence[]): Generator<S
     const clause = cause.lead.replace(/^(The|Pod|No) /, (word) => word.toLowerCase());
     yield { ...cause, lead: `${state}${clause.includes(':') ? `. ${cause.lead}` : `: ${clause}`}` };
   }
-  yield outage(state, app.reason, api?.level === 'up' ? 'The API still works.' : '', queryOf(app));
+  const service = scene.cluster?.services.find(({ name }) => name === app.name);
+  const query = queryOf(app) ?? (isSpared && service ? askAbout('service', service) : undefined);
+  yield outage(state, app.reason, api?.level === 'up' ? 'The API still works.' : '', query);
 }
 
 function queryOf({ subject }: ServiceHealth): WhyQuery | undefined {
