@@ -186,7 +186,7 @@ function showStep(session: LabSession, id: string | undefined): void {
   const step = session.words.steps.find((one) => one.id === id);
   if (step === undefined) return;
   session.showStep(id);
-  noteArrival(session, step.id);
+  noteArrival(session, step.id, !!step.suspects);
   session.diagram.selected.value = undefined;
   session.why.close();
   session.terminalSize.shrink();

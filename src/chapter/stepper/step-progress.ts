@@ -44,15 +44,14 @@ interface Arrival {
 
 const arrival = signal<Arrival | undefined>(undefined);
 
-export function noteArrival(session: LabSession, id: string): void {
-  const actions = untracked(() => countActions(session, id));
+export function noteArrival(session: LabSession, id: string, hasSecret = false): void {
+  const actions = untracked(() => countActions(session, hasSecret));
   arrival.value = { id, actions, isEarly: !session.isReady.peek() };
 }
 
 /** A fault that the page injects in secret isn't an attempt at the task. */
-function countActions({ recordStore, words }: LabSession, id: string): number {
+function countActions({ recordStore }: LabSession, hasSecret: boolean): number {
   const inputs = recordStore?.inputs.value.map(({ input }) => input) ?? [];
-  const hasSecret = words.steps.some((step) => step.id === id && step.suspects);
   return inputs.filter((one) =>
     one.type === 'type' ? one.text.includes('\r') : one.type !== 'resize' && !hasSecret,
   ).length;
@@ -64,7 +63,7 @@ function isAboutAnotherStep(session: LabSession, step: StepText, result?: StepRe
   if (id === undefined || (step.isUnguided && !step.suspects) || result?.isWaiting) return false;
   if (isEarly && result?.state !== 'later') return false;
   if (id !== step.id) return result?.state === 'later';
-  return result?.tasksDone === 0 && actions === countActions(session, id);
+  return result?.tasksDone === 0 && actions === countActions(session, !!step.suspects);
 }
 
 export function progressOf(session: LabSession, step: StepText): StepProgress {

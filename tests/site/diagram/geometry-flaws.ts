@@ -62,7 +62,7 @@ function boxFlaws(canvas: Rect, box: Box): string[] {
   const isFixedText =
     (kind === 'component' && box.target?.type !== 'program') || kind === 'meter' || kind === 'card';
   const flaws = contains(canvas, area) ? [] : [`${id} is outside the drawing`];
-  const isHost = kind === 'card' ? box.target?.type === 'host' : id === 'component/lb/haproxy';
+  const isHost = kind === 'card' ? box.target?.type === 'host' : box.host && kind === 'component';
   if (isHost && box.width >= LIVE_CARD_WIDTH_MIN && !box.power)
     flaws.push(`${id} has no room for its switch`);
   for (const [at, one] of texts.entries()) {
