@@ -7,7 +7,7 @@ import { allImportsOf, importsOf } from './built-site.mjs';
 const LAB_CHUNKS = ['screen', 'mount-lab'];
 
 /** The chunks that a lab imports once it's ready, and that its first answer doesn't wait for. */
-const LATER_CHUNKS = /\/(?:other-views|sentences|prefetch-next)\.[\w-]+\.js$/;
+const LATER_CHUNKS = /\/(?:other-views|sentences|LabStrips|prefetch-next)\.[\w-]+\.js$/;
 
 const chapters = {
   stacked: { chunks: ['connect-lab', 'LiveDiagram'], modules: ['steps.ts', 'lesson.ts'] },

@@ -33,7 +33,7 @@ export function showPictureIn(fault: Element, session: LabSession): void {
   fault.append(createPicture(session, []));
 }
 
-/** @param blocks the text whose names bring the picture into view */
+/** @param blocks the text whose names bring the diagram into view */
 function createPicture(session: LabSession, blocks: readonly Element[]): HTMLElement {
   const place = document.createElement('div');
   place.className = 'q-step-picture not-content';
@@ -48,7 +48,7 @@ function createPicture(session: LabSession, blocks: readonly Element[]): HTMLEle
     session.shownPart.value = 'picture';
   });
   const step = frame.steps[frame.at];
-  // The picture measures its width, so it's drawn once the caller has put it in the text.
+  // The diagram measures its width, so it's drawn once the caller has put it in the text.
   queueMicrotask(() => render(<DocumentPicture session={session} id={step?.id} />, place));
   return place;
 }

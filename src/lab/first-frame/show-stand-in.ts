@@ -12,7 +12,7 @@ function showStandIn(frame: FrameElement): void {
   const start = [...frame.querySelectorAll('template')].find((one) => one.dataset['of'] === lab);
   const { covered = '', crowded, part, steps = '', views = '' } = start?.dataset ?? {};
   Object.assign(frame.dataset, { of: lab, part: part ?? frame.dataset['part'], steps });
-  if (crowded !== undefined) frame.style.setProperty('--q-stage-min', 'var(--q-stage-roomy)');
+  if (crowded !== undefined) frame.style.setProperty('--q-stage-min', 'var(--q-stage-crowded)');
   const share = readStoredJson('quorate:picture-share:1');
   if (typeof share === 'string')
     document.documentElement.style.setProperty('--q-picture-share', share);
