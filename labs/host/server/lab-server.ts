@@ -47,6 +47,8 @@ export class LabServer {
       this.#isLoading = true;
       this.#open(request).catch((error: unknown) => this.#fail(error));
     } else if (request.type === 'extend-replay') {
+      // The page checks that a standby is alive, and its first report may take seconds.
+      if (!request.replay.isOpenEnded) this.#reply({ type: 'loading' });
       this.#extensions.add(request);
     } else if (this.#isLoading && !(request.type === 'look-back' && this.#running)) {
       this.#queue.push(request);

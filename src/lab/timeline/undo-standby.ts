@@ -17,8 +17,12 @@ import { BackgroundReplay } from './background-replay.ts';
 const FAILURES_MAX = 3;
 /** The page holds the standby's output until it takes over. */
 const OUTPUT_CHARACTERS_MAX = 8 * 1024 * 1024;
-/** A replay reports ten times a second, so a lab that's silent for this long has died. */
-const SILENCE_MAX_MS = 2_000;
+/**
+ * A standby answers at once, so one that stays silent has died. Silence is counted in short checks,
+ * because after the page has stalled, a single timer could fire ahead of a waiting reply.
+ */
+const SILENT_CHECKS_MAX = 10;
+const CHECK_INTERVAL_MS = 200;
 
 type ReplayRequest = OpenRequest & { readonly replay: Replay };
 
@@ -125,11 +129,11 @@ function extend(lab: Lab, request: ReplayRequest, isOpenEnded: boolean): void {
 
 /** A browser doesn't report a worker that it has ended, for example to free memory. */
 function failIfSilent(replay: BackgroundReplay): void {
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  const wait = (): void => {
-    clearTimeout(timer);
-    timer = setTimeout(() => replay.fail('The standby doesn’t respond.'), SILENCE_MAX_MS);
-  };
-  replay.onReply = wait;
-  wait();
+  let checks = 0;
+  const timer = setInterval(() => {
+    if (++checks < SILENT_CHECKS_MAX) return;
+    clearInterval(timer);
+    replay.fail('The standby doesn’t respond.');
+  }, CHECK_INTERVAL_MS);
+  replay.onReply = () => clearInterval(timer);
 }
