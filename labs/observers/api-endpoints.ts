@@ -32,7 +32,7 @@ function stateOf(
 ): ApiEndpoint['state'] {
   const [spec] = machinesOf(topology, 'workstation');
   const here = spec && machines.get(spec.name)?.netns;
-  const there = here?.isUp ? network.find(address, here) : undefined;
+  const there = here?.isUp ? network.peek(address, here) : undefined;
   if (!here || !there?.isUp) return 'silent';
   const paths = [
     network.path(here, there, { ports: { destination: port } }),

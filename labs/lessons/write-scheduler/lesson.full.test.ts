@@ -152,7 +152,7 @@ testKeyMoment(lesson, {
 test('kube-scheduler doesn’t count a pod that waits for another scheduler', async () => {
   const scene = await sceneAfter('write-scheduler', 'filter');
   const textOf = (view: 'architecture' | 'workloads'): string =>
-    drawView(view, scene, SIZES['1366×768'], [])
+    drawView(view, scene, SIZES['1920×1080'], [])
       .boxes.flatMap(({ texts }) => texts.map(({ text }) => text))
       .join(' ');
   expect(textOf('workloads')).toMatch(/theirs\S* Pending/);

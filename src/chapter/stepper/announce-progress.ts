@@ -3,7 +3,6 @@ import { effect } from '@preact/signals';
 import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { announce } from '../../ui/announce.ts';
-import { shownPage } from './pages.ts';
 import { progressOf, type StepProgress } from './step-progress.ts';
 
 const EXPLAINED =
@@ -11,9 +10,13 @@ const EXPLAINED =
 
 /** A check may object to a command just before its effect arrives, and then pass. */
 const ADVICE_DELAY_MS = 600;
-let adviceTimer: ReturnType<typeof setTimeout> | undefined;
 
-export function announceProgress(session: LabSession): void {
+export function announceProgress(
+  session: LabSession,
+  hasExplanation: () => boolean,
+  say = announce,
+): void {
+  let adviceTimer: ReturnType<typeof setTimeout> | undefined;
   let known: { readonly step: StepText; readonly progress: StepProgress } | undefined;
   effect(() => {
     const step = session.words.steps.find(({ id }) => id === session.shownStep.value);
@@ -24,21 +27,21 @@ export function announceProgress(session: LabSession): void {
       announceChange(known.step, before.progress, known.progress);
     else clearTimeout(adviceTimer);
   });
-}
 
-function announceChange(step: StepText, before: StepProgress, now: StepProgress): void {
-  const { advice, isPassed, setupNote, task, tasksDone } = now;
-  if (isPassed && !before.isPassed) {
-    announce(`Done: ${step.done}`, 'task', 'task');
-    if (shownPage().querySelector('.q-why')) announce(EXPLAINED, 'explanation');
-  } else if (task && tasksDone > before.tasksDone) {
-    announce(`Task ${tasksDone} is done. Next task: ${task.text}`, 'task', 'task');
+  function announceChange(step: StepText, before: StepProgress, now: StepProgress): void {
+    const { advice, isPassed, setupNote, task, tasksDone } = now;
+    if (isPassed && !before.isPassed) {
+      say(`Done: ${step.done}`, 'task', 'task');
+      if (hasExplanation()) say(EXPLAINED, 'explanation');
+    } else if (task && tasksDone > before.tasksDone) {
+      say(`Task ${tasksDone} is done. Next task: ${task.text}`, 'task', 'task');
+    }
+    if (setupNote && setupNote !== before.setupNote && !isPassed) say(setupNote, 'task');
+    // A count that goes up isn't news, and a puzzle gives its advice only when asked.
+    const isNews = advice?.replace(/\d+/g, '') !== before.advice?.replace(/\d+/g, '');
+    const isWithheld = step.isUnguided && task?.moreHints;
+    if (isNews) clearTimeout(adviceTimer);
+    if (advice && isNews && !isWithheld)
+      adviceTimer = setTimeout(() => say(advice, 'task', 'advice'), ADVICE_DELAY_MS);
   }
-  if (setupNote && setupNote !== before.setupNote && !isPassed) announce(setupNote, 'task');
-  // A count that goes up isn't news, and a puzzle gives its advice only when asked.
-  const isNews = advice?.replace(/\d+/g, '') !== before.advice?.replace(/\d+/g, '');
-  const isWithheld = step.isUnguided && task?.moreHints;
-  if (isNews) clearTimeout(adviceTimer);
-  if (advice && isNews && !isWithheld)
-    adviceTimer = setTimeout(() => announce(advice, 'task', 'advice'), ADVICE_DELAY_MS);
 }

@@ -67,7 +67,7 @@ export function createStepperWorkspace(props: WorkspaceProps): ComponentChild {
   withholdWhy(session);
   followTask(session);
   followResults(session);
-  announceProgress(session);
+  announceProgress(session, () => shownPage().querySelector('.q-why') !== null);
   const labs = [...new Set(pages.flatMap((one) => labOf(one) ?? []))];
   const position = labs.indexOf(session.words.id);
   if (position > 0) {

@@ -62,7 +62,9 @@ test('follows an app from its first start, which is no outage', async () => {
   expect(during('kubectl create deployment blog --image=nginx')).toEqual(['shop up']);
   const patch = (spec: object) =>
     during(`kubectl patch service shop -p '${JSON.stringify({ spec })}'`).at(-1);
-  expect(patch({ ports: [{ port: 80, targetPort: 81 }] })).toMatch(/down .* listening on port 81/);
+  expect(patch({ ports: [{ port: 80, targetPort: 81 }] })).toMatch(
+    /down .* listening on .*target port,? 81/,
+  );
   expect(patch({ selector: { app: 'typo' } })).toBe('shop down its Service has no ready endpoints');
   expect(during('kubectl scale deployment shop --replicas=0').at(-1)).toBe(
     'shop down it’s scaled to zero replicas',

@@ -91,7 +91,11 @@ export function* outages(scene: Scene, faults: readonly Sentence[]): Generator<S
     const clause = cause.lead.replace(/^(The|Pod|No) /, (word) => word.toLowerCase());
     yield { ...cause, lead: `${state}${clause.includes(':') ? `. ${cause.lead}` : `: ${clause}`}` };
   }
-  const service = scene.cluster?.services.find(({ name }) => name === app.name);
+  const service = scene.cluster?.services.find(
+    ({ name, namespace, endpoints }) =>
+      namespace === workload?.namespace &&
+      (name === app.name || endpoints.some(({ ip }) => replicas.some((pod) => pod.ip === ip))),
+  );
   const query = queryOf(app) ?? (isSpared && service ? askAbout('service', service) : undefined);
   yield outage(state, app.reason, api?.level === 'up' ? 'The API still works.' : '', query);
 }

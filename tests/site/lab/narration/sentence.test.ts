@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ComponentState, Scene } from '../../../../labs/host/protocol/protocol.ts';
 import { stackedTopology } from '../../../../labs/topology/spec.ts';
-import { eventsBetween } from '../../../../src/lab/narration/model/index.ts';
+import { describeCluster, eventsBetween } from '../../../../src/lab/narration/model/index.ts';
 import { followEvents } from '../../../../labs/observers/history/events/index.ts';
 import { fakeScene } from '../../diagram/fake-scene.ts';
 import { say } from './say.ts';
@@ -108,4 +108,16 @@ test('a dead node isn’t blamed for an outage that one of the replicas escaped'
   };
   expect(sayAt('partial')).toContain('worker-2 lost power');
   expect(sayAt('down')).toContain('is down: nothing listens');
+});
+
+test('Why? is about the Service if the app is down although its pods are ready', () => {
+  const scene = fakeScene(stackedTopology(3, 2), 'healthy', 2);
+  const cluster = scene.cluster!;
+  const { name } = cluster.pods[0]!.owner!;
+  const services = [{ ...cluster.services.at(-1)!, name: 'named-otherwise' }];
+  const down = { ...app, name, level: 'down', reason: 'its target port is closed' } as const;
+  const sentence = describeCluster({
+    scene: { ...scene, cluster: { ...cluster, services }, health: { app: down } },
+  });
+  expect(sentence?.query?.subject).toBe('service/named-otherwise');
 });
