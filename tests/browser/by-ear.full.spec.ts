@@ -9,6 +9,7 @@ test('a step of Essentials can be followed by ear', async ({ page }) => {
   test.slow();
   const heard = await recordAnnouncements(page);
   const lab = new LabPage(page);
+  lab.pressesEachKey = true;
   const terminal = lab.terminal('workstation');
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const dialog = page.getByRole('dialog');

@@ -20,6 +20,8 @@ export class LabPage {
   readonly foot: Locator;
   /** The frame's progress bar, whose name counts the completed steps. */
   readonly progress: Locator;
+  /** Each key costs a frame, so `type` inserts text instead. Screen reader mode needs keys. */
+  pressesEachKey = false;
 
   constructor(page: Page) {
     this.page = page;
@@ -133,7 +135,10 @@ export class LabPage {
   }
 
   async type(line: string): Promise<void> {
-    await this.page.keyboard.type(line);
+    // The first key moves the focus to the terminal.
+    const keys = this.pressesEachKey ? line : line.slice(0, 1);
+    await this.page.keyboard.type(keys);
+    if (keys !== line) await this.page.keyboard.insertText(line.slice(1));
     await expect(this.screen).toContainText(line.slice(-20));
     await this.page.keyboard.press('Enter');
   }

@@ -1,54 +1,10 @@
-// Using a chapter's lab: by typing, without a mouse, on a phone, from the text's Run buttons, and
-// after the lab crashes.
+// Using a chapter's lab: without a mouse, on a phone, from the text's Run buttons, and after the
+// lab crashes.
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 import { useTeamPage } from './team-pages/use-team-page.ts';
 import { expectZoomedInspector } from './zoom.ts';
-
-test('the quorum lab can be completed by typing', { tag: '@firefox' }, async ({ page }) => {
-  // Two of the commands take five seconds to time out.
-  test.slow();
-  const lab = new LabPage(page);
-  await lab.open();
-  await lab.terminal('workstation').focus();
-  await lab.run('etcdctl endpoint status --cluster -w table');
-  await lab.expectDone(1);
-  await lab.run('etcdctl put course started');
-  await lab.expectDone(2);
-  await lab.run('ssh etcd-2 systemctl stop etcd');
-  await lab.run('etcdctl put course one-down');
-  await lab.expectDone(3);
-  await lab.run('ssh etcd-3 systemctl stop etcd');
-  await lab.run('etcdctl put course two-down');
-  await lab.expectDone(4);
-  await lab.run('etcdctl get course --consistency=s');
-  await lab.expectDone(6);
-  await lab.run('ssh etcd-2 systemctl start etcd');
-  await lab.run('etcdctl put course back');
-  await lab.run('etcdctl get course');
-  await lab.expectDone(7);
-  await lab.run('ssh etcd-3 systemctl start etcd');
-  const linkTo = (other: string) =>
-    lab.picture.getByRole('button', { name: new RegExp(`^Link etcd-1 to ${other}`) });
-  for (const other of ['etcd-2', 'etcd-3']) await lab.perform(linkTo(other), 'Partition');
-  await lab.terminal('workstation').focus();
-  await lab.run('ssh etcd-1 etcdctl put course alone');
-  await lab.run('ssh etcd-2 etcdctl put course together');
-  await lab.run('ssh etcd-1 etcdctl get course --consistency=s');
-  await lab.expectDone(8);
-  // The Your turn step. etcd-1 has just missed a write, so it can't win an election against etcd-3.
-  await lab.run('ssh etcd-2 systemctl stop etcd');
-  // Wait for it to stop. A leader that's still shutting down would bring etcd-1 up to date.
-  await lab.run('ssh etcd-3 systemctl stop etcd');
-  await lab.run('ssh etcd-3 systemctl start --no-block etcd');
-  await lab.perform(linkTo('etcd-3'), 'Restore network');
-  await lab.expectDone(9);
-  await expect(lab.progress).toHaveAccessibleName(/^9 of 12/);
-
-  await page.reload();
-  await lab.expectDone(9);
-});
 
 test('the lab can be used without a mouse', async ({ page }) => {
   // This test makes hundreds of key presses, and each is a round trip to the browser.
@@ -101,6 +57,7 @@ test('the lab can be used without a mouse', async ({ page }) => {
 test('the diagram, the terminal and the clock respond to input', async ({ page }) => {
   await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);
+  lab.pressesEachKey = true;
   await lab.open();
 
   await test.step('partitions and restores a link without a mouse', async () => {

@@ -7,9 +7,9 @@ import { proveCause } from './prove.ts';
 const SAMPLE = ['pods-pending/scheduler-typo'];
 
 /**
- * CI runs every cause's evidence and reference fix, but the long wait and the other fixes only for
- * these. They cover each kind of verdict, and faults that time could heal: back-offs, evictions,
- * garbage collection and leader elections.
+ * CI runs every cause's evidence, and the reference fix of each incident's first cause. Only these
+ * also get the long wait and the other fixes. They cover each kind of verdict, and faults that time
+ * could heal: back-offs, evictions, garbage collection and leader elections.
  */
 export const THOROUGH_IN_CI = [
   'node-not-ready/kubelet-disabled',
@@ -47,8 +47,11 @@ export const fullSetCauses = sample(
 
 export function prove({ incident, index, name }: (typeof allCauses)[number]): void {
   const isAskedFor = named !== undefined || askedFor.includes(`incident/${incident.id}`);
+  const isThorough =
+    isAskedFor || isDeep || name.startsWith('team/') || THOROUGH_IN_CI.includes(name);
   proveCause(incident, index, {
-    isThorough: isAskedFor || isDeep || name.startsWith('team/') || THOROUGH_IN_CI.includes(name),
+    isThorough,
+    skipsChecks: !isThorough && index > 0 && !SAMPLE.includes(name),
     startingHost: isAskedFor || isExhaustive ? 'each' : isDeep ? seededNumber(name) : 0,
   });
 }

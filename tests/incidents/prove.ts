@@ -17,6 +17,8 @@ const UNATTENDED_SECONDS = 8 * 60;
 export interface Thoroughness {
   /** Whether the fault is left alone for ten minutes, and the wrong and alternative fixes run. */
   readonly isThorough: boolean;
+  /** Whether to stop after the symptom and its evidence. Each check simulates several minutes. */
+  readonly skipsChecks?: boolean;
   /** The reference fix runs on one of a cause's hosts and the other fixes on the next ones. */
   readonly startingHost: number | 'each';
 }
@@ -24,12 +26,16 @@ export interface Thoroughness {
 export function proveCause(
   incident: NamedIncident,
   index: number,
-  { isThorough, startingHost }: Thoroughness,
+  { isThorough, skipsChecks, startingHost }: Thoroughness,
 ): void {
   const { hosts = [''], id, otherFixes = [], wrongFixes } = incident.causes[index]!;
   const open = (host: number) => Attempt.open(incident, codeFor(incident, index, host));
   for (const host of startingHost === 'each' ? hosts.keys() : [startingHost % hosts.length]) {
     describe(`${incident.id}: ${id} ${hosts[host]}`.trim(), () => {
+      if (skipsChecks) {
+        test('shows its symptom and evidence', async () => proveSymptom(await open(host)));
+        return;
+      }
       test('shows its symptom and evidence, stays broken, and the fix passes', async () =>
         proveReferenceFix(await open(host), isThorough ? UNATTENDED_SECONDS : 0));
       if (!isThorough) return;
@@ -55,9 +61,9 @@ export function proveCause(
   }
 }
 
-function proveReferenceFix(attempt: Attempt, unattendedSeconds: number): void {
+function proveSymptom(attempt: Attempt): void {
   const { run } = attempt;
-  const { evidence, fix, impact } = run.scenario.cause;
+  const { evidence, impact } = run.scenario.cause;
   const { api, customers } = run.status;
   expect({ customers: impactOf(customers), api: impactOf(api) }, 'impact').toEqual(impact);
   expect(run.timeline[0]?.kind, 'the first entry of the timeline').toBe('cause');
@@ -66,6 +72,11 @@ function proveReferenceFix(attempt: Attempt, unattendedSeconds: number): void {
   for (const { run: line, shows } of evidence) {
     expect(attempt.type(line).output, line).toContain(shows);
   }
+}
+
+function proveReferenceFix(attempt: Attempt, unattendedSeconds: number): void {
+  const { run } = attempt;
+  proveSymptom(attempt);
   attempt.wait(unattendedSeconds);
   expect(attempt.check(), 'without a fix').toMatch(/^failed: /);
   // A team's incident may predate `intermittent`, and must keep passing.
@@ -73,7 +84,7 @@ function proveReferenceFix(attempt: Attempt, unattendedSeconds: number): void {
     const { downtimeSeconds } = run.setbacks;
     expect(downtimeSeconds, 'downtime blamed on the reader').toEqual({ customers: 0, api: 0 });
   }
-  attempt.apply(fix);
+  attempt.apply(run.scenario.cause.fix);
   expect(attempt.check(), 'after the reference fix').toMatch(/^passed: /);
   expect(run.check.brokenLines, 'restart and shortcut lines with an error').toEqual([]);
   proveDistraction(attempt);

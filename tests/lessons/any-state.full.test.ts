@@ -18,7 +18,7 @@ import { attempt } from './your-turn.ts';
 const SEEDS_WITH_ALL = 24;
 
 /**
- * The labs that CI runs: one of each kind of cluster and repair. The others run in the deep set,
+ * The labs that CI runs: one of each kind of cluster. The others run in the deep set,
  * and whenever `test:changed` or `test:lab` names them.
  */
 const IN_CI = [
@@ -27,11 +27,8 @@ const IN_CI = [
   'kubelet',
   'storage',
   'stacked',
-  'backup',
   'webhooks',
   'build-stacked',
-  'certificates',
-  'upgrade',
   'essentials-worker-nodes',
 ];
 

@@ -75,7 +75,11 @@ export const features: readonly Feature[] = [
   },
   { folders: ['demos'], specs: ['answers'], pages: ['/answers/dead-node/'] },
   { folders: ['designer'], specs: ['designer'], pages: ['/designer/'] },
-  { folders: ['diagram/ring', 'lab/diagram/ring'], specs: ['lab', 'sheet'], pages: ['/quorum/'] },
+  {
+    folders: ['diagram/ring', 'lab/diagram/ring'],
+    specs: ['lab', 'sheet', 'typing'],
+    pages: ['/quorum/'],
+  },
   {
     folders: ['diagram/inside', 'lab/inside'],
     specs: ['inside', 'trace'],
@@ -123,6 +127,7 @@ export const features: readonly Feature[] = [
       'loading',
       'orca',
       'sheet',
+      'typing',
       'viewport',
       'workspace',
     ],

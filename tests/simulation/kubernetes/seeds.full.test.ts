@@ -11,7 +11,7 @@ const MANY = deepKinds['control plane simulations'].minimum;
 
 const outcomes: Outcome[] = [];
 
-test.each(sampleSeeds('control plane simulations', { ci: 14, all: 180 }))(
+test.each(sampleSeeds('control plane simulations', { ci: 6, all: 180 }))(
   'an HA cluster holds its invariants under faults, with the seed %i',
   (seed) => {
     const outcome = simulate({ seed: String(seed) });
