@@ -262,6 +262,19 @@ describe('completion', () => {
   });
 });
 
+it.each([
+  ['the answer to a question', '\t\tnecho kept\r'],
+  ['a key that a question ignores', '\t\tqnecho kept\r'],
+  ['a search that fails halfway', `${ctrl('R')}kez\r`],
+])('runs the same line if %s arrives at once, as in a replay', (_, keys) => {
+  for (const chunks of [[...keys], [keys]]) {
+    const terminal = new TestTerminal().type('echo kept\n');
+    for (const chunk of chunks) terminal.type(chunk);
+    const commands = terminal.kernel.trace.since(0).filter(({ kind }) => kind === 'command');
+    expect(commands.map(({ what }) => what)).toEqual(['echo kept', 'echo kept']);
+  }
+});
+
 it('records every command in the trace, with its exit status', () => {
   const terminal = new TestTerminal().type('false\n').type('sleep 2\n').wait(3);
   const commands = terminal.kernel.trace.since(0).filter(({ kind }) => kind === 'command');

@@ -106,7 +106,10 @@ export class LineEditor {
   }
 
   *#takeKeys(): Task<EditResult | undefined> {
-    for (let key = this.#keys.next(); key !== undefined; key = this.#keys.next()) {
+    // A question and a search react to each character, and a replay sends a whole line at once.
+    const next = (): Key | undefined =>
+      this.#keys.next((this.#asked ?? this.#search) !== undefined);
+    for (let key = next(); key !== undefined; key = next()) {
       const result = yield* this.#press(key);
       if (result !== undefined) return result;
     }

@@ -46,8 +46,11 @@ export class KeyReader {
     return rest;
   }
 
-  /** Returns the next key, or undefined if no complete key is buffered. */
-  next(): Key | undefined {
+  /**
+   * Returns the next key, or undefined if no complete key is buffered. Consecutive characters come
+   * as one text, unless `isSingle` is set.
+   */
+  next(isSingle = false): Key | undefined {
     const text = this.#pending;
     if (text === '') return undefined;
     if (text.startsWith(PASTE_START)) return this.#takePaste();
@@ -57,7 +60,7 @@ export class KeyReader {
       this.#drop(1);
       return { kind: 'key', name: controlName(first) };
     }
-    const plain = /^[^\u0000-\u001f\u007f]+/.exec(text)![0];
+    const plain = isSingle ? first : /^[^\u0000-\u001f\u007f]+/.exec(text)![0];
     this.#drop(plain.length);
     return { kind: 'text', text: plain };
   }

@@ -16,6 +16,8 @@ export class TypedLine {
   #at = 0;
   #text = '';
   #cursor = 0;
+  /** After two Tabs on an empty line, the shell asks whether to list every command. */
+  #emptyTabs = 0;
 
   /** Returns the non-empty lines that these keys complete. */
   type(keys: string): string[] {
@@ -30,10 +32,13 @@ export class TypedLine {
   }
 
   get isEmpty(): boolean {
-    return this.#text === '';
+    return this.#text === '' && this.#emptyTabs === 0;
   }
 
   #press(key: string): void {
+    const isAsked = this.#emptyTabs > 1;
+    this.#emptyTabs = key === '\t' && this.#text === '' ? this.#emptyTabs + 1 : 0;
+    if (this.#emptyTabs > 0 || (isAsked && /^[yn]$/i.test(key))) return;
     const before = this.#text.slice(0, this.#cursor);
     const after = this.#text.slice(this.#cursor);
     switch (key) {
@@ -82,6 +87,7 @@ export class TypedLine {
   }
 
   #end(): string {
+    this.#emptyTabs = 0;
     const line = this.#text.trim();
     if (line !== '' && line !== this.#history.at(-1)) this.#history.push(line);
     this.#recall(this.#history.length);

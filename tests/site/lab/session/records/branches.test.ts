@@ -30,6 +30,11 @@ function stored(): string[] {
   return new Branches('quorum').all.value.map(({ inputs }) => actionsOf(inputs).at(-1)!.name[1]!);
 }
 
+it('names a command without the answer to the shell’s question before it', () => {
+  const inputs = ['\t', '\t', 'nnproc\r'].map((text, at) => typed(at, text));
+  expect(actionsOf(inputs)).toMatchObject([{ before: 0, line: 'nproc' }]);
+});
+
 describe('previous runs', () => {
   const samples = readdirSync('tests/host/stored').filter((file) => file.startsWith('ways'));
 
