@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
-import { openLab } from '../../../tests/lessons/step-cases.ts';
+import { openAt, openLab } from '../../../tests/lessons/step-cases.ts';
 import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { playStep } from '../../host/steps/play-step.ts';
+import { run as runLine } from '../../../tests/host/records/terminal.ts';
 import { lesson } from './lesson.ts';
 
 const etcd = (verb: string, n: number): string => `ssh etcd-${n} systemctl ${verb} etcd; sleep 3`;
@@ -10,6 +12,12 @@ test('an election that etcd-3 won during the guided steps doesn’t pass Your tu
   const put = 'etcdctl put course x';
   const lines = [etcd('stop', 2), put, etcd('stop', 1), put, etcd('start', 2)];
   expect(run('your-turn', ...lines)).toContain('last member of an earlier step');
+});
+
+test('a reader who skips to the stale read has a value to read', async () => {
+  const session = await openAt(lesson, 'stale-read');
+  playStep(session, 'stale-read');
+  expect(runLine(session, 'etcdctl get course --consistency=s')).toContain('one-down');
 });
 
 testAttempts(lesson, [

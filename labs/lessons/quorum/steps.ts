@@ -1,6 +1,6 @@
 import { wasRun } from '../kit/checks/programs.ts';
 import type { ChecklistTask } from '../kit/definition/steps.ts';
-import { stopped } from '../kit/starts/starts.ts';
+import { keyExists, stopped } from '../kit/starts/starts.ts';
 import { declareLab, goal, partition, shown } from '../kit/tasks/index.ts';
 import {
   bothSides,
@@ -28,7 +28,11 @@ const setLinks = (kind: 'cut' | 'mend'): Required<ChecklistTask>['solution'] =>
   ['etcd-2', 'etcd-3'].map((to) => ({ kind, from: 'etcd-1', to }));
 
 const ANY_MEMBER = /^etcd-\d/;
-const twoStopped = [stopped('etcd-2', 'etcd'), stopped('etcd-3', 'etcd')];
+const twoStopped = [
+  keyExists('course', 'etcdctl put course one-down'),
+  stopped('etcd-2', 'etcd'),
+  stopped('etcd-3', 'etcd'),
+];
 
 export const lab = declareLab({
   id: 'quorum',
