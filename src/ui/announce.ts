@@ -56,5 +56,6 @@ function createRegion(): HTMLElement {
   created.style.cssText = 'position: fixed; top: 0; white-space: pre';
   // Left behind a dialog, its old messages would be spoken again when the dialog closes.
   document.addEventListener('focusin', placeRegion);
+  document.addEventListener('keydown', ({ key }) => /^\S$/.test(key) && queue.handleTyping(), true);
   return created;
 }

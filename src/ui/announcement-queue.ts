@@ -23,6 +23,7 @@ const REPEAT_MS = 1_000;
 /** A page can't tell when a screen reader has finished, so this estimates it. */
 const CHARACTER_MS = 40;
 const SPEAKING_MS_MAX = 10_000;
+const TYPING_PAUSE_MS = 1_000;
 
 export class AnnouncementQueue {
   readonly #speak: (texts: readonly string[]) => void;
@@ -52,6 +53,12 @@ export class AnnouncementQueue {
     this.#pending = pending;
     this.#gatheringMs ??= Date.now();
     this.#flushIn(Math.min(GATHER_MS, this.#gatheringMs + GATHER_MS_MAX - Date.now()));
+  }
+
+  /** Typing silences a screen reader. So news waits for a pause, and no longer for earlier speech. */
+  handleTyping(): void {
+    this.#quietMs = Date.now() + TYPING_PAUSE_MS;
+    if (this.#gatheringMs === undefined && this.#pending.length > 0) this.#flushIn(TYPING_PAUSE_MS);
   }
 
   /** After a rewind, news that's still waiting describes something that never happened. */

@@ -22,6 +22,7 @@ if (isDeep && isOrcaInstalled()) {
         env: orca.env,
       });
       const lab = new LabPage(await browser.newPage());
+      lab.pressesEachKey = true;
       await lab.open(`${baseURL}/essentials/control-plane/`);
       orca.focusBrowser();
       await lab.terminal('workstation').focus();

@@ -46,4 +46,15 @@ test('the quorum lab can be completed by typing', inFirefoxIfDeep, async ({ page
 
   await page.reload();
   await lab.expectDone(9);
+
+  await test.step('a page without the lab takes the focus from it', async () => {
+    await (await lab.openStepMenu()).nth(8).click();
+    await lab.handle.press('Home');
+    await expect(lab.handle).toHaveAttribute('aria-valuetext', /For earlier marks/);
+    // Orca loses its place at a nested document, and hangs on a label that was hidden.
+    await expect(lab.picture.getByRole('group', { name: 'Diagram' })).toBeVisible();
+    await expect(lab.lab.locator('[role=tabpanel][aria-labelledby]')).toHaveCount(0);
+    await page.keyboard.press('Alt+Shift+J');
+    await expect(page.locator('.q-page[data-shown] h2')).toBeFocused();
+  });
 });

@@ -67,7 +67,8 @@ function announceStep(count: string, title: string): void {
   const isFocusIn = (place: string): boolean => Boolean(document.activeElement?.closest(place));
   const sentences = [`Step ${count}.`];
   if (isFocusIn('#lab, .q-page')) sentences.push(title.replace(/(?<!\?)$/, '.'));
-  if (isFocusIn('#lab, .q-why')) sentences.push(SWITCH_HINT);
+  const isText = document.querySelector('.q-stepper') && !frame.steps[frame.at]!.lab;
+  if (!isText && isFocusIn('#lab, .q-why')) sentences.push(SWITCH_HINT);
   announce(sentences.join(' '), 'reply', 'step');
 }
 

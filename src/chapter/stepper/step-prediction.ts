@@ -43,7 +43,7 @@ function draw(choice: HTMLElement, verdict: Element, { guess, state }: Predictio
   const { html = '', kind = '' } = guess === undefined ? {} : predictionVerdict(choice, guess);
   for (const option of options) option.disabled = true;
   const right = options[Number(choice.dataset['right'])]!.nextElementSibling!.innerHTML;
-  const answer = kind === 'right' ? '' : `<span class="q-answer">Answer: ${right}</span>`;
+  const answer = kind === 'right' ? '' : ` <span class="q-answer">Answer: ${right}</span>`;
   choice.dataset['verdict'] = kind;
   verdict.innerHTML = html + answer;
 }

@@ -257,5 +257,6 @@ function show(move?: TextScroll): void {
     history.pushState({ ...history.state, isTurned: true }, '', urlOf(page));
   }
   // A reader who turns the page from the terminal keeps typing there.
-  if (frame.isPaged && !document.activeElement?.closest('#lab')) focusText();
+  const staysInLab = labOf(page) !== undefined && document.activeElement?.closest('#lab');
+  if (frame.isPaged && !staysInLab) focusText();
 }

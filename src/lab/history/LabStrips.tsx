@@ -9,6 +9,7 @@ import { marksOf, stripsOf } from './marks.ts';
 const SECOND_US = 1_000_000;
 /** After this long without news, the strips grow in steps this long, to spare an idle tab. */
 const QUIET_US = 15 * SECOND_US;
+const STEP_START = 'This step starts here. For earlier marks, check Whole run';
 
 /** A lab's strips, for the step on screen or for the whole run. */
 export default function LabStrips({
@@ -52,6 +53,7 @@ export default function LabStrips({
         period={{ fromUs, untilUs: untilUs.current }}
         atUs={atUs}
         onSeek={seek}
+        startNote={fromUs > history.startUs.value ? STEP_START : 'The history starts here'}
       />
       {atUs !== undefined && <LookBackBar atUs={atUs} rewinder={rewinder} session={session} />}
     </>

@@ -105,8 +105,11 @@ class Narrator {
       quietUntilMs = 0;
       speech.handleAction();
     });
+    let disclosed = disclosure.peek();
     effect(() => {
       const [sentence, lookBackUs] = [this.sentence.value, history.lookBackUs.value];
+      if (disclosure.value !== disclosed) speech.reword(sentence);
+      disclosed = disclosure.value;
       if (!isLive.value || performance.now() < quietUntilMs) return speech.reset(sentence);
       if (lookBackUs === undefined) lastLive = sentence;
       speech.update(sentence, lookBackUs);

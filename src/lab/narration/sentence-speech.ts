@@ -32,6 +32,12 @@ export class SentenceSpeech {
     this.#heard.clear();
   }
 
+  /** Takes other words for the same state. They're spoken only if that state hasn't been yet. */
+  reword(sentence: Sentence | undefined): void {
+    const isKnown = meaningOf(this.#latest) === meaningOf(this.#known);
+    if (isKnown && this.#known && sentence) this.#known = this.#latest = sentence;
+  }
+
   handleAction(): void {
     this.#heard.clear();
   }

@@ -7,6 +7,7 @@ import LazyDiagram from '../diagram/LazyDiagram.tsx';
 import LazyInside from '../inside/LazyInside.tsx';
 import LazyManifests from '../manifests/LazyManifests.tsx';
 import RequestsPane from '../requests/RequestsPane.tsx';
+import { TAB_LABELS } from './ViewTabs.tsx';
 
 /** The selected tab's panel. The diagram stays mounted behind Requests, so scenes keep arriving. */
 export default function Stage({ session }: { session: LabSession }) {
@@ -16,7 +17,8 @@ export default function Stage({ session }: { session: LabSession }) {
       class="q-view-stage"
       id="q-view-stage"
       role="tabpanel"
-      aria-labelledby={`q-view-tab-${tab}`}
+      // With aria-labelledby, the tab loses its parent when a step hides the lab, and Orca hangs.
+      aria-label={TAB_LABELS[tab]}
     >
       <LinkedTerms.Provider value={untaughtTermsOf(session)}>
         <div class="q-stage-layer" inert={!isDiagramView(tab)}>

@@ -3,7 +3,7 @@ import { isIntroduced, limitingStep } from '../essentials/held-back.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { nextIndex } from '../../ui/roving.ts';
 
-const LABELS = {
+export const TAB_LABELS = {
   architecture: 'Architecture',
   workloads: 'Workloads',
   network: 'Network',
@@ -12,7 +12,7 @@ const LABELS = {
   inside: 'Inside',
 };
 
-type Tab = keyof typeof LABELS;
+type Tab = keyof typeof TAB_LABELS;
 
 /** Selects what the stage shows. */
 export default function ViewTabs({ session }: { session: LabSession }) {
@@ -45,7 +45,7 @@ export default function ViewTabs({ session }: { session: LabSession }) {
           tabIndex={tab === selected.value ? 0 : -1}
           onClick={() => (selected.value = tab)}
         >
-          {LABELS[tab]}
+          {TAB_LABELS[tab]}
         </button>
       ))}
     </div>

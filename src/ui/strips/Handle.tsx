@@ -43,6 +43,8 @@ export default function Handle({ atUs, children, momentsUs, onSeek, said, scale 
       // The touch turned out to be a scroll.
       onPointerCancel={() => onSeek(undefined)}
       onKeyDown={handleKey}
+      // A caret that's left in the sentence moves when that changes, and Orca would follow it.
+      onFocus={() => getSelection()?.removeAllRanges()}
     >
       {drawing}
       <div class="q-strip-future" style={{ left: `${percent}%` }} />

@@ -23,6 +23,8 @@ interface Props {
   atUs?: number | undefined;
   /** Without it, there's no handle. */
   onSeek?: ((atUs: number | undefined) => void) | undefined;
+  /** What a screen reader also hears when the handle can't go back any further. */
+  startNote?: string | undefined;
   formatTime?: (atUs: number) => string;
 }
 
@@ -44,6 +46,7 @@ export default function Strips(props: Props) {
     atUs === undefined ? 'Now' : formatTime(atUs),
     ...marks.flatMap((one) => (one.atUs === atUs ? one.text.replace(/\.$/, '') : [])),
     ...levels.flatMap((level, at) => (level ? `${strips[at]!.name}: ${LEVEL_NAMES[level]}` : [])),
+    ...(props.startNote && atUs !== undefined && atUs <= momentsUs[0]! ? [props.startNote] : []),
   ].join('. ');
   return (
     <div class="q-time-strips">
@@ -71,11 +74,11 @@ export default function Strips(props: Props) {
           </span>
         ))}
       </div>
-      <ol class="sr-only" aria-label="What happened">
+      <ul class="sr-only" aria-label="What happened">
         {moments.map((one, at) => (
           <li key={at}>{`${formatTime(one.atUs)}. ${one.text}`}</li>
         ))}
-      </ol>
+      </ul>
     </div>
   );
 }

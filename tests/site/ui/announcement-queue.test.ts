@@ -70,3 +70,15 @@ test('keeps the news on each subject, until the reader turns to another step', (
   vi.runAllTimers();
   expect(spoken).toEqual(['pod', 'node', 'Step 2']);
 });
+
+test('cluster news waits for a pause in typing, but not for speech that typing has cut off', () => {
+  queue.add({ kind: 'output', text: 'long '.repeat(50) });
+  queue.add({ kind: 'cluster', text: 'The API is down.' });
+  for (let keys = 0; keys < 10; keys++) {
+    vi.advanceTimersByTime(300);
+    queue.handleTyping();
+  }
+  expect(spoken).toHaveLength(1);
+  vi.advanceTimersByTime(1_000);
+  expect(spoken[1]).toBe('The API is down.');
+});

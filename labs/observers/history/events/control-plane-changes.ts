@@ -82,6 +82,8 @@ function* leaderChanges(before: Scene, after: Scene): Generator<ClusterEvent> {
       old.status === 'frozen'
     )
       continue;
+    // A leader hands over as it stops, even if that leaves its successor without a quorum.
+    if (name === 'etcd' && !quorumOf(after).hasQuorum) continue;
     const subject = `leader/${name}`;
     const term = detailsOf(after, now)?.etcd?.term;
     // A lone replica that leads again after a restart is no turning point.

@@ -48,6 +48,9 @@ export default function Drawing({ session, scene, layout, scale }: Props) {
       viewBox={`0 0 ${width} ${height}`}
       width={width * scale}
       height={height * scale}
+      // By default it's a nested document, and Orca loses the focus at its edge.
+      role="group"
+      aria-label="Diagram"
     >
       <g aria-hidden="true">
         <QuorumBadge quorum={viewQuorum(scene, hosts)} place={layout.quorum} />

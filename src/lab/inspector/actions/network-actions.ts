@@ -4,6 +4,7 @@ import { onHost, WORKSTATION, type Action } from './action.ts';
 
 const DELAY_MS = 100;
 const LOSS_PERCENT = 30;
+const ADDS_NO_RULES = 'The button adds no iptables rules. To undo it, choose “Restore network”.';
 const KUBELET_PORT = 10250;
 
 /** Everything that can be done to the network between two hosts. */
@@ -20,7 +21,9 @@ export function linkActions(scene: Scene, a: string, b: string): Action[] {
   );
   return [
     ...(links.length > 0 ? [restore(scene, a, b, 'Restore network')] : []),
-    ...(open.length > 0 ? [{ ...partition(scene, a, b, 'Partition'), isMain: true }] : []),
+    ...(open.length > 0
+      ? [{ ...partition(scene, a, b, 'Partition'), note: ADDS_NO_RULES, isMain: true }]
+      : []),
     ...(has('slow') ? [] : [delay(a, b)]),
     ...(has('lossy') ? [] : [packetLossAction(a, b)]),
     ...open.map(([from, to]) => blockOneWay(scene, from, to)),

@@ -57,3 +57,14 @@ test('the past is spoken only once the handle rests', () => {
   show(down, 1, 3);
   expect(heard).toEqual(['The API is down.']);
 });
+
+test.each([
+  ['not repeated', SETTLE_MS, 'The API is down.'],
+  ['still spoken', 1, 'The API is down: etcd is off.'],
+])('a state is %s when a guess reveals its cause after %i ms', (_, afterMs, text) => {
+  const explained = { ...down, lead: 'The API is down: etcd is off' };
+  show(down, afterMs);
+  speech.reword(explained);
+  show(explained);
+  expect(heard).toEqual([text]);
+});

@@ -121,3 +121,17 @@ test('Why? is about the Service if the app is down although its pods are ready',
   });
   expect(sentence?.query?.subject).toBe('service/named-otherwise');
 });
+
+test('a new etcd leader is reported only if it has a quorum', () => {
+  const ledBy = (leader: string, available: number): Scene => {
+    const cluster = sceneWith('running', available).cluster!;
+    const components = cluster.components.map((one): ComponentState =>
+      one.name === 'etcd' ? { ...one, role: one.host === leader ? 'leader' : 'follower' } : one,
+    );
+    return { ...healthy, cluster: { ...cluster, components } };
+  };
+  const subjects = (available: number): string[] =>
+    followEvents()(ledBy('cp-1', 2), ledBy('cp-3', available)).map(({ subject }) => subject);
+  expect(subjects(2)).toContain('leader/etcd');
+  expect(subjects(1)).toEqual(['quorum']);
+});
