@@ -113,6 +113,7 @@ test('an embedded incident is playable at phone width and reports its result', a
   await expect(frame.getByRole('region', { name: 'Ticket' })).toContainText('systemctl enable');
   await button('Show the solution').click();
   await button('Show it').click();
+  await expect(frame.locator('.q-narration')).toContainText('its kubelet is stopped');
   await button(`Run ${FIX}`).click();
   await button('Check my fix').click();
   await button('Read the debrief').click(SLOW);

@@ -119,7 +119,9 @@ function* showSolution(process: Process, run: IncidentRun): Task<number> {
 
 function* showDebrief(process: Process, run: IncidentRun): Task<number> {
   if (run.check.state.state !== 'passed' && !run.isSolutionShown) {
-    yield* process.warn('incident: the debrief needs a passed "incident check" or the solution\n');
+    yield* process.warn(
+      'incident: the debrief needs a passed "incident check", or "incident solution"\n',
+    );
     return 1;
   }
   yield* process.print(formatDebrief(run.brief, run.timeline, describeResult(run)));

@@ -111,8 +111,11 @@ export class LabState {
   /** How much the sentence and the strips may tell without spoiling a puzzle. */
   readonly disclosure = computed((): Disclosure => {
     if (this.isCovered.value) return 'none';
+    if (this.isSolutionShown.value) return 'all';
     return this.why.isPuzzleOpen.value || isOnPuzzleStep(this) ? 'symptoms' : 'all';
   });
+  /** The page shows an incident's solution, although the lab itself may not know that. */
+  readonly isSolutionShown = signal(false);
   onFile: ((reply: Extract<LabReply, { type: 'file' }>) => void) | undefined;
   onIncident: ((reply: IncidentReply) => void) | undefined;
   readonly onOutput = new Set<(terminal: string, text: string) => void>();

@@ -8,6 +8,7 @@ import {
   formatHosts,
   formatPods,
   formatStatus,
+  hostsAre,
   isLive,
   victimsOf,
 } from './phrases.ts';
@@ -91,6 +92,8 @@ function describeNotReady(
   const problem = findComponent(scene, { host: name, name: 'kubelet' })?.problem;
   const reason = cause ?? (problem && `its kubelet has ${problem}`);
   const lead = `${name} is NotReady${reason ? `: ${reason}` : ''}`;
+  const unheard = pods.every(isLive) && describeUnheard(scene, name);
+  if (unheard) return unheard;
   if (pods.length === 0) return { lead, rest: formatAppReplicas(scene), tone: 'good' };
   const bare = formatBarePods(pods);
   if (bare) return { lead, rest: bare, tone: 'bad' };
@@ -108,12 +111,39 @@ function describeNotReady(
     const rest = 'The node controller suspects a network problem, and stops evicting pods.';
     return { lead: `${down} of ${nodes.length} nodes are NotReady`, rest, tone: 'bad' };
   }
-  const fate = isDue ? 'will be evicted unless it returns' : 'haven’t been evicted';
+  const hasDaemon = scene.cluster!.pods.some(
+    (pod) =>
+      pod.node === name && pod.owner?.kind === 'DaemonSet' && pod.namespace !== 'kube-system',
+  );
+  const eviction = hasDaemon
+    ? 'will be evicted, except a DaemonSet’s'
+    : 'will be evicted unless it returns';
+  const fate = isDue ? eviction : 'haven’t been evicted';
   let rest = `Its pods are down, and ${fate}.`;
   if (stranded.some(({ isRunning }) => isRunning)) rest = `Its pods still run, and ${fate}.`;
   else if (isDue && scene.health?.app?.level === 'up')
     rest = `Its pods are down, and await eviction. ${formatApp(scene)}`;
   return { lead, rest, tone: 'waiting' };
+}
+
+/** A kubelet stays connected to an API server that has lost its etcd member. */
+function describeUnheard(scene: Scene, name: string): Sentence | undefined {
+  const { components, nodes } = scene.cluster!;
+  const hosts = nodes.flatMap(({ isReady, name: host }) => {
+    const { problem = 'no API', status } = findComponent(scene, { host, name: 'kubelet' }) ?? {};
+    const isWorking = status === 'running' && problem === 'no API' && !isPartitioned(scene, host);
+    return !isReady && isWorking ? host : [];
+  });
+  const member = components.find(
+    (one) =>
+      one.name === 'etcd' && hosts.includes(one.host) && /stopped|frozen|crashing/.test(one.status),
+  );
+  if (!member || !hosts.includes(name)) return undefined;
+  return {
+    lead: `${hostsAre(hosts)} NotReady: etcd on ${member.host} ${formatStatus(member)}`,
+    rest: 'The API server there can’t store heartbeats.',
+    tone: 'bad',
+  };
 }
 
 function describeEviction(scene: Scene, name: string, old: readonly PodState[]): Sentence {

@@ -3,6 +3,7 @@ import type { ComponentState, Scene } from '../../../../labs/host/protocol/proto
 import { stackedTopology } from '../../../../labs/topology/spec.ts';
 import { describeCluster, eventsBetween } from '../../../../src/lab/narration/model/index.ts';
 import { followEvents } from '../../../../labs/observers/history/events/index.ts';
+import { sceneAfter } from '../../../../src/figures/scenes/scenes.ts';
 import { fakeScene } from '../../diagram/fake-scene.ts';
 import { say } from './say.ts';
 
@@ -134,4 +135,22 @@ test('a new etcd leader is reported only if it has a quorum', () => {
     followEvents()(ledBy('cp-1', 2), ledBy('cp-3', available)).map(({ subject }) => subject);
   expect(subjects(2)).toContain('leader/etcd');
   expect(subjects(1)).toEqual(['quorum']);
+});
+
+test('nodes that a stopped etcd member made NotReady are named with it', async () => {
+  expect(say(await sceneAfter('stacked', 'member'))).toMatch(
+    /^cp-2 and worker-1 are NotReady: etcd on cp-2 is stopped\. /,
+  );
+});
+
+test('a DaemonSet’s pod isn’t said to be evicted', () => {
+  const scene = fakeScene(stackedTopology(1, 1), 'healthy', 2);
+  const cluster = scene.cluster!;
+  const pod = cluster.pods[0]!;
+  const pods = [
+    { ...pod, evictionUs: 1 },
+    { ...pod, owner: { ...pod.owner!, kind: 'DaemonSet' } },
+  ];
+  const nodes = cluster.nodes.map((one) => ({ ...one, isReady: one.name !== pod.node }));
+  expect(say({ ...scene, cluster: { ...cluster, nodes, pods } })).toContain('except a DaemonSet’s');
 });
