@@ -55,7 +55,7 @@ export class AnnouncementQueue {
     this.#flushIn(Math.min(GATHER_MS, this.#gatheringMs + GATHER_MS_MAX - Date.now()));
   }
 
-  /** Typing silences a screen reader. So news waits for a pause, and no longer for earlier speech. */
+  /** Typing cuts off earlier speech, so news waits only for a pause in the typing. */
   handleTyping(): void {
     this.#quietMs = Date.now() + TYPING_PAUSE_MS;
     if (this.#gatheringMs === undefined && this.#pending.length > 0) this.#flushIn(TYPING_PAUSE_MS);

@@ -67,7 +67,7 @@ export function viewLink(scene: Scene, a: HostView, b: HostView): LinkView {
   if (faults.some(({ state }) => state === 'lossy'))
     return { state: 'lossy', status: 'losing packets' };
   if (faults.length > 0) return { state: 'slow', status: 'slow' };
-  if (a.tone === 'fault' || b.tone === 'fault') return { state: 'idle', status: 'idle' };
+  if (a.tone === 'fault' || b.tone === 'fault') return { state: 'idle', status: 'down at one end' };
   const isActive = a.name !== WORKSTATION && (a.tone === 'leader' || b.tone === 'leader');
   return { state: isActive ? 'active' : 'ok', status: 'healthy' };
 }

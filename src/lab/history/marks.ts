@@ -1,6 +1,6 @@
 import type { EventRanks, HistoryEntry } from '../../../labs/host/protocol/history.ts';
 import type { Fault, RecordedInput } from '../../../labs/host/protocol/protocol.ts';
-import { findSetupInputs } from '../../../labs/host/protocol/setup-mark.ts';
+import { findSetupInputs, parseSetupMark } from '../../../labs/host/protocol/setup-mark.ts';
 import { splitCodeSpans } from '../../ui/code-span.ts';
 import { formatFault } from '../../ui/format-fault.ts';
 import type { Mark, Strip } from '../../ui/strips/strip.ts';
@@ -101,7 +101,8 @@ function findEnterUs({ atUs, before }: Action, inputs: readonly RecordedInput[])
 }
 
 function markOf({ markUs: atUs, line, name }: MarkedAction, { input }: RecordedInput): Mark {
-  const text = plain(name);
+  const isSetup = input.type === 'type' && parseSetupMark(input.text);
+  const text = isSetup ? 'Set up a step' : plain(name);
   if (input.type === 'fault') return { atUs, text, kind: 'fault', label: labelFault(input.fault) };
   return {
     atUs,

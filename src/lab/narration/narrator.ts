@@ -100,6 +100,10 @@ class Narrator {
     run.subscribe(stayQuiet);
     // What's still waiting to be spoken may be a puzzle's answer by now.
     disclosure.subscribe((shown) => shown === 'all' || dropClusterNews());
+    // Or it may be about a moment that the handle has left.
+    computed(() => history.isLookingBack.value && this.sentence.value?.lead).subscribe(
+      dropClusterNews,
+    );
     onCommand.add(() => speech.handleAction());
     onFault.add(() => {
       quietUntilMs = 0;

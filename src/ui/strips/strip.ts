@@ -15,6 +15,8 @@ export interface Period {
 
 export interface Span extends Period {
   readonly level: HealthLevel;
+  /** It began before the period that's shown. */
+  readonly isContinued: boolean;
 }
 
 export const LEVEL_NAMES: Readonly<Record<HealthLevel, string>> = {
@@ -37,6 +39,7 @@ export function spansOf({ changes }: Strip, period: Period): Span[] {
     if (!level || endUs <= period.fromUs || atUs > period.untilUs) return [];
     return {
       level,
+      isContinued: atUs < period.fromUs,
       fromUs: Math.max(atUs, period.fromUs),
       untilUs: Math.min(endUs, period.untilUs),
     };
@@ -49,7 +52,7 @@ export function formatSpan(name: string, span: Span, period: Period): string {
   if (span.untilUs >= period.untilUs) return state;
   const seconds = Math.max(1, Math.round((span.untilUs - span.fromUs) / 1_000_000));
   const minutes = seconds < 60 ? '' : `${Math.floor(seconds / 60)} min `;
-  return `${state} for ${minutes}${seconds % 60} s`;
+  return `${state} for ${span.isContinued ? 'another ' : ''}${minutes}${seconds % 60} s`;
 }
 
 /** The marks and the changes of level, oldest first. The handle's keys move between them. */

@@ -22,7 +22,7 @@ test('the list has each change of level in the period, with its length', () => {
     changes: levels.map((level, at) => ({ level, atUs: at * 35 * S })),
   };
   expect(listMoments([api], [], { fromUs: 60 * S, untilUs: 200 * S })).toEqual([
-    { atUs: 60 * S, text: 'API: up for 10 s' },
+    { atUs: 60 * S, text: 'API: up for another 10 s' },
     { atUs: 70 * S, text: 'API: some fail for 1 min 10 s' },
     { atUs: 140 * S, text: 'API: up' },
   ]);
