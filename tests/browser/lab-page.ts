@@ -21,10 +21,12 @@ export class LabPage {
   /** The frame's progress bar, whose name counts the completed steps. */
   readonly progress: Locator;
   /** Each key costs a frame, so `type` inserts text instead. Screen reader mode needs keys. */
-  pressesEachKey = false;
+  pressesEachKey: boolean;
 
   constructor(page: Page) {
     this.page = page;
+    // In Firefox, the text that Playwright inserts never reaches the terminal.
+    this.pressesEachKey = page.context().browser()?.browserType().name() === 'firefox';
     this.lab = page.locator(landmark('section', 'Lab'));
     this.steps = this.lab.getByRole('region', { name: 'Steps' });
     this.picture = this.lab.getByRole('region', { name: 'The cluster' });
