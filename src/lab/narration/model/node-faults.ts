@@ -90,7 +90,9 @@ function describeNotReady(
 ): Sentence {
   const { nodes } = scene.cluster!;
   const problem = findComponent(scene, { host: name, name: 'kubelet' })?.problem;
-  const reason = cause ?? (problem && `its kubelet has ${problem}`);
+  // The runtime loads the CNI config, and the kubelet only passes on that it couldn't.
+  const owner = problem?.includes('CNI') ? 'containerd' : 'its kubelet';
+  const reason = cause ?? (problem && `${owner} has ${problem}`);
   const lead = `${name} is NotReady${reason ? `: ${reason}` : ''}`;
   const unheard = pods.every(isLive) && describeUnheard(scene, name);
   if (unheard) return unheard;
@@ -116,7 +118,7 @@ function describeNotReady(
       pod.node === name && pod.owner?.kind === 'DaemonSet' && pod.namespace !== 'kube-system',
   );
   const eviction = hasDaemon
-    ? 'will be evicted, except a DaemonSet’s'
+    ? 'will be evicted, except for DaemonSet pods'
     : 'will be evicted unless it returns';
   const fate = isDue ? eviction : 'haven’t been evicted';
   let rest = `Its pods are down, and ${fate}.`;
@@ -141,7 +143,7 @@ function describeUnheard(scene: Scene, name: string): Sentence | undefined {
   if (!member || !hosts.includes(name)) return undefined;
   return {
     lead: `${hostsAre(hosts)} NotReady: etcd on ${member.host} ${formatStatus(member)}`,
-    rest: 'The API server there can’t store heartbeats.',
+    rest: 'Heartbeats still go to its API server, and fail.',
     tone: 'bad',
   };
 }

@@ -152,5 +152,18 @@ test('a DaemonSet’s pod isn’t said to be evicted', () => {
     { ...pod, owner: { ...pod.owner!, kind: 'DaemonSet' } },
   ];
   const nodes = cluster.nodes.map((one) => ({ ...one, isReady: one.name !== pod.node }));
-  expect(say({ ...scene, cluster: { ...cluster, nodes, pods } })).toContain('except a DaemonSet’s');
+  expect(say({ ...scene, cluster: { ...cluster, nodes, pods } })).toContain(
+    'except for DaemonSet pods',
+  );
+});
+
+test('a missing CNI config is the runtime’s problem, although the kubelet reports it', () => {
+  const cluster = healthy.cluster!;
+  const nodes = cluster.nodes.map((one) => ({ ...one, isReady: one.name !== 'worker-1' }));
+  const components = cluster.components.map((one): ComponentState =>
+    one.name === 'kubelet' && one.host === 'worker-1' ? { ...one, problem: 'no CNI config' } : one,
+  );
+  expect(say({ ...healthy, cluster: { ...cluster, components, nodes } })).toContain(
+    'worker-1 is NotReady: containerd has no CNI config',
+  );
 });
