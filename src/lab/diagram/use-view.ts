@@ -13,7 +13,7 @@ export function useView(session: LabSession, view: ViewName): DrawScene | 'faile
     isFirst ? null : 'This view',
     () => import('../../diagram/other-views.ts'),
     {
-      isWanted: !isFirst || session.isReady.value,
+      isWanted: !isFirst || (session.isReady.value && !session.isFirstAnswerPending.value),
       key: view,
     },
   );

@@ -7,7 +7,7 @@ import { rewinderOf } from '../timeline/rewinder.ts';
 /** The strips' place, which has its height from the start. Their code loads after the boot. */
 export default function HistoryPane({ relay, session }: { relay: Relay; session: LabSession }) {
   const { hasFocus } = session.history;
-  const isWanted = session.isReady.value;
+  const isWanted = session.isReady.value && !session.isFirstAnswerPending.value;
   const loaded = useLoaded('The history', () => import('./LabStrips.tsx'), { isWanted });
   return (
     <div

@@ -1,4 +1,4 @@
-import { computed, effect, signal, type ReadonlySignal } from '@preact/signals';
+import { computed, effect, signal, untracked, type ReadonlySignal } from '@preact/signals';
 import { announce, dropClusterNews } from '../../ui/announce.ts';
 import { load } from '../../ui/loading/report.ts';
 import { isHoldingBack, untaughtTermsOf } from '../essentials/held-back.ts';
@@ -58,10 +58,12 @@ class Narrator {
       });
     });
     this.#followMessages(session);
-    boot.subscribe((state) => {
+    effect(() => {
+      const state = boot.value;
+      const isFree = state === 'ready' && !session.isFirstAnswerPending.value;
       // A restored lab may have a fault to name as soon as it's ready.
-      if (state === 'ready' || state === 'replaying' || state === 'preparing')
-        void this.#load(session);
+      if (isFree || state === 'replaying' || state === 'preparing')
+        void untracked(() => this.#load(session));
     });
   }
 

@@ -3,7 +3,7 @@
  * lab-state.ts. It outlives the worker: after a crash, `open` starts a new one and replays the
  * record (see record-store.ts).
  */
-import { batch } from '@preact/signals';
+import { batch, type ReadonlySignal } from '@preact/signals';
 import { PROTOCOL_VERSION } from '../../../labs/host/protocol/protocol.ts';
 import type {
   Fault,
@@ -17,6 +17,7 @@ import type { FileRequest } from '../../../labs/host/protocol/files.ts';
 import type { LessonText } from '../../../labs/lessons/kit/definition/steps.ts';
 import { branchesOf } from './records/branches.ts';
 import { saveFastForward } from './fast-forward.ts';
+import { followFirstAnswer } from './first-answer.ts';
 import { HistoryState } from './history-state.ts';
 import { nextPhase, type PhaseEvent } from './phase.ts';
 import type { ActionListener, DropReason } from './queue/action.ts';
@@ -71,6 +72,7 @@ export class LabSession extends LabState {
   readonly recordStore: RecordStore | undefined;
   readonly queue: ActionQueue;
   readonly history: HistoryState;
+  readonly isFirstAnswerPending: ReadonlySignal<boolean>;
   readonly #navigator = new StepNavigator(this, () => this.ask({ type: 'trace', isOn: false }));
   readonly #terminals = new LabTerminals(this, (request) => this.#send(request));
   readonly #actions: ReaderActions;
@@ -95,6 +97,7 @@ export class LabSession extends LabState {
     const send = (request: LabRequest): void => this.#send(request);
     this.history = new HistoryState(this, () => this.recordStore?.inputs.value ?? [], send);
     this.queue = new ActionQueue(this.#terminals);
+    this.isFirstAnswerPending = followFirstAnswer(this, this.queue.early);
     this.#actions = new ReaderActions(this, this.queue, this.#navigator, send);
     this.#ticks = this.recordStore && new RunTicks(this, this.recordStore, send);
     if (isPersisted) this.queue.notice.value = takeLeftNotice();
