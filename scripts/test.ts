@@ -7,7 +7,7 @@ import { formatFailures, formatSlowest } from './testing/file-results.ts';
 import { root, UsageError } from './testing/project-files.ts';
 import { runTests, type Outcome } from './testing/run-tests.ts';
 import { splitFiles } from './testing/shards.ts';
-import { listNodeTests, listQuickSpecs, quickBrowserTests } from './testing/test-sets.mjs';
+import { deepTag, listNodeTests, listQuickSpecs, quickBrowserTests } from './testing/test-sets.mjs';
 
 const flag = { type: 'boolean' } as const;
 const options = {
@@ -76,7 +76,7 @@ async function run(): Promise<Outcome | undefined> {
     nodeTests: splitFiles(listNodeTests(set)),
     browsers: flags.full ? ['chromium', 'firefox', 'webkit'] : ['chromium'],
     playwrightArgs: flags.full
-      ? ['--grep-invert', quickBrowserTests]
+      ? ['--grep-invert', `${quickBrowserTests}|${deepTag}`]
       : ['--grep', quickBrowserTests, ...listQuickSpecs()],
   });
   const wasCutShort = common.shouldBail && outcome.counts.some(({ failed }) => failed > 0);

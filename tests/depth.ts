@@ -28,6 +28,11 @@ export function sample<T>(kind: DeepKind, cases: readonly T[], isInCi?: (one: T)
   return pickRandom(rest, casesThatFit(deepKinds[kind]), `${SEED} ${kind}`);
 }
 
+/** CI tries some of the cases, and every deep run tries all of the others. */
+export function divide<T>(cases: readonly T[], isInCi: (one: T, at: number) => boolean): T[] {
+  return cases.filter((one, at) => isExhaustive || isInCi(one, at) !== isDeep);
+}
+
 /** A simulation's seeds. CI uses the first few, and `--all` the numbers from 1 to `all`. */
 export function sampleSeeds(kind: DeepKind, { ci, all }: { ci: number; all: number }): number[] {
   const seeds = Array.from({ length: all }, (_, at) => at + 1);

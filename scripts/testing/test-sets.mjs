@@ -11,6 +11,9 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 /** Matches Playwright's "project file title tags" for a quick test. The full set inverts it. */
 export const quickBrowserTests = String.raw`^\s*chromium (?:.*@smoke|(?!\S+\.full\.spec\.ts))`;
 
+/** Tags a browser test that CI leaves to `test:deep` and `test:changed`. */
+export const deepTag = '@deep';
+
 /** @param {string} file  relative to the project root @returns {TestSet} */
 export function setOf(file) {
   return file.endsWith('.full.test.ts') ? 'full' : 'quick';

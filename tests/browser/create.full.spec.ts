@@ -99,7 +99,9 @@ test('makes a draft from a playground, and points at a failing setup command', a
   await expect(results).toContainText('Line 4: Setup failed.', { timeout: 60_000 });
 });
 
-test('adapts a runbook, and shows its reader the value and the manual step', async ({ page }) => {
+test('adapts a runbook, and shows its reader the value and the manual step @deep', async ({
+  page,
+}) => {
   test.slow();
   const lab = new LabPage(page);
   const { click, editor, results, text } = locate(page);

@@ -1,5 +1,6 @@
 // The exporter applies the stylesheets itself, so this compares its results with the browser's.
 import { readPages } from '../../scripts/site/built-site.mjs';
+import { divide } from '../depth.ts';
 import { expect, test } from './fixtures.ts';
 
 /** Runs in the page. Returns the paint styles of each visible shape. */
@@ -43,7 +44,7 @@ test('downloaded figures are painted like the ones on the page', async ({ page, 
   const file = await context.newPage();
   const pages = readPages().filter(({ html }) => html.includes('href="/diagrams/'));
   expect(pages.length).toBeGreaterThan(10);
-  for (const { address } of pages) {
+  for (const { address } of divide(pages, (_, at) => at % 4 === 0)) {
     await page.goto(address);
     for (const figure of await page.locator('figure.figure').all()) {
       const shown = await figure.locator('svg').first().evaluate(readPaint);

@@ -58,13 +58,13 @@ async function expectNearInOtherWindows(live: Page, address: string): Promise<vo
   await context.close();
 }
 
-for (const [address, width, height] of [
-  ['/stacked/', 1366, 768],
-  ['/playground/', 1920, 1080],
+for (const [address, width, height, tags] of [
+  ['/stacked/', 1366, 768, []],
+  ['/playground/', 1920, 1080, ['@deep']],
 ] as const) {
   test(
     `${address} is drawn with the page, and takes keys and clicks`,
-    { tag: '@firefox' },
+    { tag: ['@firefox', ...tags] },
     async ({ page }) => {
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ reducedMotion: 'no-preference' });

@@ -76,7 +76,7 @@ test('Essentials loads its worker’s files in two rounds, then the next chapter
 });
 
 test(
-  'the next cluster boots during the step before, and opens without a reload',
+  'the next cluster boots during the step before, and opens without a reload @deep',
   inFirefoxIfDeep,
   async ({ page }) => {
     await claim(page, { deviceMemory: 8 });

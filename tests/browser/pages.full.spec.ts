@@ -2,7 +2,7 @@
 // log no errors, fit a phone, have legible figures, and pass axe in both themes.
 import type { Page } from '@playwright/test';
 import { readPages } from '../../scripts/site/built-site.mjs';
-import { isDeep, isExhaustive, isThorough, sample } from '../depth.ts';
+import { askedFor, divide, isDeep, isExhaustive, sample } from '../depth.ts';
 import { findMarkupViolations, findViolations } from './accessibility.ts';
 import { findFigureFlaws } from './figure-flaws.ts';
 import { expect, test } from './fixtures.ts';
@@ -14,13 +14,14 @@ const isSkippedIncident = (address: string): boolean =>
 
 /** Rehearsals share one too. CI visits a runbook's and a change's, and the deep set any. */
 const rehearsalsInCi = ['/rehearse/restore-etcd/', '/rehearse/rotate-ca/'];
-const isSkippedRehearsal = (address: string): boolean =>
-  !isDeep && /^\/rehearse\/./.test(address) && !rehearsalsInCi.includes(address);
+const isOtherRehearsal = (address: string): boolean =>
+  /^\/rehearse\/./.test(address) && !rehearsalsInCi.includes(address);
 
 /** Checkpoints differ only in their text. */
-const isSkippedCheckpoint = (address: string): boolean =>
-  !isDeep && /^\/checkpoints\/(?!essentials)/.test(address);
-const skips = [isSkippedIncident, isSkippedRehearsal, isSkippedCheckpoint];
+const isOtherCheckpoint = (address: string): boolean =>
+  /^\/checkpoints\/(?!essentials)/.test(address);
+const isRepeatedTemplate = (address: string): boolean =>
+  isOtherRehearsal(address) || isOtherCheckpoint(address);
 
 /** `npm run test:changed` names the pages to check. */
 const only = process.env['QUORATE_PAGES']?.split(',');
@@ -31,7 +32,7 @@ const pages = readPages().filter(
     redirect === undefined &&
     address !== '/404.html' &&
     !address.startsWith('/team/') &&
-    (only?.includes(address) ?? !skips.some((isSkipped) => isSkipped(address))),
+    (only?.includes(address) ?? !isSkippedIncident(address)),
 );
 
 /** All labs share one layout, so only the labs on these pages are opened, except with `--all`. */
@@ -40,8 +41,8 @@ const isOpened = (address: string): boolean => isExhaustive || opened.includes(a
 
 /**
  * Pages share their frame and colors, which take most of a scan's time. So CI scans one page of
- * each kind whole, and only the markup of the others. Those get the whole scan when they change,
- * and when the deep set draws them.
+ * each kind whole. Of the others, it scans the markup of a third, and the deep set that of the
+ * rest. They get the whole scan when they change, and when the deep set draws them.
  */
 const scannedInCi = [
   ...opened,
@@ -50,8 +51,13 @@ const scannedInCi = [
   ...['/designer/', '/create/', '/lab/', '/your-manifests/', '/progress/', '/cka/', '/glossary/'],
   ...['/learn/', '/reference/kube-apiserver/', '/reference/troubleshooting/', '/hosting/'],
 ];
-const isScannedWhole = (address: string): boolean =>
-  isThorough(address) || only !== undefined || scannedInCi.includes(address);
+const addresses = pages.map(({ address }) => address);
+const isWholeInCi = (address: string): boolean =>
+  only !== undefined || [...askedFor, ...scannedInCi].includes(address);
+const scannedWhole = isDeep
+  ? sample('pages in a browser', addresses)
+  : addresses.filter(isWholeInCi);
+const isScannedWhole = (address: string): boolean => scannedWhole.includes(address);
 
 /** This page repeats the other pages' text, and axe would take a minute to scan it. */
 const repeated = '/print/';
@@ -62,10 +68,12 @@ const check = expect.soft;
 /** A new tab has to download and compile the site's scripts again, so pages share one. */
 const PAGES_PER_TAB = 6;
 
-const addresses = sample('pages in a browser', pages).map(({ address }) => address);
-const scannedInPart = addresses.filter((address) => !isScannedWhole(address));
+const scannedInPart = divide(
+  addresses.filter((address) => !isWholeInCi(address) && !isRepeatedTemplate(address)),
+  (_, at) => at % 3 === 0,
+).filter((address) => !isScannedWhole(address));
 const batches = [
-  ...addresses.filter(isScannedWhole).map((address) => [address]),
+  ...scannedWhole.map((address) => [address]),
   ...Map.groupBy(scannedInPart, (_, at) => Math.floor(at / PAGES_PER_TAB)).values(),
 ];
 

@@ -6,7 +6,7 @@ import { policyServer } from './servers.ts';
 
 test.use({ baseURL: policyServer.url });
 
-test('an operator saved in the editor passes, and survives a reload and a rewind', async ({
+test('an operator saved in the editor passes, and survives a reload and a rewind @deep', async ({
   page,
 }) => {
   test.slow();

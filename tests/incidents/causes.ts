@@ -13,14 +13,18 @@ const SAMPLE = ['pods-pending/scheduler-typo'];
  */
 export const THOROUGH_IN_CI = [
   'node-not-ready/kubelet-disabled',
-  'kubectl-fails-at-random/no-check',
-  'api-down-after-storage-outage/two-members-lost',
-  'certificate-errors/missed-node',
   'kubectl-down/wrong-etcd-port',
-  'no-recovery-after-power-cut/webhook-blocks-itself',
   'nothing-resolves/forwarding-loop',
   'pods-evicted/disk-full',
   'scale-up-ignored/binding-deleted',
+];
+
+/** Every deep run is as thorough with these, whichever others it draws. */
+export const THOROUGH_IN_EACH_DEEP_RUN = [
+  'kubectl-fails-at-random/no-check',
+  'api-down-after-storage-outage/two-members-lost',
+  'certificate-errors/missed-node',
+  'no-recovery-after-power-cut/webhook-blocks-itself',
   'timeouts-since-deploy/kube-proxy-disconnected',
 ];
 
@@ -39,10 +43,12 @@ export function proveSample(): void {
   for (const cause of chosen) prove(cause);
 }
 
+const others = named ? [] : allCauses.filter(({ name }) => !SAMPLE.includes(name));
+const drawn = sample('incident causes', others);
+
 /** The causes that `proveSample` leaves. */
-export const fullSetCauses = sample(
-  'incident causes',
-  named ? [] : allCauses.filter(({ name }) => !SAMPLE.includes(name)),
+export const fullSetCauses = others.filter(
+  (cause) => drawn.includes(cause) || THOROUGH_IN_EACH_DEEP_RUN.includes(cause.name),
 );
 
 export function prove({ incident, index, name }: (typeof allCauses)[number]): void {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { findLesson } from '../../labs/lessons/index.ts';
 import { labsOf } from '../../src/curriculum/chapters.ts';
-import { isThorough, sample } from '../depth.ts';
+import { askedFor, divide, isThorough, sample } from '../depth.ts';
 import { inShard } from '../shard.ts';
 import { readChapters } from './chapter-text.ts';
 import { expectTasksInTurn } from './checklist-reader.ts';
@@ -15,16 +15,22 @@ test('the rewritten chapters are found', () => {
   expect(chapters.map(({ name }) => name)).toEqual(expect.arrayContaining(['kubelet', 'stacked']));
 });
 
-const selected = sample(
-  'lessons with a fast or slow reader',
-  chapters.filter(({ lab }) => isSelected(lab)),
+/** The labs that CI plays with pauses. lessons.test.ts plays every solution back to back. */
+const IN_CI = ['quorum', 'kubelet', 'controllers', 'proxy', 'stacked', 'external', 'build-stacked'];
+
+const selected = chapters.filter(({ lab }) => isSelected(lab));
+const withEveryPace = sample('lessons with a fast or slow reader', selected).filter(({ lab }) =>
+  isThorough(lab),
+);
+const withOnePace = divide(
+  selected,
+  ({ lab }) => [...IN_CI, ...askedFor].includes(lab) || lab.startsWith('team/'),
 );
 
-// lessons.test.ts plays the same solutions back to back.
-describe.each(inShard(selected))('$name', ({ lab }) => {
-  test.each(isThorough(lab) ? [0, 20, 180] : [20])(
+describe.each(inShard([...new Set([...withEveryPace, ...withOnePace])]))('$name', (chapter) => {
+  test.each(withEveryPace.includes(chapter) ? [0, 20, 180] : [20])(
     'ticks off each task when it is done and not before, with pauses of %i s',
-    (pauseS) => expectTasksInTurn(findLesson(lab)!, pauseS),
+    (pauseS) => expectTasksInTurn(findLesson(chapter.lab)!, pauseS),
   );
 });
 

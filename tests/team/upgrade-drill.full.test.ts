@@ -4,12 +4,13 @@ import { dirname } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { divide } from '../depth.ts';
 
 const pathOf = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
 const drill = [process.execPath, pathOf('../../labs/host/node/node.ts'), '--drill'];
 
 // These lines are what each script prints on its own release.
-test.for<[string, string[]]>([
+const releases: [string, string[]][] = [
   [
     'aca8c186',
     [
@@ -39,7 +40,10 @@ test.for<[string, string[]]>([
       'PASS',
     ],
   ],
-])('a CI script written for %s reaches the same result', ([release, lines]) => {
+];
+const chosen = divide(releases, (release) => release === releases.at(-1));
+
+test.for(chosen)('a CI script written for %s reaches the same result', ([release, lines]) => {
   const script = pathOf(`kept/${release}/drill/ci.mjs`);
   const { status, stderr, stdout } = spawnSync(process.execPath, [script, ...drill], {
     encoding: 'utf8',

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
+import { askedFor, divide } from '../depth.ts';
 import { followText } from '../lessons/chapter-reader.ts';
 import { readChapter, readChapters, readParts, type Chapter } from '../lessons/chapter-text.ts';
 import { findPageFaults } from '../lessons/follow-page.ts';
@@ -31,11 +32,16 @@ const pages = RELEASES.flatMap((release) =>
   }),
 ).filter(({ lab }) => isSelected(lab));
 
-/** checklists.full.test.ts already runs these commands, and with today's stricter checks. */
+/** The lessons' own tests already run these commands, and with today's stricter checks. */
 const todays = new Set(readChapters().map(({ actions, lab }) => JSON.stringify([lab, actions])));
 const differs = ({ actions, lab }: Chapter): boolean => !todays.has(JSON.stringify([lab, actions]));
 
-for (const page of inShard(pages.filter(differs))) {
+const chosen = divide(
+  pages.filter(differs),
+  ({ lab }, at) => at % 4 === 0 || askedFor.includes(lab),
+);
+
+for (const page of inShard(chosen)) {
   test(`${page.file} passes on the lab ${page.lab}`, async () => {
     expect(page.markedSteps).not.toEqual([]);
     expect(await findPageFaults(page, 0)).toEqual([]);

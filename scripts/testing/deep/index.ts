@@ -7,7 +7,7 @@ import { selectTests } from '../changed/select-tests.ts';
 import { hashProjectFiles, root } from '../project-files.ts';
 import { runTests, type Outcome, type TestRun } from '../run-tests.ts';
 import { parseShard, splitFiles } from '../shards.ts';
-import { needsSite } from '../test-sets.mjs';
+import { deepTag, needsSite } from '../test-sets.mjs';
 import { Progress } from './progress.ts';
 
 interface Options extends Pick<TestRun, 'shouldBail' | 'shouldBuild'> {
@@ -29,7 +29,8 @@ export async function testDeep(options: Options): Promise<Outcome> {
     const { nodeTests, specs } = selectTests(changed, project);
     return splitFiles([...nodeTests, ...specs]);
   });
-  const all = splitFiles(listDeepTests(project));
+  const whole = listDeepTests(project);
+  const all = splitFiles([...new Set([...whole, ...listTaggedSpecs(project)])]);
   const left = all.filter((file) => !done.has(file));
   if (left.length < all.length) {
     const count = `${all.length - left.length} of ${all.length} files`;
@@ -48,7 +49,7 @@ export async function testDeep(options: Options): Promise<Outcome> {
     },
     vitestArgs: [`--reporter=${REPORTER}`],
     browsers: specs.length > 0 ? ['chromium', 'firefox', 'webkit'] : [],
-    playwrightArgs: specs,
+    playwrightArgs: ['--grep', deepBrowserTests(whole), ...specs],
     shouldBail,
     shouldBuild:
       shouldBuild &&
@@ -60,6 +61,18 @@ export async function testDeep(options: Options): Promise<Outcome> {
   if (outcome.counts.every(({ failed }) => failed === 0)) progress.clear();
   const earlier = all.map((file) => ({ passed: done.get(file) ?? 0, failed: 0 }));
   return { ...outcome, counts: [...outcome.counts, ...earlier] };
+}
+
+export function listTaggedSpecs(project: Pick<Project, 'files' | 'read'>): string[] {
+  return project.files.filter(
+    (file) => file.endsWith('.spec.ts') && project.read(file).includes(deepTag),
+  );
+}
+
+/** Matches Playwright's "project file title tags" for a tagged test, or any test in `files`. */
+export function deepBrowserTests(files: readonly string[]): string {
+  const specs = files.filter((file) => file.endsWith('.spec.ts'));
+  return [deepTag, ...specs.map((file) => file.replace('tests/browser/', ' '))].join('|');
 }
 
 /** The files that depend on the depth, or on fast-check's seed. Others would only repeat CI. */

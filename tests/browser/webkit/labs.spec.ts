@@ -69,7 +69,7 @@ async function openLab(window: Window, address: string): Promise<void> {
   await window.click(TERMINAL);
 }
 
-test('the quorum lab can be completed by typing', async ({ window }) => {
+test('the quorum lab can be completed by typing @deep', async ({ window }) => {
   await openLab(window, '/quorum/');
   await setSpeed(window, 10);
   await window.click(TERMINAL);
@@ -118,7 +118,7 @@ test.describe('with animations', () => {
   });
 });
 
-test('node runs TypeScript that calls the API', async ({ window }) => {
+test('node runs TypeScript that calls the API @deep', async ({ window }) => {
   await openLab(window, '/write-scheduler/');
   await run(window, 'kubectl apply -f scheduler-tests/hello.yaml');
   await type(window, 'node scheduler.ts');
@@ -261,9 +261,10 @@ async function reopen(window: Window, gate: Gate): Promise<void> {
   await expectHostAt(window, edges, 2);
 }
 
-test('a stand-in covers a new lab, the next cluster and a reopened lab', async ({ gate, window }, {
-  annotations,
-}) => {
+test('a stand-in covers a new lab, the next cluster and a reopened lab @deep', async ({
+  gate,
+  window,
+}, { annotations }) => {
   annotations.push({ type: LAB_OPENED }, { type: LAB_OPENED });
   await test.step('the first frame', () => useFirstFrame(window, gate));
   await test.step('the next cluster', () => switchCluster(window));

@@ -36,8 +36,11 @@ interface Expected extends Sample {
   readonly race: string | undefined;
 }
 
-/** Declares a test for each sample, or with `QUORATE_LAB`, for those of the named labs. */
-export function testSamples(names: readonly string[]): void {
+/**
+ * Declares a test for each sample, or with `QUORATE_LAB`, for those of the named labs.
+ * @param drawn the samples that get every check in the deep set
+ */
+export function testSamples(names: readonly string[], drawn = names): void {
   it('each of these samples has an outcome', () => {
     const outcomes = names.map((name) => companionOf(sampleFiles.get(name)!, 'outcomes'));
     const missing = outcomes.filter((file) => !existsSync(file));
@@ -46,12 +49,13 @@ export function testSamples(names: readonly string[]): void {
 
   for (const name of names) {
     if (!isSelected(readJson<Sample>(sampleFiles.get(name)!).lesson)) continue;
-    it(`the saved lab ${name} is fully restored`, () => expectSampleOpens(name));
+    it(`the saved lab ${name} is fully restored`, () =>
+      expectSampleOpens(name, isDeep && drawn.includes(name)));
   }
 }
 
 /** Opens a sample on the current simulator, and then with changed timing. */
-async function expectSampleOpens(name: string): Promise<void> {
+async function expectSampleOpens(name: string, isThorough: boolean): Promise<void> {
   const file = sampleFiles.get(name)!;
   const outcome = readJson<Outcome>(companionOf(file, 'outcomes'));
   const expected = { ...readJson<Sample>(file), outcome, race: RACES[name] };
@@ -60,13 +64,13 @@ async function expectSampleOpens(name: string): Promise<void> {
   expect(steps, 'The reader’s passed steps').toEqual(expect.arrayContaining([...saved.passed]));
   if (needsMigration(saved)) {
     const stored = readJson<MigrationOutput>(companionOf(file, 'migrations'));
-    if (isDeep || frozenSamples.includes(name)) {
+    if (isThorough || frozenSamples.includes(name)) {
       expect(await runMigration(saved), 'The frozen build’s output').toEqual(stored);
     }
     saved = withMigration(saved, stored);
   }
   await expectRestored(expected, saved, 'today’s engine');
-  const variants = isDeep ? ['a', 'b', 'c'] : (disturbedSamples[name] ?? []);
+  const variants = isThorough ? ['a', 'b', 'c'] : (disturbedSamples[name] ?? []);
   for (const variant of variants) {
     await onDisturbedEngine(variant, () =>
       expectRestored(expected, saved, `disturbed engine ${variant}`),

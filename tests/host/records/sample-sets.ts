@@ -1,6 +1,7 @@
-// Every sample replays on today's engine in CI. These lists choose the few that get the costlier
-// checks there too. In the deep set, each sample that it draws gets them.
-import { findSamples } from './sample-files.ts';
+// Every sample replays on today's engine, in CI or else in each deep run. These lists choose the
+// few that get the costlier checks in CI. In the deep set, each sample that it draws gets them.
+import { askedFor } from '../../depth.ts';
+import { findSamples, readJson, type Sample } from './sample-files.ts';
 
 export const sampleFiles = findSamples();
 
@@ -31,3 +32,18 @@ export const disturbedSamples: Readonly<Record<string, readonly string[]>> = {
 export const fullSetSamples = [...sampleFiles.keys()].filter(
   (name) => !quickSamples.includes(name),
 );
+
+const labOf = (name: string): string => readJson<Sample>(sampleFiles.get(name)!).lesson;
+const commitOf = (name: string): string => name.split('/')[0]!;
+const firstOfEach = (keyOf: (name: string) => string): string[] =>
+  [...Map.groupBy(sampleFiles.keys(), keyOf).values()].map(([first]) => first!);
+const inCi = [
+  ...firstOfEach(labOf),
+  ...firstOfEach(commitOf),
+  ...frozenSamples,
+  ...Object.keys(disturbedSamples),
+];
+
+/** CI replays a sample of every lab, and one from every commit that has any. */
+export const isInCi = (name: string): boolean =>
+  inCi.includes(name) || askedFor.includes(labOf(name));

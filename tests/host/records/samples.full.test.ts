@@ -1,6 +1,8 @@
-import { sample } from '../../depth.ts';
+import { divide, isDeep, sample } from '../../depth.ts';
 import { inShard } from '../../shard.ts';
 import { testSamples } from './replay-sample.ts';
-import { fullSetSamples } from './sample-sets.ts';
+import { fullSetSamples, isInCi } from './sample-sets.ts';
 
-testSamples(inShard(sample('saved labs', fullSetSamples)));
+const drawn = isDeep ? sample('saved labs', fullSetSamples) : [];
+
+testSamples(inShard([...new Set([...drawn, ...divide(fullSetSamples, isInCi)])]), drawn);
