@@ -25,7 +25,7 @@ const SHARED_VERB = /^(powered off|shut down|stopped|froze|cordoned|deleted|move
 const ACTORS = { reader: 'you', setup: 'the lab’s setup', check: 'the lab’s check' };
 
 export function composeAnswer(world: World, query: WhyQuery, inquiry: Inquiry): WhyAnswer {
-  const { findings, healthy, question, untilUs = Infinity } = inquiry;
+  const { findings, healthy, question, untilUs = Infinity, wouldStop } = inquiry;
   const links: WhyLink[] = [];
   const [seen, next, causes] = [
     new Map<string, number>(),
@@ -44,7 +44,7 @@ export function composeAnswer(world: World, query: WhyQuery, inquiry: Inquiry): 
     if (finding.next) next.add(finding.next);
     const isOutdated = isLater(finding, untilUs);
     const advice = isOutdated ? CHANGED_SINCE : (finding.otherwise ?? NO_RULE);
-    const deadEnd = own.length + because.length === 0 && advice;
+    const deadEnd = !wouldStop && own.length + because.length === 0 && advice;
     const shared = because.map((one) => seen.get(identityOf(one)));
     const isCovered = shared.length > 0 && !shared.includes(undefined);
     const numbers = [...new Set(shared)].map((at) => `${at! + 1}`);
@@ -58,14 +58,15 @@ export function composeAnswer(world: World, query: WhyQuery, inquiry: Inquiry): 
   if (links.length === 0)
     return { query, question, summary: healthy, outcome: 'healthy', links, next: [] };
   const isPartial = causes.size === 0 || links.some(({ deadEnd }) => deadEnd);
-  const summary = summarize(world, [...causes.values()], links);
+  const summary = inquiry.summary ?? summarize(world, [...causes.values()], links);
   return {
     query,
     question,
     summary,
-    outcome: isPartial ? 'partial' : 'explained',
+    outcome: wouldStop ? 'working' : isPartial ? 'partial' : 'explained',
     links,
     next: [...next],
+    ...(wouldStop && { wouldStop }),
   };
 }
 

@@ -6,6 +6,8 @@ import type { Origin } from './recording/change-log.ts';
 /** One unhealthy fact about this run, and what explains it. */
 export interface Finding {
   readonly text: string;
+  /** A sentence that stands alone, for the summary. Set it if `text` would make a poor one. */
+  readonly mechanism?: string | undefined;
   readonly place?: string | undefined;
   readonly topic?: Topic | undefined;
   readonly evidence?: Evidence | undefined;

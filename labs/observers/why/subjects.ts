@@ -31,7 +31,7 @@ import { whyNoPodNetwork, whyNoRuntime } from './rules/runtime.ts';
 import { whyProxyIdle } from './rules/service-rules.ts';
 import { whyServiceFails } from './rules/services.ts';
 import { whyClaimUnbound } from './rules/volumes.ts';
-import type { WhyQuery } from './why-shape.ts';
+import type { WhyAnswer, WhyQuery } from './why-shape.ts';
 import type { World } from './world.ts';
 
 export interface Inquiry {
@@ -39,6 +39,10 @@ export interface Inquiry {
   readonly findings: Findings;
   /** The answer if there are no findings. */
   readonly healthy: string;
+  /** Replaces the summary that would be taken from the findings. */
+  readonly summary?: string | undefined;
+  /** Set if the findings say what keeps the subject working. They then need no cause. */
+  readonly wouldStop?: WhyAnswer['wouldStop'];
   /** Changes after this time can't be causes. */
   readonly untilUs?: number | undefined;
 }

@@ -3,28 +3,37 @@
 export interface WhyQuery {
   /**
    * `KIND/NAME` as kubectl takes it, `HOST/COMPONENT`, a host's name, `nodes`, `namespaces`,
-   * `kubectl`, or `command` for the reader's last one.
+   * `kubectl`, `cluster`, `api`, `etcd`, or `command` for the reader's last one.
    */
   readonly subject: string;
-  /** Default: `default` */
+  /** Default: the current context's, as for kubectl. */
   readonly namespace?: string;
+  /** Asks about this moment instead of the present. */
+  readonly atUs?: number;
+  /** The `subject` of a `ClusterEvent` at `atUs`, to ask why that happened. */
+  readonly event?: string;
 }
 
 export interface WhyAnswer {
   readonly query: WhyQuery;
   /** Such as “Why is worker-1 NotReady?” */
   readonly question: string;
-  /** The answer in one sentence. */
+  /** The mechanism, in one sentence. */
   readonly summary: string;
   /**
    * 'explained': every branch of the chain ends at a cause. 'partial': some stop early, and say so.
+   * 'working': the links say what keeps the subject working.
    * 'refused': there's no such subject, or answering would spoil a puzzle.
    */
-  readonly outcome: 'healthy' | 'explained' | 'partial' | 'refused';
+  readonly outcome: 'healthy' | 'working' | 'explained' | 'partial' | 'refused';
   /** From symptom to cause, depth first. The page numbers them from 1. */
   readonly links: readonly WhyLink[];
   /** What a running timer will do, if the reader does nothing. */
   readonly next: readonly string[];
+  /** For something that works: the hosts that it can't do without, and a sentence about them. */
+  readonly wouldStop?: { readonly hosts: readonly string[]; readonly text: string };
+  /** Set if the answer describes this earlier moment. */
+  readonly asOfUs?: number;
 }
 
 export interface WhyLink {
