@@ -25,6 +25,8 @@ export interface Origin {
   readonly by: 'reader' | 'setup' | 'check' | undefined;
   readonly host: string | undefined;
   readonly argv: readonly string[] | undefined;
+  /** The fault that made the change. If it's the reader's, they clicked, and ran no command. */
+  readonly fault?: Fault | undefined;
 }
 
 /** What each kind of change stores, and after the colon, what its subject is. */
@@ -77,6 +79,7 @@ export class ChangeLog implements ChangeJournal {
   #count = 0;
   #clientsInput = 0;
   #isDirect = false;
+  #fault: Fault | undefined;
   #hasReaderActed = false;
 
   constructor(kernel: Kernel) {
@@ -91,11 +94,13 @@ export class ChangeLog implements ChangeJournal {
   /** Runs a fault or saves a file, neither of which a process does. */
   actDirectly(act: () => void, fault?: Fault): void {
     this.#isDirect = true;
+    this.#fault = fault;
     try {
       if (fault) this.#add('fault', fault.kind, fault, undefined);
       act();
     } finally {
       this.#isDirect = false;
+      this.#fault = undefined;
     }
   }
 
@@ -221,6 +226,7 @@ export class ChangeLog implements ChangeJournal {
       by: input ? 'reader' : other,
       host: actor?.host.name,
       argv: kind === 'command' ? actor?.command : actor?.argv,
+      fault: this.#fault,
     };
     const changes = [...(subjects.get(subject) ?? []), change].slice(-CHANGES_PER_SUBJECT_MAX);
     setNewest(subjects, subject, changes, SUBJECTS_PER_KIND_MAX);
