@@ -13,6 +13,7 @@ const SAMPLE = ['pods-pending/scheduler-typo'];
  */
 export const THOROUGH_IN_CI = [
   'node-not-ready/kubelet-disabled',
+  'kubectl-fails-at-random/no-check',
   'kubectl-down/wrong-etcd-port',
   'nothing-resolves/forwarding-loop',
   'pods-evicted/disk-full',
@@ -21,7 +22,6 @@ export const THOROUGH_IN_CI = [
 
 /** Every deep run is as thorough with these, whichever others it draws. */
 export const THOROUGH_IN_EACH_DEEP_RUN = [
-  'kubectl-fails-at-random/no-check',
   'api-down-after-storage-outage/two-members-lost',
   'certificate-errors/missed-node',
   'no-recovery-after-power-cut/webhook-blocks-itself',

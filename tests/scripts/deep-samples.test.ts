@@ -37,6 +37,12 @@ test('the seed decides which of the cases outside CI a deep run tries', async ()
   expect(await drawWith('b')).not.toEqual(drawn);
 });
 
+test('every deep run has the divided cases that CI doesn’t', async () => {
+  expect((await loadDepth({})).divide(cases, isInCi)).toEqual(cases.slice(0, 900));
+  expect((await loadDepth({ DEEP: '1' })).divide(cases, isInCi)).toEqual(cases.slice(900));
+  expect((await loadDepth({ DEEP: '1', DEEP_ALL: '1' })).divide(cases, isInCi)).toEqual(cases);
+});
+
 test('a new kind shrinks the other samples', () => {
   const kind = { secondsEach: 1, share: 1 };
   expect(casesThatFit(kind, [kind, kind])).toBe(casesThatFit(kind, [kind]) / 2);

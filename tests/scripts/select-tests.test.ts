@@ -11,7 +11,11 @@ import { readImportGraph } from '../../scripts/testing/changed/import-graph.ts';
 import { specName } from '../../scripts/testing/changed/select-browser-tests.ts';
 import { selectChecks } from '../../scripts/testing/changed/select-checks.ts';
 import { selectTests } from '../../scripts/testing/changed/select-tests.ts';
-import { listDeepTests } from '../../scripts/testing/deep/index.ts';
+import {
+  deepBrowserTests,
+  listDeepTests,
+  listTaggedSpecs,
+} from '../../scripts/testing/deep/index.ts';
 import { hashProjectFiles } from '../../scripts/testing/project-files.ts';
 
 /** A small project with the real one's shape: each file's text, then what it imports. */
@@ -238,6 +242,16 @@ test('the tests nearest to a change come first', () => {
 
 test('the deep set has the files that read the depth or use random seeds', () => {
   expect(listDeepTests(project).map(shortName).sort()).toEqual(['pages', 'raft']);
+});
+
+test('the deep set has a tagged browser test, but not the rest of its spec', () => {
+  const read = (file: string): string => (file === 'b.spec.ts' ? 'fast' : 'slow @deep');
+  expect(listTaggedSpecs({ files: ['a.spec.ts', 'b.spec.ts', 'c.md'], read })).toEqual([
+    'a.spec.ts',
+  ]);
+  const pattern = new RegExp(deepBrowserTests(['tests/browser/pages.spec.ts']));
+  const titles = ['a.spec.ts slow @deep', 'pages.spec.ts any', 'a.spec.ts', 'front-pages.spec.ts'];
+  expect(titles.filter((title) => pattern.test(`chromium ${title}`))).toEqual(titles.slice(0, 2));
 });
 
 test('the feature table names every spec, and only folders and specs that exist', () => {
