@@ -46,7 +46,7 @@ export function findWhyRefusal(step: StepText | undefined): string | undefined {
 
 /** An answer quotes names and logs, which mustn't be able to send escape sequences. */
 export function formatAnswer(answer: WhyAnswer): string {
-  const heading = answer.links.length > 0 ? [answer.question, answer.summary] : [];
+  const heading = answer.links.length > 0 ? [answer.question] : [];
   return [...heading, ...formatWhy(answer)]
     .map((line) => `  ${line.replace(/\p{Cc}/gu, ' ')}\n`)
     .join('');

@@ -9,8 +9,8 @@ export function parseWhyQuery(words: readonly string[]): WhyQuery {
   return { subject, ...(namespace && { namespace }) };
 }
 
-/** One line for each link, and then one for each cause. */
-export function formatWhy({ links, next, summary }: WhyAnswer): string[] {
+/** The mechanism, one line for each link, and then one for each cause. */
+export function formatWhy({ links, next, summary, wouldStop }: WhyAnswer): string[] {
   if (links.length === 0) return [summary];
   const chain = links.map(({ deadEnd, evidence, parent, text }, at) => {
     const isFork = parent !== undefined && parent !== at - 1;
@@ -19,5 +19,6 @@ export function formatWhy({ links, next, summary }: WhyAnswer): string[] {
     return `${at + 1}. ${fork}${text}${end}${evidence ? `  $ ${evidence.command}` : ''}`;
   });
   const causes = links.flatMap((link) => link.causes ?? []).map(({ text }) => `Cause: ${text}`);
-  return [...chain, ...causes, ...next.map((text) => `Next: ${text}`)];
+  const limit = wouldStop ? [`What would stop it: ${wouldStop.text}`] : [];
+  return [summary, ...chain, ...limit, ...causes, ...next.map((text) => `Next: ${text}`)];
 }

@@ -9,39 +9,45 @@ import {
   type Finding,
 } from './finding.ts';
 import { lessons } from './lessons.ts';
+import { mergeParallel, sortByDepth } from './parallel.ts';
 import { whyNoApi } from './rules/api-clients.ts';
 import { whyAdminForbidden } from './rules/rbac.ts';
 import type { Inquiry } from './subjects.ts';
+import { summarize } from './summary.ts';
 import type { WhyAnswer, WhyCause, WhyLink, WhyQuery } from './why-shape.ts';
 import type { World } from './world.ts';
 
 const LINKS_MAX = 24;
-const CAUSES_SUMMARIZED_MAX = 3;
 const COMMAND_MAX_CHARS = 200;
 const NO_RULE = 'Its log may say more.';
 const CHANGED_SINCE = 'The cluster has changed since then. Run it again, and then ask.';
-/** The verbs that read well with a list of objects. */
-const SHARED_VERB = /^(powered off|shut down|stopped|froze|cordoned|deleted|moved|partitioned) /;
+const NO_CAUSE = ' The lab can’t trace this to a change.';
 const ACTORS = { reader: 'you', setup: 'the lab’s setup', check: 'the lab’s check' };
 
 export function composeAnswer(world: World, query: WhyQuery, inquiry: Inquiry): WhyAnswer {
   const { findings, healthy, question, untilUs = Infinity, wouldStop } = inquiry;
   const links: WhyLink[] = [];
-  const [seen, next, causes] = [
-    new Map<string, number>(),
-    new Set<string>(),
-    new Map<string, Cause>(),
-  ];
-  const visit = (finding: Finding, parent: number | undefined): void => {
-    if (seen.has(identityOf(finding)) || links.length >= LINKS_MAX) return;
-    seen.set(identityOf(finding), links.length);
+  const mechanisms: (string | undefined)[] = [];
+  const [seen, next, causes] = [new Map<string, number>(), new Set<string>(), new Set<string>()];
+  const hosts = [...world.cluster.machines.keys()];
+  const visitAll = (siblings: readonly Finding[], parent?: number): void => {
+    const sorted = sortByDepth(siblings);
+    while (links.length < LINKS_MAX) {
+      const unseen = sorted.filter((one) => !seen.has(identityOf(one)));
+      if (unseen.length === 0) return;
+      const { members, merged } = mergeParallel(unseen, hosts);
+      for (const one of members) seen.set(identityOf(one), links.length);
+      for (const one of members) if (one.next) next.add(one.next);
+      visit(merged, parent, present([...new Set(members.map(({ place }) => place))].slice(1)));
+    }
+  };
+  const visit = (finding: Finding, parent: number | undefined, otherPlaces: string[]): void => {
     const own = present(finding.causes ?? []).filter((cause) => isBefore(cause, untilUs));
     const because = present(finding.because ?? []).filter((one) => !isLater(one, untilUs));
     const fresh = own.filter((cause) => {
       const { text } = describeCause(world, cause);
-      return !causes.has(text) && causes.set(text, cause);
+      return !causes.has(text) && causes.add(text);
     });
-    if (finding.next) next.add(finding.next);
     const isOutdated = isLater(finding, untilUs);
     const advice = isOutdated ? CHANGED_SINCE : (finding.otherwise ?? NO_RULE);
     const deadEnd = !wouldStop && own.length + because.length === 0 && advice;
@@ -51,14 +57,17 @@ export function composeAnswer(world: World, query: WhyQuery, inquiry: Inquiry): 
     const text = isCovered
       ? `${finding.text} That’s because of ${formatList(numbers)} above.`
       : finding.text;
-    const index = links.push(linkOf(world, { ...finding, text }, parent, fresh, deadEnd)) - 1;
-    for (const one of because) visit(one, index);
+    const link = linkOf(world, { ...finding, text }, parent, fresh, deadEnd);
+    links.push(otherPlaces.length > 0 ? { ...link, otherPlaces } : link);
+    mechanisms.push(finding.mechanism);
+    visitAll(because, links.length - 1);
   };
-  for (const finding of present(findings)) visit(finding, undefined);
+  visitAll(present(findings));
   if (links.length === 0)
     return { query, question, summary: healthy, outcome: 'healthy', links, next: [] };
   const isPartial = causes.size === 0 || links.some(({ deadEnd }) => deadEnd);
-  const summary = inquiry.summary ?? summarize(world, [...causes.values()], links);
+  const summary =
+    inquiry.summary ?? summarize(links, mechanisms) + (causes.size > 0 ? '' : NO_CAUSE);
   return {
     query,
     question,
@@ -154,33 +163,4 @@ function describeCause(world: World, cause: Cause): WhyCause {
     ...(isShown && { command: { host, line } }),
     ...(input !== undefined && { input }),
   };
-}
-
-function summarize(world: World, causes: readonly Cause[], links: readonly WhyLink[]): string {
-  // One calendar jump may expire many certificates.
-  const clauses = causes
-    .filter(({ origin }, at) => !origin || causes.findIndex((one) => one.origin === origin) === at)
-    .map((cause) => clauseOf(world, cause));
-  if (clauses.length === 0) {
-    const { text } = links.find(({ deadEnd }) => deadEnd) ?? links.at(-1)!;
-    return `${text} The lab can’t trace this to a change.`;
-  }
-  const shown = clauses.slice(0, CAUSES_SUMMARIZED_MAX);
-  const more =
-    clauses.length > shown.length
-      ? [`made ${clauses.length - shown.length} more such changes`]
-      : [];
-  const actor = [...Object.values(ACTORS), 'someone'].find((one) =>
-    shown.every((clause) => clause.startsWith(`${one} `)),
-  );
-  const actions = shown.map((clause) => (actor ? clause.slice(actor.length + 1) : clause));
-  const verbOf = (action = ''): string => SHARED_VERB.exec(action)?.[0] ?? '';
-  const parts = actions.map((action, at) =>
-    at === 0
-      ? shown[0]!
-      : actor && verbOf(action) === verbOf(actions[at - 1])
-        ? action.slice(verbOf(action).length)
-        : action,
-  );
-  return `Because ${formatList([...parts, ...more])}.`;
 }

@@ -42,6 +42,8 @@ export interface WhyLink {
   readonly parent?: number;
   /** Where it is in the diagram, as in a step's `highlight`: `cp-2`, `cp-2/etcd` or `Pod/web`. */
   readonly place?: string;
+  /** For a link that says the same about several hosts. */
+  readonly otherPlaces?: readonly string[];
   /** A command for the workstation, and text in its output. Absent if none can run at present. */
   readonly evidence?: { readonly command: string; readonly shows: string };
   readonly causes?: readonly WhyCause[];
