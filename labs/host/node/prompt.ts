@@ -16,6 +16,7 @@ export const HELP = `  off HOST, on HOST          power a host off or on
   skip SECONDS               skip ahead in simulated time
   jump DAYS                  move the date on every host, without simulating the gap
   why SUBJECT [-n NAMESPACE] explain node/NAME, pod/NAME, HOST/COMPONENT or command
+  why cluster|api|etcd       explain what's failing, or why it still works
   check                      say what the current step still needs
   hint                       show the current step's next hint
   solve                      solve the current step

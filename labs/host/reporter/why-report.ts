@@ -1,5 +1,5 @@
 import { observeCluster, type StateReader } from '../../observers/state/index.ts';
-import { explain, refuse } from '../../observers/why/index.ts';
+import { explain, isFailure, refuse } from '../../observers/why/index.ts';
 import type { WhyAnswer, WhyQuery } from '../protocol/protocol.ts';
 import { parseWhyQuery } from '../protocol/why-text.ts';
 import type { Session } from '../session.ts';
@@ -23,7 +23,7 @@ export function answerWhy(
 export function explainIncident(session: Session, read: StateReader): WhyAnswer | undefined {
   return (session.lesson.incident?.symptom ?? [])
     .map((subject) => tryToExplain(session, read, parseWhyQuery([subject])))
-    .find(({ links }) => links.length > 0);
+    .find(isFailure);
 }
 
 /** A reader can write anything to etcd, and a rule that trips over it mustn't end the lab. */

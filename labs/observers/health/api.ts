@@ -16,7 +16,7 @@ import { combine, down, UNKNOWN, type Outcome } from './outcome.ts';
 const BALANCER: ServerKind = { program: 'haproxy', noun: 'load balancer' };
 const NO_KUBECONFIG = down('kubectl’s kubeconfig is missing or invalid');
 
-interface Client extends TlsOptions {
+export interface Client extends TlsOptions {
   readonly address: string;
   readonly port: number;
 }
@@ -60,7 +60,7 @@ export function followApi(
   };
 }
 
-function parseClient(reader: FileReader): Client | Outcome {
+export function parseClient(reader: FileReader): Client | Outcome {
   try {
     const config = restConfigOf(reader, ADMIN_KUBECONFIG, '');
     if (typeof config === 'string') return NO_KUBECONFIG;

@@ -63,7 +63,7 @@ function rankOf({ name, object, service }: App): number {
 }
 
 /** A Service with the app's name counts even if its selector is wrong, since that's an outage. */
-function serviceOf(
+export function serviceOf(
   name: string,
   object: KubeObject,
   services: readonly Service[],

@@ -13,7 +13,7 @@ import {
 import { combine, down, UNKNOWN, UP, type Outcome } from './outcome.ts';
 
 export const ETCD: ServerKind = { program: 'etcd', noun: 'etcd member' };
-const CLIENT_PORT = 2379;
+export const CLIENT_PORT = 2379;
 const PEER_PORT = 2380;
 /** With slower fsyncs, a write's fate depends on the queue ahead of it. */
 const SYNC_MAX_US = SECOND;

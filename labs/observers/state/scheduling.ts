@@ -75,7 +75,7 @@ function constraintsOf(pod: Pod): string {
   return key;
 }
 
-function runFilters(
+export function runFilters(
   nodes: readonly NodeInfo[],
   pod: Pod,
   nominated: ReadonlyMap<string, readonly Pod[]>,

@@ -2,8 +2,8 @@
 import type { Cluster } from '../../topology/cluster.ts';
 import type { StateReader } from '../state/index.ts';
 import { composeAnswer } from './answer.ts';
-import { inquire } from './subjects.ts';
 import type { WhyAnswer, WhyQuery } from './why-shape.ts';
+import { inquireWithHealth } from './working/index.ts';
 import { World } from './world.ts';
 
 /** @param read Must have been following the cluster since before the reader's first input. */
@@ -14,11 +14,15 @@ export function explain(
   isIncident = false,
 ): WhyAnswer {
   const world = new World(cluster, read, isIncident);
-  const inquiry = inquire(world, query);
+  const inquiry = inquireWithHealth(world, read, query);
   return typeof inquiry === 'string'
     ? refuse(query, inquiry)
     : composeAnswer(world, query, inquiry);
 }
+
+/** An answer about something that works has links too. */
+export const isFailure = ({ outcome }: WhyAnswer): boolean =>
+  outcome === 'explained' || outcome === 'partial';
 
 export function refuse(query: WhyQuery, summary: string): WhyAnswer {
   return { query, question: 'Why?', summary, outcome: 'refused', links: [], next: [] };

@@ -37,6 +37,8 @@ import type { World } from './world.ts';
 export interface Inquiry {
   readonly question: string;
   readonly findings: Findings;
+  /** The API object that the question is about. */
+  readonly object?: KubeObject;
   /** The answer if there are no findings. */
   readonly healthy: string;
   /** Replaces the summary that would be taken from the findings. */
@@ -234,6 +236,7 @@ function askAboutObject(world: World, object: KubeObject): Inquiry {
   const title = describeObject(object);
   const inquiry = (findings: Findings, healthy: string): Inquiry => ({
     question: `What’s wrong with ${title}?`,
+    object,
     findings,
     healthy: `${title.replace('the', 'The')} ${healthy}.`,
   });

@@ -8,6 +8,7 @@ import { playRecord } from '../../../labs/host/replay.ts';
 import { formatWhy } from '../../../labs/host/protocol/why-text.ts';
 import type { ComponentState } from '../../../labs/observers/state/state-shape.ts';
 import { findOutage } from '../../../labs/observers/trace/blocked.ts';
+import { isFailure } from '../../../labs/observers/why/index.ts';
 import { sampleSeeds } from '../../depth.ts';
 import { inShard } from '../../shard.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
@@ -36,14 +37,14 @@ function findDisagreements(lab: LabDriver): string[] {
       .filter(({ isOrphan, isReady }) => !isReady && !isOrphan)
       .map(({ name, namespace }) => ({ subject: `pod/${name}`, namespace })),
   ];
-  return queries.filter((query) => lab.why(query).links.length === 0).map(({ subject }) => subject);
+  return queries.filter((query) => !isFailure(lab.why(query))).map(({ subject }) => subject);
 }
 
 test('nothing is wrong with a new cluster, until a command in an ssh session breaks it', () => {
   const lab = open();
   for (const line of [...SETUP, '! wait 10s']) lab.run(line);
   const answers = listSubjects(lab.state).map((query) => lab.why(query));
-  expect(answers.filter(({ outcome }) => outcome !== 'healthy')).toEqual([]);
+  expect(answers.filter(({ outcome }) => !/healthy|working/.test(outcome))).toEqual([]);
 
   for (const line of ['! type ssh cp-1', '! wait 1s', '! type true', '! wait 1s']) lab.run(line);
   const input = lab.session.record.length;
@@ -99,7 +100,7 @@ test.each(inShard(seeds))(
     await playRecord(without.session, { endUs, record: rest });
     without.run('! wait 1s');
     const after = without.why({ subject });
-    const isGone = after.outcome === 'healthy' || after.summary.startsWith('There’s no ');
+    const isGone = /healthy|working/.test(after.outcome) || after.summary.startsWith('There’s no ');
     expect(isGone, `${story}\nWithout those:\n${formatWhy(after).join('\n')}`).toBe(true);
 
     for (const { command, shows } of answer.links.flatMap(({ evidence }) => evidence ?? [])) {

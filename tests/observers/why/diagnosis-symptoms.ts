@@ -24,5 +24,5 @@ export function explainReport(lab: LabDriver, { report }: Symptom): WhyAnswer {
   if (command) lab.run(`$ ${command}`);
   const answer = lab.why({ subject });
   // If the API was down, the script's change was never stored, and the object is as it was.
-  return answer.outcome === 'healthy' ? lab.why({ subject: 'kubectl' }) : answer;
+  return /healthy|working/.test(answer.outcome) ? lab.why({ subject: 'kubectl' }) : answer;
 }

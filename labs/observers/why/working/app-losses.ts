@@ -1,0 +1,99 @@
+/* Which host an app can't do without, and whether the cluster would bring the app back. */
+import type { Pod } from '../../../cluster/api/index.ts';
+import type { App } from '../../health/choose-app.ts';
+import type { ObservedHost } from '../../state/hosts.ts';
+import { runFilters } from '../../state/scheduling.ts';
+import { sourceOf, templateOf } from '../blame/objects.ts';
+import { formatCount } from '../finding.ts';
+import { whyCannotLead } from '../rules/leases.ts';
+import { whyKubeletSilent } from '../rules/nodes.ts';
+import { whyProxyIdle } from '../rules/service-rules.ts';
+import type { Inquiry } from '../subjects.ts';
+import type { World } from '../world.ts';
+import { findVitalHosts } from './inquiries.ts';
+import { findApiPath } from './paths.ts';
+
+const UNREACHABLE = 'node.kubernetes.io/unreachable';
+/** The default of `--node-monitor-grace-period`. */
+const GRACE_SECONDS = 50;
+
+/** @param app Has only the pods that serve, which run on `nodes`. */
+export function findWhatStopsApp(
+  world: World,
+  { pods, service }: App,
+  nodes: readonly ObservedHost[],
+): Inquiry['wouldStop'] {
+  const updatesEndpoints = (lost: ObservedHost): boolean =>
+    keeps(world, 'kube-controller-manager', lost);
+  // A node without heartbeats is about to have its pods taken out of the Service.
+  const lasting = nodes.filter((node) => whyKubeletSilent(world, node).length === 0);
+  const { hosts, text } = findVitalHosts(world, (lost) =>
+    (service && lasting.length > 0 && updatesEndpoints(lost) ? lasting : nodes).some(
+      (node) => node !== lost,
+    ),
+  );
+  const vital = world.host(hosts[0]);
+  if (vital) {
+    const pod = pods.find(({ spec }) => spec.nodeName === vital.name)!;
+    return { hosts, text: `${text} ${describeRecovery(world, pod, vital)}` };
+  }
+  const lead = 'No single host’s loss would.';
+  if (!service) return { hosts, text: `${lead} The pods on the other nodes would keep running.` };
+  const isUpdated = nodes.every((node) => updatesEndpoints(node) && !whyProxyIdle(world, node));
+  const rest = isUpdated
+    ? 'Requests to a lost node’s pods would fail until it’s marked NotReady.'
+    : 'But a lost node’s pods could stay in the Service’s rules, so some requests would keep failing.';
+  return { hosts, text: `${lead} ${rest}` };
+}
+
+function keeps(
+  world: World,
+  name: 'kube-controller-manager' | 'kube-scheduler',
+  lost: ObservedHost,
+): boolean {
+  return (
+    findApiPath(world, lost).servers.length > 0 &&
+    world.hostsOf(name).some((host) => host !== lost && !whyCannotLead(world, host, name))
+  );
+}
+
+function describeRecovery(world: World, pod: Pod, lost: ObservedHost): string {
+  const { tolerations = [] } = pod.spec;
+  const toleration = tolerations.find(
+    ({ effect, key }) => (!key || key === UNREACHABLE) && (!effect || effect === 'NoExecute'),
+  );
+  const seconds = toleration ? (toleration.tolerationSeconds ?? Infinity) : 0;
+  const obstacle =
+    findObstacle(world, pod, lost) ??
+    (seconds === Infinity && 'its pods tolerate an unreachable node forever');
+  if (obstacle) return `It wouldn’t come back on another node, because ${obstacle}.`;
+  const wait = formatCount(Math.round((GRACE_SECONDS + seconds) / 60), 'minute');
+  return `It would come back in about ${wait}, once its pods are replaced on another node.`;
+}
+
+function findObstacle(world: World, pod: Pod, lost: ObservedHost): string | undefined {
+  const { name, namespace, owner } = world.podState(pod);
+  if (!owner) return 'its pod has no controller';
+  if (owner.kind === 'DaemonSet' || owner.kind === 'Node') return 'its pod belongs to that node';
+  if (owner.kind === 'StatefulSet') return 'a StatefulSet waits until the old pod is gone';
+  if (findApiPath(world, lost).servers.length === 0) return 'replacing a pod needs the API';
+  if (!keeps(world, 'kube-controller-manager', lost))
+    return 'no controller manager would be active';
+  if (!keeps(world, 'kube-scheduler', lost)) return 'no scheduler would be active';
+  const hasLocalData = world.state.storage?.some(
+    ({ claim, node }) =>
+      node === lost.name && claim?.namespace === namespace && claim.pods.includes(name),
+  );
+  if (hasLocalData) return `its volume is on ${lost.name}`;
+  const isPinned = templateOf(sourceOf(world, pod))?.spec.nodeName;
+  const { nodeName: _, ...spec } = pod.spec;
+  const nodes = world.sources.nodes();
+  const rejections = runFilters(nodes, { ...pod, spec }, new Map());
+  const fits = nodes.some((node) => {
+    const host = world.host(node.name);
+    return (
+      host && host !== lost && !rejections[node.name] && whyKubeletSilent(world, host).length === 0
+    );
+  });
+  return fits && !isPinned ? undefined : 'none can take its pods';
+}

@@ -1,0 +1,148 @@
+/* Why an app serves requests, with or without the control plane. */
+import { SERVICE_LABEL, type KubeObject, type Service } from '../../../cluster/api/index.ts';
+import { serviceOf, type App } from '../../health/choose-app.ts';
+import type { Health } from '../../health/health-shape.ts';
+import { checkService } from '../../health/service.ts';
+import { present, type Finding } from '../finding.ts';
+import { podsOf } from '../rules/controllers.ts';
+import { whyNoLeader } from '../rules/leases.ts';
+import { whyPodFails } from '../rules/pods.ts';
+import { whyProxyIdle } from '../rules/service-rules.ts';
+import { selectPods, stateOf } from '../rules/services.ts';
+import type { Inquiry } from '../subjects.ts';
+import type { World } from '../world.ts';
+import { findWhatStopsApp } from './app-losses.ts';
+import {
+  capitalize,
+  causesOf,
+  findingsOf,
+  findMainApp,
+  formatApp,
+  formatHosts,
+  isFailing,
+  spell,
+} from './inquiries.ts';
+import { findApiOutage } from './outages.ts';
+
+export function findApp(world: World, object: KubeObject): App | undefined {
+  const { name = '' } = object.metadata;
+  if (object.kind === 'Service') {
+    const service = object as Service;
+    const { selector } = service.spec;
+    return (
+      selector && {
+        name,
+        object,
+        service,
+        pods: selectPods(world, service, { matchLabels: selector }),
+      }
+    );
+  }
+  if (!/^(Deployment|StatefulSet|DaemonSet)$/.test(object.kind ?? '')) return undefined;
+  const service = serviceOf(name, object, world.sources.stored.services());
+  return { name, object, service, pods: podsOf(world, object) };
+}
+
+/** Undefined unless its requests succeed, or it has no Service and runs while the API is down. */
+export function whyAppWorks(world: World, app: App, health: Health): Inquiry | undefined {
+  const { name, service } = app;
+  const isServed = isServing(world, app, health);
+  if (!isServed && (service || !isFailing(health.api))) return undefined;
+  const targets = service && Object.values(stateOf(world, service).rules).flat();
+  const pods = app.pods.filter((pod) => {
+    const { ip = '', isReady, isRunning } = world.podState(pod);
+    return isRunning && (targets ? targets.includes(ip) : isReady);
+  });
+  const nodes = world.sources.hosts.filter((host) =>
+    pods.some(({ spec }) => spec.nodeName === host.name),
+  );
+  const [pod] = pods;
+  if (!pod) return undefined;
+  const lost = app.pods.filter((one) => !pods.includes(one));
+  const running = `${capitalize(spell(pods.length))} ${pods[1] ? 'pods are' : 'pod is'} running`;
+  const findings: Finding[] = present([
+    {
+      text: `${running} on ${formatHosts(nodes)}.`,
+      place: `Pod/${pod.metadata.name}`,
+      topic: 'runtime',
+      evidence: [`ssh ${pod.spec.nodeName} crictl pods`, pod.metadata.name!],
+      causes: causesOf(lost.map((one) => whyPodFails(world, one))),
+    },
+    service && describeRules(world, service),
+    describeControlPlane(world, app, health, lost.length > 0),
+  ]);
+  const still = isFailing(health.api) || causesOf(findings).length > 0 ? 'still ' : '';
+  const them = pods[1] ? 'them' : 'it';
+  const how = service
+    ? `, and the nodes’ Service rules send requests to ${them}`
+    : ` on ${formatHosts(nodes)}`;
+  return {
+    question: `Why does ${formatApp(name)} ${still}${isServed ? 'work' : 'run'}?`,
+    summary: `${running}${how}${isFailing(health.api) ? ' without the API' : ''}.`,
+    findings,
+    healthy: '',
+    wouldStop: findWhatStopsApp(world, { ...app, pods }, nodes),
+  };
+}
+
+function isServing(world: World, { object, service }: App, { app }: Health): boolean {
+  if (!service)
+    return app?.level === 'up' && findMainApp(world)?.object.metadata.uid === object.metadata.uid;
+  const { clusterIP = '', ports: [first] = [] } = service.spec;
+  return (
+    first?.protocol === 'TCP' &&
+    checkService(world.sources.hosts, clusterIP, first.port).level === 'up'
+  );
+}
+
+function describeRules(world: World, service: Service): Finding {
+  const { clusterIP = '', name, rules } = stateOf(world, service);
+  const nodes = world.sources.hosts.filter((host) => host.machine.isOn && rules[host.name]?.length);
+  const idle = nodes.filter((host) => whyProxyIdle(world, host));
+  const shown = idle.length > 0 ? idle : nodes;
+  const node = shown.find(({ role }) => role === 'worker') ?? shown[0]!;
+  const where = idle.length < nodes.length ? ` on ${formatHosts(idle)}` : '';
+  const stale = idle.length > 0 ? ` kube-proxy${where} isn’t updating them, but they stay.` : '';
+  return {
+    text: `The iptables rules on each node forward requests for the Service ${name}.${stale}`,
+    place: `${node.name}/kube-proxy`,
+    topic: 'rules',
+    evidence: [`ssh ${node.name} iptables-save | grep ${name}`, clusterIP],
+    causes: causesOf(idle.map((host) => whyProxyIdle(world, host))),
+  };
+}
+
+function describeControlPlane(
+  world: World,
+  { service }: App,
+  health: Health,
+  hasLostPods: boolean,
+): Finding {
+  const isApiFailing = isFailing(health.api);
+  const faults = isApiFailing
+    ? findingsOf(findApiOutage(world, health))
+    : whyNoLeader(world, 'kube-controller-manager');
+  if (faults.length > 0) {
+    const state = isApiFailing ? 'The API is failing' : 'No controller manager is active';
+    return {
+      text: `${state}, but containers that are already running don’t depend on it.`,
+      place: faults[0]!.place,
+      topic: 'controllers',
+      causes: causesOf(faults),
+    };
+  }
+  if (!service)
+    return { text: 'Each pod listens on its node’s own IP address.', topic: 'services' };
+  const { name, namespace } = service.metadata;
+  return {
+    text: hasLostPods
+      ? 'The other pods aren’t ready endpoints of the Service, so they get no requests.'
+      : 'kube-proxy writes those rules from the Service’s EndpointSlices, which list its pods.',
+    place: `Service/${name}`,
+    topic: 'services',
+    evidence: [
+      `kubectl get endpointslices -n ${namespace} -l ${SERVICE_LABEL}=${name}`,
+      `${name}-`,
+    ],
+  };
+}

@@ -1,0 +1,59 @@
+/* `why cluster`: an outage, or else whatever is failing, or else why the cluster works. */
+import type { Health } from '../../health/health-shape.ts';
+import { present, type Finding } from '../finding.ts';
+import type { Inquiry } from '../subjects.ts';
+import type { World } from '../world.ts';
+import { whyApiWorks } from './api.ts';
+import { whyAppWorks } from './app.ts';
+import { listConcerns, type Concern } from './concerns.ts';
+import { whyEtcdWorks } from './etcd.ts';
+import {
+  causesOf,
+  findingsOf,
+  findMainApp,
+  isCovered,
+  isEtcdLab,
+  isFailing,
+  withoutRepeats,
+} from './inquiries.ts';
+import { findApiOutage, findAppOutage, findEtcdOutage } from './outages.ts';
+
+export function askAboutCluster(world: World, health: Health): Inquiry {
+  const api = isEtcdLab(world) ? findEtcdOutage(world) : findApiOutage(world, health);
+  const app = findAppOutage(world, health);
+  const outages = present(isFailing(health.api) ? [api, app] : [app, api]);
+  if (outages.length > 0) return merge(outages);
+  const concerns = listConcerns(world);
+  if (concerns.some(({ effect }) => effect === 'harmful'))
+    return merge(concerns.filter(({ effect }) => effect !== 'survived'));
+  return addSurvived(whyClusterWorks(world, health, concerns), concerns);
+}
+
+/** The first sets the question. The others follow if they have causes of their own. */
+function merge([first, ...others]: readonly Inquiry[]): Inquiry {
+  const own = findingsOf(first);
+  const more = withoutRepeats([...own, ...others.flatMap(findingsOf)]);
+  return { ...first!, findings: [...new Set([...own, ...more])] };
+}
+
+/** A worker's loss is a threat to the app, and any other host's to the API. */
+function whyClusterWorks(world: World, health: Health, concerns: readonly Concern[]): Inquiry {
+  if (isEtcdLab(world)) return whyEtcdWorks(world);
+  const host = world.host(findingsOf(concerns[0])[0]?.place);
+  const app = host?.role === 'worker' ? findMainApp(world) : undefined;
+  return (app && whyAppWorks(world, app, health)) ?? whyApiWorks(world);
+}
+
+/** Gives a link to each fault that no link accounts for, so that none goes unmentioned. */
+function addSurvived(inquiry: Inquiry, concerns: readonly Concern[]): Inquiry {
+  const faults = withoutRepeats(concerns.flatMap(findingsOf));
+  if (faults.length === 0) return inquiry;
+  const links = faults
+    .filter((fault) => !isCovered([fault], inquiry.findings))
+    .map((fault): Finding => ({ ...fault, because: [], causes: causesOf([fault]) }));
+  return {
+    ...inquiry,
+    question: inquiry.question.replace(/(still )?work\?$/, 'still work?'),
+    findings: [...inquiry.findings, ...links],
+  };
+}

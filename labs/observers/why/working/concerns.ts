@@ -1,0 +1,175 @@
+/*
+ * Everything that's wrong while the API and the app work. The order is that of the sentence under
+ * the diagram (src/lab/narration/model), followed by what the sentence doesn't look at.
+ */
+import type { PodState } from '../../state/state-shape.ts';
+import type { Finding } from '../finding.ts';
+import { whyNoDns } from '../rules/dns.ts';
+import { whyCannotLead, whyNoLeader } from '../rules/leases.ts';
+import { whyKubeletSilent } from '../rules/nodes.ts';
+import { whyOff } from '../rules/power.ts';
+import { whyApisUnavailable } from '../rules/webhooks.ts';
+import type { Inquiry } from '../subjects.ts';
+import type { World } from '../world.ts';
+import { ELECTED } from './api.ts';
+import { listHostFaults } from './host-faults.ts';
+import { ask, failure, findingsOf, isCovered } from './inquiries.ts';
+import { whyJoining } from './unbuilt.ts';
+
+export interface Concern extends Inquiry {
+  /** 'tolerated': it does no harm, but the sentence puts it ahead of later faults that do. */
+  readonly effect: 'harmful' | 'tolerated' | 'survived';
+}
+
+const QUESTION = 'What’s wrong with the cluster?';
+
+function rate(effect: Concern['effect'], inquiry: Inquiry | undefined): Concern[] {
+  return inquiry?.findings.some(Boolean) ? [{ ...inquiry, effect }] : [];
+}
+
+const about = (finding: Finding | undefined): Inquiry =>
+  failure(QUESTION, [finding], finding?.text);
+
+const isLive = ({ isFinished, isOrphan, status }: PodState): boolean =>
+  !isFinished && !isOrphan && status !== 'Terminating';
+
+export function listConcerns(world: World): Concern[] {
+  const infrastructure = [
+    ...checkSetup(world),
+    ...checkLeaders(world),
+    ...checkNodes(world),
+    ...[...listHostFaults(world)].flatMap(({ finding, isTolerated }) =>
+      rate(isTolerated ? 'tolerated' : 'harmful', about(finding)),
+    ),
+    ...world.sources.hosts.flatMap((host) => rate('survived', about(whyOff(world, host)))),
+    ...checkComponents(world),
+  ];
+  const known = infrastructure.flatMap(findingsOf);
+  // A lost node leaves DaemonSets short and old pods Terminating, which is no further fault.
+  const others = [...checkObjects(world)].filter(({ findings }) => !isCovered(findings, known));
+  return [...infrastructure, ...checkPods(world), ...checkDns(world), ...others];
+}
+
+function* checkSetup(world: World): Generator<Concern> {
+  yield* rate('harmful', about(whyJoining(world)));
+  const kubelet = world.state.components.find(({ problem }) => problem === 'no CNI yet');
+  const summary = 'There’s no pod network yet, so nodes stay NotReady.';
+  const inquiry = kubelet && ask(world, kubelet.host);
+  yield* rate('harmful', inquiry && { ...inquiry, summary });
+}
+
+function* checkLeaders(world: World): Generator<Concern> {
+  for (const [name, noun] of ELECTED) {
+    const hosts = world.hostsOf(name);
+    const isScheduler = name === 'kube-scheduler';
+    const isAwaited = isScheduler && world.state.pods.some((pod) => isLive(pod) && !pod.node);
+    const isFailover = hosts.length > 1 && hosts.some((host) => !whyCannotLead(world, host, name));
+    if (isFailover && !isAwaited) continue;
+    const work = isScheduler ? 'assigns new pods to nodes' : 'creates or replaces pods';
+    const summary = `No ${noun} is active, so nothing ${work}.`;
+    yield* rate('harmful', failure(`Why is no ${noun} active?`, whyNoLeader(world, name), summary));
+  }
+}
+
+function* checkNodes(world: World): Generator<Concern> {
+  const lostUs = (name: string): number => {
+    const { isOn, lostPowerUs = 0 } = world.host(name)?.machine ?? {};
+    return isOn ? 0 : lostPowerUs;
+  };
+  for (const node of world.state.nodes.toSorted((a, b) => lostUs(b.name) - lostUs(a.name))) {
+    const { conditions, isReady, name } = node;
+    const host = world.host(name);
+    const isStopped =
+      host && !/running|starting|absent/.test(world.component(host, 'kubelet')?.status ?? 'absent');
+    if (isReady && !isStopped && conditions.length === 0) continue;
+    const hasStrandedPods = world.state.pods.some((pod) => pod.node === name && isStranded(pod));
+    const isOff = host?.machine.isOn === false;
+    if (host?.role === 'control-plane' && !hasStrandedPods) {
+      const links = [...listHostFaults(world)].map(({ finding }) => finding);
+      // What matters about such a node is the API.
+      if (isOff || isCovered(whyKubeletSilent(world, host), links)) continue;
+    }
+    if (isOff && !isReady && !hasStrandedPods) continue;
+    yield* rate('harmful', ask(world, `node/${name}`));
+  }
+}
+
+/** Whether a pod on a lost node has yet to be replaced. */
+function isStranded(pod: PodState): boolean {
+  const { isFinished, isOrphan, namespace, owner } = pod;
+  if (isFinished || isOrphan || namespace === 'kube-system') return false;
+  if (!owner || owner.kind === 'StatefulSet') return true;
+  return isLive(pod) && owner.kind !== 'Node' && owner.kind !== 'DaemonSet';
+}
+
+function checkComponents(world: World): Concern[] {
+  // One that isn't running is more likely a cause than an effect.
+  return world.state.components
+    .filter(({ status }) => status !== 'off' && status !== 'absent')
+    .sort((a, b) => Number(a.status === 'running') - Number(b.status === 'running'))
+    .flatMap(({ host, name, problem, status }) => {
+      const inquiry = ask(world, `${host}/${name}`);
+      const isBroken = status === 'running' ? problem !== undefined : status !== 'starting';
+      const hasNoStandIn = ['kubelet', 'containerd', 'kube-proxy'].includes(name);
+      const isDenied = findingsOf(inquiry).some(({ topic }) => topic === 'rbac');
+      return rate((hasNoStandIn && isBroken) || isDenied ? 'harmful' : 'survived', inquiry);
+    });
+}
+
+/** One pod for each workload and status. Those that are stuck come before those that are new. */
+function checkPods(world: World): Concern[] {
+  const isStuck = ({ awaitedScheduler, rejections, status }: PodState): boolean =>
+    Boolean(awaitedScheduler ?? rejections) || /Err|BackOff|Invalid|OOM|Completed/.test(status);
+  const isOnLostNode = ({ node }: PodState): boolean =>
+    world.state.nodes.some(({ isReady, name }) => name === node && !isReady);
+  const seen = new Set<string>();
+  return world.state.pods
+    .filter((pod) => isLive(pod) && !pod.isReady && pod.owner?.kind !== 'Node')
+    .filter((pod) => isStuck(pod) || !isOnLostNode(pod))
+    .sort((a, b) => Number(isStuck(b)) - Number(isStuck(a)) || b.createdUs - a.createdUs)
+    .filter(({ name, namespace, owner, status }) => {
+      const kind = `${namespace}/${owner?.name ?? name} ${status}`;
+      return !seen.has(kind) && seen.add(kind);
+    })
+    .flatMap(({ name, namespace }) => rate('harmful', ask(world, `pod/${name}`, namespace)));
+}
+
+function checkDns(world: World): Concern[] {
+  const { pods, services, workloads } = world.state;
+  const isInstalled = [...services, ...workloads].some(({ name }) =>
+    /^(kube-|core)dns$/.test(name),
+  );
+  const client = world.sources.stored.pods().find((pod) => {
+    const { dnsPolicy = 'ClusterFirst', hostNetwork } = pod.spec;
+    return dnsPolicy === 'ClusterFirst' && !hostNetwork && world.podState(pod).isRunning;
+  });
+  const host = world.host(client?.spec.nodeName);
+  if (!isInstalled) return [];
+  const findings =
+    client && host
+      ? whyNoDns(world, client, host)
+      : findingsOf(ask(world, 'service/kube-dns', 'kube-system'));
+  const outages = [
+    ...world.sources.hosts.map((one) => whyOff(world, one)),
+    ...[...listHostFaults(world)].map(({ finding }) => finding),
+  ];
+  const hasReplica = pods.some(
+    (pod) => pod.owner?.name === 'coredns' && pod.isReady && pod.isRunning,
+  );
+  const effect = hasReplica && isCovered(findings, outages) ? 'survived' : 'harmful';
+  return rate(effect, failure('Why do DNS lookups fail?', findings));
+}
+
+function* checkObjects(world: World): Generator<Concern> {
+  const { nodes, pods, services, storage = [], workloads } = world.state;
+  const check = (kind: string, one: { name: string; namespace: string }): Concern[] =>
+    rate('harmful', ask(world, `${kind}/${one.name}`, one.namespace));
+  for (const one of workloads) if (!one.custom) yield* check(one.kind, one);
+  for (const one of services) yield* check('service', one);
+  for (const one of pods) if (!one.owner || one.isOrphan) yield* check('pod', one);
+  for (const { claim } of storage) if (claim) yield* check('pvc', claim);
+  yield* rate('harmful', ask(world, 'namespaces'));
+  yield* rate('harmful', failure(QUESTION, whyApisUnavailable(world)));
+  for (const { isCordoned, name } of nodes)
+    if (isCordoned) yield* rate('survived', ask(world, `node/${name}`));
+}

@@ -1,0 +1,57 @@
+/*
+ * Answers `why cluster`, `why api` and `why etcd`, and says why something still works.
+ *
+ * Whether it works is the health observer's verdict, as it is for the sentence under the diagram.
+ * A failure goes to the rules. Otherwise the links say what carries the load, and their causes are
+ * the faults that it has survived.
+ *
+ * `wouldStop` follows the same paths again without each host, as they'd be after failover. No other
+ * text may give that away, because the page withholds it during a prediction.
+ *
+ * Left out: what an app itself calls, such as a database, and whether the survivors have capacity.
+ */
+import { checkEtcdLab } from '../../health/etcd.ts';
+import type { Health } from '../../health/health-shape.ts';
+import type { StateReader } from '../../state/index.ts';
+import { present } from '../finding.ts';
+import { inquire, type Inquiry } from '../subjects.ts';
+import type { WhyQuery } from '../why-shape.ts';
+import type { World } from '../world.ts';
+import { whyApiWorks } from './api.ts';
+import { findApp, whyAppWorks } from './app.ts';
+import { askAboutCluster } from './cluster.ts';
+import { whyEtcdWorks } from './etcd.ts';
+import { isEtcdLab } from './inquiries.ts';
+import { findApiOutage, findEtcdOutage } from './outages.ts';
+
+/** Returns a message if there's no such subject. */
+export function inquireWithHealth(
+  world: World,
+  read: StateReader,
+  query: WhyQuery,
+): Inquiry | string {
+  const { subject } = query;
+  const checkHealth = (): Health =>
+    isEtcdLab(world) ? { api: checkEtcdLab(world.cluster) } : read.checkHealth();
+  if (subject === 'cluster') return askAboutCluster(world, checkHealth());
+  if (subject === 'etcd' || (subject === 'api' && isEtcdLab(world)))
+    return findEtcdOutage(world) ?? whyEtcdWorks(world);
+  if (subject === 'api') return findApiOutage(world, checkHealth()) ?? whyApiWorks(world);
+  const inquiry = inquire(world, query);
+  if (typeof inquiry === 'string' || present(inquiry.findings).length > 0) return inquiry;
+  const app = inquiry.object && findApp(world, inquiry.object);
+  if (app) return whyAppWorks(world, app, checkHealth()) ?? inquiry;
+  const whole = wholeOf(world, subject);
+  if (whole === 'etcd' && !findEtcdOutage(world)) return whyEtcdWorks(world);
+  return whole === 'api' && !findApiOutage(world, checkHealth()) ? whyApiWorks(world) : inquiry;
+}
+
+/** What a component is part of, or a host that has a single job. */
+function wholeOf(world: World, subject: string): 'api' | 'etcd' | undefined {
+  const [name, component] = subject.split('/');
+  const host = world.host(name);
+  if (!host) return undefined;
+  const job = component ?? host.role;
+  if (job === 'etcd') return 'etcd';
+  return /apiserver|haproxy|keepalived|kubectl|balancer/.test(job) ? 'api' : undefined;
+}

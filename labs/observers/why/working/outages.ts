@@ -1,0 +1,148 @@
+/* Failures of the API, etcd and the app, summed up in the words of the sentence under the diagram. */
+import { checkEtcdLab, CLIENT_PORT, EtcdMembers } from '../../health/etcd.ts';
+import type { Health, HealthLevel, ServiceHealth } from '../../health/health-shape.ts';
+import { combine } from '../../health/outcome.ts';
+import { present, type Finding, type Findings } from '../finding.ts';
+import { whyNoApi } from '../rules/api-clients.ts';
+import { whyCallFails } from '../rules/dns.ts';
+import { whyBlocked } from '../rules/network.ts';
+import { whyEtcdFails } from '../rules/quorum.ts';
+import type { Inquiry } from '../subjects.ts';
+import type { World } from '../world.ts';
+import { whyLinksFail } from './host-faults.ts';
+import {
+  ask,
+  capitalize,
+  failure,
+  findingsOf,
+  findMainApp,
+  formatApp,
+  isCovered,
+  isEtcdLab,
+  isFailing,
+  withoutRepeats,
+} from './inquiries.ts';
+import { findApiPath, findClient, findQuorum } from './paths.ts';
+import { whyUnbuilt } from './unbuilt.ts';
+
+type Wording = readonly [question: string, state: string];
+
+const API: Partial<Record<HealthLevel, Wording>> = {
+  partial: ['Why do some API requests fail?', 'Some API requests fail'],
+  'read-only': ['Why is the API read-only?', 'The API is read-only'],
+  down: ['Why is the API down?', 'The API is down'],
+};
+const ETCD: Partial<Record<HealthLevel, Wording>> = {
+  partial: ['Why do some writes to etcd fail?', 'Some writes fail'],
+  'read-only': ['Why is etcd read-only?', 'etcd is read-only'],
+  down: ['Why do writes to etcd fail?', 'Writes fail'],
+};
+
+/** It's an outage even if no rule can explain it. */
+function outage(
+  [question, state]: Wording,
+  { reason, subject }: ServiceHealth,
+  findings: Findings,
+): Inquiry {
+  const text = `${state}${reason ? `: ${reason}` : ''}.`;
+  const otherwise = 'If something has just changed, ask again in a few seconds.';
+  return failure(
+    question,
+    findings.some(Boolean) ? findings : [{ text, place: subject, otherwise }],
+    text,
+  );
+}
+
+function doubt(world: World, what: string): Inquiry {
+  const text = `The lab can’t tell whether requests to ${what} succeed.`;
+  const otherwise = 'Send one, and then ask about that command.';
+  return failure(`Does ${what} work?`, [{ text, because: whyLinksFail(world), otherwise }], text);
+}
+
+export function findEtcdOutage(world: World): Inquiry | undefined {
+  const hosts = world.hostsOf('etcd');
+  if (!hosts.some((host) => host.hasRun('etcd'))) return whyUnbuilt(world, 'etcd');
+  const quorum = findQuorum(world);
+  const health = isEtcdLab(world) ? checkEtcdLab(world.cluster) : checkMembers(world);
+  const wording = ETCD[health.level];
+  if (!wording) {
+    // Every write waits for the leader's disk.
+    const slow = quorum && whyEtcdFails(world, quorum.leader);
+    if (slow) return failure('What’s wrong with etcd?', [slow]);
+    return quorum && health.level === 'up' ? undefined : doubt(world, 'etcd');
+  }
+  const findings = [
+    ...findingsOf(ask(world, health.subject)),
+    ...hosts.map((host) => whyEtcdFails(world, host)),
+    ...(isEtcdLab(world) ? hosts : []).flatMap((host) =>
+      whyBlocked(world, world.workstation, host, CLIENT_PORT),
+    ),
+  ];
+  return outage(wording, health, withoutRepeats(findings));
+}
+
+/** A member that's cut off is its API server's problem, as long as the others commit writes. */
+function checkMembers(world: World): ServiceHealth {
+  const etcd = new EtcdMembers(world.cluster);
+  const outcomes = etcd.all.map(({ process }) => etcd.check(process));
+  return (
+    etcd.checkQuorum() ??
+    outcomes.find(({ level }) => level === 'up' || level === 'read-only') ??
+    combine(outcomes)
+  );
+}
+
+export function findApiOutage(world: World, { api }: Health): Inquiry | undefined {
+  if (!api) return whyUnbuilt(world, 'kube-apiserver');
+  const { host = world.workstation } = findClient(world) ?? {};
+  const path = whyNoApi(world, host, 'kubectl');
+  const wording = API[api.level];
+  if (!wording) {
+    // The health observer leaves out authorization and overload.
+    const refusal = host === world.workstation ? ask(world, 'kubectl') : undefined;
+    const isUp = api.level === 'up' && findApiPath(world).servers.length > 0;
+    return refusal ?? (isUp ? undefined : doubt(world, 'the API'));
+  }
+  const etcd = findingsOf(findEtcdOutage(world));
+  // The way through each API server is a detour, if all of them end at etcd.
+  if (api.reason?.startsWith('etcd') && isCovered(path, etcd)) return outage(wording, api, etcd);
+  const own = path.length > 0 ? path : findingsOf(ask(world, api.subject));
+  const webhooks = api.reason?.includes('webhook') ? whyWebhooksFail(world) : [];
+  return outage(wording, api, withoutRepeats([...webhooks, ...own, ...etcd]));
+}
+
+function whyWebhooksFail(world: World): Finding[] {
+  return (world.state.apiServers ?? []).flatMap(({ host, webhooks = [] }) =>
+    webhooks.flatMap(({ failurePolicy, name, target }): Finding[] => {
+      const [namespace = '', service = ''] = target.split('/');
+      const because = whyCallFails(world, namespace, service, world.host(host)!);
+      const text = `The API server can’t call the webhook ${name}, whose failure policy is \`Fail\`.`;
+      return failurePolicy === 'Fail' && because.length > 0
+        ? [{ text, topic: 'webhooks', because }]
+        : [];
+    }),
+  );
+}
+
+export function findAppOutage(world: World, { app: health }: Health): Inquiry | undefined {
+  const app = findMainApp(world);
+  if (!app || !health?.isServed || !isFailing(health)) return undefined;
+  const { name, object, service } = app;
+  const [routed = [], own = []] = present([service, object]).map(({ kind, metadata }) =>
+    findingsOf(ask(world, `${kind}/${metadata.name}`, metadata.namespace)),
+  );
+  const port = service?.spec.ports?.[0]?.nodePort;
+  const blocked = world
+    .hostsOf('kube-proxy')
+    .flatMap((host) =>
+      port && host.role === 'worker' ? whyBlocked(world, world.workstation, host, port) : [],
+    );
+  const findings = [[...routed, ...blocked], own, findingsOf(ask(world, health.subject))].find(
+    (one) => one.length > 0,
+  );
+  const wording: Wording =
+    health.level === 'down'
+      ? [`Why is ${formatApp(name)} down?`, `${capitalize(formatApp(name))} is down`]
+      : [`Why do some ${name} requests fail?`, `Some ${name} requests fail`];
+  return outage(wording, health, withoutRepeats(findings ?? []));
+}

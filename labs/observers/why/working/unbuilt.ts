@@ -1,0 +1,49 @@
+/* A cluster that the reader hasn't finished building. */
+import { ADMIN_KUBECONFIG } from '../../state/configured-servers.ts';
+import type { Finding } from '../finding.ts';
+import { whyNotRunning } from '../rules/processes.ts';
+import type { Inquiry } from '../subjects.ts';
+import type { World } from '../world.ts';
+import { failure } from './inquiries.ts';
+
+export function whyUnbuilt(world: World, name: 'etcd' | 'kube-apiserver'): Inquiry {
+  const finding = findMissingStep(world, name);
+  return failure(`Why is there no ${name === 'etcd' ? name : 'API'} yet?`, [finding], finding.text);
+}
+
+function findMissingStep(world: World, name: 'etcd' | 'kube-apiserver'): Finding {
+  const { hosts } = world.sources;
+  const joining = whyJoining(world);
+  if (joining) return joining;
+  const server = hosts.find((host) => host.hasRun(name));
+  if (server) {
+    return {
+      text: `${server.name} has an API server, but kubectl has no kubeconfig for it.`,
+      place: world.workstation.name,
+      topic: 'authentication',
+      otherwise: `Copy \`/etc/kubernetes/admin.conf\` from ${server.name} to \`${ADMIN_KUBECONFIG}\`.`,
+    };
+  }
+  const first = hosts.find(({ planned }) => planned.includes(name));
+  const isEmpty = hosts.every((host) => host.isEmpty || !host.canBeNode);
+  const noun = name === 'etcd' ? 'etcd member' : 'API server';
+  const command = first?.role === 'etcd' ? 'kubeadm init phase etcd local' : 'kubeadm init';
+  return {
+    text: `${isEmpty ? 'The hosts are empty: no' : 'No'} ${noun} has started yet.`,
+    place: first?.name,
+    topic: 'manifests',
+    because: world
+      .hostsOf(name)
+      .filter((host) => !host.isEmpty)
+      .map((host) => whyNotRunning(world, host, name)),
+    otherwise: `\`${command}\` writes its static pod manifest.`,
+  };
+}
+
+export function whyJoining(world: World): Finding | undefined {
+  const host = world.sources.hosts.find((one) =>
+    /^(init|join)$/.test(one.process('kubeadm')?.argv[1] ?? ''),
+  );
+  const otherwise = 'Its output says what it’s waiting for.';
+  return host && { text: `kubeadm is setting up ${host.name}.`, place: host.name, otherwise };
+}
