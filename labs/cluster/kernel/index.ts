@@ -36,7 +36,7 @@ export { DatagramSocket, type Datagram } from './datagram-socket.ts';
 export { Disk, HEALTHY_SYNC_US, type DiskError } from './disk.ts';
 export type { DialError } from './handshake.ts';
 export { Host, type PodRange, type SpawnOptions } from './host.ts';
-export type { ChangeJournal, Journal, Notes } from './journal.ts';
+export type { ChangeJournal, ClientFacts, Journal, Notes } from './journal.ts';
 export { Kernel, type Panic } from './kernel.ts';
 export * from './limits.ts';
 export { LAN, LOOPBACK, type Link, type Netem } from './link.ts';

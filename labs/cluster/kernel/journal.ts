@@ -28,6 +28,30 @@ export interface Journal {
   noteProcess(process: Process): void;
 }
 
+/** What a command-line client knows about its own requests. A later note replaces a field. */
+export interface ClientFacts {
+  /** The path of kubectl's kubeconfig, whether or not the file exists. */
+  readonly kubeconfig?: string;
+  readonly namespace?: string;
+  /** kubectl's arguments, without its flags and what follows `--`. */
+  readonly operands?: readonly string[];
+  /** kubectl's server URL, or the `address:port` of the etcd member that a failed call went to. */
+  readonly server?: string | undefined;
+  /** How far kubectl got with its latest request. A stream is a watch, a log or an exec session. */
+  readonly stage?: 'kubeconfig' | 'request' | 'response' | 'stream';
+  /** The URL path of the latest request that isn't a stream. */
+  readonly path?: string;
+  /** The latest HTTP status, with the object that an API error is about. */
+  readonly status?:
+    { readonly code: number; readonly details?: { kind?: string; name?: string } } | undefined;
+  /** The gRPC code of the latest call that failed. */
+  readonly rpcCode?: string;
+  /** A hostname that didn't resolve. */
+  readonly unresolved?: string;
+  /** What was wrong with the server's certificate, unless the server refused the client's. */
+  readonly tls?: 'name' | 'unknown authority' | 'expired' | 'not yet valid' | 'refused' | undefined;
+}
+
 /** Where changes are noted for *Why?*, which nothing in the cluster reads either. */
 export interface ChangeJournal {
   /** Runs a fault or saves a file, so that its changes are noted although no process makes them. */
@@ -42,6 +66,8 @@ export interface ChangeJournal {
   noteObject(key: string, before?: object, after?: object): void;
   /** Called when a process starts to connect. */
   noteDial(process: Process, address: string, port: number): void;
+  /** `read` is called only for the reader's commands, and doesn't count as their work. */
+  noteClient(process: Process, read: () => ClientFacts): void;
   /** Called when a process writes to stderr. */
   noteError(process: Process, text: string): void;
   /** Called when a process starts, execs or exits. */

@@ -9,6 +9,7 @@ export interface Finding {
   /** A sentence that stands alone, for the summary. Set it if `text` would make a poor one. */
   readonly mechanism?: string | undefined;
   readonly place?: string | undefined;
+  readonly otherPlaces?: readonly string[] | undefined;
   readonly topic?: Topic | undefined;
   readonly evidence?: Evidence | undefined;
   /** The facts that lead to this one. */
@@ -33,6 +34,15 @@ export interface Cause {
 
 export const present = <T>(items: readonly (T | undefined)[]): T[] =>
   items.filter((item) => item !== undefined);
+
+/** The findings of the first rule that has any. */
+export function firstOf(...rules: (() => Findings)[]): Finding[] {
+  for (const rule of rules) {
+    const found = present(rule());
+    if (found.length > 0) return found;
+  }
+  return [];
+}
 
 export const causeOf = (origin: Origin | undefined, did: string): Cause | undefined =>
   origin && { did, origin };

@@ -3,14 +3,16 @@ import type { KubeObject, Node, PersistentVolumeClaim, Service } from '../../clu
 import type { ObservedHost } from '../state/hosts.ts';
 import type { ComponentName } from '../state/state-shape.ts';
 import { describeObject, keyOf } from './blame/objects.ts';
-import { present, type Findings } from './finding.ts';
+import { firstOf, present, type Findings } from './finding.ts';
 import { whyNoApi } from './rules/api-clients.ts';
-import { whyApiServerFails } from './rules/api-servers.ts';
+import { whyApiServerFails, whySomeCallsHang } from './rules/api-servers.ts';
 import { whyExpired } from './rules/certificates.ts';
 import { findFailedCommand, whyCommandFails } from './rules/commands.ts';
 import { whyWorkloadFails } from './rules/controllers.ts';
 import { whyFull } from './rules/disks.ts';
 import { whyHeld, whyNamespaceStays } from './rules/finalizers.ts';
+import { currentNamespace } from './rules/kubeconfigs.ts';
+import { whyRequestsHang } from './rules/kubectl.ts';
 import { whyCannotLead, whyNoLeader } from './rules/leases.ts';
 import { whyBackendsDown, whyBalancerFails, whySplitBrain } from './rules/load-balancers.ts';
 import {
@@ -21,6 +23,7 @@ import {
   whyNodeUnnoticed,
   whyUnderPressure,
 } from './rules/nodes.ts';
+import { observeApi, observeBlamed, observeComponent, observeObject } from './rules/observed.ts';
 import { whyCongested } from './rules/overload.ts';
 import { whyOrphaned, whyPodFails } from './rules/pods.ts';
 import { whyOff } from './rules/power.ts';
@@ -65,12 +68,12 @@ const KINDS = Object.entries({
 });
 const USAGE =
   'Ask about node/NAME, pod/NAME, deployment/NAME, service/NAME, pvc/NAME, namespace/NAME, ' +
-  'HOST/COMPONENT or command.';
+  'HOST/COMPONENT, cluster, api, etcd or command.';
 
 /** Returns a message if there's no such subject. */
 export function inquire(
   world: World,
-  { namespace = 'default', subject }: WhyQuery,
+  { namespace = currentNamespace(world), subject }: WhyQuery,
 ): Inquiry | string {
   const [first = '', name, ...rest] = subject.split('/');
   const host = world.host(first);
@@ -81,7 +84,12 @@ export function inquire(
   if (subject === 'nodes') {
     const findings = world.sources.stored
       .nodes()
-      .map((node) => whyNodeNotReady(world, node) ?? whyUnderPressure(world, node));
+      .map(
+        (node) =>
+          whyNodeNotReady(world, node) ??
+          whyNodeUnnoticed(world, node) ??
+          whyUnderPressure(world, node),
+      );
     return { question: 'Why aren’t all nodes healthy?', findings, healthy: 'Every node is Ready.' };
   }
   if (subject === 'namespaces') {
@@ -136,7 +144,13 @@ function askAboutKubectl(world: World): Inquiry | string {
     place: world.workstation.name,
     because,
   };
-  const findings = [because.length > 0 ? failure : whyCongested(world)];
+  const findings =
+    because.length > 0
+      ? [failure]
+      : firstOf(
+          () => whyRequestsHang(world),
+          () => [observeApi(world)],
+        );
   return {
     question: 'Why does kubectl fail?',
     findings,
@@ -148,15 +162,25 @@ function askAboutHost(world: World, host: ObservedHost): Inquiry {
   const node = findNode(world, host.name);
   if (node) return askAboutNode(world, node, host);
   const off = whyOff(world, host);
-  const parts = host.planned.filter((name) => world.component(host, name)?.status !== 'absent');
-  const findings = off
-    ? [off]
-    : [whyFull(world, host), ...parts.flatMap((name) => whyComponentFails(world, host, name))];
+  const findings = off ? [off] : [whyFull(world, host), ...whyPartsFail(world, host)];
   return {
     question: `What’s wrong with ${host.name}?`,
     findings,
     healthy: `${host.name} is on, and its components work.`,
   };
+}
+
+function whyPartsFail(world: World, host: ObservedHost): Findings {
+  const parts = host.planned.filter((name) => world.component(host, name)?.status !== 'absent');
+  // A standby that waits for another host's Lease says nothing about this host.
+  const whyPartFails = (name: ComponentName): Findings =>
+    name === 'kube-scheduler' || name === 'kube-controller-manager'
+      ? [whyCannotLead(world, host, name)]
+      : checkComponent(world, host, name);
+  return firstOf(
+    () => parts.flatMap(whyPartFails),
+    () => [observeBlamed(world, host.name)],
+  );
 }
 
 function askAboutNode(world: World, node: Node, host: ObservedHost | undefined): Inquiry {
@@ -174,19 +198,32 @@ function askAboutNode(world: World, node: Node, host: ObservedHost | undefined):
         whyUnderPressure(world, node) ?? (host && whyFull(world, host)),
         ...down,
       ];
-  return { question: `What’s wrong with ${name}?`, findings, healthy: `${name} is Ready.` };
+  const because = host && present(findings).length === 0 ? whyPartsFail(world, host) : [];
+  const text = `${name} is Ready, but that only means that its kubelet has reported no problem.`;
+  return {
+    question: `What’s wrong with ${name}?`,
+    findings: because.length > 0 ? [{ text, place: name, because }] : findings,
+    healthy: `${name} is Ready.`,
+  };
 }
 
 function askAboutComponent(world: World, host: ObservedHost, word: string): Inquiry | string {
   const names = host.components.filter((one) => world.component(host, one));
   const name = names.find((one) => [word, `kube-${word}`].includes(one));
   if (!name) return `${host.name} has no ${word}. It has ${names.join(', ')}.`;
-  const findings = whyComponentFails(world, host, name);
+  const findings = checkComponent(world, host, name);
   return {
     question: `What’s wrong with ${nameOf(host, name)}?`,
     findings,
     healthy: `${titleOf(host, name)} is working.`,
   };
+}
+
+function checkComponent(world: World, host: ObservedHost, name: ComponentName): Findings {
+  return firstOf(
+    () => whyComponentFails(world, host, name),
+    () => observeComponent(world, host, name),
+  );
 }
 
 function whyComponentFails(world: World, host: ObservedHost, name: ComponentName): Findings {
@@ -195,7 +232,10 @@ function whyComponentFails(world: World, host: ObservedHost, name: ComponentName
       return [whyEtcdFails(world, host) ?? whyExpired(world, host, name)];
     case 'kube-apiserver':
       return [
-        whyApiServerFails(world, host) ?? whyExpired(world, host, name) ?? whyCongested(world),
+        whyApiServerFails(world, host) ??
+          whyExpired(world, host, name) ??
+          whySomeCallsHang(world, host) ??
+          whyCongested(world),
       ];
     case 'kube-scheduler':
     case 'kube-controller-manager':
@@ -237,7 +277,7 @@ function askAboutObject(world: World, object: KubeObject): Inquiry {
   const inquiry = (findings: Findings, healthy: string): Inquiry => ({
     question: `What’s wrong with ${title}?`,
     object,
-    findings,
+    findings: present(findings).length > 0 ? findings : [observeObject(world, object)],
     healthy: `${title.replace('the', 'The')} ${healthy}.`,
   });
   switch (kind) {

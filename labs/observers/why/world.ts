@@ -2,6 +2,7 @@ import { parseTimestamp } from '../../cluster/api/index.ts';
 import type { Event, KubeObject, Pod } from '../../cluster/api/index.ts';
 import { EPOCH_SECONDS, SECOND, type Kernel } from '../../cluster/kernel/index.ts';
 import type { Cluster } from '../../topology/cluster.ts';
+import type { Health } from '../health/health-shape.ts';
 import { parseObject } from '../objects.ts';
 import type { ObservedHost } from '../state/hosts.ts';
 import type { StateReader, StateSources } from '../state/index.ts';
@@ -18,6 +19,8 @@ export class World {
   readonly cluster: Cluster;
   readonly kernel: Kernel;
   readonly state: ClusterState;
+  /** What the sentence under the diagram says. It's empty in a lab with only etcd. */
+  readonly health: Health;
   readonly sources: StateSources;
   readonly changes: ChangeLog;
   /** In an incident, the lab's setup plays the part of a colleague. */
@@ -30,6 +33,7 @@ export class World {
     this.cluster = cluster;
     this.kernel = cluster.kernel;
     this.state = read();
+    this.health = read.checkHealth();
     this.sources = read.sources;
     this.changes = cluster.kernel.changes as ChangeLog;
   }

@@ -68,6 +68,7 @@ function* fetchOne(
     body: makeWriter(process, target),
     head,
   });
+  process.kernel.changes?.noteClient(process, () => ({ status: { code: outcome.status } }));
   const isSilent = options.has('silent') || options.has('no-progress-meter');
   const isOnScreen = target === undefined && process.streams[1]?.terminal !== undefined;
   const hasBegun = !BAD_URL_CODES.includes(outcome.failure?.code ?? 0);

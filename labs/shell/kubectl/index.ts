@@ -77,6 +77,8 @@ export const kubectl: Program = function* (process, argv, env) {
   const session = new Session(process, env, chosen, command);
   const result = yield* command.run(session);
   if (typeof result === 'number') return result;
+  const { status } = result;
+  if (status) process.kernel.changes?.noteClient(process, () => ({ status }));
   yield* printFailure(process, session, result);
   return result.code;
 };

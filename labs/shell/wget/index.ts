@@ -73,6 +73,7 @@ function* download(tool: Tool, given: string): Task<number> {
     const answer = yield* fetchWithRetries(tool, url, place);
     if ('exitCode' in answer) return answer.exitCode;
     const { headers, status } = answer;
+    tool.process.kernel.changes?.noteClient(tool.process, () => ({ status: { code: status } }));
     const location = headers['location'] ?? headers['Location'];
     if (status >= 300 && status < 400 && location !== undefined) {
       yield* log(tool, `Location: ${location} [following]\n`);

@@ -290,6 +290,8 @@ export class EtcdClient {
     const { log, loggerName } = this.#options;
     if (!log) return;
     const { remote, local } = picked;
+    const { process } = this;
+    process.kernel.changes?.noteClient(process, () => ({ rpcCode: error.code, server: remote }));
     const auth = credentialsFor(this.endpoints[0] ?? '', this.#options.tls) ? 'tls' : 'insecure';
     const peer =
       remote === undefined

@@ -20,6 +20,17 @@ export function* lookUpHost(
   name: string,
   resolver?: ResolverConfig,
 ): Task<readonly string[] | LookUpError> {
+  const found = yield* search(process, name, resolver);
+  if (typeof found === 'string')
+    process.kernel.changes?.noteClient(process, () => ({ unresolved: name }));
+  return found;
+}
+
+function* search(
+  process: Process,
+  name: string,
+  resolver: ResolverConfig | undefined,
+): Task<readonly string[] | LookUpError> {
   if (/^\d+\.\d+\.\d+\.\d+$/.test(name)) return [name];
   const known = readHosts(process, name);
   if (known.length > 0) return known;

@@ -132,9 +132,13 @@ export function* clientHandshake(
     return { cause: 'not TLS', error: NOT_TLS_ERROR };
   }
   const { certificate: peer, alert } = answer.body as ServerHello;
-  const fault = isInsecure
-    ? undefined
-    : checkPeer(peer, serverName, authorities, connection.process);
+  const { process } = connection;
+  const fault = isInsecure ? undefined : checkPeer(peer, serverName, authorities, process);
+  process.kernel.changes?.noteClient(process, () => {
+    if (fault === undefined) return alert === undefined ? {} : { tls: 'refused' };
+    if (!isValidFor(peer, serverName)) return { tls: 'name' };
+    return { tls: verify(peer, authorities, wallSeconds(process)) };
+  });
   if (fault !== undefined) {
     return { cause: 'certificate', error: `tls: failed to verify certificate: ${fault}` };
   }

@@ -10,7 +10,13 @@ import {
   isCauseHidden,
   unmetered,
 } from '../../../cluster/kernel/index.ts';
-import type { ChangeJournal, Host, Kernel, Process } from '../../../cluster/kernel/index.ts';
+import type {
+  ChangeJournal,
+  ClientFacts,
+  Host,
+  Kernel,
+  Process,
+} from '../../../cluster/kernel/index.ts';
 import { baseName, LOGIN_ARGV, type Machine } from '../../../cluster/machine/index.ts';
 import type { Fault } from '../../../topology/fault.ts';
 import { setNewest } from '../../inside/recording/actions.ts';
@@ -47,7 +53,7 @@ export interface Changes {
 
 export type Change<Kind extends keyof Changes> = Origin & { readonly what: Changes[Kind] };
 
-export interface ClientRun {
+export interface ClientRun extends ClientFacts {
   readonly process: Process;
   readonly program: string;
   /** The end of what it wrote to stderr. */
@@ -141,6 +147,11 @@ export class ChangeLog implements ChangeJournal {
   noteError(process: Process, text: string): void {
     const run = this.clients.get(process);
     if (run) run.error = (run.error + text).slice(-ERROR_MAX_CHARS);
+  }
+
+  noteClient(process: Process, read: () => ClientFacts): void {
+    const run = this.clients.get(process);
+    if (run) unmetered(() => void Object.assign(run, read()));
   }
 
   noteDial(process: Process, address: string, port: number): void {

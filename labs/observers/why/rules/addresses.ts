@@ -67,7 +67,7 @@ export function whyNoAnswer(
   return present([...blocked, ...whyServerFails({ host, name })]);
 }
 
-function whyWrongAddress(
+export function whyWrongAddress(
   world: World,
   client: ObservedHost,
   { authority, blame }: Target,

@@ -19,6 +19,7 @@ import type { World } from '../world.ts';
 import { hostAt, resolve, whyNoAnswer, type Target } from './addresses.ts';
 import { whyApiServerFails } from './api-servers.ts';
 import { whyExpired } from './certificates.ts';
+import { KubeconfigFile } from './kubeconfigs.ts';
 import { whyBalancerFails } from './load-balancers.ts';
 import { whyForbidden } from './rbac.ts';
 
@@ -73,13 +74,14 @@ export function kubeconfigOf(host: ObservedHost, name: Client): string {
 
 function targetOf(world: World, host: ObservedHost, name: Client): Target | Finding {
   if (name === 'kube-proxy') return proxyTargetOf(world, host);
+  if (name === 'kubectl') {
+    const file = new KubeconfigFile(world, host);
+    return file.whyUnusable() ?? targetIn(file, file.settings.config?.server);
+  }
   const path = kubeconfigOf(host, name);
   // A daemon reads its kubeconfig only when it starts.
-  const readUs = (name !== 'kubectl' && host.process(name)?.startedAtUs) || Infinity;
-  const authority =
-    name === 'kubectl'
-      ? authorityOf(serverIn(host.machine, path)[0])
-      : serverOf(readFileAt(world, host, path, readUs));
+  const readUs = host.process(name)?.startedAtUs || Infinity;
+  const authority = serverOf(readFileAt(world, host, path, readUs));
   const blame = () => blameFile(world, host, path, (text) => serverOf(text) === authority, readUs);
   if (authority !== '') return { authority, blame };
   return {
@@ -88,6 +90,12 @@ function targetOf(world: World, host: ObservedHost, name: Client): Target | Find
     causes: [host.machine.files.isFile(path) ? blame() : blameMissing(world, host, path)],
     otherwise: `Read \`${path}\` on ${host.name}.`,
   };
+}
+
+/** The file isn't to blame for a server that a flag chose. */
+export function targetIn(file: KubeconfigFile, server: string | undefined): Target {
+  const blame = () => file.blame(({ config }) => config?.server === server);
+  return { authority: authorityOf(server), blame };
 }
 
 function proxyTargetOf(world: World, host: ObservedHost): Target {

@@ -1,33 +1,32 @@
 /* Why a request fails although it reaches an API server that's ready. */
-import { restConfigOf } from '../../../cluster/client/rest/kubeconfig.ts';
-import { resolvePath } from '../../../cluster/machine/index.ts';
+import { decodeCertificates, isValidFor, verify } from '../../../cluster/api/index.ts';
+import { splitServer, type RestConfig } from '../../../cluster/client/rest/rest.ts';
+import { wallSeconds } from '../../../cluster/net/tls/tls.ts';
 import { decodeJwt } from '../../../cluster/net/tls/jwt.ts';
 import { manifestPath } from '../../../topology/static-pods.ts';
-import { ADMIN_KUBECONFIG, flagOf } from '../../state/configured-servers.ts';
+import { flagOf } from '../../state/configured-servers.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import { blameConfig } from '../blame/configuration.ts';
 import { blameFile, readFileAt } from '../blame/files.ts';
-import { present, type Finding } from '../finding.ts';
+import { latestOf, present, type Finding } from '../finding.ts';
 import { blameDeletion, keyOf } from '../blame/objects.ts';
 import type { ClientRun } from '../recording/change-log.ts';
 import type { World } from '../world.ts';
+import type { KubeconfigFile } from './kubeconfigs.ts';
 import { whyBlocked } from './network.ts';
 import { titleOf, whyNotRunning } from './processes.ts';
 import { whyNoRuntime } from './runtime.ts';
 
 const NAME = 'kube-apiserver';
 const KUBELET_PORT = 10_250;
+const CERTIFICATE = '/etc/kubernetes/pki/apiserver.crt';
 const PUBLIC_KEY = '/etc/kubernetes/pki/sa.pub';
 
 /** A token is valid only where its issuer and its signing key are. */
-export function whyNotAuthenticated(
-  world: World,
-  client: ObservedHost,
-  run: ClientRun,
-): Finding | undefined {
-  if (!/Unauthorized|provide credentials/.test(run.error)) return undefined;
-  const config = restConfigOf(client.machine, kubeconfigUsedBy(run), '');
-  const { token } = typeof config === 'object' ? config : {};
+export function whyNotAuthenticated(world: World, file: KubeconfigFile, run: ClientRun): Finding {
+  const given = run.process.command.find((word) => word.startsWith('--token='))?.split('=')[1];
+  const { certificate, token: saved } = file.settings.config ?? {};
+  const token = given ?? saved;
   const { sub = '' } = ((token && decodeJwt(token)) || {}) as { sub?: string };
   const [, namespace, account] = /^system:serviceaccount:(.+):(.+)/.exec(sub) ?? [];
   const deletion = account && blameDeletion(world, keyOf('ServiceAccount', namespace, account));
@@ -61,57 +60,74 @@ export function whyNotAuthenticated(
       'account tokens were issued with.';
     return causes.length > 0 ? [{ text, place: `${host.name}/${NAME}`, causes }] : [];
   });
+  // A ServiceAccount's token was valid when it was issued, so saving it was no mistake.
+  const isOwn =
+    !account && !run.process.command.some((one) => /^--(token|user|context)=/.test(one));
+  const edit = file.blame(
+    ({ config }) => config?.token === token && config?.certificate?.serial === certificate?.serial,
+  );
   return {
     text: 'The API server doesn’t accept the client’s credentials.',
     topic: 'authentication',
     because,
+    causes: isOwn ? [edit] : [],
     otherwise: 'Its log says what’s wrong with them, in a line with `Unable to authenticate`.',
   };
 }
 
-function kubeconfigUsedBy({ process: { argv, cwd, env } }: ClientRun): string {
-  const named = /--kubeconfig[= ](\S+)/.exec(argv.join(' '))?.[1] ?? env['KUBECONFIG'];
-  return resolvePath(cwd, named ?? ADMIN_KUBECONFIG);
-}
+const DISTRUST = {
+  name: 'The address that kubectl uses isn’t among the names in the API server’s certificate.',
+  'unknown authority': 'The CA in kubectl’s kubeconfig didn’t sign the API server’s certificate.',
+};
 
-/** The client refuses the server's certificate. */
+/**
+ * kubectl refuses a server's certificate, because of a change on either side.
+ *
+ * @param seen What a command ran into. Without it, the files alone decide.
+ */
 export function whyNotTrusted(
   world: World,
-  client: ObservedHost,
-  run: ClientRun,
+  file: KubeconfigFile,
+  seen?: keyof typeof DISTRUST,
 ): Finding | undefined {
-  const isName = run.error.includes('certificate is valid for');
-  if (!isName && !run.error.includes('unknown authority')) return undefined;
-  const path = kubeconfigUsedBy(run);
-  const pattern = isName ? /^\s*server:.*/gm : /^\s*certificate-authority.*/gm;
-  const settingOf = (text = ''): string | undefined => text.match(pattern)?.join();
-  const now = settingOf(client.machine.files.read(path));
-  const edit = blameFile(
-    world,
-    client,
-    path,
-    (text) => text === undefined || settingOf(text) === now,
-  );
+  const refusals = world.hostsOf(NAME).flatMap((host) => {
+    const [process, pem] = [host.process(NAME), host.machine.files.read(CERTIFICATE)];
+    const check = (config: RestConfig | undefined, text = ''): typeof seen => {
+      const [certificate] = decodeCertificates(text);
+      if (!process || !certificate || !config || config.isInsecure) return undefined;
+      if (!isValidFor(certificate, config.serverName ?? splitServer(config.server).host))
+        return 'name';
+      const error = verify(certificate, config.authorities, wallSeconds(process));
+      return error === 'unknown authority' ? error : undefined;
+    };
+    const { config } = file.settings;
+    const problem = check(config, pem);
+    if (!problem || (seen && problem !== seen)) return [];
+    const cause = latestOf([
+      file.blame((settings) => check(settings.config, pem) === problem),
+      blameFile(world, host, CERTIFICATE, (text) => check(config, text) === problem),
+    ]);
+    return [{ cause, problem }];
+  });
+  const problem = seen ?? refusals[0]?.problem;
+  if (!problem) return undefined;
   return {
-    text: isName
-      ? 'The address that it uses isn’t among the names in the API server’s certificate.'
-      : 'The CA in its kubeconfig didn’t sign the API server’s certificate.',
+    text: DISTRUST[problem],
     topic: 'certificates',
-    causes: [edit],
-    otherwise: 'Compare the kubeconfig with `/etc/kubernetes/pki/apiserver.crt`.',
+    causes: refusals.map(({ cause }) => cause),
+    otherwise: `Compare the kubeconfig and kubectl’s flags with \`${CERTIFICATE}\`.`,
   };
 }
 
 /** `logs`, `exec` and `port-forward` make the API server connect to the pod's kubelet. */
 export function whyNoTunnel(
   world: World,
-  words: readonly string[],
-  namespace: string,
-  error: string,
+  { error, namespace, operands = [], process }: ClientRun,
 ): Finding | undefined {
-  if (!words.some((word) => /^(logs|exec|attach|port-forward|cp)$/.test(word))) return undefined;
+  if (!/^(logs|exec|attach|port-forward|cp)$/.test(process.command[1] ?? '')) return undefined;
   const isNamed = (name: string): boolean =>
-    words.some((word) => word.split('/').at(-1) === name) || error.includes(name);
+    operands.some((word) => word.split(':')[0]!.split('/').at(-1) === name) ||
+    error.includes(`/${name}/`);
   const pod = world.state.pods.find(
     (one) => one.namespace === namespace && (isNamed(one.name) || isNamed(one.owner?.name ?? '\n')),
   );

@@ -5,11 +5,12 @@ import { flagOf } from '../../state/configured-servers.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import { blameConfig, listSuspects } from '../blame/configuration.ts';
 import { blameFile } from '../blame/files.ts';
-import { present, quote, type Finding } from '../finding.ts';
+import { formatList, present, quote, type Finding } from '../finding.ts';
 import { findRecent, readComponentLog } from '../logs.ts';
 import type { World } from '../world.ts';
 import { whyNoAnswer } from './addresses.ts';
 import { whyExpired } from './certificates.ts';
+import { whyBlocked } from './network.ts';
 import { titleOf, whyNotRunning } from './processes.ts';
 import { whyEtcdFails } from './quorum.ts';
 
@@ -56,6 +57,33 @@ export function whyNoEtcd(world: World, host: ObservedHost): Finding[] {
   const isShown = isUnready && isCutOff && world.component(host, NAME)?.status === 'running';
   const evidence = isShown ? ([readyz, '[-]etcd'] as const) : undefined;
   return [{ text, place: `${host.name}/${NAME}`, topic: 'storage', evidence, because }];
+}
+
+/**
+ * gRPC spreads calls over its open connections, and notices a silent member only when a keepalive
+ * times out. Components retry and get by, so this explains only a request that isn't retried.
+ */
+export function whySomeCallsHang(world: World, host: ObservedHost): Finding | undefined {
+  const { ready = [] } = world.view<ApiServerView>(host, NAME)?.dependencies().etcd ?? {};
+  const silent = ready.flatMap(({ connection: { remote } }) => {
+    const member = world.host(remote.netns.host.name);
+    if (!member) return [];
+    const blocked = whyBlocked(world, host, member, remote.port);
+    const because = present([whyNotRunning(world, member, 'etcd'), ...blocked]);
+    return because.length > 0 ? [{ name: member.name, because }] : [];
+  });
+  if (silent.length === 0) return undefined;
+  const names = formatList(silent.map(({ name }) => name));
+  return {
+    text:
+      `${titleOf(host, NAME)} still sends some requests to ${names}, ` +
+      'over a connection that hasn’t timed out yet.',
+    mechanism: `An API server still sends some requests to ${names}, and gets no answer.`,
+    place: `${host.name}/${NAME}`,
+    topic: 'storage',
+    because: silent.flatMap(({ because }) => because),
+    next: 'An API server stops using an etcd member once its keepalive ping times out.',
+  };
 }
 
 /** Putting a manifest back doesn't change the address in it. */

@@ -1,38 +1,55 @@
-/* Why the reader's last command failed. Its error and its connections say where to start. */
-import type { KubeObject, Service } from '../../../cluster/api/index.ts';
+/* Why the reader's last command failed. What its client noted says where to start. */
+import type { Pod, Service } from '../../../cluster/api/index.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
-import { blameDeletion, keyOf } from '../blame/objects.ts';
-import { present, quote, type Finding } from '../finding.ts';
+import { blameDeletion } from '../blame/objects.ts';
+import { latestOf, present, quote, type Cause, type Finding } from '../finding.ts';
 import type { ClientRun } from '../recording/change-log.ts';
 import type { World } from '../world.ts';
 import { hostAt } from './addresses.ts';
-import { whyNoApi, whyNoApiAt } from './api-clients.ts';
-import { whyNotAuthenticated, whyNotTrusted, whyNoTunnel } from './api-requests.ts';
+import { whyNoApiAt } from './api-clients.ts';
 import { whyExpired } from './certificates.ts';
-import { whyWorkloadFails } from './controllers.ts';
-import { whyCallFails, whyNoDns } from './dns.ts';
-import { whyNamespaceStays } from './finalizers.ts';
+import { whyUnresolved } from './dns.ts';
 import { whyJoinFails } from './joins.ts';
+import { whyKubectlFails } from './kubectl.ts';
 import { whyBlocked } from './network.ts';
-import { whyCongested } from './overload.ts';
 import { whyPodFails } from './pods.ts';
 import { whyOff } from './power.ts';
 import { whyEtcdFails } from './quorum.ts';
-import { whyRefused } from './refusals.ts';
 import { whyNoRuntime } from './runtime.ts';
 import { whyServiceFails } from './services.ts';
-import { whyApisUnavailable } from './webhooks.ts';
 
-/** Errors that the API server or kubectl gives whatever state the cluster is in. */
-const OWN_MISTAKES = [
-  /unknown (command|flag|shorthand)|See 'kubectl|--help' for usage|must specify|required flag/,
-  /doesn't have a resource type|invalid argument|is invalid:|AlreadyExists|already exists/,
-];
+/** The gRPC codes with which a working etcd member turns a request down. */
+const RPC_REFUSALS = new Set([
+  'InvalidArgument',
+  'NotFound',
+  'AlreadyExists',
+  'PermissionDenied',
+  'FailedPrecondition',
+  'OutOfRange',
+  'Unauthenticated',
+]);
+const TLS_PROBLEMS: Readonly<Record<string, string>> = {
+  name: 'The address that the client uses isn’t among the names in the server’s certificate.',
+  'unknown authority': 'The client doesn’t trust the CA that signed the server’s certificate.',
+  refused: 'The server requires a client certificate that it trusts, and didn’t get one.',
+};
+
+/** Without `--fail`, curl exits with 0 whatever the response's status. */
+const hasHttpError = ({ program, status }: ClientRun): boolean =>
+  program === 'curl' && (status?.code ?? 0) >= 400;
+
+/** Whether a server handled the request, and had no trouble of its own with it. */
+const isAnswered = ({
+  program,
+  rpcCode = '',
+  status: { code } = { code: 0 },
+}: ClientRun): boolean =>
+  RPC_REFUSALS.has(rpcCode) || (code >= (program === 'kubectl' ? 200 : 400) && code < 500);
 
 /** The innermost client of the last line that failed, so `curl` rather than the `ssh` around it. */
 export function findFailedCommand(world: World): ClientRun | undefined {
   const failed = [...world.changes.clients.values()].filter(
-    ({ process }) => process.exit?.code !== 0,
+    (run) => run.process.exit?.code !== 0 || hasHttpError(run),
   );
   return failed.findLast(({ program }) => program !== 'ssh') ?? failed.at(-1);
 }
@@ -44,16 +61,12 @@ export function whyCommandFails(world: World, command: ClientRun): Finding {
   const line = lines.find((one) => one.includes('[ERROR ')) ?? lines.at(-1);
   const pod = host.podOf(process);
   const where = pod ? ` in the pod ${pod}` : host.role === 'workstation' ? '' : ` on ${host.name}`;
-  const text = process.exit
-    ? `${program}${where} failed${line ? `: ${quote(line)}` : ''}.`
-    : `${program}${where} is still waiting.`;
-  if (OWN_MISTAKES.some((one) => one.test(error)) && program === 'kubectl') {
-    return {
-      text,
-      place: host.name,
-      otherwise: 'That’s about the command itself, and not about the cluster’s health.',
-    };
-  }
+  const result = hasHttpError(command)
+    ? `got a response with the HTTP status ${command.status!.code}`
+    : process.exit
+      ? `failed${line ? `: ${quote(line)}` : ''}`
+      : 'is still waiting';
+  const text = `${program}${where} ${result}.`;
   const because =
     program === 'kubectl'
       ? whyKubectlFails(world, host, command)
@@ -62,105 +75,41 @@ export function whyCommandFails(world: World, command: ClientRun): Finding {
         : program === 'crictl'
           ? present([whyNoRuntime(world, host)])
           : whyDialsFail(world, host, command);
-  const otherwise = 'The lab finds no fault on its way through the cluster, so go by its error.';
-  return { text, place: host.name, because, otherwise };
+  return { text, place: host.name, because, otherwise: adviceFor(command) };
 }
 
-function whyKubectlFails(world: World, host: ObservedHost, command: ClientRun): Finding[] {
-  const { error, process } = command;
-  const words = process.command.length > 0 ? process.command : process.argv;
-  const namespace = /--namespace=(\S+)/.exec(words.join(' '))?.[1] ?? 'default';
-  const refused = whyRefused(world, error, { metadata: { namespace } } as KubeObject);
-  if (refused.length > 0) return refused;
-  const [, resource, name] = /\(NotFound\): (\w+)\S* "([^"]+)" not found/.exec(error) ?? [];
-  if (resource) {
-    const keys = [...world.changes.read('object').keys()];
-    const key =
-      keys.find((one) => one.endsWith(`/${name}`) && one.includes(`/${resource}/`)) ??
-      `/registry/${resource}/${namespace}/${name}`;
-    const otherwise = 'Check its name and its namespace.';
-    return [
-      {
-        text: `There’s no such object as ${name}.`,
-        causes: [blameDeletion(world, key)],
-        otherwise,
-      },
-    ];
+/** That no rule applies doesn't show that the cluster is healthy. */
+function adviceFor(run: ClientRun): string {
+  if (!run.process.exit) return 'None of the lab’s rules explains what it’s waiting for.';
+  if (isAnswered(run)) return 'The server answered, so check what the command asked for.';
+  return /^(kubectl|etcdctl|curl|wget)$/.test(run.program) && !run.dials.size && !run.unresolved
+    ? 'It stopped before it sent a request, so check the command and the files that it reads.'
+    : 'None of the lab’s rules explains this failure, so start from its error.';
+}
+
+function whyDialsFail(world: World, host: ObservedHost, run: ClientRun): Finding[] {
+  const { dials, process, program, server, tls = '' } = run;
+  if (isAnswered(run)) return [];
+  const operands = process.argv.slice(1).map((word) => word.replace(/^\w+@/, ''));
+  // These two ask a nameserver themselves, and not through the resolver.
+  const asked = /^(nslookup|dig)$/.test(program)
+    ? operands.find((word) => /^[a-z]/.test(word))
+    : run.unresolved;
+  if (asked && dials.size === 0) return whyUnresolved(world, host, process, asked);
+  if (dials.size === 0) {
+    const [named] = present(operands.map((one) => world.host(one) ?? hostAt(world, host, one)));
+    if (!named || !/^(ping|ssh|scp|nc)$/.test(program)) return [];
+    const port = program === 'ping' ? 0 : 22;
+    return present([whyOff(world, named), ...whyBlocked(world, host, named, port)]);
   }
-  const [dialed] = command.dials;
-  const isUsual =
-    host.role === 'workstation' &&
-    !/--(kubeconfig|server|context)/.test(words.join(' ')) &&
-    !process.env['KUBECONFIG'];
-  const path = isUsual
-    ? whyNoApi(world, host, 'kubectl')
-    : dialed
-      ? whyNoApiAt(world, host, { authority: dialed, blame: () => undefined }, 'kubectl')
-      : [];
-  if (path.length > 0) return path;
-  const specific =
-    whyNoTunnel(world, words, namespace, error) ??
-    whyNotAuthenticated(world, host, command) ??
-    whyNotTrusted(world, host, command) ??
-    whyWaitFails(world, words, namespace);
-  if (specific) return [specific];
-  return /ServiceUnavailable|unable to handle|not available/.test(error)
-    ? whyApisUnavailable(world)
-    : present([whyCongested(world)]);
-}
-
-/** For `rollout status`, `wait` and a `delete` that doesn't return. */
-function whyWaitFails(
-  world: World,
-  words: readonly string[],
-  namespace: string,
-): Finding | undefined {
-  const operands = words
-    .slice(1)
-    .filter((word) => !word.startsWith('-'))
-    .flatMap((word) => word.split(/[ /]/));
-  if (!/^(rollout|wait|delete|exec|logs)$/.test(operands[0] ?? '')) return undefined;
-  const isNamed = ({ metadata }: KubeObject): boolean =>
-    operands.includes(metadata.name!) && (metadata.namespace ?? namespace) === namespace;
-  const { owners, pods } = world.sources.stored;
-  const [workload, pod, space] = [
-    owners().find(isNamed),
-    pods().find(isNamed),
-    world.objects('namespaces/').find(isNamed),
-  ];
-  return (
-    (workload && whyWorkloadFails(world, workload)) ??
-    (pod && whyPodFails(world, pod)) ??
-    (space && whyNamespaceStays(world, space))
-  );
-}
-
-function whyDialsFail(world: World, host: ObservedHost, command: ClientRun): Finding[] {
-  const { process } = command;
-  const pod = world.sources.stored
-    .pods()
-    .find(({ metadata }) => metadata.name === host.podOf(process));
-  const dials = [...command.dials];
-  const named = world.host(
-    process.argv
-      .slice(1)
-      .find((word) => world.host(word.replace(/^\w+@/, '')))
-      ?.replace(/^\w+@/, ''),
-  );
-  if (dials.length === 0 && named)
-    return present([whyOff(world, named), ...whyBlocked(world, host, named, 22)]);
-  if (dials.length === 0 && pod) {
-    const [, name = '', scope = pod.metadata.namespace!] =
-      /^(?:https?:\/\/)?([a-z][\w-]*)(?:\.([a-z][\w-]*))?/.exec(
-        process.argv.findLast((word) => /^[a-z]/.test(word)) ?? '',
-      ) ?? [];
-    const dns = whyNoDns(world, pod, host);
-    if (dns.length > 0 || world.has(keyOf('Service', scope, name))) return dns;
-    const [deleted] = whyCallFails(world, scope, name, host);
-    const text = `DNS is working, but the namespace ${scope} has no Service named ${name}.`;
-    return [deleted ?? { text, topic: 'dns', otherwise: 'Check the name and the namespace.' }];
-  }
-  return dials.flatMap((authority) => whyDialFails(world, host, authority));
+  // etcdctl connects to every endpoint, but only its `endpoint` commands need them all.
+  const isToOne = server && !process.command[1]?.startsWith('endpoint');
+  const own = isToOne ? whyDialFails(world, host, server) : [];
+  if (own.length > 0) return own;
+  const text = TLS_PROBLEMS[tls];
+  const otherwise = 'Check the address, and the CA and certificate that the command was given.';
+  if (text) return [{ text, topic: 'certificates', otherwise }];
+  return [...dials].flatMap((authority) => whyDialFails(world, host, authority));
 }
 
 export function whyDialFails(world: World, client: ObservedHost, authority: string): Finding[] {
@@ -173,7 +122,7 @@ export function whyDialFails(world: World, client: ObservedHost, authority: stri
       const text = `The Service ${direct.metadata.name} has no port ${port}.`;
       return [{ text, topic: 'services', otherwise: 'Its ports are in `kubectl get services`.' }];
     }
-    if (client.canBeNode) return present([whyServiceFails(world, direct, client)]);
+    if (client.canBeNode) return present([whyServiceFails(world, direct, client, port)]);
     const text = `${address} is a cluster IP, which exists only in the nodes’ iptables rules.`;
     return [
       {
@@ -193,22 +142,50 @@ export function whyDialFails(world: World, client: ObservedHost, authority: stri
         spec.containers.some(({ ports = [] }) => ports.some((one) => one.containerPort === port))),
   );
   const host = server ?? world.host(pod?.spec.nodeName);
-  if (!host) return [];
+  if (!host) return [whyAddressUnused(world, address)];
   const path = present([whyOff(world, host), ...whyBlocked(world, client, host, port)]);
   if (path.length > 0) return path;
   const exposed = services().find(({ spec }: Service) =>
     spec.ports?.some(({ nodePort }) => nodePort === port),
   );
-  if (exposed) return present([whyServiceFails(world, exposed, host)]);
+  const inner = exposed?.spec.ports?.find(({ nodePort }) => nodePort === port)?.port;
+  if (exposed) return present([whyServiceFails(world, exposed, host, inner)]);
   if (!pod && port !== 2379 && !host.machine.netns.listeners.has(port)) {
     const otherwise = 'Check the port, and whether the pod or service that used it still exists.';
-    return [
-      { text: `Nothing listens on port ${port} of ${host.name}.`, place: host.name, otherwise },
-    ];
+    const text = `Nothing listens on port ${port} of ${host.name}.`;
+    const cause = blameFormerOwner(world, ({ spec }) =>
+      spec?.containers
+        ? spec.hostNetwork &&
+          spec.nodeName === host.name &&
+          spec.containers.some(({ ports }) => ports?.some((one) => one.containerPort === port))
+        : spec?.ports?.some(({ nodePort }) => nodePort === port),
+    );
+    return [{ text, place: host.name, causes: [cause], otherwise }];
   }
   return present([
     port === 2379
       ? (whyEtcdFails(world, host) ?? whyExpired(world, host, 'etcd'))
       : pod && whyPodFails(world, pod),
   ]);
+}
+
+function whyAddressUnused(world: World, address: string): Finding {
+  const cause = blameFormerOwner(
+    world,
+    ({ spec, status }) => spec?.clusterIP === address || status?.podIP === address,
+  );
+  const text = `No host, pod or Service has the IP address ${address}.`;
+  return { text, causes: [cause], otherwise: 'Check the address. A new pod gets a new one.' };
+}
+
+type Listener = { spec?: Partial<Pod['spec'] & Service['spec']>; status?: Pod['status'] };
+
+/** The deletion of the pod or Service that had an address or a port. */
+function blameFormerOwner(world: World, hadIt: (one: Listener) => unknown): Cause | undefined {
+  const causes = [...world.changes.read('object')].map(([key, changes]) => {
+    const { before } = changes.at(-1)!.what;
+    const isGone = /^(Pod|Service)$/.test(before?.kind ?? '') && !world.has(key);
+    return isGone && hadIt(before as Listener) ? blameDeletion(world, key) : undefined;
+  });
+  return latestOf(causes);
 }

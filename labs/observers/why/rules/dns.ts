@@ -1,6 +1,6 @@
 /* Why a pod can't resolve a name, or reach what it calls. */
 import type { KubeObject, Pod, Service } from '../../../cluster/api/index.ts';
-import { SECOND } from '../../../cluster/kernel/index.ts';
+import { SECOND, type Process } from '../../../cluster/kernel/index.ts';
 import { processEnvironmentOf } from '../../../cluster/machine/index.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import { blameFile } from '../blame/files.ts';
@@ -9,6 +9,7 @@ import { blameError } from '../blame/workloads.ts';
 import { present, quote, type Finding } from '../finding.ts';
 import { findRecent, readPodLog } from '../logs.ts';
 import type { World } from '../world.ts';
+import { whyWrongAddress } from './addresses.ts';
 import { whyPodLacksApi } from './pod-clients.ts';
 import { selectPods, whyServiceFails } from './services.ts';
 
@@ -52,6 +53,48 @@ export function whyCallFails(
   return deletion
     ? [{ text: `The Service ${name} doesn’t exist.`, topic: 'dns', evidence, causes: [deletion] }]
     : [];
+}
+
+/** For a name that a command looked up, in a pod or on a host. */
+export function whyUnresolved(
+  world: World,
+  host: ObservedHost,
+  process: Process,
+  hostname: string,
+): Finding[] {
+  const { pods, services } = world.sources.stored;
+  // Pods in different namespaces may share a name.
+  const namesakes = pods().filter(
+    ({ metadata, spec }) => metadata.name === host.podOf(process) && spec.nodeName === host.name,
+  );
+  const pod =
+    namesakes.find(({ status }) => process.netns.holds(status?.podIP ?? '')) ?? namesakes[0];
+  const [name = '', scope = pod?.metadata.namespace ?? '', zone] = hostname.split('.');
+  const other = services().find(({ metadata }) => metadata.name === name)?.metadata.namespace;
+  if (!pod) {
+    const text = `${host.name} doesn’t use the cluster’s DNS, so it can’t resolve a Service’s name.`;
+    if (other) return [{ text, topic: 'dns', otherwise: 'Send the request from a pod.' }];
+    const unknown = whyWrongAddress(
+      world,
+      host,
+      { authority: hostname, blame: () => undefined },
+      '',
+    );
+    return [{ ...unknown, otherwise: 'Check the name, and `/etc/hosts`.' }];
+  }
+  const dns = whyNoDns(world, pod, host);
+  if (dns.length > 0) return dns;
+  const service = world.object<Service>(keyOf('Service', scope, name));
+  // A headless Service has a record only for each ready endpoint.
+  if (service && service.spec.clusterIP !== 'None') return [];
+  const found = whyCallFails(world, scope, name, host);
+  const isInCluster = zone === 'svc' || world.has(keyOf('Namespace', undefined, scope));
+  if (service || found.length > 0 || !isInCluster) return found;
+  const text = `DNS is working, but the namespace ${scope} has no Service named ${name}.`;
+  const otherwise = other
+    ? `There’s one in ${other}, which is \`${name}.${other}\` from here.`
+    : 'Check the name and the namespace.';
+  return [{ text, topic: 'dns', otherwise }];
 }
 
 export function whyNoDns(world: World, pod: Pod, host: ObservedHost): Finding[] {

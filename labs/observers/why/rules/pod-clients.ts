@@ -8,7 +8,7 @@ import { readPodLog } from '../logs.ts';
 import type { World } from '../world.ts';
 import { whyApiServerFails } from './api-servers.ts';
 import { whyForbidden } from './rbac.ts';
-import { whyStaleRules } from './service-rules.ts';
+import { whyApiEndpointsFail, whyStaleRules } from './service-rules.ts';
 
 const DENIED = /forbidden: User/;
 const CUT_OFF =
@@ -45,5 +45,7 @@ function whyNoWayToApi(world: World, host: ObservedHost): Finding[] {
   const service = world.object<Service>(keyOf('Service', 'default', 'kubernetes'));
   const servers = world.hostsOf('kube-apiserver').map((one) => whyApiServerFails(world, one));
   if (servers.every(Boolean)) return present(servers);
-  return present([service && whyStaleRules(world, service, host)]);
+  if (!service) return [];
+  const stale = whyStaleRules(world, service, host);
+  return stale ? [stale] : whyApiEndpointsFail(world, service, host);
 }

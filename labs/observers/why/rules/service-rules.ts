@@ -1,10 +1,15 @@
 /* Why one node doesn't forward a Service's traffic: its iptables rules, or the way to the pods. */
 import type { Pod, Service } from '../../../cluster/api/index.ts';
+import { UNKNOWN, type Outcome } from '../../health/outcome.ts';
+import { checkBackends, checkService, NO_RULES } from '../../health/service.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
+import { proxyRulesOn } from '../../state/services.ts';
 import { blameField, sourceOf, templateOf } from '../blame/objects.ts';
 import { distinct, type Finding } from '../finding.ts';
 import type { World } from '../world.ts';
+import { whyNoAnswer } from './addresses.ts';
 import { whyNoApi } from './api-clients.ts';
+import { whyApiServerFails } from './api-servers.ts';
 import { whyBlocked } from './network.ts';
 import { findNode } from './nodes.ts';
 import { titleOf, whyNotRunning } from './processes.ts';
@@ -106,4 +111,46 @@ export function whyPodsUnreachable(
   });
   const text = `${from.name} forwards requests to pods on other nodes, and can’t reach them all.`;
   return because.length > 0 ? [{ text, place: from.name, because }] : [];
+}
+
+const ruleOn = ({ machine }: ObservedHost, { spec }: Service, port = spec.ports?.[0]?.port) =>
+  proxyRulesOn(machine)?.find((one) => one.address === spec.clusterIP && one.port === port);
+
+/** What the health observer predicts for a Service's requests. It follows only TCP. */
+export function checkRequests(
+  world: World,
+  service: Service,
+  from?: ObservedHost,
+  port = service.spec.ports?.[0]?.port,
+): Outcome {
+  const { clusterIP } = stateOf(world, service);
+  const { protocol } = service.spec.ports?.find((one) => one.port === port) ?? {};
+  if (!clusterIP || !port || protocol !== 'TCP') return UNKNOWN;
+  if (!from) return checkService(world.sources.hosts, clusterIP, port);
+  const rule = ruleOn(from, service, port);
+  return rule ? checkBackends(from.machine.netns, rule.backends) : NO_RULES;
+}
+
+/** Each API server lists itself in the Service `kubernetes`, and no probe checks the way there. */
+export function whyApiEndpointsFail(
+  world: World,
+  service: Service,
+  from?: ObservedHost,
+): Finding[] {
+  const { name, namespace } = service.metadata;
+  if (name !== 'kubernetes' || namespace !== 'default') return [];
+  const clients = (from ? [from] : world.hostsOf('kube-proxy')).filter((one) => one.machine.isOn);
+  const findings = clients.flatMap((client) =>
+    (ruleOn(client, service)?.backends ?? []).map(({ address, port }): Finding | undefined => {
+      const target = { authority: `${address}:${port}`, blame: () => undefined };
+      const because = whyNoAnswer(world, client, target, ['kube-apiserver'], ({ host }) => [
+        whyApiServerFails(world, host),
+      ]);
+      const text =
+        `The Service still leads to the API server at ${address}, ` +
+        `and requests from ${client.name} fail there.`;
+      return because.length > 0 ? { text, topic: 'services', because } : undefined;
+    }),
+  );
+  return distinct(findings);
 }

@@ -24,7 +24,12 @@ import { causeOf, formatList, latestOf, present, type Cause, type Finding } from
 import type { World } from '../world.ts';
 import { whyNoController, whyPodsFail, whyWorkloadFails } from './controllers.ts';
 import { whyPodLacksApi } from './pod-clients.ts';
-import { whyNodesMissOut, whyPodsUnreachable } from './service-rules.ts';
+import {
+  checkRequests,
+  whyApiEndpointsFail,
+  whyNodesMissOut,
+  whyPodsUnreachable,
+} from './service-rules.ts';
 
 export function selectPods(
   world: World,
@@ -48,11 +53,15 @@ export const stateOf = (world: World, { metadata }: Service): ServiceState =>
     ({ name, namespace }) => name === metadata.name && namespace === metadata.namespace,
   )!;
 
-/** @param from The node whose rules a request goes through. Default: every node */
+/**
+ * @param from The node whose rules a request goes through. Default: every node
+ * @param port The Service's port that it goes to. Default: the first TCP port
+ */
 export function whyServiceFails(
   world: World,
   service: Service,
   from?: ObservedHost,
+  port?: number,
 ): Finding | undefined {
   const { name, namespace } = service.metadata;
   const find = (): Finding | undefined => {
@@ -86,18 +95,21 @@ export function whyServiceFails(
     );
     const because = present([
       whyStaleEndpoints(world, service, pods),
-      whyPortClosed(world, service, serving),
+      whyPortClosed(world, service, serving, port),
+      ...whyApiEndpointsFail(world, service, from),
       ...whyPodsFail(world, serving),
       ...whyNodesMissOut(world, service, serving, from),
       ...(from ? [from] : world.hostsOf('kube-proxy')).flatMap((host) =>
         whyPodsUnreachable(world, service, serving, host),
       ),
     ]);
-    return because.length > 0
-      ? { text: `Requests to ${describeObject(service)} can fail.`, place, because }
-      : undefined;
+    if (because.length === 0) return undefined;
+    const isTotal = checkRequests(world, service, from, port).level === 'down';
+    const which = port && service.spec.ports!.length > 1 ? `port ${port} of ` : '';
+    const text = `Requests to ${which}${describeObject(service)} ${isTotal ? 'fail' : 'can fail'}.`;
+    return { text, place, because };
   };
-  return world.once(`service ${namespace}/${name}${from ? ` ${from.name}` : ''}`, find, undefined);
+  return world.once(`service ${namespace}/${name} ${from?.name} ${port}`, find, undefined);
 }
 
 function whyNoEndpoints(world: World, service: Service, pods: readonly Pod[]): Finding[] {
@@ -188,38 +200,47 @@ function whyStaleEndpoints(
   return because.length > 0 ? { text, topic: 'controllers', because } : undefined;
 }
 
-export function targetPortOf({ spec }: Service, pod: Pod): number | undefined {
-  const {
-    port,
-    protocol = 'TCP',
-    targetPort = port,
-  } = spec.ports?.find((one) => (one.protocol ?? 'TCP') === 'TCP') ?? {};
-  if (typeof targetPort !== 'string' || protocol !== 'TCP') return targetPort as number | undefined;
+function targetOf({ spec }: Service, port?: number): number | string | undefined {
+  const found = spec.ports?.find(
+    (one) => (one.protocol ?? 'TCP') === 'TCP' && one.port === (port ?? one.port),
+  );
+  return found?.targetPort ?? found?.port;
+}
+
+export function targetPortOf(service: Service, pod: Pod, port?: number): number | undefined {
+  const targetPort = targetOf(service, port);
+  if (typeof targetPort !== 'string') return targetPort;
   return pod.spec.containers
     .flatMap(({ ports = [] }) => ports)
     .find(({ name }) => name === targetPort)?.containerPort;
 }
 
-function whyPortClosed(world: World, service: Service, pods: readonly Pod[]): Finding | undefined {
-  const closed = pods.filter((pod) => {
-    const sandbox = world
-      .host(pod.spec.nodeName)
-      ?.runningPods.find(({ podUid }) => podUid === pod.metadata.uid);
-    const port = targetPortOf(service, pod);
-    return (
-      sandbox &&
-      port !== undefined &&
-      !sandbox.netns.listeners.has(port) &&
-      !sandbox.netns.datagramSockets.has(port) &&
-      !world.podState(pod).placeholders
-    );
-  });
+function isClosed(world: World, service: Service, pod: Pod, servicePort?: number): boolean {
+  const sandbox = world
+    .host(pod.spec.nodeName)
+    ?.runningPods.find(({ podUid }) => podUid === pod.metadata.uid);
+  if (!sandbox || world.podState(pod).placeholders) return false;
+  const port = targetPortOf(service, pod, servicePort);
+  if (port === undefined) return targetOf(service, servicePort) !== undefined;
+  return !sandbox.netns.listeners.has(port) && !sandbox.netns.datagramSockets.has(port);
+}
+
+function whyPortClosed(
+  world: World,
+  service: Service,
+  pods: readonly Pod[],
+  servicePort?: number,
+): Finding | undefined {
+  const closed = pods.filter((pod) => isClosed(world, service, pod, servicePort));
   const [pod] = closed;
   if (!pod) return undefined;
   const starved = whyPodLacksApi(world, pod, world.host(pod.spec.nodeName)!);
   if (starved) return starved;
-  const port = targetPortOf(service, pod);
-  const names = formatList(closed.slice(0, 3).map(({ metadata }) => metadata.name!));
+  const port = targetPortOf(service, pod, servicePort) ?? targetOf(service, servicePort);
+  const all = closed.map(({ metadata }) => metadata.name!);
+  const names = formatList(all.length > 3 ? [...all.slice(0, 2), `${all.length - 2} more`] : all);
+  const problem =
+    typeof port === 'string' ? `no port is named \`${port}\`` : `nothing listens on port ${port}`;
   const isStranger =
     closed.length < pods.length &&
     pods.every(
@@ -248,14 +269,16 @@ function whyPortClosed(world: World, service: Service, pods: readonly Pod[]): Fi
         }),
         blameField(world, service, {
           name: `the target port ${port}`,
-          read: ({ spec }) => spec.ports?.map((one) => one.targetPort ?? one.port),
+          read: (version) => targetOf(version, servicePort),
         }),
       ];
   return {
-    text:
-      `It ${isStranger ? 'also selects' : 'forwards to'} ${names}, ` +
-      `where nothing listens on port ${port}.`,
+    text: `It ${isStranger ? 'also selects' : 'forwards to'} ${names}, where ${problem}.`,
+    mechanism:
+      `The Service ${service.metadata.name} sends ${closed.length < pods.length ? 'some' : 'all'} ` +
+      `requests to ${closed.length > 1 ? 'pods' : 'a pod'} where ${problem}.`,
     place: `Pod/${pod.metadata.name}`,
+    otherPlaces: all.slice(1).map((name) => `Pod/${name}`),
     topic: 'services',
     evidence: [`kubectl describe ${argumentsOf(service)}`, 'TargetPort'],
     causes: [latestOf(candidates)],

@@ -21,7 +21,13 @@ import {
   type RestClient,
   type RestOptions,
 } from '../../../cluster/client/rest/rest.ts';
-import { loadModule, SECOND, sleep, type Task } from '../../../cluster/kernel/index.ts';
+import {
+  loadModule,
+  SECOND,
+  sleep,
+  type ClientFacts,
+  type Task,
+} from '../../../cluster/kernel/index.ts';
 import { connectionFailure, Failure, statusFailure } from '../cli/failure.ts';
 
 const WATCH_RETRIES = 10;
@@ -103,6 +109,7 @@ export class Client {
   *#watchOnce(path: string, query: Query, accept?: string): Task<NextEvent | Failure> {
     const whole = { ...query, ...this.#timeoutQuery(), watch: 'true' };
     const options = { query: whole, ...(accept !== undefined && { accept }) };
+    this.#note({ stage: 'stream' });
     const watch = yield* openWatch(this.#rest, path, options);
     yield* this.#log('GET', path, options, { status: isStatus(watch) ? watch.code : 200 }, 0);
     if (watch instanceof RestError) return connectionFailure(watch, this.server);
@@ -126,6 +133,7 @@ export class Client {
    */
   *stream(path: string, query: Query): Task<(() => Task<string | Failure | undefined>) | Failure> {
     const startUs = this.#rest.process.nowUs;
+    this.#note({ stage: 'stream' });
     const opened = yield* this.#rest.open('GET', path, { query });
     if (opened instanceof RestError) return connectionFailure(opened, this.server);
     const next = function* (): Task<Frame | Failure> {
@@ -163,6 +171,7 @@ export class Client {
    * Source: client-go tools/remotecommand/fallback.go, transport/spdy
    */
   *openUpgradedStream(path: string): Task<HttpStream | Failure> {
+    this.#note({ stage: 'stream' });
     let refusal = new Failure('');
     for (const method of ['GET', 'POST'] as const) {
       const startUs = this.#rest.process.nowUs;
@@ -172,6 +181,7 @@ export class Client {
       if (isStreamEnd(first)) return new Failure(describeStreamEnd(first, stream).text);
       const status = first.response?.status ?? 0;
       yield* this.#log(method, path, { isUpgrade: true }, { ...first.response, status }, startUs);
+      this.#note({ status: { code: status } });
       if (status === 101) return stream;
       const body = typeof first.data === 'string' ? first.data : '';
       const value = decodeJson(body);
@@ -187,11 +197,13 @@ export class Client {
     const startUs = process.nowUs;
     const query = { ...call.query, ...this.#timeoutQuery() };
     const timeoutUs = this.#limit?.us ?? call.timeoutUs;
+    this.#note({ stage: 'request', path });
     const result = yield* this.#rest.request(method, path, { ...call, query, timeoutUs });
     if (result instanceof RestError) {
       yield* this.#log(method, path, { ...call, query }, { status: 0 }, startUs);
       return connectionFailure(result, this.server);
     }
+    this.#note({ stage: 'response', path, status: { code: result.status } });
     yield* this.#log(method, path, { ...call, query }, result, startUs);
     for (const [, serverText = ''] of (result.headers['warning'] ?? '').matchAll(WARNING)) {
       const warning = `Warning: ${serverText.replace(/\\(.)/g, '$1')}\n`;
@@ -199,6 +211,11 @@ export class Client {
       this.#warned.add(warning);
     }
     return result;
+  }
+
+  #note(facts: ClientFacts): void {
+    const { process } = this.#rest;
+    process.kernel.changes?.noteClient(process, () => ({ status: undefined, ...facts }));
   }
 
   #timeoutQuery(): Query {

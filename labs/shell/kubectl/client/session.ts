@@ -144,6 +144,13 @@ export class Session {
   *client(): Task<Client | Failure> {
     if (this.#client) return this.#client;
     const read = this.restConfig();
+    this.process.kernel.changes?.noteClient(this.process, () => ({
+      kubeconfig: this.configSource.path,
+      namespace: this.namespace,
+      operands: this.operands,
+      server: read instanceof Failure ? undefined : read.server,
+      ...((read instanceof Failure || lacksCredentials(read)) && { stage: 'kubeconfig' }),
+    }));
     const config = read instanceof Failure ? read : withTlsFlags(this, read);
     if (config instanceof Failure) return config;
     if (config.warning) yield* this.process.warn(`Warning: ${config.warning}\n`);
