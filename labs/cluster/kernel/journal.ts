@@ -39,7 +39,7 @@ export interface ClientFacts {
   readonly server?: string | undefined;
   /** How far kubectl got with its latest request. A stream is a watch, a log or an exec session. */
   readonly stage?: 'kubeconfig' | 'request' | 'response' | 'stream';
-  /** The URL path of the latest request that isn't a stream. */
+  /** The URL path of that request. */
   readonly path?: string;
   /** The latest HTTP status, with the object that an API error is about. */
   readonly status?:

@@ -10,6 +10,8 @@ export interface Finding {
   readonly mechanism?: string | undefined;
   readonly place?: string | undefined;
   readonly otherPlaces?: readonly string[] | undefined;
+  /** Set if only some of a server's requests fail this way. */
+  readonly isIntermittent?: boolean;
   readonly topic?: Topic | undefined;
   readonly evidence?: Evidence | undefined;
   /** The facts that lead to this one. */

@@ -3,7 +3,7 @@ import type { KubeObject, Node, PersistentVolumeClaim, Service } from '../../clu
 import type { ObservedHost } from '../state/hosts.ts';
 import type { ComponentName } from '../state/state-shape.ts';
 import { describeObject, keyOf } from './blame/objects.ts';
-import { firstOf, present, type Findings } from './finding.ts';
+import { distinct, firstOf, present, type Findings } from './finding.ts';
 import { whyNoApi } from './rules/api-clients.ts';
 import { whyApiServerFails, whySomeCallsHang } from './rules/api-servers.ts';
 import { whyExpired } from './rules/certificates.ts';
@@ -82,14 +82,11 @@ export function inquire(
   if (subject === 'kubectl' || (host?.role === 'workstation' && name !== 'etcdctl'))
     return askAboutKubectl(world);
   if (subject === 'nodes') {
-    const findings = world.sources.stored
-      .nodes()
-      .map(
-        (node) =>
-          whyNodeNotReady(world, node) ??
-          whyNodeUnnoticed(world, node) ??
-          whyUnderPressure(world, node),
-      );
+    const nodes = world.sources.stored.nodes();
+    const findings = firstOf(
+      () => nodes.map((node) => whyNodeNotReady(world, node) ?? whyUnderPressure(world, node)),
+      () => distinct(nodes.map((node) => whyNodeUnnoticed(world, node))),
+    );
     return { question: 'Why aren’t all nodes healthy?', findings, healthy: 'Every node is Ready.' };
   }
   if (subject === 'namespaces') {

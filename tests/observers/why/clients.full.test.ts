@@ -72,6 +72,13 @@ const SERVICES: Step[] = [
   ['command', /HTTP status 404/],
   '$ ssh worker-1 curl -s shop',
   ['command', /doesn’t use the cluster’s DNS/],
+  '! freeze worker-2 nginx',
+  ['service/shop', /can fail/, /froze nginx/],
+  '$ curl -sm 1 worker-2',
+  ['command', /frozen/, /froze nginx/],
+  ['pod/web-2', /frozen/, /froze nginx/],
+  '$ ssh worker-1 iptables -A INPUT -p tcp --dport 80 -j DROP',
+  ['pod/web-1', /can’t reach its port/, /port 80/],
   '$ kubectl delete service shop',
   '! wait 3s',
   '$ curl -s worker-1:30080',
@@ -102,6 +109,13 @@ const ONE_EXTERNAL_MEMBER: Step[] = [
   '$ for i in 1 2 3 4 5 6; do kubectl create configmap c$i --request-timeout=3s || break; done',
   ['command', /still sends? some requests to etcd-2/, /powered off etcd-2/],
   ['kubectl', /still sends? some requests to etcd-2/, /powered off etcd-2/],
+  '$ for i in 1 2 3 4 5 6; do kubectl create configmap d$i || break; done',
+  ['command', /sent the request to etcd-2/, /powered off etcd-2/],
+  '! power-on etcd-2',
+  '! wait 60s',
+  '! cut etcd-1 etcd-2',
+  '! cut etcd-1 etcd-3',
+  ['kubectl', /^2\. Some API requests/m, /etcd-1 and etcd-2/, /etcd-1 and etcd-3/],
 ];
 
 const ETCDCTL: Step[] = [

@@ -57,11 +57,13 @@ export function whyNoApiAt(
   );
   const isOpen = open && hostAt(world, host, open.remote.address);
   const used = isOpen ? { ...target, authority: `${open.remote.address}:${port}` } : target;
-  return whyNoAnswer(world, host, used, ['haproxy', 'kube-apiserver'], (server) => [
-    server.name === 'haproxy'
-      ? whyBalancerFails(world, server.host, process)
-      : whyApiServerFails(world, server.host),
-  ]);
+  return whyNoAnswer(world, host, used, ['haproxy', 'kube-apiserver'], (server) => {
+    if (server.name !== 'haproxy') return [whyApiServerFails(world, server.host)];
+    const found = whyBalancerFails(world, server.host, process);
+    const behind = present(found?.because ?? []);
+    // The load balancer plays no part if its servers answer some requests and not others.
+    return behind.length > 0 && behind.every((one) => one.isIntermittent) ? behind : [found];
+  });
 }
 
 export function kubeconfigOf(host: ObservedHost, name: Client): string {

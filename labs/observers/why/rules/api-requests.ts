@@ -19,6 +19,7 @@ import { whyNoRuntime } from './runtime.ts';
 
 const NAME = 'kube-apiserver';
 const KUBELET_PORT = 10_250;
+const TUNNEL = /\/namespaces\/([^/]+)\/pods\/([^/]+)\/(?:log|exec|attach|portforward)\b/;
 const CERTIFICATE = '/etc/kubernetes/pki/apiserver.crt';
 const PUBLIC_KEY = '/etc/kubernetes/pki/sa.pub';
 
@@ -122,19 +123,11 @@ export function whyNotTrusted(
 /** `logs`, `exec` and `port-forward` make the API server connect to the pod's kubelet. */
 export function whyNoTunnel(
   world: World,
-  { error, namespace, operands = [], process }: ClientRun,
+  { error, path: url = '' }: ClientRun,
 ): Finding | undefined {
-  if (!/^(logs|exec|attach|port-forward|cp)$/.test(process.command[1] ?? '')) return undefined;
-  const isNamed = (name: string): boolean =>
-    operands.some((word) => word.split(':')[0]!.split('/').at(-1) === name) ||
-    error.includes(`/${name}/`);
-  const pod = world.state.pods.find(
-    (one) => one.namespace === namespace && (isNamed(one.name) || isNamed(one.owner?.name ?? '\n')),
-  );
-  const byAddress = world.sources.hosts.find(({ machine }) =>
-    error.includes(`${machine.addresses[0]}:${KUBELET_PORT}`),
-  );
-  const node = byAddress ?? world.host(pod?.node);
+  const [, namespace, name] = TUNNEL.exec(url) ?? [];
+  const pod = world.state.pods.find((one) => one.namespace === namespace && one.name === name);
+  const node = world.host(pod?.node);
   if (!node) return undefined;
   const servers = world.hostsOf(NAME).filter((host) => host.process(NAME));
   const down = whyNotRunning(world, node, 'kubelet') ?? whyNoRuntime(world, node);

@@ -51,12 +51,12 @@ export function whyNoEtcd(world: World, host: ObservedHost): Finding[] {
   const detail = isLocal ? ' With stacked etcd, it uses only the member on its own node.' : '';
   const text = isCutOff
     ? `${titleOf(host, NAME)} can’t store anything in etcd.${detail}`
-    : `${titleOf(host, NAME)} sends some of its requests to an etcd member that doesn’t ` +
-      'answer in time.';
+    : `Some API requests on ${host.name} go to an etcd member that doesn’t answer in time.`;
   const readyz = `ssh ${host.name} curl -sk https://localhost:6443/readyz`;
   const isShown = isUnready && isCutOff && world.component(host, NAME)?.status === 'running';
   const evidence = isShown ? ([readyz, '[-]etcd'] as const) : undefined;
-  return [{ text, place: `${host.name}/${NAME}`, topic: 'storage', evidence, because }];
+  const place = `${host.name}/${NAME}`;
+  return [{ text, place, isIntermittent: !isCutOff, topic: 'storage', evidence, because }];
 }
 
 /**
@@ -84,6 +84,19 @@ export function whySomeCallsHang(world: World, host: ObservedHost): Finding | un
     because: silent.flatMap(({ because }) => because),
     next: 'An API server stops using an etcd member once its keepalive ping times out.',
   };
+}
+
+/** When that connection does time out, the API server's error has the member's address. */
+export function whyCallBroke(world: World, message: string): Finding | undefined {
+  const [, from = '', to = ''] = /([\d.]+):\d+->([\d.]+):2379/.exec(message) ?? [];
+  const [host, member] = [from, to].map((address) =>
+    world.sources.hosts.find(({ machine }) => machine.addresses[0] === address),
+  );
+  if (!host || !member) return undefined;
+  const because = present([whyEtcdFails(world, member), ...whyBlocked(world, host, member, 2379)]);
+  const text = `${titleOf(host, NAME)} sent the request to ${member.name}, and got no answer.`;
+  const place = `${host.name}/${NAME}`;
+  return because.length > 0 ? { text, place, topic: 'storage', because } : undefined;
 }
 
 /** Putting a manifest back doesn't change the address in it. */
@@ -128,7 +141,8 @@ function whyNotReady(world: World, host: ObservedHost): Finding | undefined {
   const title = titleOf(host, NAME);
   const place = `${host.name}/${NAME}`;
   const otherwise = `Read \`curl -k https://${host.name}:6443/readyz\`, and then the server’s log.`;
-  if (!unreadableKey) return { text: `${title} isn’t ready.`, place, otherwise };
+  const because = [whySomeCallsHang(world, host)];
+  if (!unreadableKey) return { text: `${title} isn’t ready.`, place, because, otherwise };
   const causes = blameConfig(world, host, NAME, 'encryption-provider-config');
   const text = `${title} isn’t ready, because it has no key that decrypts \`${unreadableKey}\`.`;
   return { text, place, causes, otherwise };

@@ -5,7 +5,7 @@ import { blameDeletion } from '../blame/objects.ts';
 import { latestOf, present, quote, type Cause, type Finding } from '../finding.ts';
 import type { ClientRun } from '../recording/change-log.ts';
 import type { World } from '../world.ts';
-import { hostAt } from './addresses.ts';
+import { hostAt, resolve } from './addresses.ts';
 import { whyNoApiAt } from './api-clients.ts';
 import { whyExpired } from './certificates.ts';
 import { whyUnresolved } from './dns.ts';
@@ -16,6 +16,7 @@ import { whyPodFails } from './pods.ts';
 import { whyOff } from './power.ts';
 import { whyEtcdFails } from './quorum.ts';
 import { whyNoRuntime } from './runtime.ts';
+import { whyFrozen } from './service-rules.ts';
 import { whyServiceFails } from './services.ts';
 
 /** The gRPC codes with which a working etcd member turns a request down. */
@@ -99,6 +100,8 @@ function whyDialsFail(world: World, host: ObservedHost, run: ClientRun): Finding
   if (dials.size === 0) {
     const [named] = present(operands.map((one) => world.host(one) ?? hostAt(world, host, one)));
     if (!named || !/^(ping|ssh|scp|nc)$/.test(program)) return [];
+    if (operands.includes(named.name) && !resolve(host, named.name).address)
+      return whyUnresolved(world, host, process, named.name);
     const port = program === 'ping' ? 0 : 22;
     return present([whyOff(world, named), ...whyBlocked(world, host, named, port)]);
   }
@@ -137,9 +140,7 @@ export function whyDialFails(world: World, client: ObservedHost, authority: stri
     return whyNoApiAt(world, client, { authority, blame: () => undefined }, 'kubectl');
   const pod = pods().find(
     ({ spec, status }) =>
-      status?.podIP === address &&
-      (!spec.hostNetwork ||
-        spec.containers.some(({ ports = [] }) => ports.some((one) => one.containerPort === port))),
+      status?.podIP === address && (!spec.hostNetwork || usesPort(spec.containers, port)),
   );
   const host = server ?? world.host(pod?.spec.nodeName);
   if (!host) return [whyAddressUnused(world, address)];
@@ -155,9 +156,7 @@ export function whyDialFails(world: World, client: ObservedHost, authority: stri
     const text = `Nothing listens on port ${port} of ${host.name}.`;
     const cause = blameFormerOwner(world, ({ spec }) =>
       spec?.containers
-        ? spec.hostNetwork &&
-          spec.nodeName === host.name &&
-          spec.containers.some(({ ports }) => ports?.some((one) => one.containerPort === port))
+        ? spec.hostNetwork && spec.nodeName === host.name && usesPort(spec.containers, port)
         : spec?.ports?.some(({ nodePort }) => nodePort === port),
     );
     return [{ text, place: host.name, causes: [cause], otherwise }];
@@ -165,8 +164,17 @@ export function whyDialFails(world: World, client: ObservedHost, authority: stri
   return present([
     port === 2379
       ? (whyEtcdFails(world, host) ?? whyExpired(world, host, 'etcd'))
-      : pod && whyPodFails(world, pod),
+      : pod && (whyPodFails(world, pod) ?? whyFrozen(world, pod)),
   ]);
+}
+
+/** A container needn't declare its ports, and the sample web server doesn't. */
+function usesPort(containers: Pod['spec']['containers'], port: number): boolean {
+  return containers.some(({ image, ports }) =>
+    ports
+      ? ports.some((one) => one.containerPort === port)
+      : port === 80 && image?.includes('nginx'),
+  );
 }
 
 function whyAddressUnused(world: World, address: string): Finding {

@@ -8,7 +8,7 @@ import type { ClientRun } from '../recording/change-log.ts';
 import type { World } from '../world.ts';
 import { targetIn, whyNoApi, whyNoApiAt } from './api-clients.ts';
 import { whyNotAuthenticated, whyNotTrusted, whyNoTunnel } from './api-requests.ts';
-import { whySomeCallsHang } from './api-servers.ts';
+import { whyCallBroke, whySomeCallsHang } from './api-servers.ts';
 import { whyExpired } from './certificates.ts';
 import { whyWorkloadFails } from './controllers.ts';
 import { whyNamespaceStays } from './finalizers.ts';
@@ -46,7 +46,7 @@ export function whyKubectlFails(world: World, host: ObservedHost, run: ClientRun
   const wait = (): Findings => [whyWaitFails(world, run)];
   if (code === 401) {
     return firstOf(
-      () => (stage === 'stream' ? tunnel() : []),
+      tunnel,
       () => [isAdmin ? whyExpired(world, host, 'kubectl') : undefined],
       () => [whyNotAuthenticated(world, file, run)],
     );
@@ -57,16 +57,18 @@ export function whyKubectlFails(world: World, host: ObservedHost, run: ClientRun
     code === 503 || process.command[1]?.startsWith('top') ? whyApisUnavailable(world) : [];
   // An API server has answered, so a fault on the way to another one isn't the reason.
   if (code > 0 && code < 500)
-    return firstOf(wait, tunnel, extensions, () => [whyNoSuchType(world, run)]);
+    return firstOf(...(code === 400 ? [wait] : [tunnel, wait]), extensions, () => [
+      whyNoSuchType(world, run),
+    ]);
+  const broken = whyCallBroke(world, error);
+  if (broken) return [broken];
   const isUsual = isAdmin && server === new KubeconfigFile(world, host).settings.config?.server;
   const path = (): Findings =>
     isUsual
       ? whyNoApi(world, host, 'kubectl')
       : whyNoApiAt(world, host, targetIn(file, server), 'kubectl');
   const slow = (): Findings => whyRequestsHang(world);
-  return stage === 'stream'
-    ? firstOf(tunnel, wait, path, slow)
-    : firstOf(extensions, path, () => (code > 0 ? tunnel() : []), slow);
+  return stage === 'stream' ? firstOf(tunnel, wait, path, slow) : firstOf(extensions, path, slow);
 }
 
 /** For requests that reach an API server that's ready. */

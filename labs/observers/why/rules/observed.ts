@@ -11,11 +11,12 @@ import type { ComponentName, ConnectionState } from '../../state/state-shape.ts'
 import { describeObject } from '../blame/objects.ts';
 import { distinct, present, type Finding, type Findings } from '../finding.ts';
 import type { World } from '../world.ts';
+import { whyNoApi } from './api-clients.ts';
 import { whyNotTrusted } from './api-requests.ts';
 import { KubeconfigFile } from './kubeconfigs.ts';
 import { whyBlocked } from './network.ts';
 import { nameOf, titleOf } from './processes.ts';
-import { checkRequests } from './service-rules.ts';
+import { checkRequests, whyFrozen } from './service-rules.ts';
 import { whyServiceFails } from './services.ts';
 
 const otherwise = 'None of the lab’s rules explains why.';
@@ -38,7 +39,8 @@ function report(
 
 export function observeApi(world: World): Finding | undefined {
   const distrust = whyNotTrusted(world, new KubeconfigFile(world, world.workstation));
-  return report(world.health.api, 'the API', [distrust]);
+  const path = whyNoApi(world, world.workstation, 'kubectl');
+  return report(world.health.api, 'the API', [...path, distrust]);
 }
 
 /** For a host or a component that the sentence under the diagram blames. */
@@ -121,15 +123,20 @@ function observePod(world: World, pod: Pod): Finding | undefined {
   const { isReady, isRunning, name, node, status } = world.podState(pod);
   if (status === 'Completed') return undefined;
   const place = `Pod/${name}`;
-  const containers = world.host(node)?.containersOf(pod.metadata.uid) ?? [];
-  const isFrozen = containers.some(({ process }) => process?.state === 'stopped');
+  const host = world.host(node);
   if (!isReady) return { text: `${name} is ${status}, and not ready.`, place, otherwise };
-  if (isFrozen || !isRunning) {
-    const truth = isFrozen ? 'its container is frozen' : 'none of its containers is running';
-    return { text: `The API lists ${name} as ready, but ${truth}.`, place, otherwise };
+  const frozen = whyFrozen(world, pod);
+  if (frozen) return frozen;
+  if (!isRunning || !host) {
+    const text = `The API lists ${name} as ready, but none of its containers is running.`;
+    return { text, place, otherwise };
   }
-  const isBlamed = world.health.app?.subject === node && findApp(world)?.pods.includes(pod);
-  return isBlamed ? observeApp(world) : undefined;
+  if (!pod.spec.hostNetwork || pod.metadata.namespace === 'kube-system') return undefined;
+  const because = [...host.machine.netns.listeners]
+    .filter(([, { process }]) => host.podOf(process) === name)
+    .flatMap(([port]) => whyBlocked(world, world.workstation, host, port));
+  const text = `${name} is ready, but the workstation can’t reach its port on ${node}.`;
+  return because.length > 0 ? { text, place, because } : undefined;
 }
 
 export function observeObject(world: World, object: KubeObject): Finding | undefined {

@@ -2,10 +2,11 @@
 import type { Pod, Service } from '../../../cluster/api/index.ts';
 import { UNKNOWN, type Outcome } from '../../health/outcome.ts';
 import { checkBackends, checkService, NO_RULES } from '../../health/service.ts';
-import type { ObservedHost } from '../../state/hosts.ts';
+import { programOf, type ObservedHost } from '../../state/hosts.ts';
 import { proxyRulesOn } from '../../state/services.ts';
+import { listActions } from '../blame/actions.ts';
 import { blameField, sourceOf, templateOf } from '../blame/objects.ts';
-import { distinct, type Finding } from '../finding.ts';
+import { causeOf, distinct, type Finding } from '../finding.ts';
 import type { World } from '../world.ts';
 import { whyNoAnswer } from './addresses.ts';
 import { whyNoApi } from './api-clients.ts';
@@ -153,4 +154,18 @@ export function whyApiEndpointsFail(
     }),
   );
   return distinct(findings);
+}
+
+/** Without a probe, a frozen container stays ready and keeps getting requests. */
+export function whyFrozen(world: World, { metadata, spec }: Pod): Finding | undefined {
+  const host = world.host(spec.nodeName);
+  const frozen = host?.containersOf(metadata.uid).find((one) => one.process?.state === 'stopped');
+  if (!host || !frozen) return undefined;
+  const program = programOf(frozen.process!);
+  const signal = listActions(world, host, program).findLast(({ what }) => what === 'SIGSTOP');
+  return {
+    text: `The API lists ${metadata.name} as ready, but its container is frozen.`,
+    place: `Pod/${metadata.name}`,
+    causes: [causeOf(signal, `froze ${program} on ${host.name}`)],
+  };
 }

@@ -20,13 +20,22 @@ import {
   sourceOf,
   templateOf,
 } from '../blame/objects.ts';
-import { causeOf, formatList, latestOf, present, type Cause, type Finding } from '../finding.ts';
+import {
+  causeOf,
+  firstOf,
+  formatList,
+  latestOf,
+  present,
+  type Cause,
+  type Finding,
+} from '../finding.ts';
 import type { World } from '../world.ts';
 import { whyNoController, whyPodsFail, whyWorkloadFails } from './controllers.ts';
 import { whyPodLacksApi } from './pod-clients.ts';
 import {
   checkRequests,
   whyApiEndpointsFail,
+  whyFrozen,
   whyNodesMissOut,
   whyPodsUnreachable,
 } from './service-rules.ts';
@@ -97,7 +106,10 @@ export function whyServiceFails(
       whyStaleEndpoints(world, service, pods),
       whyPortClosed(world, service, serving, port),
       ...whyApiEndpointsFail(world, service, from),
-      ...whyPodsFail(world, serving),
+      ...firstOf(
+        () => whyPodsFail(world, serving),
+        () => serving.map((pod) => whyFrozen(world, pod)),
+      ),
       ...whyNodesMissOut(world, service, serving, from),
       ...(from ? [from] : world.hostsOf('kube-proxy')).flatMap((host) =>
         whyPodsUnreachable(world, service, serving, host),
@@ -275,8 +287,8 @@ function whyPortClosed(
   return {
     text: `It ${isStranger ? 'also selects' : 'forwards to'} ${names}, where ${problem}.`,
     mechanism:
-      `The Service ${service.metadata.name} sends ${closed.length < pods.length ? 'some' : 'all'} ` +
-      `requests to ${closed.length > 1 ? 'pods' : 'a pod'} where ${problem}.`,
+      `The Service ${service.metadata.name} leads ${closed.length < pods.length ? 'partly ' : ''}` +
+      `to ${closed.length > 1 ? 'pods' : 'a pod'} where ${problem}.`,
     place: `Pod/${pod.metadata.name}`,
     otherPlaces: all.slice(1).map((name) => `Pod/${name}`),
     topic: 'services',

@@ -109,7 +109,7 @@ export class Client {
   *#watchOnce(path: string, query: Query, accept?: string): Task<NextEvent | Failure> {
     const whole = { ...query, ...this.#timeoutQuery(), watch: 'true' };
     const options = { query: whole, ...(accept !== undefined && { accept }) };
-    this.#note({ stage: 'stream' });
+    this.#note({ stage: 'stream', path });
     const watch = yield* openWatch(this.#rest, path, options);
     yield* this.#log('GET', path, options, { status: isStatus(watch) ? watch.code : 200 }, 0);
     if (watch instanceof RestError) return connectionFailure(watch, this.server);
@@ -133,7 +133,7 @@ export class Client {
    */
   *stream(path: string, query: Query): Task<(() => Task<string | Failure | undefined>) | Failure> {
     const startUs = this.#rest.process.nowUs;
-    this.#note({ stage: 'stream' });
+    this.#note({ stage: 'stream', path });
     const opened = yield* this.#rest.open('GET', path, { query });
     if (opened instanceof RestError) return connectionFailure(opened, this.server);
     const next = function* (): Task<Frame | Failure> {
@@ -171,7 +171,7 @@ export class Client {
    * Source: client-go tools/remotecommand/fallback.go, transport/spdy
    */
   *openUpgradedStream(path: string): Task<HttpStream | Failure> {
-    this.#note({ stage: 'stream' });
+    this.#note({ stage: 'stream', path });
     let refusal = new Failure('');
     for (const method of ['GET', 'POST'] as const) {
       const startUs = this.#rest.process.nowUs;
