@@ -82,6 +82,10 @@ export class Session {
   /** Called before a fault, new or replayed, and once it has had its immediate effects. */
   beforeFault: (() => void) | undefined;
   afterFault: (() => void) | undefined;
+  /** Creates an unbooted session with the same starting cluster. */
+  readonly createTwin: () => Session;
+  /** What `complete` was given. */
+  tools: readonly [Toolbox, typeof Controls] | undefined;
   readonly #recorder: Recorder;
   readonly #terminals: Terminals;
   /** The terminal that was typed into last. */
@@ -98,6 +102,7 @@ export class Session {
     const start = startingCluster(lesson, seed);
     this.lesson = withOwnVersions(lesson, start.topology);
     this.migration = migration;
+    this.createTwin = () => new Session({ lesson, profile, seed: this.seed });
     this.cluster = new Cluster(start.topology, start.base, profile, start);
     this.#steps = new StepList(lesson, passed);
     this.#terminals = new Terminals(this.cluster);
@@ -149,6 +154,7 @@ export class Session {
 
   /** Installs the toolbox and controls. Call it after `boot` and before any input. */
   *complete(toolbox: Toolbox, controls: typeof Controls, between?: () => void): HostTask {
+    this.tools = [toolbox, controls];
     this.#controls = new controls(this);
     this.cluster.addToolbox(toolbox);
     yield* this.cluster.finish(between);

@@ -17,6 +17,9 @@
  *     ! jump-calendar 366         moves the date on every host by that many days
  *     ! cluster                   prints one line for each control-plane host
  *     ! why pod/web -n shop       prints the chain from a symptom to its causes
+ *     ! why cp-1 --at 01:30       the same, as of that time on the lab's clock
+ *     ! why marks                 numbers the marks in the history
+ *     ! why mark 2                explains one, as a click on it does
  */
 import { findLesson } from '../../labs/lessons/index.ts';
 import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
@@ -27,9 +30,10 @@ import { Controls } from '../../labs/host/server/controls.ts';
 import { findJumpProblem } from '../../labs/host/protocol/calendar.ts';
 import type { Fault, WhyAnswer, WhyQuery } from '../../labs/host/protocol/protocol.ts';
 import { formatWhy, parseWhyQuery } from '../../labs/host/protocol/why-text.ts';
+import { openRerun } from '../../labs/host/reporter/rerun.ts';
 import { followCluster, type StateReader } from '../../labs/observers/state/index.ts';
 import type { ClusterState } from '../../labs/observers/state/state-shape.ts';
-import { explain } from '../../labs/observers/why/index.ts';
+import { explainOnTimeline, needsHistory } from '../../labs/observers/why/past/index.ts';
 import { toolbox as kubernetesToolbox } from '../../labs/shell/kubernetes-programs.ts';
 import { toolbox as etcdToolbox } from '../../labs/shell/programs.ts';
 import { profile as etcdProfile } from '../../labs/topology/profiles/etcd-profile.ts';
@@ -37,6 +41,7 @@ import { profile as kubernetesProfile } from '../../labs/topology/profiles/kuber
 import { profile as vipProfile } from '../../labs/topology/profiles/kubernetes-vip-profile.ts';
 import { Session } from '../../labs/host/session.ts';
 import { clusterLines } from './cluster-lines.ts';
+import { replayHistory } from './driver-history.ts';
 
 const MILLISECOND = 1_000;
 const SECOND = 1_000 * MILLISECOND;
@@ -88,7 +93,14 @@ export class LabDriver {
 
   /** Unlike a page or a terminal, it answers during an incident too. */
   why(query: WhyQuery): WhyAnswer {
-    return explain(this.cluster, this.#readState!, query);
+    const timeline = {
+      cluster: this.cluster,
+      read: this.#readState!,
+      isIncident: false,
+      history: needsHistory(query) ? replayHistory(this.session) : undefined,
+      rerun: (untilUs: number) => openRerun(this.session, untilUs),
+    };
+    return runPreloaded(explainOnTimeline(timeline, query));
   }
 
   inject(fault: Fault): void {

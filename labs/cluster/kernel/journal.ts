@@ -64,6 +64,8 @@ export interface ChangeJournal {
   noteAction(host: Host, program: string, action: string): void;
   /** Called when a user who isn't one of the cluster's components has written an API object. */
   noteObject(key: string, before?: object, after?: object): void;
+  /** Called when anyone has deleted an API object, or has first marked it for deletion. */
+  noteDeletion(key: string, object: object, user: string): void;
   /** Called when a process starts to connect. */
   noteDial(process: Process, address: string, port: number): void;
   /** `read` is called only for the reader's commands, and doesn't count as their work. */

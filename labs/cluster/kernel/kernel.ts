@@ -91,6 +91,8 @@ export class Kernel implements Timers {
   isInstalling = false;
   /** Set only in an incident, whose check waits for components to retry. */
   backOffs?: BackOffListener;
+  /** Lets a host interrupt every `runTask`, including those of a boot, by yielding. */
+  pause: (() => HostTask) | undefined;
   readonly #queue = new EventQueue();
   #firstRunnable: Runnable | undefined;
   #lastRunnable: Runnable | undefined;
@@ -197,7 +199,9 @@ export class Kernel implements Timers {
     while (!this.run(untilUs, steps)) {
       yield* this.finishStall();
       between?.();
+      if (this.pause) yield* this.pause();
     }
+    if (this.pause) yield* this.pause();
   }
 
   get isStalled(): boolean {

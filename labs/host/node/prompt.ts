@@ -17,6 +17,8 @@ export const HELP = `  off HOST, on HOST          power a host off or on
   jump DAYS                  move the date on every host, without simulating the gap
   why SUBJECT [-n NAMESPACE] explain node/NAME, pod/NAME, HOST/COMPONENT or command
   why cluster|api|etcd       explain what's failing, or why it still works
+  why SUBJECT --at MM:SS     explain it as of an earlier time
+  why marks, why mark NUMBER list the turning points so far, or explain one
   check                      say what the current step still needs
   hint                       show the current step's next hint
   solve                      solve the current step

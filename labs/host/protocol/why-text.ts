@@ -1,16 +1,36 @@
 /* *Why?* as text, for terminal labs and transcripts. */
 import type { WhyAnswer, WhyQuery } from './protocol.ts';
 
-/** Parses `SUBJECT [-n NAMESPACE]`, where kubectl's `KIND NAME` is a subject too. */
+const SECOND = 1_000_000;
+const AT = /(?:^| )--at[ =](?:(\d+):)?(\d+):([0-5]\d)(?= |$)/;
+
+/** Parses `SUBJECT [-n NAMESPACE] [--at MM:SS]`, where kubectl's `KIND NAME` is a subject too. */
 export function parseWhyQuery(words: readonly string[]): WhyQuery {
   const text = words.join(' ');
   const [flag = '', namespace] = /(?:^| )(?:-n ?|--namespace[ =])(\S+)/.exec(text) ?? [];
-  const subject = text.replace(flag, '').trim().replace(/ +/g, '/') || 'command';
-  return { subject, ...(namespace && { namespace }) };
+  const [time = '', hours = 0, minutes, seconds] = AT.exec(text) ?? [];
+  // The end of that second, to include everything that an answer dates to it.
+  const atUs = ((Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds) + 1) * SECOND - 1;
+  const subject = text.replace(time, '').replace(flag, '').trim().replace(/ +/g, '/') || 'command';
+  return { subject, ...(namespace && { namespace }), ...(time && { atUs }) };
 }
 
 /** The mechanism, one line for each link, and then one for each cause. */
-export function formatWhy({ links, next, summary, wouldStop }: WhyAnswer): string[] {
+export function formatWhy(answer: WhyAnswer): string[] {
+  const { asOfUs } = answer;
+  return [
+    ...(asOfUs === undefined ? [] : [`As of ${formatClock(asOfUs)}:`]),
+    ...formatChain(answer),
+  ];
+}
+
+function formatClock(atUs: number): string {
+  const seconds = Math.floor(atUs / SECOND);
+  const clock = [Math.floor(seconds / 60) % 60, seconds % 60].map((n) => `${n}`.padStart(2, '0'));
+  return `${seconds < 3_600 ? '' : `${Math.floor(seconds / 3_600)}:`}${clock.join(':')}`;
+}
+
+function formatChain({ links, next, summary, wouldStop }: WhyAnswer): string[] {
   if (links.length === 0) return [summary];
   const chain = links.map(({ deadEnd, evidence, parent, text }, at) => {
     const isFork = parent !== undefined && parent !== at - 1;

@@ -74,6 +74,10 @@ export class Reporter {
     this.#history = new HistoryReport(log);
   }
 
+  get history(): HistoryLog | undefined {
+    return this.#history?.log;
+  }
+
   reportPast(atUs: number): void {
     this.#reply({ type: 'past', scene: this.#history!.sceneAt(atUs) });
   }

@@ -1,22 +1,62 @@
+import type { HostTask } from '../../cluster/kernel/index.ts';
 import { observeCluster, type StateReader } from '../../observers/state/index.ts';
 import { explain, isFailure, refuse } from '../../observers/why/index.ts';
+import { explainOnTimeline } from '../../observers/why/past/index.ts';
 import type { WhyAnswer, WhyQuery } from '../protocol/protocol.ts';
 import { parseWhyQuery } from '../protocol/why-text.ts';
+import type { LabContext } from '../server/running-lab.ts';
 import type { Session } from '../session.ts';
+import { openRerun } from './rerun.ts';
+
+/** How long a replay runs before the live lab and the page's requests get a turn. */
+const SLICE_MS = 16;
 
 /** For labs with only etcd, which have no state of their own to report. */
 const readers = new WeakMap<Session, StateReader>();
 
-export function answerWhy(
-  session: Session,
-  read: StateReader | undefined,
+/** Replies at once, or after a replay that runs in slices. Returns a function that cancels it. */
+export function answerWhy(context: LabContext, query: WhyQuery): () => void {
+  const { clock, reply, session } = context;
+  let sliceEndMs = 0;
+  let task: HostTask<WhyAnswer> | undefined = findAnswer(context, query, function* () {
+    // The live lab has loaded every module that its replay needs, so a yield is only a pause.
+    if (clock.now() >= sliceEndMs) yield 'why';
+  });
+  const runSlice = (): void => {
+    if (!task) return;
+    // The answer reads the live cluster too, which is mid-update while it waits for a module.
+    if (session.isStalled) return clock.later(runSlice, SLICE_MS);
+    sliceEndMs = clock.now() + SLICE_MS;
+    const step = task.next();
+    if (step.done) reply({ type: 'why', answer: step.value });
+    else clock.later(runSlice, 0);
+  };
+  runSlice();
+  return () => (task = undefined);
+}
+
+function* findAnswer(
+  { reporter, session }: LabContext,
   query: WhyQuery,
-): WhyAnswer {
-  if (session.incident && !session.incident.score && !session.incident.isSolutionShown) {
+  pause: () => HostTask,
+): HostTask<WhyAnswer> {
+  const { cluster, incident } = session;
+  if (incident && !incident.score && !incident.isSolutionShown) {
     return refuse(query, 'Finding the cause is the incident. Ask again once you’ve resolved it.');
   }
-  if (!read && !readers.has(session)) readers.set(session, observeCluster(session.cluster));
-  return tryToExplain(session, read ?? readers.get(session)!, query);
+  if (!reporter.state && !readers.has(session)) readers.set(session, observeCluster(cluster));
+  const timeline = {
+    cluster,
+    read: reporter.state?.read ?? readers.get(session)!,
+    isIncident: incident !== undefined,
+    history: reporter.history,
+    rerun: (untilUs: number) => openRerun(session, untilUs, pause),
+  };
+  try {
+    return yield* explainOnTimeline(timeline, query);
+  } catch (error) {
+    return reportBug(query, error);
+  }
 }
 
 /** The outage as it is now, for an incident's debrief. */
@@ -26,7 +66,6 @@ export function explainIncident(session: Session, read: StateReader): WhyAnswer 
     .find(isFailure);
 }
 
-/** A reader can write anything to etcd, and a rule that trips over it mustn't end the lab. */
 function tryToExplain(
   { cluster, incident }: Session,
   read: StateReader,
@@ -35,6 +74,11 @@ function tryToExplain(
   try {
     return explain(cluster, read, query, incident !== undefined);
   } catch (error) {
-    return refuse(query, `The explanation failed, which is a bug in the lab: ${String(error)}`);
+    return reportBug(query, error);
   }
+}
+
+/** A reader can write anything to etcd, and a rule that trips over it mustn't end the lab. */
+function reportBug(query: WhyQuery, error: unknown): WhyAnswer {
+  return refuse(query, `The explanation failed, which is a bug in the lab: ${String(error)}`);
 }

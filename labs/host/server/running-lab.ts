@@ -48,6 +48,7 @@ export class RunningLab {
   #requestReport: Promise<RequestReport> | undefined;
   #trace: tracing.TraceReport | undefined;
   #inside: InsideReport | undefined;
+  #cancelWhy: (() => void) | undefined;
 
   constructor(around: LabContext) {
     this.#context = around;
@@ -80,6 +81,7 @@ export class RunningLab {
 
   stop(): void {
     this.#pacer?.stop();
+    this.#cancelWhy?.();
   }
 
   *executeRequest(request: Exclude<LabRequest, OpenRequest | ExtendReplayRequest>): HostTask {
@@ -327,10 +329,9 @@ export class RunningLab {
 
   *#answerWhy(query: WhyQuery): HostTask {
     if (!loadedModules.has('why')) yield 'why';
-    const { reply, reporter, session } = this.#context;
-    yield* session.cluster.kernel.finishStall();
-    const answer = findLoadedModule('why')!.answerWhy(session, reporter.state?.read, query);
-    reply({ type: 'why', answer });
+    yield* this.#context.session.cluster.kernel.finishStall();
+    this.#cancelWhy?.();
+    this.#cancelWhy = findLoadedModule('why')!.answerWhy(this.#context, query);
   }
 
   #sendRecord({ skipUs }: Pacer, since: number): void {

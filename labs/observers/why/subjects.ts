@@ -4,6 +4,7 @@ import type { ObservedHost } from '../state/hosts.ts';
 import type { ComponentName } from '../state/state-shape.ts';
 import { describeObject, keyOf } from './blame/objects.ts';
 import { distinct, firstOf, present, type Findings } from './finding.ts';
+import { askAboutGone, withDeletedNode } from './past/deletions.ts';
 import { whyNoApi } from './rules/api-clients.ts';
 import { whyApiServerFails, whySomeCallsHang } from './rules/api-servers.ts';
 import { whyExpired } from './rules/certificates.ts';
@@ -48,6 +49,8 @@ export interface Inquiry {
   readonly summary?: string | undefined;
   /** Set if the findings say what keeps the subject working. They then need no cause. */
   readonly wouldStop?: WhyAnswer['wouldStop'];
+  /** The etcd key of the subject, if that no longer exists. */
+  readonly goneKey?: string;
   /** Changes after this time can't be causes. */
   readonly untilUs?: number | undefined;
 }
@@ -95,7 +98,9 @@ export function inquire(
     return stuck ? askAboutObject(world, stuck) : { question: 'Why?', findings: [], healthy };
   }
   if (host)
-    return name === undefined ? askAboutHost(world, host) : askAboutComponent(world, host, name);
+    return name === undefined
+      ? withDeletedNode(world, host, askAboutHost(world, host))
+      : askAboutComponent(world, host, name);
   const word = first.toLowerCase().split('.')[0];
   const [kind] =
     KINDS.find(([long, short]) =>
@@ -103,9 +108,10 @@ export function inquire(
     ) ?? [];
   if (!kind || name === undefined) return USAGE;
   const node = kind === 'Node' && world.host(name);
-  if (node) return askAboutHost(world, node);
+  if (node) return withDeletedNode(world, node, askAboutHost(world, node));
   const isScoped = kind !== 'Node' && kind !== 'Namespace';
-  const object = world.object(keyOf(kind, isScoped ? namespace : undefined, name));
+  const key = keyOf(kind, isScoped ? namespace : undefined, name);
+  const object = world.object(key);
   const orphan = world.state.pods.find((pod) => pod.isOrphan && pod.name === name);
   if (kind === 'Pod' && !object && orphan) {
     return {
@@ -116,7 +122,8 @@ export function inquire(
   }
   return object
     ? askAboutObject(world, object)
-    : `There’s no ${kind} named ${name}${isScoped ? ` in the namespace ${namespace}` : ''}.`;
+    : (askAboutGone(world, key) ??
+        `There’s no ${kind} named ${name}${isScoped ? ` in the namespace ${namespace}` : ''}.`);
 }
 
 function askAboutCommand(world: World): Inquiry | string {

@@ -307,15 +307,23 @@ export class Registry {
     return stored.object;
   }
 
-  /** Notes a user's write for *Why?*, if the storage's `result` says that it succeeded. */
+  /** Notes a deletion or a user's write for *Why?*, if the storage's `result` is a success. */
   noteWrite(
     result: Stored | Status | number | undefined,
     { user }: CallContext,
     key: string,
-    ...versions: [before: KubeObject | undefined, after: KubeObject | undefined]
+    before: KubeObject | undefined,
+    after: KubeObject | undefined,
   ): void {
-    if (result === undefined || user.name.startsWith('system:') || isStatus(result)) return;
-    this.#process.kernel.changes?.noteObject(key, ...versions);
+    if (result === undefined || isStatus(result)) return;
+    const { changes } = this.#process.kernel;
+    if (
+      before &&
+      !before.metadata.deletionTimestamp &&
+      (!after || after.metadata.deletionTimestamp)
+    )
+      changes?.noteDeletion(key, before, user.name);
+    if (!user.name.startsWith('system:')) changes?.noteObject(key, before, after);
   }
 
   *#prepareUpdate(

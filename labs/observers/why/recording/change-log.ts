@@ -41,6 +41,8 @@ export interface Changes {
   file: { readonly before: string | undefined; readonly movedTo?: string | undefined };
   /** An etcd key. */
   object: { readonly before: KubeObject | undefined; readonly after: KubeObject | undefined };
+  /** An etcd key. Unlike the other kinds, it includes what the cluster's components do. */
+  deletion: { readonly object: KubeObject; readonly user: string };
   /** `HOST/PROGRAM` or `HOST/power`: a signal, a systemd job, or a kind of shutdown. */
   action: string;
   /** The fault's kind. */
@@ -134,6 +136,11 @@ export class ChangeLog implements ChangeJournal {
   noteAction(host: Host, program: string, action: string): void {
     const actor = currentProcess();
     if (this.#isActor(actor)) this.#add('action', `${host.name}/${program}`, action, actor);
+  }
+
+  noteDeletion(key: string, object: object, user: string): void {
+    if (!key.startsWith('/registry/events/'))
+      this.#add('deletion', key, { object: object as KubeObject, user }, undefined);
   }
 
   noteObject(key: string, before?: object, after?: object): void {

@@ -1,0 +1,92 @@
+/* Explains a failed command by the cluster that it met. */
+import { MILLISECOND, SECOND, unmetered, type HostTask } from '../../../cluster/kernel/index.ts';
+import { composeAnswer } from '../answer.ts';
+import type { Findings } from '../finding.ts';
+import type { ChangeLog, ClientRun } from '../recording/change-log.ts';
+import { findFailedCommand, whyCommandFails } from '../rules/commands.ts';
+import type { WhyAnswer } from '../why-shape.ts';
+import type { World } from '../world.ts';
+import { listCauses, OutOfReach, worldAt, worldOf, type Timeline } from './timeline.ts';
+
+/** The cluster isn't expected to change by itself within this time. */
+const MOMENT_US = 100 * MILLISECOND;
+/** When to look at a command that hung, as shares of its duration. */
+const SAMPLES = [0.01, 0.25, 0.5, 0.75];
+const CHANGE_KINDS = ['file', 'object', 'action', 'fault', 'network', 'command'] as const;
+
+interface Sample {
+  readonly atUs: number;
+  readonly because: Findings;
+}
+
+/** Returns nothing if the `current` answer holds. */
+export function* explainFailure(
+  lab: Timeline,
+  current: WhyAnswer,
+): HostTask<WhyAnswer | undefined> {
+  const now = worldOf(lab);
+  const command = findFailedCommand(now);
+  if (command?.endUs === undefined) return undefined;
+  const { endUs, process } = command;
+  const tookUs = endUs - process.startedAtUs;
+  const mayHaveHealed = tookUs >= SECOND && current.outcome !== 'explained';
+  if (!hasChanged(lab, now, command, mayHaveHealed ? process.startedAtUs : endUs)) return undefined;
+
+  const rerun = yield* lab.rerun(endUs);
+  const { kernel } = rerun.cluster;
+  const findTwin = (): ClientRun | undefined =>
+    [...(kernel.changes as ChangeLog).clients.values()].find(
+      ({ process: { host, pid, startedAtUs } }) =>
+        pid === process.pid &&
+        host.name === process.host.name &&
+        startedAtUs === process.startedAtUs,
+    );
+  let sample: Sample | undefined;
+  for (const share of tookUs >= SECOND ? SAMPLES : []) {
+    const atUs = process.startedAtUs + Math.round(share * tookUs);
+    const world = yield* worldAt(rerun, atUs);
+    const twin = findTwin();
+    // With the error that it ended on, the rules look only for faults that would cause that.
+    const because = twin && whyCommandFails(world, { ...command, process: twin.process }).because;
+    if (because && listCauses(because).length > 0) sample = { atUs, because };
+  }
+  let answer: WhyAnswer | undefined;
+  // The rest of its line may repair the fault within the same microsecond.
+  kernel.trace.observe(({ atUs }) => {
+    if (answer || atUs !== endUs || !findTwin()?.process.exit) return;
+    unmetered(() => void (answer = explainExit(worldOf(rerun), findTwin()!, current, sample)));
+  });
+  yield* rerun.runTo(endUs);
+  if (!answer) throw new OutOfReach('The lab couldn’t replay that command.');
+  return answer;
+}
+
+function explainExit(world: World, run: ClientRun, current: WhyAnswer, sample?: Sample): WhyAnswer {
+  const { query, question } = current;
+  const failure = whyCommandFails(world, run);
+  const earlier = listCauses([failure]).length === 0 ? sample : undefined;
+  const findings = [earlier ? { ...failure, because: earlier.because } : failure];
+  const asOfUs = earlier?.atUs ?? world.kernel.nowUs;
+  return { ...composeAnswer(world, query, { question, findings, healthy: '' }), asOfUs };
+}
+
+function hasChanged(
+  { history }: Timeline,
+  { changes, kernel }: World,
+  { process }: ClientRun,
+  sinceUs: number,
+): boolean {
+  const isEdited = CHANGE_KINDS.some((kind) =>
+    [...changes.read(kind).values()].some((list) =>
+      list.some(({ argv, atUs }) => atUs >= sinceUs && argv !== process.command),
+    ),
+  );
+  // Removing a firewall rule isn't noted as a change, but it does take another command.
+  const hasRunMore = [...changes.clients.values()].some(
+    (one) => one.process !== process && one.process.startedAtUs >= sinceUs,
+  );
+  if (isEdited || hasRunMore) return true;
+  return (
+    kernel.nowUs - sinceUs > MOMENT_US && (history?.entries.at(-1)?.atUs ?? Infinity) > sinceUs
+  );
+}

@@ -1,0 +1,121 @@
+/*
+ * Answers *Why?* about an earlier moment: a given time, a mark in the history, the exit of a failed
+ * command, or the deletion of an object.
+ *
+ * No old state is stored. A lab is deterministic, so the host repeats its record in a second
+ * cluster (`timeline.ts`), and the usual rules read that one. The live cluster is only read.
+ *
+ * Left out: what happened during a lab's setup, and anything beyond the host's replay limit.
+ */
+import { SECOND, type HostTask } from '../../../cluster/kernel/index.ts';
+import { composeAnswer } from '../answer.ts';
+import { formatTime } from '../finding.ts';
+import { explain, refuse } from '../index.ts';
+import { inquire } from '../subjects.ts';
+import type { WhyAnswer, WhyQuery } from '../why-shape.ts';
+import { askAboutGone, findDeletion, needsReplay } from './deletions.ts';
+import { explainEvent } from './events.ts';
+import { explainFailure } from './failed-command.ts';
+import { OutOfReach, worldAt, worldOf, type Run, type Timeline } from './timeline.ts';
+
+const MARKS = /^marks?(?:\/(.*))?$/;
+
+export const needsHistory = ({ event, subject }: WhyQuery): boolean =>
+  event !== undefined || MARKS.test(subject);
+
+/** Like `explain`, for any moment. It yields only if it has to replay. */
+export function* explainOnTimeline(lab: Timeline, query: WhyQuery): HostTask<WhyAnswer> {
+  try {
+    const answer = yield* route(lab, query);
+    return { ...(answer.asOfUs === undefined ? answer : dropOutdated(lab, answer)), query };
+  } catch (error) {
+    if (error instanceof OutOfReach) return refuse(query, error.message);
+    throw error;
+  }
+}
+
+const ask = ({ cluster, isIncident, read }: Run, query: WhyQuery): WhyAnswer =>
+  explain(cluster, read, query, isIncident);
+
+function* route(lab: Timeline, query: WhyQuery): HostTask<WhyAnswer> {
+  const { nowUs } = lab.cluster.kernel;
+  const { atUs = nowUs, event, ...timeless } = query;
+  if (!(atUs < nowUs + SECOND))
+    return refuse(query, `The lab’s clock is only at ${formatTime(nowUs)}.`);
+  if (MARKS.test(query.subject)) return yield* explainMark(lab, query);
+  if (event !== undefined) return yield* explainEvent(lab, atUs, event);
+  if (atUs >= nowUs) return yield* explainLatest(lab, timeless);
+  const rerun = yield* lab.rerun(atUs);
+  yield* rerun.runTo(atUs);
+  const then = { ...lab, cluster: rerun.cluster, read: rerun.read, history: undefined };
+  return { asOfUs: atUs, ...(yield* explainLatest(then, timeless)) };
+}
+
+/** A question without a time may still be about something that's over. */
+function* explainLatest(lab: Timeline, query: WhyQuery): HostTask<WhyAnswer> {
+  const answer = ask(lab, query);
+  try {
+    const past = query.subject === 'command' ? explainFailure : explainDeletion;
+    return (yield* past(lab, answer)) ?? answer;
+  } catch (error) {
+    if (!(error instanceof OutOfReach)) throw error;
+    const caveat = `${error.message} This answer goes by the cluster as it is now.`;
+    return { ...answer, next: [...answer.next, caveat] };
+  }
+}
+
+function* explainDeletion(lab: Timeline, { query }: WhyAnswer): HostTask<WhyAnswer | undefined> {
+  const now = worldOf(lab);
+  const ending = `/${query.subject.split('/')[1]}`;
+  const mayBeGone = [...now.changes.read('deletion').keys()].some((one) => one.endsWith(ending));
+  const inquiry = mayBeGone && inquire(now, query);
+  const key = typeof inquiry === 'object' && inquiry.goneKey;
+  const deletion = key && findDeletion(now, key);
+  if (!key || !deletion || !needsReplay(deletion)) return undefined;
+  const world = yield* worldAt(yield* lab.rerun(deletion.atUs), deletion.atUs);
+  const then = askAboutGone(world, key);
+  return then && { ...composeAnswer(world, query, then), asOfUs: deletion.atUs };
+}
+
+/** A terminal has no strips, so `marks` lists the turning points and `mark/N` explains one. */
+function* explainMark(lab: Timeline, query: WhyQuery): HostTask<WhyAnswer> {
+  const marks = (lab.history?.entries ?? []).flatMap(({ atUs, events }) =>
+    events
+      .filter(
+        (event) => event === events.findLast((one) => one.label && one.subject === event.subject),
+      )
+      .map((event) => ({ ...event, atUs })),
+  );
+  if (marks.length === 0) return refuse(query, 'The history has no marks yet.');
+  const number = MARKS.exec(query.subject)![1];
+  const mark = marks[Number(number) - 1];
+  if (mark) return yield* explainEvent(lab, mark.atUs, mark.subject);
+  if (number !== undefined) return refuse(query, 'There’s no such mark. `why marks` lists them.');
+  return {
+    query,
+    question: 'What has happened so far?',
+    summary: 'Ask about one of these with `why mark NUMBER`.',
+    outcome: 'explained',
+    links: marks.map(({ atUs, text }) => ({ text: `${formatTime(atUs)} ${text}` })),
+    next: [],
+  };
+}
+
+/** Keeps only the evidence and the timers that the rules also give for the live cluster. */
+function dropOutdated(lab: Timeline, answer: WhyAnswer): WhyAnswer {
+  const { links, query } = answer;
+  const places = links.flatMap(({ evidence, place }) => (evidence && place) ?? []);
+  const current = [...new Set([query.subject, ...places])].map((subject) =>
+    ask(lab, { ...query, subject }),
+  );
+  const valid = new Set(
+    current.flatMap((one) => one.links.map(({ evidence }) => JSON.stringify(evidence))),
+  );
+  return {
+    ...answer,
+    links: links.map(({ evidence, ...link }) =>
+      evidence && valid.has(JSON.stringify(evidence)) ? { ...link, evidence } : link,
+    ),
+    next: answer.next.filter((text) => current.some(({ next }) => next.includes(text))),
+  };
+}

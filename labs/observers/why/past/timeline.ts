@@ -1,0 +1,44 @@
+/* What a host provides so that the rules can be run at an earlier moment. */
+import type { HostTask } from '../../../cluster/kernel/index.ts';
+import type { Cluster } from '../../../topology/cluster.ts';
+import type { HistoryLog } from '../../history/index.ts';
+import type { StateReader } from '../../state/index.ts';
+import { present, type Cause, type Findings } from '../finding.ts';
+import { World } from '../world.ts';
+
+export interface Run {
+  readonly cluster: Cluster;
+  readonly read: StateReader;
+  readonly isIncident: boolean;
+}
+
+/** A second run of the same lab. It only goes forward. */
+export interface Rerun extends Run {
+  /** Includes the inputs of that microsecond. */
+  runTo(atUs: number): HostTask;
+}
+
+export interface Timeline extends Run {
+  /** Marks need it. For a command, it only saves a replay. */
+  readonly history: HistoryLog | undefined;
+  /** @throws {OutOfReach} If the run can't be repeated up to `untilUs`. */
+  rerun(untilUs: number): HostTask<Rerun>;
+}
+
+/** Its message is for the reader. */
+export class OutOfReach extends Error {}
+
+export const worldOf = ({ cluster, isIncident, read }: Run): World =>
+  new World(cluster, read, isIncident);
+
+export function* worldAt(rerun: Rerun, atUs: number): HostTask<World> {
+  yield* rerun.runTo(atUs);
+  return worldOf(rerun);
+}
+
+export function listCauses(findings: Findings): Cause[] {
+  // A set visits what's added during the loop, and branches share many findings.
+  const all = new Set(present(findings));
+  for (const { because = [] } of all) for (const one of present(because)) all.add(one);
+  return [...all].flatMap(({ causes = [] }) => present(causes));
+}

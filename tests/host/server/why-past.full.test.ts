@@ -1,0 +1,82 @@
+import { expect, test } from 'vitest';
+import { HOUR, runPreloaded } from '../../../labs/cluster/kernel/index.ts';
+import { parts } from '../../../labs/host/parts.ts';
+import type { LabReply, WhyQuery } from '../../../labs/host/protocol/protocol.ts';
+import { formatWhy } from '../../../labs/host/protocol/why-text.ts';
+import { openRerun } from '../../../labs/host/reporter/rerun.ts';
+import { LabServer } from '../../../labs/host/server/lab-server.ts';
+import { LabDriver } from '../../transcripts/lab-driver.ts';
+
+const lesson = 'playground/etcd-3';
+
+function play(...lines: string[]): LabDriver {
+  const lab = new LabDriver();
+  for (const line of [`! open ${lesson}`, '! power-off etcd-1', '! power-off etcd-2', ...lines])
+    lab.run(line);
+  return lab;
+}
+
+/** Reloads a lab, paused, on a clock that moves whenever it's read. */
+async function reload({ session }: LabDriver) {
+  const [replies, due] = [[] as LabReply[], [] as (() => void)[]];
+  let nowMs = 0;
+  const clock = { now: () => (nowMs += 5), later: (run: () => void) => void due.push(run) };
+  const server = new LabServer(clock, (reply) => void replies.push(reply), parts);
+  const { endUs, record, seed } = session.recording(0);
+  server.receive({ type: 'open', lesson, seed, speed: 0, replay: { endUs, record } });
+  await expect.poll(() => replies).toContainEqual({ type: 'boot', state: 'ready' });
+  return {
+    server,
+    replies,
+    ask: (query: WhyQuery) => server.receive({ type: 'why', query }),
+    answers: () => replies.flatMap((one) => (one.type === 'why' ? one.answer : [])),
+    runTimers() {
+      while (due.length > 0) due.shift()!();
+    },
+  };
+}
+
+test('a reloaded lab explains a mark in slices, and its own run is untouched', async () => {
+  const lab = play('! wait 5s', '$ etcdctl put a b', '! power-on etcd-1', '! wait 15s');
+  const { answers, ask, replies, runTimers, server } = await reload(lab);
+  const { atUs } = replies
+    .flatMap((one) => (one.type === 'history' ? one.entries : []))
+    .find(({ events }) => events.some(({ label }) => label === 'quorum lost'))!;
+  const query = { subject: 'cluster', atUs, event: 'quorum' };
+  ask({ subject: 'command' });
+  ask(query);
+  expect(answers()).toEqual([]);
+  runTimers();
+  expect(answers()).toMatchObject([{ query, asOfUs: atUs, outcome: 'explained' }]);
+  const text = formatWhy(answers()[0]!).join('\n');
+  expect(text).toMatch(/Cause: .*powered off etcd-1/);
+  expect(text).not.toMatch(/\$ ping .*etcd-1/);
+
+  server.receive({ type: 'ask-record' });
+  const { endUs, record, traceHash } = lab.session.recording(0);
+  expect(replies.at(-1)).toMatchObject({ endUs, record, traceHash });
+
+  ask({ subject: 'command' });
+  server.close();
+  runTimers();
+  expect(answers()).toHaveLength(1);
+});
+
+test('a failed command needs no replay while nothing has changed', async () => {
+  const { answers, ask } = await reload(play('! wait 5s', '$ etcdctl put a b', '! wait 5s'));
+  ask({ subject: 'command' });
+  expect(answers()).toMatchObject([{ outcome: 'explained' }]);
+});
+
+test('a replay is the same run, and says where its limits are', () => {
+  const lab = play('$ etcdctl put a b', '! power-on etcd-1', '! wait 10s');
+  const { nowUs } = lab.session;
+  const rerun = runPreloaded(openRerun(lab.session, nowUs));
+  runPreloaded(rerun.runTo(nowUs));
+  expect(rerun.cluster.kernel.trace.hash).toBe(lab.cluster.kernel.trace.hash);
+  expect(() => runPreloaded(openRerun(lab.session, 3 * HOUR))).toThrow('its first 2 hours');
+  expect(lab.why({ subject: 'etcd-1', atUs: 0 }).summary).toContain('beyond its start');
+  expect(lab.run('! why etcd-1 --at 59:00').join()).toContain('clock is only at');
+  expect(lab.run('! why mark 99').join()).toContain('no such mark');
+  expect(lab.run('! why etcd-1 --at 00:04').join()).toMatch(/^As of 00:04.*powered off etcd-1/);
+});
