@@ -2,6 +2,7 @@
  * Determinism is the oracle: without the inputs that a chain blames, a replay has no symptom.
  * The seed picks a scenario, its hosts, and the decoys that come before, between and after.
  */
+import { listHistories, listUndoneDecoys } from './random-histories.ts';
 import { expect, test } from 'vitest';
 import { Random } from '../../../labs/cluster/kernel/index.ts';
 import { playRecord } from '../../../labs/host/replay.ts';
@@ -9,7 +10,7 @@ import { formatWhy } from '../../../labs/host/protocol/why-text.ts';
 import type { ComponentState } from '../../../labs/observers/state/state-shape.ts';
 import { findOutage } from '../../../labs/observers/trace/blocked.ts';
 import { isFailure } from '../../../labs/observers/why/index.ts';
-import { sampleSeeds } from '../../depth.ts';
+import { sample } from '../../depth.ts';
 import { inShard } from '../../shard.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 import { listDecoys, listScenarios, SETUP } from './random-faults.ts';
@@ -56,24 +57,45 @@ test('nothing is wrong with a new cluster, until a command in an ssh session bre
   for (const line of ['! cut cp-1 cp-2', '! cut cp-1 cp-3', '! wait 5s']) lab.run(line);
   lab.run('! type etcdctl put a b');
   lab.run('! wait 6s');
-  const { links, summary } = lab.why({ subject: 'command' });
+  const { links } = lab.why({ subject: 'command' });
   expect(links[0]!.text).toContain('etcdctl on cp-1 failed');
-  expect(summary).toBe(
-    'Because you partitioned the network between cp-1 and cp-2 and the network between ' +
-      'cp-1 and cp-3.',
+  expect(links.flatMap(({ causes = [] }) => causes.map(({ text }) => text))).toEqual(
+    ['cp-2', 'cp-3'].map((host) =>
+      expect.stringContaining(`you partitioned the network between cp-1 and ${host}`),
+    ),
   );
 });
 
-const seeds = sampleSeeds('causes among decoys', { ci: 6, all: 3 * SCENARIOS });
+/** The seeds above this one have repairs, deletions or another namespace. */
+const PLAIN_SEEDS = 3 * SCENARIOS;
+const HISTORIES = listHistories(new Random('')).length;
+/** With 29, a silent crash follows a decoy's rollout, and no working revision is left. */
+const CI_SEEDS = [1, 2, 29, ...[1, 2, 3].map((at) => PLAIN_SEEDS + at)];
+
+const seeds = sample(
+  'causes among decoys',
+  Array.from({ length: PLAIN_SEEDS + 2 * HISTORIES }, (_, at) => at + 1),
+  (seed) => CI_SEEDS.includes(seed),
+);
 
 test.each(inShard(seeds))(
   'the chain blames the faults and no decoy, with seed %i',
   async (seed) => {
     const random = new Random(`why ${seed}`);
-    const { faults, subject, trigger } = listScenarios(random)[(seed * STRIDE) % SCENARIOS]!;
+    const isPlain = seed <= PLAIN_SEEDS;
+    const {
+      before = [],
+      faults,
+      namespace = 'default',
+      repair,
+      subject,
+      trigger,
+    } = isPlain
+      ? listScenarios(random)[(seed * STRIDE) % SCENARIOS]!
+      : listHistories(random)[(seed - PLAIN_SEEDS - 1) % HISTORIES]!;
     const lab = open();
     const runDecoy = (): void => void lab.run(random.pick(listDecoys(random, faults)));
-    for (const line of SETUP) lab.run(line);
+    for (const line of [...SETUP, ...before]) lab.run(line);
     runDecoy();
     const faultInputs = faults.map((line) => {
       const input = lab.session.record.length;
@@ -81,16 +103,19 @@ test.each(inShard(seeds))(
       runDecoy();
       return input;
     });
+    if (!isPlain) for (const line of random.pick(listUndoneDecoys())) lab.run(line);
     lab.run('! wait 75s');
     runDecoy();
     if (trigger) lab.run(trigger);
     if (subject !== 'command') lab.run('! wait 25s');
+    if (repair) lab.run(repair[0]);
 
-    const answer = lab.why({ subject });
+    const answer = lab.why({ subject, namespace });
     const story = [...faults, ...formatWhy(answer)].join('\n');
     const blamed = answer.links.flatMap(({ causes = [] }) => causes.map(({ input }) => input));
     expect(answer.outcome, story).toBe('explained');
     expect(new Set(blamed), story).toEqual(new Set(faultInputs));
+    if (repair) expect(answer.summary, story).toMatch(repair[1]);
 
     expect(findDisagreements(lab), story).toEqual([]);
 
@@ -99,7 +124,7 @@ test.each(inShard(seeds))(
     const rest = record.filter((_, input) => !blamed.includes(input));
     await playRecord(without.session, { endUs, record: rest });
     without.run('! wait 1s');
-    const after = without.why({ subject });
+    const after = without.why({ subject, namespace });
     const isGone = /healthy|working/.test(after.outcome) || after.summary.startsWith('There’s no ');
     expect(isGone, `${story}\nWithout those:\n${formatWhy(after).join('\n')}`).toBe(true);
 

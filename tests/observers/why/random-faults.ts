@@ -4,6 +4,11 @@ import type { Random } from '../../../labs/cluster/kernel/index.ts';
 /** Each line is one input, in a transcript's notation. */
 export interface Scenario {
   readonly faults: readonly string[];
+  /** Runs first, and leaves the subject working. */
+  readonly before?: readonly string[];
+  /** Runs last. The symptom outlasts it, and the answer says what it's waiting for. */
+  readonly repair?: readonly [line: string, waitsFor: RegExp];
+  readonly namespace?: string;
   /** Runs afterwards. It brings the symptom out, but isn't at fault. */
   readonly trigger?: string;
   readonly subject: string;

@@ -1,7 +1,7 @@
 /* Finds the fault, signal or systemd job that brought a state about. */
 import type { Fault } from '../../../topology/fault.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
-import type { Change } from '../recording/change-log.ts';
+import type { Change, Origin } from '../recording/change-log.ts';
 import type { World } from '../world.ts';
 
 type FaultOf<Kind> = Fault extends infer One
@@ -18,6 +18,10 @@ export function listFaults<Kind extends Fault['kind']>(
 ): readonly (Change<'fault'> & { readonly what: FaultOf<Kind> })[] {
   return (world.changes.read('fault').get(kind) ?? []) as never;
 }
+
+/** The fault that the reader clicked, if that's how a change was made. */
+export const clickOf = (origin: Origin | undefined): Fault | undefined =>
+  origin?.by === 'reader' ? origin.fault : undefined;
 
 /** @param program A program's name, a unit's with `.service`, or `power`. */
 export function listActions(

@@ -4,7 +4,14 @@ import { manifestPath } from '../../../topology/static-pods.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import type { Cause } from '../finding.ts';
 import type { World } from '../world.ts';
-import { describeFileChange, diffLines, listFileChanges, type FileChange } from './files.ts';
+import {
+  describeFileChange,
+  isInEffect,
+  listFileChanges,
+  listStanding,
+  type FileChange,
+} from './files.ts';
+import { isUnitFile, loadTimeOfUnit } from './load-times.ts';
 
 /** The files that a component reads without a flag that names them. */
 const USUAL_PATHS: Readonly<Record<string, readonly string[]>> = {
@@ -15,27 +22,38 @@ const USUAL_PATHS: Readonly<Record<string, readonly string[]>> = {
   etcd: ['/etc/etcd/'],
 };
 
-/** The changes to a component's files that are still in effect, oldest first. */
-export function listConfigChanges(world: World, host: ObservedHost, name: string): FileChange[] {
+/** Tests whether a component reads a path. */
+export function matchFilesOf(host: ObservedHost, name: string): (path: string) => boolean {
   const { files, systemd } = host.machine;
   const definition = systemd.find(`${name}.service`)?.mainProcess?.argv.join(' ');
   const named = (definition ?? files.read(manifestPath(name)))?.match(/(?<==)\/[\w./-]+/g) ?? [];
   const paths = [manifestPath(name), ...named, ...(USUAL_PATHS[name] ?? [])];
   const ownFile = new RegExp(`/(systemd/system|default|s?bin)/${name}(\\.service(\\.d/.*)?)?$`);
-  const isRead = (path: string): boolean =>
+  return (path) =>
     ownFile.test(path) ||
     paths.some((one) =>
       one.endsWith('/') ? path.startsWith(one) : `${one}/`.startsWith(`${path}/`),
     );
-  return listFileChanges(world, host, isRead).filter((change) => {
-    const now = files.isDirectory(change.path) ? '' : files.read(change.path);
-    if (change.after === undefined || now === undefined) return change.after === now;
-    const [added, removed] = diffLines(change);
-    const lines = now.split('\n');
-    return added.length > 0
-      ? added.some((line) => lines.includes(line))
-      : removed.some((line) => !lines.includes(line));
-  });
+}
+
+/** The changes to a component's files that were in effect at `untilUs`, oldest first. */
+export function listConfigChanges(
+  world: World,
+  host: ObservedHost,
+  name: string,
+  { untilUs = Infinity, canUndoHarm = false } = {},
+): FileChange[] {
+  const all = listFileChanges(world, host, matchFilesOf(host, name));
+  return [...new Set(all.map(({ path }) => path))]
+    .flatMap((path) => {
+      const readUs = isUnitFile(path) ? loadTimeOfUnit(world, host, name, path, untilUs) : untilUs;
+      const own = all.filter((one) => one.path === path && one.change.atUs <= readUs);
+      const text = own.at(-1)?.after;
+      const isWithdrawn = path.includes('.service.d') && (own[0]?.before ?? text) === undefined;
+      const changes = canUndoHarm ? own : listStanding(world, host, path, readUs);
+      return isWithdrawn ? [] : changes.filter((one) => isInEffect(one, text));
+    })
+    .sort((a, b) => a.change.number - b.change.number);
 }
 
 /**
@@ -49,9 +67,9 @@ export function blameConfig(
   error: string,
   { isNamedOnly = false, untilUs = Infinity } = {},
 ): Cause[] {
-  const changes = listConfigChanges(world, host, name).filter(
-    ({ change }) => change.atUs <= untilUs,
-  );
+  // Encrypted data outlives its key, so going back to an older configuration is no repair.
+  const canUndoHarm = error.includes('encryption-provider');
+  const changes = listConfigChanges(world, host, name, { untilUs, canUndoHarm });
   const named = changes.filter((change) => isNamedIn(error, change));
   const goodStartUs = world.changes.goodStartsUs.get(`${host.name}/${name}`) ?? -1;
   const untried = changes.filter(({ change }) => change.atUs > goodStartUs);

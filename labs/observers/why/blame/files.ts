@@ -4,6 +4,9 @@ import type { ObservedHost } from '../../state/hosts.ts';
 import { quote, type Cause } from '../finding.ts';
 import type { Change } from '../recording/change-log.ts';
 import type { World } from '../world.ts';
+import { clickOf } from './actions.ts';
+import { loadTimeOfFile } from './load-times.ts';
+import { dropUndone } from './undone.ts';
 
 export interface FileChange {
   readonly host: string;
@@ -11,6 +14,10 @@ export interface FileChange {
   readonly before: string | undefined;
   readonly after: string | undefined;
   readonly change: Change<'file'>;
+}
+
+export interface FileCause extends Cause {
+  readonly edit?: FileChange;
 }
 
 /** The changes to the matching paths that had an effect, oldest first. */
@@ -48,24 +55,89 @@ export function readFileAt(world: World, host: ObservedHost, path: string, atUs:
   return (next ? next.before : host.machine.files.read(path)) ?? '';
 }
 
-/** The latest change that made `isSo` true of a file. Changes after `untilUs` are ignored. */
+/** The changes to a file up to a time, without those that had been undone, or undid another. */
+export function listStanding(
+  world: World,
+  host: ObservedHost,
+  path: string,
+  untilUs = Infinity,
+): FileChange[] {
+  const changes = listFileChanges(world, host, (one) => one === path).filter(
+    ({ change }) => change.atUs <= untilUs,
+  );
+  // A file that was taken away and put back has at most been edited.
+  const edits = changes.flatMap((one, at) => {
+    if (one.after === undefined && at + 1 < changes.length) return [];
+    const before = one.before ?? changes[at - 1]?.before;
+    return before === one.after ? [] : [{ ...one, before }];
+  });
+  return dropUndone(
+    edits,
+    // Deleting a file can be a fault, whoever created it.
+    (later, earlier) => later.after !== undefined && later.after === earlier.before,
+    (later, earlier) =>
+      later.after !== undefined &&
+      diffLines(later).flat().length > 0 &&
+      diffLines(later).join('\n') === diffLines(earlier).toReversed().join('\n'),
+  );
+}
+
+/** Whether a version of the file still has some of what a change did to it. */
+export function isInEffect(change: FileChange, text: string | undefined): boolean {
+  if (change.after === undefined || text === undefined) return change.after === text;
+  const [added, removed] = diffLines(change);
+  const lines = text.split('\n');
+  return added.length > 0
+    ? added.some((line) => lines.includes(line))
+    : removed.some((line) => !lines.includes(line));
+}
+
+/** When what a change wrote was last replaced, and whether the file got back what it had before. */
+export function findRepair(
+  world: World,
+  host: ObservedHost,
+  edit: FileChange,
+): { atUs: number; isExact: boolean } | undefined {
+  const later = listFileChanges(world, host, (path) => path === edit.path).filter(
+    ({ change }) => change.number > edit.change.number,
+  );
+  const [added, removed] = diffLines(edit);
+  const hasAll = (lines: string[], text = ''): boolean =>
+    lines.every((line) => text.split('\n').includes(line));
+  const isWhole = (text: string | undefined): boolean =>
+    isInEffect(edit, text) && hasAll(added, text);
+  const repair = later.findLast(({ before }) => isWhole(before));
+  const now = later.at(-1)?.after;
+  if (!repair || isWhole(now)) return undefined;
+  const isBack = (now === undefined) === (edit.before === undefined) && hasAll(removed, now);
+  return { atUs: repair.change.atUs, isExact: isBack && !isInEffect(edit, now) };
+}
+
+/**
+ * The change that made `isSo` true of a file as it was at `untilUs`. By default, that's when its
+ * daemon loaded it.
+ */
 export function blameFile(
   world: World,
   host: ObservedHost,
   path: string,
   isSo: (text: string | undefined) => boolean,
-  untilUs = Infinity,
+  untilUs = loadTimeOfFile(host, path),
 ): Cause | undefined {
-  const found = listFileChanges(world, host, (one) => one === path).findLast(
-    ({ after, before, change }) => change.atUs <= untilUs && !isSo(before) && isSo(after),
+  const found = listStanding(world, host, path, untilUs).findLast(
+    ({ after, before }) => isSo(before) !== isSo(after),
   );
-  return found && describeFileChange(found);
+  return found && isSo(found.after) ? describeFileChange(found) : undefined;
 }
 
-/** The change that removed a file, or the directory that it was in. */
+/** The change that removed a file, or the directory that it was in, unless it was put back. */
 export function blameMissing(world: World, host: ObservedHost, path: string): Cause | undefined {
-  const found = listFileChanges(world, host, (one) => `${path}/`.startsWith(`${one}/`)).findLast(
-    ({ after }) => after === undefined,
+  const changes = listFileChanges(world, host, (one) => `${path}/`.startsWith(`${one}/`)).filter(
+    // A new, empty directory brings nothing back.
+    ({ change }) => !change.argv?.[0]?.endsWith('mkdir'),
+  );
+  const found = changes.findLast(
+    (one) => one.after === undefined && one === changes.findLast((it) => it.path === one.path),
   );
   return found && describeFileChange(found);
 }
@@ -81,18 +153,25 @@ export function diffLines({ after = '', before = '' }: FileChange): [string[], s
 /** Lines longer than this, such as a certificate's, aren't worth quoting. */
 const QUOTED_LINE_MAX_CHARS = 90;
 
-export function describeFileChange(found: FileChange): Cause {
+export function describeFileChange(edit: FileChange): FileCause {
+  return { origin: edit.change, did: describeEdit(edit), edit };
+}
+
+function describeEdit(found: FileChange): string {
   const { after, before, change: origin, host, path } = found;
+  const click = clickOf(origin);
+  if (click?.kind === 'stop') return `stopped ${click.unit} on ${host}`;
+  if (click?.kind === 'start') return `started ${click.unit} on ${host} from an edited manifest`;
   const { movedTo } = origin.what;
   const file = `\`${path}\` on ${host}`;
-  if (movedTo !== undefined) return { origin, did: `moved ${file} to \`${movedTo}\`` };
-  if (after === undefined) return { origin, did: `deleted ${file}` };
-  if (before === undefined) return { origin, did: `created ${file}` };
+  if (movedTo !== undefined) return `moved ${file} to \`${movedTo}\``;
+  if (after === undefined) return `deleted ${file}`;
+  if (before === undefined) return `created ${file}`;
   const [added, removed] = diffLines(found);
   const [line, ...others] = added.length > 0 ? added : removed;
   const isQuoted =
     line && others.length === 0 && line.length <= QUOTED_LINE_MAX_CHARS && !/[\w+/]{40}/.test(line);
-  if (!isQuoted) return { origin, did: `edited ${file}` };
+  if (!isQuoted) return `edited ${file}`;
   const verb = added.length > 0 ? `wrote ${quote(line)} in` : `removed ${quote(line)} from`;
-  return { origin, did: `${verb} ${file}` };
+  return `${verb} ${file}`;
 }

@@ -3,6 +3,7 @@ import { isSame, type KubeObject, type Pod } from '../../../cluster/api/index.ts
 import type { Cause } from '../finding.ts';
 import type { Change } from '../recording/change-log.ts';
 import type { World } from '../world.ts';
+import { dropUndone } from './undone.ts';
 
 /** The etcd folders that aren't a kind's plural. */
 const FOLDERS: Readonly<Record<string, string>> = {
@@ -33,12 +34,22 @@ export function argumentsOf({ kind, metadata: { name, namespace } }: KubeObject)
 export const changesOf = (world: World, key: string): readonly Change<'object'>[] =>
   world.changes.read('object').get(key) ?? [];
 
+export interface ObjectCause extends Cause {
+  /** The object, if it no longer has the blamed value, which a pod is still using. */
+  readonly changedSince?: KubeObject;
+}
+
+/** A field's name that ends with its only value. A label, by contrast, is one of several. */
+const NAMED_VALUE = /^the (holder|image|selector|server|target port) (?!to )/;
+
 export interface Field<T> {
   /** Such as “its image”, or “the selector `app=shop`”. */
   readonly name: string;
   readonly read: (object: T) => unknown;
   /** Set if the field may have been fine when it was written, so creating it proves nothing. */
   readonly isSuspectOnly?: boolean;
+  /** Set if going back to an earlier value is a repair. It's the default for a mere suspect. */
+  readonly isUndoSafe?: boolean;
   /** What an update did, if not “set NAME on OBJECT”. */
   readonly did?: (object: string) => string;
 }
@@ -47,16 +58,30 @@ export interface Field<T> {
 export function blameField<T extends KubeObject>(
   world: World,
   object: T,
-  { did, isSuspectOnly, name, read }: Field<T>,
+  { did, isSuspectOnly, isUndoSafe = isSuspectOnly, name, read }: Field<T>,
   value = read(object),
+  untilUs = Infinity,
 ): Cause | undefined {
-  const holds = (version: KubeObject | undefined): boolean =>
-    version !== undefined && isSame(read(version as T) ?? null, value ?? null);
-  const origin = changesOf(world, keyOfObject(object)).findLast(
-    ({ what }) => holds(what.after) && !holds(what.before),
+  const valueIn = (version: KubeObject): unknown => read(version as T) ?? null;
+  const agree = (a: KubeObject | undefined, b: KubeObject | undefined): boolean =>
+    a !== undefined && b !== undefined && isSame(valueIn(a), valueIn(b));
+  const all = changesOf(world, keyOfObject(object)).filter(
+    ({ atUs, what }) => atUs <= untilUs && !agree(what.before, what.after),
   );
+  const last = all.findLastIndex(
+    ({ what }) => what.after && isSame(valueIn(what.after), value ?? null),
+  );
+  const created = all.findLastIndex(({ what }, at) => at <= last && !what.before);
+  const writes = all.slice(Math.max(created, 0), last + 1);
+  const origin = isUndoSafe
+    ? dropUndone(writes, (later, earlier) => agree(later.what.after, earlier.what.before)).at(-1)
+    : writes.at(-1);
   const subject = describeObject(object);
-  if (origin?.what.before) return { origin, did: did?.(subject) ?? `set ${name} on ${subject}` };
+  if (origin?.what.before)
+    return {
+      origin,
+      did: did?.(subject) ?? `set ${name.replace(NAMED_VALUE, '$&to ')} on ${subject}`,
+    };
   if (!origin || (isSuspectOnly && origin.by !== 'reader')) return undefined;
   return { origin, did: `created ${subject} with ${name}` };
 }
@@ -102,12 +127,15 @@ export function blamePodField(
   world: World,
   object: KubeObject,
   field: Field<Template>,
-): Cause | undefined {
+): ObjectCause | undefined {
   const read = (version: KubeObject): unknown => {
     const template = templateOf(version);
     return template && field.read(template);
   };
   const own = blameField(world, object, { ...field, read });
   if (own || object.kind !== 'Pod') return own;
-  return blameField(world, sourceOf(world, object as Pod), { ...field, read }, read(object));
+  const source = sourceOf(world, object as Pod);
+  const cause = blameField(world, source, { ...field, read }, read(object));
+  const isCurrent = isSame(read(source) ?? null, read(object) ?? null);
+  return cause && !isCurrent ? { ...cause, changedSince: source } : cause;
 }

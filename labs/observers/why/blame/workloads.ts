@@ -1,13 +1,23 @@
 /* Finds the change behind a pod that misbehaves, when no single field is at fault. */
-import type { KubeObject, Pod } from '../../../cluster/api/index.ts';
+import { isSame, type KubeObject, type Pod } from '../../../cluster/api/index.ts';
 import { SECOND } from '../../../cluster/kernel/index.ts';
 import { latestOf, present, type Cause } from '../finding.ts';
 import type { Change } from '../recording/change-log.ts';
 import type { World } from '../world.ts';
 import { mentionsDifference } from './configuration.ts';
-import { blameField, blamePodField, changesOf, keyOf } from './objects.ts';
+import {
+  blameField,
+  blamePodField,
+  changesOf,
+  keyOf,
+  templateOf,
+  type ObjectCause,
+} from './objects.ts';
 
 type Container = Pod['spec']['containers'][number];
+
+/** A container that has outlived its failed run by this long has recovered. */
+export const RECOVERY_US = 5 * SECOND;
 
 /** What decides how a pod's programs behave. Labels and placement don't. */
 const SETTINGS: Readonly<Record<string, (container: Container) => unknown>> = {
@@ -29,11 +39,52 @@ function listReferences({ metadata: { namespace }, spec }: Pod): string[] {
 const changeOf = ({ origin }: Cause): Change<'object'> => origin as Change<'object'>;
 const isUpdate = (cause: Cause): boolean => changeOf(cause).what.before !== undefined;
 
-function blameData(world: World, pod: Pod): Cause[] {
-  const read = (object: KubeObject): unknown => (object as { data?: object }).data;
-  const field = { name: 'its data', read, did: (subject: string) => `edited ${subject}` };
-  const objects = listReferences(pod).map((key) => changesOf(world, key).at(-1)?.what.after);
-  return present(objects.map((one) => one && blameField(world, one, field))).filter(isUpdate);
+/** When a pod's failed run, or else its current one, began and ended. */
+function findRun(world: World, pod: Pod): { startUs: number; endUs: number } {
+  const runs = world.host(pod.spec.nodeName)?.containersOf(pod.metadata.uid) ?? [];
+  const live = runs.filter(({ state }) => state === 'running');
+  const failed = runs.findLast(({ exitCode, finishedAtUs, name, startedAtUs, state }) => {
+    const next = live.find((one) => one.name === name);
+    const ageUs = next ? world.kernel.nowUs - next.startedAtUs : 0;
+    return state === 'exited' && exitCode !== 0 && ageUs < finishedAtUs - startedAtUs + RECOVERY_US;
+  });
+  const run = failed ?? live.at(-1);
+  return { startUs: run?.createdAtUs ?? Infinity, endUs: failed?.finishedAtUs ?? Infinity };
+}
+
+const dataOf = (object: KubeObject | undefined): unknown =>
+  (object as { data?: object } | undefined)?.data ?? null;
+
+/** A ConfigMap or Secret whose data has changed since the pod's container started. */
+export function findUnreadData(world: World, pod: Pod): KubeObject | undefined {
+  const { startUs } = findRun(world, pod);
+  return listReferences(pod)
+    .map((key) => changesOf(world, key).filter(({ atUs }) => atUs > startUs))
+    .find((later) => !isSame(dataOf(later[0]?.what.before), dataOf(later.at(-1)?.what.after)))
+    ?.at(-1)?.what.after;
+}
+
+/** Variables are set when a container starts. A mounted file may also be read later. */
+function blameData(world: World, pod: Pod): ObjectCause[] {
+  const did = (subject: string): string => `edited ${subject}`;
+  const field = { name: 'its data', read: dataOf, did, isUndoSafe: true };
+  const { endUs, startUs } = findRun(world, pod);
+  const mounted = listReferences({
+    ...pod,
+    spec: { ...pod.spec, containers: [], initContainers: [] },
+  });
+  const causes = listReferences(pod).map((key) => {
+    const changes = changesOf(world, key);
+    const now = changes.at(-1)?.what.after;
+    const blameAt = (readUs: number): ObjectCause | undefined => {
+      const seen = changes.findLast(({ atUs }) => atUs <= readUs)?.what.after;
+      const cause = seen && blameField(world, seen, field, dataOf(seen), readUs);
+      if (!now || !seen || !cause || !isUpdate(cause)) return undefined;
+      return isSame(dataOf(seen), dataOf(now)) ? cause : { ...cause, changedSince: now };
+    };
+    return (mounted.includes(key) ? blameAt(endUs) : undefined) ?? blameAt(startUs);
+  });
+  return present(causes);
 }
 
 function blameSettings(world: World, pod: Pod, isSuspectOnly: boolean): Cause[] {
@@ -41,6 +92,7 @@ function blameSettings(world: World, pod: Pod, isSuspectOnly: boolean): Cause[] 
     blamePodField(world, pod, {
       name: 'that configuration',
       isSuspectOnly,
+      isUndoSafe: true,
       did: (subject) => `changed the ${name} of ${subject}`,
       read: ({ spec }) =>
         JSON.stringify([...(spec.initContainers ?? []), ...spec.containers].map(read)),
@@ -69,7 +121,9 @@ export function blameError(world: World, pod: Pod, error: string, own?: Cause): 
     ({ origin }) => origin!.atUs > (goodUs ?? -Infinity) && origin!.atUs <= badUs,
   );
   const edits = blameData(world, pod);
-  const suspects = [...edits, ...rollouts];
+  const suspects = [...edits, ...rollouts].filter(
+    (one, _, all) => !all.some((later) => supersedes(later, one, error)),
+  );
   const updates = suspects.filter(isUpdate);
   if (new Set(updates.map(changeOf)).size <= 1) return latestOf(suspects);
   const named = updates.filter((cause) => {
@@ -82,6 +136,30 @@ export function blameError(world: World, pod: Pod, error: string, own?: Cause): 
   if (named.length > 0 || goodUs === undefined || edits.length > 0) return latestOf(named);
   const first = Math.min(...updates.map(({ origin }) => origin!.number));
   return updates.findLast(({ origin }) => origin!.number === first);
+}
+
+/**
+ * Whether a change to a pod's variables is cleared by a later change: an edit to the object that
+ * they're read from, or a new command that names none of them and exits without a word.
+ */
+function supersedes(later: Cause, earlier: Cause, error: string): boolean {
+  if (changeOf(later).number <= changeOf(earlier).number || !isUpdate(earlier)) return false;
+  const [old, now] = compareSetting(earlier, 'variables');
+  const isChanged = (cause: Cause, name: string): boolean =>
+    new Set(compareSetting(cause, name)).size > 1;
+  if (old === now || isChanged(earlier, 'image') || isChanged(earlier, 'command')) return false;
+  const object = changeOf(later).what.after!;
+  const name = `"name":"${object.metadata.name}"`;
+  if (!templateOf(object)) return now.includes(name) && !old.includes(name);
+  const [, command] = compareSetting(later, 'command');
+  return error === '' && isChanged(later, 'command') && !command.includes('$');
+}
+
+function compareSetting(cause: Cause, name: string): [before: string, after: string] {
+  const { after, before } = changeOf(cause).what;
+  const read = (object: KubeObject | undefined): string =>
+    JSON.stringify((object && templateOf(object)?.spec.containers.map(SETTINGS[name]!)) ?? []);
+  return [read(before), read(after)];
 }
 
 /** When a Deployment's last working revision was made, and its first failing one. */

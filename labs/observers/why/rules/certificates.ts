@@ -4,11 +4,16 @@ import { EPOCH_SECONDS, SECOND } from '../../../cluster/kernel/index.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import type { ComponentName } from '../../state/state-shape.ts';
 import { listFaults } from '../blame/actions.ts';
+import { readFileAt } from '../blame/files.ts';
+import { loadTimeOf } from '../blame/load-times.ts';
 import { causeOf, formatCount, type Cause, type Finding } from '../finding.ts';
 import type { World } from '../world.ts';
 import { kubeconfigOf } from './api-clients.ts';
+import { nameOf } from './processes.ts';
+import { findWait } from './repairs.ts';
 
 const PKI = '/etc/kubernetes/pki';
+const ADMIN_CONF = '/etc/kubernetes/admin.conf';
 const SERVING: Partial<Record<string, readonly string[]>> = {
   'kube-apiserver': ['', '-etcd-client', '-kubelet-client'].map(
     (use) => `${PKI}/apiserver${use}.crt`,
@@ -22,14 +27,34 @@ export function whyExpired(
   name: ComponentName | 'kubectl',
 ): Finding | undefined {
   const nowSeconds = EPOCH_SECONDS + world.kernel.wallUs / SECOND;
-  const { files } = host.machine;
   const paths = SERVING[name] ?? [kubeconfigOf(host, name)];
   for (const path of paths) {
-    const config = SERVING[name] ? undefined : restConfigOf(host.machine, path, '');
-    const certificate = config
-      ? typeof config === 'object' && config.certificate
-      : decodeCertificates(files.read(path) ?? '')[0];
-    if (!certificate || certificate.notAfter >= nowSeconds) continue;
+    // A serving certificate is reread, but a daemon loads these only when it starts.
+    const isKept = name !== 'kubectl' && (!SERVING[name] || path.endsWith('-client.crt'));
+    const loadedUs = isKept ? loadTimeOf(host, name) : Infinity;
+    const expiry = readExpiry(world, host, path, loadedUs);
+    if (expiry === undefined || expiry >= nowSeconds) continue;
+    const causes = [blameTime(world, expiry, `the certificate on ${host.name} expired`)];
+    const isValid = (on: ObservedHost, file: string): boolean =>
+      (readExpiry(world, on, file) ?? 0) >= nowSeconds;
+    if (name !== 'kubectl' && isValid(host, path)) {
+      const text =
+        `The certificate in \`${path}\` has been renewed, but ${nameOf(host, name)} still uses ` +
+        'the expired one that it started with, and is waiting for a restart.';
+      const { next } = findWait(world, host, name, path);
+      return {
+        text,
+        mechanism: text,
+        place: `${host.name}/${name}`,
+        topic: 'certificates',
+        causes,
+        next,
+      };
+    }
+    const renewed =
+      name === 'kubectl'
+        ? world.hostsOf('kube-apiserver').find((one) => isValid(one, ADMIN_CONF))
+        : undefined;
     const others = SERVING[name]
       ? ' kubeadm issues the node’s others at the same time, so check them all.'
       : '';
@@ -42,10 +67,27 @@ export function whyExpired(
       topic: 'certificates',
       evidence:
         host.role === 'control-plane' && name !== 'kubelet' ? [check, '<invalid>'] : undefined,
-      causes: [blameTime(world, certificate.notAfter, `the certificate on ${host.name} expired`)],
+      causes,
+      next:
+        renewed &&
+        `\`${ADMIN_CONF}\` on ${renewed.name} has a valid certificate, ` +
+          `but kubectl won’t use it until you copy that file to \`${path}\`.`,
     };
   }
   return undefined;
+}
+
+/** When the certificate that a file or a kubeconfig had at `atUs` expires, in Unix seconds. */
+function readExpiry(
+  world: World,
+  host: ObservedHost,
+  path: string,
+  atUs = Infinity,
+): number | undefined {
+  const read = (file: string): string => readFileAt(world, host, file, atUs);
+  if (path.endsWith('.crt')) return decodeCertificates(read(path))[0]?.notAfter;
+  const config = restConfigOf({ files: { read } }, path, '');
+  return typeof config === 'object' ? config.certificate?.notAfter : undefined;
 }
 
 /** The calendar jump that passed a date, given in Unix seconds. */

@@ -3,12 +3,22 @@ import type { KubeObject, Pod } from '../../../cluster/api/index.ts';
 import { SECOND } from '../../../cluster/kernel/index.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import { parseMissing } from '../../state/waiting-for.ts';
-import { argumentsOf, blameDeletion, blameField, blamePodField, keyOf } from '../blame/objects.ts';
-import { blameError, blameWorkload } from '../blame/workloads.ts';
+import {
+  argumentsOf,
+  blameDeletion,
+  blameField,
+  blamePodField,
+  changesOf,
+  keyOf,
+  keyOfObject,
+} from '../blame/objects.ts';
+import { blameError, blameWorkload, RECOVERY_US } from '../blame/workloads.ts';
 import { excerptOf, latestOf, quote, type Cause, type Finding } from '../finding.ts';
 import { findFatal, readPodLog } from '../logs.ts';
 import type { World } from '../world.ts';
 import { whyPodLacksApi } from './pod-clients.ts';
+import { hasKey, MISSING_KEY, whyNotRetried } from './pod-repairs.ts';
+import { describeBackOff, TRIED_TOO_EARLY } from './repairs.ts';
 
 type Container = Pod['spec']['containers'][number];
 type Status = NonNullable<NonNullable<Pod['status']>['containerStatuses']>[number];
@@ -17,7 +27,6 @@ type Status = NonNullable<NonNullable<Pod['status']>['containerStatuses']>[numbe
 const RECENT_RESTART_US = 60 * SECOND;
 /** A higher exit code is this plus a signal's number. */
 const SIGNAL_EXIT_CODE = 128;
-const MISSING_KEY = /couldn't find key (\S+) in (Secret|ConfigMap) \S+\/(\S+)/;
 
 export function whyContainerFails(world: World, pod: Pod, host: ObservedHost): Finding | undefined {
   // A component's restarts are judged with the component, which knows when it has recovered.
@@ -29,9 +38,46 @@ export function whyContainerFails(world: World, pod: Pod, host: ObservedHost): F
       whyWaiting(world, pod, status) ??
       whyExiting(world, pod, host, status, isInit) ??
       (isInit ? undefined : whyUnready(world, pod, host, status));
-    if (finding) return finding;
+    if (finding) return { next: describeRestart(world, pod, host, status), ...finding };
   }
   return undefined;
+}
+
+function describeRestart(
+  world: World,
+  pod: Pod,
+  host: ObservedHost,
+  { name, restartCount, state }: Status,
+): string | undefined {
+  const run = host.containersOf(pod.metadata.uid).findLast((one) => one.name === name);
+  const isLooping =
+    state?.waiting?.reason === 'CrashLoopBackOff' || (state?.terminated && restartCount > 0);
+  if (!isLooping || run?.state !== 'exited' || pod.status?.phase === 'Failed') return undefined;
+  return describeBackOff(world, host, `the container of ${pod.metadata.name}`, run);
+}
+
+/** A pod's image can be changed in place, and its status shows the old error until the next pull. */
+function whyNotPulledYet(world: World, pod: Pod, image: string | undefined): Finding | undefined {
+  const failures = world
+    .events(pod)
+    .filter(({ message = '', type }) => type === 'Warning' && /image (tag )?"/.test(message));
+  const isEdited = changesOf(world, keyOfObject(pod)).some(
+    ({ what }) => what.before && !JSON.stringify(what.before.spec).includes(`"image":"${image}"`),
+  );
+  if (!isEdited || failures.length === 0) return undefined;
+  if (failures.some(({ message }) => message!.includes(`"${image}"`))) return undefined;
+  const text =
+    `${pod.metadata.name} has the image \`${image}\` now, and is waiting for the kubelet to pull ` +
+    'it. Its status still shows the error or back-off of the old image.';
+  return { text, mechanism: text, topic: 'images', causes: [TRIED_TOO_EARLY] };
+}
+
+/** Whether a container that used to exit as soon as it started has now stayed up. */
+function hasRecovered(world: World, { lastState, state }: Status): boolean {
+  const { finishedAt, startedAt } = lastState?.terminated ?? {};
+  const livedUs = world.timeOf(finishedAt) - world.timeOf(startedAt);
+  const ageUs = state?.running ? world.kernel.nowUs - world.timeOf(state.running.startedAt) : 0;
+  return livedUs < RECOVERY_US && ageUs > livedUs + RECOVERY_US;
 }
 
 /** The write that gave one container's field its value. */
@@ -62,6 +108,8 @@ function whyWaiting(world: World, pod: Pod, { name, state }: Status): Finding | 
     const { image } = [...(pod.spec.initContainers ?? []), ...pod.spec.containers].find(
       (one) => one.name === name,
     )!;
+    const pending = whyNotPulledYet(world, pod, image);
+    if (pending) return pending;
     return {
       text:
         `The kubelet can’t pull the image \`${image}\` for ${pod.metadata.name}. ` +
@@ -72,6 +120,8 @@ function whyWaiting(world: World, pod: Pod, { name, state }: Status): Finding | 
     };
   }
   if (!reason.endsWith('Error')) return undefined;
+  const repaired = whyNotRetried(world, pod, message);
+  if (repaired) return repaired;
   const missing = whyMissing(world, pod, message);
   return {
     text:
@@ -99,11 +149,16 @@ export function whyMissing(world: World, user: KubeObject, message: string): Fin
       ).includes(`"${key ?? name}"`),
   });
   const object = key ? world.object(path) : undefined;
-  const hasKey = (one: KubeObject): boolean =>
-    Object.hasOwn((one as { data?: object }).data ?? {}, key!);
+  const read = (one: KubeObject): boolean => hasKey(one, key!);
   const did = (subject: string): string => `removed the key \`${key}\` from ${subject}`;
   const removal = object
-    ? blameField(world, object, { name: 'other keys', read: hasKey, did, isSuspectOnly: true })
+    ? blameField(world, object, {
+        name: 'other keys',
+        read,
+        did,
+        isSuspectOnly: true,
+        isUndoSafe: false,
+      })
     : blameDeletion(world, path);
   return {
     text: key ? `The ${kind} ${name} has no key \`${key}\`.` : `The ${kind} ${name} doesn’t exist.`,
@@ -149,6 +204,7 @@ function whyExiting(
   // A signal, or a single exit, is no crash loop.
   const wasStopped = exit.exitCode > SIGNAL_EXIT_CODE;
   if (state?.running && (wasStopped || status.restartCount < 2)) return undefined;
+  if (hasRecovered(world, status)) return undefined;
   if (wasStopped) {
     const otherwise = 'The kubelet restarts it, after a back-off if that keeps happening.';
     return {

@@ -32,6 +32,7 @@ import { findNode } from './nodes.ts';
 import { whyPodFails } from './pods.ts';
 import { whyDenied } from './rbac.ts';
 import { whyRefused } from './refusals.ts';
+import { withPendingRepair } from './repairs.ts';
 import { matchesSelection, whyNoneSelected } from './scheduling.ts';
 
 type Workload = KubeObject & {
@@ -58,15 +59,16 @@ export function whyNoController(world: World, ...names: readonly string[]): Find
         enabled.some((one) => one.replace(/-controller$/, '') === prefix + name);
       if (has('') || (enabled.includes('*') && !has('-')))
         return whyDenied(world, MANAGER, `:${name}-controller`);
-      return {
+      const untilUs = host.process(MANAGER)!.startedAtUs;
+      return withPendingRepair(world, {
         text:
           `The ${name} controller is turned off by the controller manager’s ` +
           '`--controllers` flag.',
         place: `${host.name}/${MANAGER}`,
         topic: 'controllers',
         evidence: [`ssh ${host.name} pgrep -a kube-controller`, '--controllers='],
-        causes: blameConfig(world, host, MANAGER, `${name} ${name}-controller`),
-      };
+        causes: blameConfig(world, host, MANAGER, `${name} ${name}-controller`, { untilUs }),
+      });
     }),
   );
 }
@@ -120,8 +122,12 @@ export function whyWorkloadFails(world: World, workload: Workload): Finding | un
       state?.job && !state.job.isComplete && !state.problem && !workload.spec?.suspend;
     const wanted = state?.job ? Number(isJobDue) : (state?.desired ?? 0);
     const isMissing = live.filter((pod) => !isFinished(pod)).length < wanted;
+    // A repaired template can't replace the failing pods while nothing rolls it out.
+    const isHalted = isUnseen || workload.spec?.paused === true;
     const lacking =
-      isMissing || (isOutdated && failing.length === 0) ? whyNotCreated(world, workload) : [];
+      isMissing || (isOutdated && (isHalted || failing.length === 0))
+        ? whyNotCreated(world, workload)
+        : [];
     const because = present([
       ...lacking,
       ...failing,

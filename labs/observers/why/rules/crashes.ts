@@ -6,8 +6,14 @@ import { diskOf } from '../../scene.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import type { ComponentName } from '../../state/state-shape.ts';
 import { listActions } from '../blame/actions.ts';
-import { blameConfig, listSuspects, mentionsDifference } from '../blame/configuration.ts';
+import {
+  blameConfig,
+  listConfigChanges,
+  listSuspects,
+  mentionsDifference,
+} from '../blame/configuration.ts';
 import { describeFileChange, listFileChanges } from '../blame/files.ts';
+import { attemptTimeOf } from '../blame/load-times.ts';
 import { causeOf, latestOf, present, quote, type Finding } from '../finding.ts';
 import { findFatal, readComponentLog, type LoggedLine } from '../logs.ts';
 import type { World } from '../world.ts';
@@ -19,6 +25,14 @@ import { whyOverloaded } from './overload.ts';
 import { blameBoot } from './power.ts';
 import { titleOf } from './processes.ts';
 import { whyMemberFails, whyMemberRefused } from './quorum.ts';
+import { findWait, TRIED_TOO_EARLY, withPendingRepair } from './repairs.ts';
+
+/** What a component lacked, by the error that it exits with. */
+const NEEDS: readonly (readonly [component: RegExp, error: RegExp, lack: string])[] = [
+  [/./, /no space left/i, 'its disk was full'],
+  [/apiserver/, /storage|context deadline exceeded|:2379|etcd/, 'it couldn’t use etcd'],
+  [/scheduler|manager/, /leader ?election lost|:6443/i, 'it couldn’t use the API'],
+];
 
 export function whyCrashing(world: World, host: ObservedHost, name: ComponentName): Finding {
   const title = titleOf(host, name);
@@ -27,11 +41,16 @@ export function whyCrashing(world: World, host: ObservedHost, name: ComponentNam
   if (overload) return { text: `${title} ran out of memory and was killed.`, because: [overload] };
   const held = whyHeldBack(world, host, name);
   if (held) return held;
-  const unstarted = whyUnstarted(world, host, name);
-  const fatal = unstarted ? undefined : findFatal(readComponentLog(world, host, name));
+  const [unstarted, refusedUs] = whyUnstarted(world, host, name) ?? [];
+  const fatal = unstarted ? undefined : findFatal(readFailedRun(world, host, name));
   const error = unstarted ?? fatal?.text ?? '';
+  const isUnit = host.machine.systemd.find(`${name}.service`) !== undefined;
   // An edit after the last attempt hasn't been tried yet, and may be the fix.
-  const untilUs = fatal ? fatal.atUs + SECOND : Infinity;
+  const untilUs = !fatal
+    ? (refusedUs ?? Infinity)
+    : isUnit
+      ? fatal.atUs
+      : (attemptTimeOf(host, name) ?? fatal.atUs + SECOND);
   const named = blameConfig(world, host, name, error, { isNamedOnly: true, untilUs });
   const because = named.length > 0 || unstarted ? [] : whyStarved(world, host, name, error);
   const causes = because.length > 0 ? [] : blameConfig(world, host, name, error, { untilUs });
@@ -40,15 +59,60 @@ export function whyCrashing(world: World, host: ObservedHost, name: ComponentNam
     const otherwise = 'That normally takes less than a minute, so ask again then.';
     return { text: `${title} is starting.`, otherwise };
   }
-  const isUnit = host.machine.systemd.find(`${name}.service`) !== undefined;
+  const over = because.length + causes.length === 0 && whyNotBack(world, host, name, error);
+  if (over) return over;
   const log = isUnit ? `\`journalctl -u ${name}\`` : 'its log with `crictl logs`';
-  return {
+  const finding: Finding = {
+    place: `${host.name}/${name}`,
     text: describeCrash(title, isStarting, unstarted, fatal, because.length > 0),
     topic: because.length > 0 ? undefined : 'crashes',
     evidence: because.length > 0 ? undefined : fatal?.evidence,
     because,
     causes,
     otherwise: `Read ${log} on ${host.name}.${listSuspects(world, host, name)}`,
+  };
+  const isRepaired = withPendingRepair(world, finding) !== finding;
+  return isRepaired
+    ? { ...finding, text: `${title} failed at its last start: ${quote(error)}.` }
+    : finding;
+}
+
+/** In a crash loop, the run that has just begun hasn't logged its error yet. */
+function readFailedRun(world: World, host: ObservedHost, name: ComponentName): LoggedLine[] {
+  const log = readComponentLog(world, host, name);
+  const [current, previous] = host.containers(name);
+  const isRetrying =
+    current?.state === 'running' && world.component(host, name)?.status === 'crashing';
+  return isRetrying && previous ? log.filter(({ atUs }) => atUs <= previous.finishedAtUs) : log;
+}
+
+/** For a component that has all it needs by now. */
+function whyNotBack(
+  world: World,
+  host: ObservedHost,
+  name: ComponentName,
+  error: string,
+): Finding | undefined {
+  const title = titleOf(host, name);
+  if (world.component(host, name)?.problem === 'shutting down') {
+    const otherwise = 'The kubelet restarts it once it has exited, so ask again then.';
+    return { text: `${title} is still shutting down.`, otherwise };
+  }
+  const [, , lack] = NEEDS.find(([who, what]) => who.test(name) && what.test(error)) ?? [];
+  const goodUs = world.changes.goodStartsUs.get(`${host.name}/${name}`) ?? -1;
+  // An untested edit or a refused certificate would make the next attempt fail too.
+  const isInDoubt =
+    listConfigChanges(world, host, name).some(({ change }) => change.atUs > goodUs) ||
+    readComponentLog(world, host, name).some(({ text }) => /:2379.*(x509|tls:)/.test(text));
+  if (!lack || isInDoubt) return undefined;
+  const { next, state } = findWait(world, host, name);
+  const text = `${title} exited because ${lack}. That’s over, but it ${state}.`;
+  return {
+    text,
+    mechanism: `${title} ${state}.`,
+    topic: 'crashLoops',
+    causes: [TRIED_TOO_EARLY],
+    next,
   };
 }
 
@@ -68,7 +132,8 @@ function whyHeldBack(world: World, host: ObservedHost, name: ComponentName): Fin
   return {
     text: `${titleOf(host, name)} still starts from its old manifest, and exits: ${quote(error)}.`,
     topic: 'manifests',
-    causes: [edit && describeFileChange(edit)],
+    // The link below says what the repaired manifest is waiting for.
+    causes: [edit && causeOf(edit.change, describeFileChange(edit).did)],
     because: [
       {
         text:
@@ -98,14 +163,18 @@ function describeCrash(
   return fatal ? `${title} exits when it starts: ${quote(fatal.text)}.` : `${title} isn’t running.`;
 }
 
-/** The kubelet's reason, if a static pod's container was never created or started. */
-function whyUnstarted(world: World, host: ObservedHost, name: ComponentName): string | undefined {
+/** The kubelet's reason, if a static pod's container was never created or started, and when. */
+function whyUnstarted(
+  world: World,
+  host: ObservedHost,
+  name: ComponentName,
+): [reason: string | undefined, atUs: number | undefined] | undefined {
   if (host.machine.systemd.find(`${name}.service`)) return undefined;
   const pod = world
     .view<KubeletView>(host, 'kubelet')
     ?.pods.find((one) => one.name.startsWith(`${name}-`));
   const [last] = host.containers(name);
-  if (pod && last?.reason === 'StartError') return last.message;
+  if (pod && last?.reason === 'StartError') return [last.message, last.createdAtUs];
   if (pod && !/Image|Error$/.test(pod.waitingReason ?? '')) return undefined;
   const about = pod ? `${name}-${host.name}` : manifestPath(name);
   const unit = host.machine.journal
@@ -114,9 +183,8 @@ function whyUnstarted(world: World, host: ObservedHost, name: ComponentName): st
       ({ message, unit: from }) =>
         from === 'kubelet.service' && message.startsWith('E') && message.includes(about),
     );
-  return (
-    /err="(.*?[^\\])"/.exec(unit?.message ?? '')?.[1]?.replaceAll('\\', '') ?? pod?.waitingReason
-  );
+  const error = /err="(.*?[^\\])"/.exec(unit?.message ?? '')?.[1]?.replaceAll('\\', '');
+  return [error ?? pod?.waitingReason, unit?.atUs];
 }
 
 /** What a component needs from outside itself, and exits without. */

@@ -1,7 +1,7 @@
 import { HEALTHY_SYNC_US, MILLISECOND } from '../../../cluster/kernel/index.ts';
 import { diskOf } from '../../scene.ts';
 import { programOf, type ObservedHost } from '../../state/hosts.ts';
-import { listActions, listFaults } from '../blame/actions.ts';
+import { clickOf, listActions, listFaults } from '../blame/actions.ts';
 import { causeOf, type Finding } from '../finding.ts';
 import type { World } from '../world.ts';
 
@@ -23,7 +23,7 @@ export function whyFull(world: World, { machine, name }: ObservedHost): Finding 
     place: name,
     evidence: large[0] && [`ssh ${name} ls -lh ${large[0].path}`, large[0].path],
     causes: large.map(({ origin, path }) =>
-      causeOf(origin, `filled the disk of ${name} with \`${path}\``),
+      causeOf(origin, `filled the disk of ${name}${clickOf(origin) ? '' : ` with \`${path}\``}`),
     ),
     otherwise: `Look for large files with \`ssh ${name} du -sh /*\`.`,
   };

@@ -7,6 +7,7 @@ import { formatTime, present, type Finding } from '../finding.ts';
 import type { World } from '../world.ts';
 import { whyNoApi } from './api-clients.ts';
 import { titleOf, whyNotRunning } from './processes.ts';
+import { withPendingRepairs } from './repairs.ts';
 
 type Elected = 'kube-scheduler' | 'kube-controller-manager';
 
@@ -23,7 +24,12 @@ export function whyCannotLead(
     ? 'the API server refuses some of its requests'
     : 'can’t use the API';
   const text = `${titleOf(host, name)} is running, but ${trouble}.`;
-  return { text, place: `${host.name}/${name}`, topic: 'leases', because };
+  return withPendingRepairs(world, {
+    text,
+    place: `${host.name}/${name}`,
+    topic: 'leases',
+    because,
+  });
 }
 
 /** Empty if an instance is working. */
@@ -49,6 +55,7 @@ export function whyNoLeader(world: World, name: Elected): Finding[] {
       text:
         `No ${name} leads. A standby has to wait until the last leader’s Lease expires, ` +
         `${durationSeconds} seconds after its last renewal.`,
+      mechanism: `No ${name} leads, because a standby has to wait for the Lease to expire.`,
       evidence: lease && [`kubectl describe ${argumentsOf(lease)}`, 'Lease Duration Seconds'],
       place: `${able[0]!.name}/${name}`,
       topic: 'leases',

@@ -2,17 +2,23 @@
 import type { BalancerView } from '../../../cluster/balancer/index.ts';
 import type { Process } from '../../../cluster/kernel/index.ts';
 import { programOf, type ObservedHost } from '../../state/hosts.ts';
-import { blameFile } from '../blame/files.ts';
+import { blameFile, readFileAt } from '../blame/files.ts';
+import { CONFIG_PATHS, loadTimeOf } from '../blame/load-times.ts';
 import { formatList, present, type Cause, type Finding } from '../finding.ts';
 import type { World } from '../world.ts';
 import { whyNoAnswer } from './addresses.ts';
 import { whyApiServerFails } from './api-servers.ts';
 import { whyBlocked } from './network.ts';
 import { titleOf, whyNotRunning } from './processes.ts';
+import { withPendingRepair } from './repairs.ts';
+import { whyAdvertsIgnored } from './virtual-routers.ts';
 
 type Backend = BalancerView['servers'][number];
 
-const CONFIG = '/etc/haproxy/haproxy.cfg';
+const CONFIG = CONFIG_PATHS.haproxy;
+
+const readLoaded = (world: World, host: ObservedHost): string =>
+  readFileAt(world, host, CONFIG, loadTimeOf(host, 'haproxy'));
 
 /** @param client Its open connections stay with their servers. Without it, new ones are judged. */
 export function whyBalancerFails(
@@ -39,8 +45,13 @@ export function whyBalancerFails(
       ? `${title} passes connections on, but each API server behind it has a problem.`
       : `No API server answers requests through ${title}.`;
     const otherwise = `Read \`${CONFIG}\` and \`journalctl -u haproxy\` on ${host.name}.`;
-    const causes = because.length > 0 ? [] : [blameCheck(world, host)];
-    return { text, place, topic: 'balancer', because, causes, otherwise };
+    return withHealthChecks(world, host, servers, {
+      text,
+      place,
+      topic: 'balancer',
+      because,
+      otherwise,
+    });
   }
   if (stuck[0]) {
     const { isUp, name } = stuck[0];
@@ -54,7 +65,7 @@ export function whyBalancerFails(
   if (used.length > 0 || bad.length === 0) return undefined;
   const names = formatList(bad.map(({ name }) => name));
   const edit = blameCheck(world, host, bad[0]!.name);
-  return {
+  return withPendingRepair(world, {
     text:
       `${title} still sends some new connections to ${names}, ` +
       'as its health checks haven’t noticed.',
@@ -65,7 +76,25 @@ export function whyBalancerFails(
     next: bad.some(({ lastCheck }) => !/^L\dOK|^$/.test(lastCheck))
       ? `HAProxy stops using ${names} if its health checks keep failing.`
       : undefined,
-  };
+  });
+}
+
+/** If nothing is wrong with the servers that are down, the checks are wrong, or are catching up. */
+function withHealthChecks(
+  world: World,
+  host: ObservedHost,
+  down: readonly Backend[],
+  finding: Finding,
+): Finding {
+  if (finding.because?.length) return finding;
+  const rising = down.filter(({ isUp, lastCheck }) => !isUp && /^L\dOK/.test(lastCheck));
+  if (rising.length === 0)
+    return withPendingRepair(world, { ...finding, causes: [blameCheck(world, host)] });
+  const mechanism =
+    `${titleOf(host, 'haproxy')} is waiting for more successful health checks ` +
+    `before it uses ${formatList(rising.map(({ name }) => name))} again.`;
+  const causes = [{ origin: undefined, did: 'its health checks failed until a moment ago' }];
+  return { ...finding, text: `${finding.text} ${mechanism}`, mechanism, causes };
 }
 
 /** After a reload, the old worker keeps its connections. */
@@ -90,13 +119,13 @@ export function whyBackendFails(
 ): Finding[] {
   const lineOf = (text = ''): string =>
     new RegExp(`^\\s*server ${name} \\S+`, 'm').exec(text)?.[0] ?? '';
-  const now = lineOf(host.machine.files.read(CONFIG));
+  const now = lineOf(readLoaded(world, host));
   const blame = (): Cause | undefined =>
     blameFile(world, host, CONFIG, (text) => lineOf(text) === now);
   const find = (): Finding[] =>
     whyNoAnswer(world, host, { authority: address, blame }, ['kube-apiserver'], (server) => [
       whyApiServerFails(world, server.host),
-    ]);
+    ]).map((one) => withPendingRepair(world, one));
   return world.once(`backend ${host.name} ${address}`, find, []);
 }
 
@@ -107,13 +136,8 @@ function blameCheck(world: World, host: ObservedHost, server = '\\S+'): Cause | 
     'gm',
   );
   const checkOf = (text = ''): string => text.match(pattern)?.join() ?? '';
-  const now = checkOf(host.machine.files.read(CONFIG));
-  const loadedUs = Math.max(
-    ...[...host.machine.processes.values()].map((one) =>
-      programOf(one) === 'haproxy' ? one.startedAtUs : 0,
-    ),
-  );
-  return blameFile(world, host, CONFIG, (text) => checkOf(text) === now, loadedUs);
+  const now = checkOf(readLoaded(world, host));
+  return blameFile(world, host, CONFIG, (text) => checkOf(text) === now);
 }
 
 function logOf(host: ObservedHost, server: string): Finding['evidence'] {
@@ -139,7 +163,7 @@ export function whyBackendsDown(world: World, host: ObservedHost): Finding | und
   const servers = world.view<BalancerView>(host, 'haproxy')?.servers ?? [];
   const down = servers.filter(({ isUp }) => !isUp);
   if (down.length === 0) return undefined;
-  return {
+  return withHealthChecks(world, host, down, {
     text:
       `${titleOf(host, 'haproxy')} has marked ` +
       `${formatList(down.map(({ name }) => name))} down.`,
@@ -148,7 +172,7 @@ export function whyBackendsDown(world: World, host: ObservedHost): Finding | und
     evidence: logOf(host, down[0]!.name),
     because: down.flatMap((server) => whyBackendFails(world, host, server)),
     otherwise: 'HAProxy takes a server back after a few successful health checks.',
-  };
+  });
 }
 
 export function whySplitBrain(world: World): Finding | undefined {
@@ -160,11 +184,11 @@ export function whySplitBrain(world: World): Finding | undefined {
   return {
     text:
       `${one.name} and ${other.name} both hold the virtual IP, ` +
-      'because neither hears the other’s VRRP advertisements.',
+      'because VRRP advertisements between them are lost or ignored.',
     place: `${other.name}/keepalived`,
     topic: 'virtualIp',
     evidence: [`ssh ${other.name} ip -br address`, address],
-    because: whyBlocked(world, one, other, 0),
+    because: [...whyBlocked(world, one, other, 0), ...whyAdvertsIgnored(world, one, other)],
     otherwise: 'Compare `/etc/keepalived/keepalived.conf` on the two, and check their firewalls.',
   };
 }

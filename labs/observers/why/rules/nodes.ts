@@ -11,6 +11,7 @@ import { whyShortOfDisk } from './disks.ts';
 import { whyNoLeader } from './leases.ts';
 import { whyShortOfMemory } from './memory.ts';
 import { whyNotRunning } from './processes.ts';
+import { withPendingRepairs } from './repairs.ts';
 import { whyNoPodNetwork, whyNoRuntime } from './runtime.ts';
 
 /** The default of `--node-monitor-grace-period`. */
@@ -34,7 +35,10 @@ export function whyKubeletSilent(world: World, host: ObservedHost): Finding[] {
   const text = down
     ? `If the kubelet on ${host.name} were running, its requests to the API would fail too.`
     : `The kubelet on ${host.name} is running, but its requests to the API fail.`;
-  return present([down, { text, place: `${host.name}/kubelet`, because }]);
+  return present([
+    down,
+    withPendingRepairs(world, { text, place: `${host.name}/kubelet`, because }),
+  ]);
 }
 
 export function whyNodeNotReady(world: World, node: Node): Finding | undefined {
@@ -67,7 +71,9 @@ export function whyNodeNotReady(world: World, node: Node): Finding | undefined {
     place: name,
     evidence: [`kubectl describe node ${name}`, 'KubeletNotReady'],
     because: [because, ...silence],
-    otherwise: `Read the Ready condition in \`kubectl describe node ${name}\`.`,
+    otherwise:
+      'If that has been fixed, the node is waiting for the kubelet’s next status update. ' +
+      `If not, read the Ready condition in \`kubectl describe node ${name}\`.`,
     next,
   };
 }

@@ -14,6 +14,7 @@ import { whyLookupsFail } from './dns.ts';
 import { whyHeld } from './finalizers.ts';
 import { whyShortOfMemory } from './memory.ts';
 import { findNode, whyKubeletSilent, whyNodeNotReady } from './nodes.ts';
+import { whyNotRetried, withPendingUpdate } from './pod-repairs.ts';
 import { whyNotRunning } from './processes.ts';
 import { whyEtcdFails } from './quorum.ts';
 import { whyNoPodNetwork, whyNoRuntime } from './runtime.ts';
@@ -23,7 +24,9 @@ import { whyNotAttached } from './volumes.ts';
 export function whyPodFails(world: World, pod: Pod): Finding | undefined {
   const find = (): Finding | undefined => {
     const finding = findFailure(world, pod);
-    return finding && { place: `Pod/${pod.metadata.name}`, ...finding };
+    return (
+      finding && { place: `Pod/${pod.metadata.name}`, ...withPendingUpdate(world, pod, finding) }
+    );
   };
   return world.once(`pod ${pod.metadata.uid}`, find, undefined);
 }
@@ -101,6 +104,8 @@ function whyNotStarted(world: World, pod: Pod): Finding {
   const volume =
     isWaiting && (whyMissing(world, pod, warning?.message ?? '') ?? whyNotAttached(world, pod));
   if (volume) return { text: `${name} can’t mount one of its volumes.`, because: [volume] };
+  const repaired = isWaiting && whyNotRetried(world, pod, warning?.message ?? '');
+  if (repaired) return repaired;
   if (clause) return { text: `${name} isn’t ready: ${clause.replaceAll("'", '’')}.`, otherwise };
   if (isFinished(pod)) {
     return { text: `${name} has failed: ${quote(shown.message ?? shown.status)}.`, otherwise };

@@ -2,7 +2,7 @@
 import { manifestPath } from '../../../topology/static-pods.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import type { ComponentName } from '../../state/state-shape.ts';
-import { findCommand, firstOfLastRun, listActions } from '../blame/actions.ts';
+import { clickOf, findCommand, firstOfLastRun, listActions } from '../blame/actions.ts';
 import { blameFile, blameMissing, readFileAt } from '../blame/files.ts';
 import { causeOf, type Finding } from '../finding.ts';
 import type { World } from '../world.ts';
@@ -10,6 +10,7 @@ import { whyNoProxyPod } from './controllers.ts';
 import { whyCrashing } from './crashes.ts';
 import { whyPodFails } from './pods.ts';
 import { whyOff, whyShuttingDown } from './power.ts';
+import { findWait, withPendingRepair } from './repairs.ts';
 import { whyNoContainers } from './runtime.ts';
 
 const KUBELET_CONFIG = '/var/lib/kubelet/config.yaml';
@@ -46,7 +47,7 @@ export function whyNotRunning(
           : host.machine.systemd.find(`${name}.service`)
             ? whyUnitDown(world, host, name)
             : whyPodDown(world, host, name);
-    return { place: `${host.name}/${name}`, ...finding };
+    return withPendingRepair(world, { place: `${host.name}/${name}`, ...finding });
   };
   return world.once(`process ${host.name}/${name}`, find, undefined);
 }
@@ -61,7 +62,7 @@ function whyFrozen(world: World, host: ObservedHost, name: string): Finding {
   return {
     text: `${titleOf(host, name)} is frozen. Its process exists, but doesn’t run.`,
     evidence: [`ssh ${host.name} ps -o stat,comm -p ${pid}`, '\nT'],
-    causes: [causeOf(stop, `froze ${name} on ${host.name} with SIGSTOP`)],
+    causes: [causeOf(stop, `froze ${name} on ${host.name}${clickOf(stop) ? '' : ' with SIGSTOP'}`)],
   };
 }
 
@@ -91,14 +92,22 @@ function whyUnitDown(world: World, host: ObservedHost, name: ComponentName): Fin
       };
     }
   }
+  const link = `/etc/systemd/system/multi-user.target.wants/${unit.name}`;
   if (!hasRunSinceBoot && systemd.store.stateOf(unit.file) === 'disabled') {
-    const link = `/etc/systemd/system/multi-user.target.wants/${unit.name}`;
     const { origin } = blameMissing(world, host, link) ?? {};
     return {
       text: `${title} is disabled, so systemd didn’t start it at the last boot.`,
       evidence: [status, 'disabled'],
       causes: [causeOf(origin, `disabled ${name} on ${host.name}`)],
     };
+  }
+  const links = world.changes.read('file').get(`${host.name}:${link}`) ?? [];
+  const atBoot = links.findLast(({ atUs }) => atUs <= (host.machine.lostPowerUs ?? -1));
+  if (!hasRunSinceBoot && atBoot?.what.before !== undefined) {
+    const text = `${title} is enabled again, but that only starts it at the next boot.`;
+    const next = `Nothing changes until you run \`systemctl start ${name}\` on ${host.name}.`;
+    const causes = [causeOf(atBoot, `disabled ${name} on ${host.name}`)];
+    return { text, mechanism: text, causes, next };
   }
   return whyRestarting(world, host, name) ?? whyCrashing(world, host, name);
 }
@@ -109,11 +118,13 @@ function whyPodDown(world: World, host: ObservedHost, name: ComponentName): Find
   const unread = name !== 'kube-proxy' && whyManifestUnread(world, host, name);
   if (unread) return unread;
   if (name !== 'kube-proxy' && !host.machine.files.isFile(path)) {
+    const cause = blameMissing(world, host, path);
+    const reason = clickOf(cause?.origin) ? '' : ', because its static pod manifest is gone';
     return {
-      text: `${title} is stopped, because its static pod manifest is gone.`,
+      text: `${title} is stopped${reason}.`,
       topic: 'manifests',
       evidence: [`ssh ${host.name} ls ${path}`, 'No such file'],
-      causes: [blameMissing(world, host, path)],
+      causes: [cause],
     };
   }
   const because = host.process(name) ? [] : whyNoContainers(world, host);
@@ -159,11 +170,16 @@ function blameSignal(world: World, host: ObservedHost, name: ComponentName) {
   const ended = host.containers(name).find(({ state }) => state === 'exited');
   const startUs = unit ? unit.times.inactiveExitUs : ended?.startedAtUs;
   const isLast = last && last.atUs >= (startUs ?? 0) && !last.argv?.[0]?.endsWith('systemctl');
-  return isLast ? causeOf(last, `ended ${name} on ${host.name} with ${last.what}`) : undefined;
+  if (!isLast) return undefined;
+  const click = clickOf(last);
+  if (!click) return causeOf(last, `ended ${name} on ${host.name} with ${last.what}`);
+  const ending = last.what === 'SIGKILL' ? 'killed' : 'terminated';
+  const verb = click.kind === 'kill' ? ending : click.kind === 'stop' ? 'stopped' : 'restarted';
+  return causeOf(last, `${verb} ${name} on ${host.name}`);
 }
 
 function whyRestarting(world: World, host: ObservedHost, name: ComponentName): Finding | undefined {
   const cause = blameSignal(world, host, name);
   const text = `${titleOf(host, name)} was killed, and isn’t back yet.`;
-  return cause && { text, causes: [cause] };
+  return cause && { text, causes: [cause], next: findWait(world, host, name).next };
 }

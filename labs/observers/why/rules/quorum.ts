@@ -6,10 +6,10 @@ import { manifestPath } from '../../../topology/static-pods.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import { arePeersLinked, PEER_PORT } from '../../state/peer-links.ts';
 import { findCommand, listFaults } from '../blame/actions.ts';
-import { blameConfig } from '../blame/configuration.ts';
-import { blameFile, blameMissing } from '../blame/files.ts';
+import { blameConfig, matchFilesOf } from '../blame/configuration.ts';
+import { blameFile, blameMissing, describeFileChange, listFileChanges } from '../blame/files.ts';
 import { describeObject } from '../blame/objects.ts';
-import { causeOf, latestOf, present, type Cause, type Finding } from '../finding.ts';
+import { causeOf, latestOf, present, type Cause, type Finding, type Findings } from '../finding.ts';
 import type { World } from '../world.ts';
 import { hostAt, resolve } from './addresses.ts';
 import { whyExpired } from './certificates.ts';
@@ -21,10 +21,32 @@ import { whyNotRunning } from './processes.ts';
 const RESTORE_US = 600 * SECOND;
 /** The versions of one object that are worth a mention, since etcd keeps each whole. */
 const LARGE_HISTORY_CHARS = 4_000_000;
+const DEFAULT_QUOTA_BYTES = 2 * 1024 ** 3;
 const DATA = '/var/lib/etcd/member';
 
 export function whyEtcdFails(world: World, host: ObservedHost): Finding | undefined {
-  return whyNotRunning(world, host, 'etcd') ?? whyMemberFails(world, host);
+  const down = whyNotRunning(world, host, 'etcd');
+  if (!down) return whyMemberFails(world, host);
+  const text = describeLostQuorum(world);
+  const members = world
+    .hostsOf('etcd')
+    .filter((one) => world.component(one, 'etcd')?.problem !== 'removed');
+  if (!text || !members.includes(host)) return down;
+  // The members that still run know which others they can't reach.
+  const others = members.flatMap((one): Findings => {
+    const lost = whyNotRunning(world, one, 'etcd');
+    return lost ? [lost] : (whyMemberFails(world, one)?.because ?? []);
+  });
+  const because = [...new Set([down, ...others])];
+  return { text, mechanism: text, place: `${host.name}/etcd`, topic: 'quorum', because };
+}
+
+/** Uses the same numbers as the sentence under the diagram. A lone member is simply down. */
+function describeLostQuorum({ state: { etcd } }: World): string | undefined {
+  const { available, hasQuorum, members } = etcd;
+  if (hasQuorum || members < 2) return undefined;
+  const needed = Math.floor(members / 2) + 1;
+  return `etcd has no quorum: it has ${available} of ${members} members, and needs ${needed}.`;
 }
 
 /** For a member whose process is running. */
@@ -56,7 +78,11 @@ function whyNoQuorum(world: World, host: ObservedHost, view: EtcdView): Finding 
   const etcdctl = `ssh ${host.name} ${etcdctlOn(world.cluster.topology, host.machine)}`;
   const title = `etcd on ${host.name}`;
   const count = `it reaches only ${reached} of the ${voters.length} members, counting itself`;
+  const alone =
+    `${title} is cut off from a quorum: ` +
+    `it reaches ${reached} of ${voters.length} members, and needs ${needed}.`;
   return {
+    mechanism: describeLostQuorum(world) ?? (reached < needed ? alone : undefined),
     text:
       reached < needed
         ? `${title} has no quorum: ${count}, and a majority is ${needed}.`
@@ -154,9 +180,7 @@ export function blameLostData(world: World, host: ObservedHost): Cause | undefin
 
 function whyNoSpace(world: World, host: ObservedHost): Finding {
   const hosts = world.hostsOf('etcd');
-  const quotas = hosts.flatMap((one) =>
-    blameConfig(world, one, 'etcd', 'quota-backend-bytes', { isNamedOnly: true }),
-  );
+  const quotas = hosts.flatMap((one) => blameQuota(world, one));
   const etcdctl = etcdctlOn(world.cluster.topology, host.machine);
   return {
     text:
@@ -167,8 +191,20 @@ function whyNoSpace(world: World, host: ObservedHost): Finding {
     evidence: [`ssh ${host.name} ${etcdctl} alarm list`, 'NOSPACE'],
     because: hosts.map((one) => whyFull(world, one)),
     causes: [...quotas, ...blameLargeWrites(world)],
+    next: 'Even once there’s room, the alarm stays until you run `etcdctl alarm disarm`.',
     otherwise: 'Compare the database’s size with its quota in `etcdctl endpoint status`.',
   };
+}
+
+/** The alarm outlasts a repair, so this looks for the last edit that lowered the quota. */
+function blameQuota(world: World, host: ObservedHost): Cause[] {
+  const quotaIn = (text = ''): number =>
+    Number(/quota.backend.bytes\W+(\d+)/i.exec(text)?.[1]) || DEFAULT_QUOTA_BYTES;
+  const edit = listFileChanges(world, host, matchFilesOf(host, 'etcd')).findLast(
+    ({ after, before }, at, all) =>
+      after !== undefined && quotaIn(after) < quotaIn(before ?? all[at - 1]?.before),
+  );
+  return edit ? [{ origin: edit.change, did: describeFileChange(edit).did }] : [];
 }
 
 function blameLargeWrites(world: World): Cause[] {

@@ -1,0 +1,69 @@
+/* What a pod is waiting for, once the object that made it fail has been repaired. */
+import type { KubeObject, Pod } from '../../../cluster/api/index.ts';
+import { parseMissing } from '../../state/waiting-for.ts';
+import { argumentsOf, describeObject, keyOf, type ObjectCause } from '../blame/objects.ts';
+import { findUnreadData } from '../blame/workloads.ts';
+import { present, type Finding } from '../finding.ts';
+import type { World } from '../world.ts';
+import { TRIED_TOO_EARLY } from './repairs.ts';
+
+export const MISSING_KEY = /couldn't find key (\S+) in (Secret|ConfigMap) \S+\/(\S+)/;
+
+export const hasKey = (object: KubeObject | undefined, key: string): boolean =>
+  Object.hasOwn((object as { data?: object } | undefined)?.data ?? {}, key);
+
+/** For the kubelet's error about an object or a key that exists by now. */
+export function whyNotRetried(world: World, pod: Pod, message: string): Finding | undefined {
+  const [, key, keyKind, keyName] = MISSING_KEY.exec(message) ?? [];
+  const { kind = keyKind, name = keyName } = parseMissing(message) ?? {};
+  if (!kind || !name) return undefined;
+  const path = keyOf(kind, pod.metadata.namespace, name);
+  if (key ? !hasKey(world.object(path), key) : !world.has(path)) return undefined;
+  const text =
+    `The ${kind} ${name} ${key ? `has the key \`${key}\`` : 'exists'} now, ` +
+    `but ${pod.metadata.name} is waiting for the kubelet’s back-off to end.`;
+  const next = `The kubelet tries to start ${pod.metadata.name} again by itself.`;
+  return { text, mechanism: text, causes: [TRIED_TOO_EARLY], next };
+}
+
+/** Says so if a pod fails because of a template or a configuration that has changed since. */
+export function withPendingUpdate(world: World, pod: Pod, finding: Finding): Finding {
+  const causes: ObjectCause[] = present(
+    [finding, ...(finding.because ?? [])].flatMap((one) =>
+      one === finding || !one?.place ? (one?.causes ?? []) : [],
+    ),
+  );
+  const isOwnFault =
+    /crashLoops|liveness|readiness/.test(finding.topic ?? '') && !finding.because?.[0];
+  const repaired = causes.every(({ changedSince }) => changedSince)
+    ? causes[0]?.changedSince
+    : undefined;
+  const object = repaired ?? (isOwnFault ? findUnreadData(world, pod) : undefined);
+  if (!object) return finding;
+  const [state, next = finding.next] = findWait(world, pod, object);
+  const title = describeObject(object).replace('the', 'The');
+  const mechanism = `${title} has changed since, but ${pod.metadata.name} ${state}.`;
+  // An edit to something that isn't blamed may not be a repair, so it stays out of the summary.
+  return { ...finding, text: `${finding.text} ${mechanism}`, next, ...(repaired && { mechanism }) };
+}
+
+function findWait(world: World, pod: Pod, object: KubeObject): [state: string, next?: string] {
+  const { kind, spec } = object;
+  const remove = `\`kubectl delete ${argumentsOf(pod)}\``;
+  if (kind === 'ConfigMap' || kind === 'Secret') {
+    return world.podState(pod).isRunning
+      ? ['started with the old data, and is waiting for a restart']
+      : ['is waiting for the kubelet’s restart back-off to end'];
+  }
+  const state = 'still has the old template, and is waiting to be replaced';
+  const { updateStrategy } = spec as { updateStrategy?: { type?: string } };
+  if (kind === 'CronJob') return ['belongs to a Job that keeps the old template'];
+  if (kind === 'ReplicaSet' || updateStrategy?.type === 'OnDelete')
+    return [state, `This ${kind} doesn’t update its pods, so run ${remove}.`];
+  return kind === 'StatefulSet'
+    ? [
+        state,
+        `A StatefulSet’s rollout can get stuck on a pod that isn’t ready. If so, run ${remove}.`,
+      ]
+    : [state];
+}

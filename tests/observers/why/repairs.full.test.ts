@@ -1,0 +1,35 @@
+/* A repair that hasn't taken effect says what it's waiting for. The cases are in repairs.txt. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { formatWhy } from '../../../labs/host/protocol/why-text.ts';
+import type { WhyAnswer } from '../../../labs/observers/why/why-shape.ts';
+import { divide } from '../../depth.ts';
+import { LabDriver } from '../../transcripts/lab-driver.ts';
+
+const stories = readFileSync(new URL('repairs.txt', import.meta.url), 'utf8')
+  .split(/^## /m)
+  .slice(1)
+  .map((block) => {
+    const [name = '', ...lines] = block.trim().split('\n');
+    return { name, lines };
+  });
+
+function check(answer: WhyAnswer, mark: string, pattern: string): void {
+  const causes = answer.links
+    .flatMap((link) => link.causes ?? [])
+    .map(({ text }) => text.replace(/^At [\d:]+, |\.$/g, ''));
+  const text = { '=': answer.summary, '>': answer.next.join(' '), '@': causes.join(' & ') }[mark];
+  const expected = new RegExp(mark === '@' ? `^${pattern}$` : pattern);
+  expect.soft(text, formatWhy(answer).join('\n')).toMatch(expected);
+}
+
+test.each(divide(stories, ({ name }) => name.endsWith('(CI)')))('$name', ({ lines }) => {
+  const lab = new LabDriver();
+  let answer: WhyAnswer | undefined;
+  for (const line of lines) {
+    const [mark, rest] = [line[0]!, line.slice(2)];
+    if (mark === '!' || mark === '$') lab.run(line);
+    else if (mark === '?') answer = lab.why({ subject: rest });
+    else check(answer!, mark, rest);
+  }
+});
