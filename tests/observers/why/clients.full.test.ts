@@ -27,6 +27,9 @@ const NAMESPACES: Step[] = [
   ['command', /default has no configmaps/, /deleted the ConfigMap gone/],
   '$ kubectl get pod web-1',
   ['command', /but default has one/, /namespace: team/],
+  '$ kubectl drain worker-2 --force --ignore-daemonsets',
+  '$ kubectl get pod web-2 -n default',
+  ['command', /evicted/, /drained worker-2/],
 ];
 
 const KUBECONFIGS: Step[] = [
@@ -62,12 +65,12 @@ const SERVICES: Step[] = [
   ['deployment/shop', /Service shop fail\./, /target port 8080/],
   patchPorts({ port: 80, targetPort: 'http' }),
   '! wait 3s',
-  ['service/shop', /no port is named `http`/, /target port http/],
+  ['service/shop', /no port is named `http`/, /target port to http/],
   patchPorts({ name: 'a', port: 80, nodePort: 30_080 }, { name: 'b', port: 81, nodePort: 30_081 }),
   '! wait 3s',
-  ['service/shop', /port 81 of the Service shop fail/, /target port 81/],
+  ['service/shop', /port 81 of the Service shop fail/, /target port to 81/],
   '$ curl -s worker-1:30081',
-  ['command', /nothing listens on port 81/, /target port 81/],
+  ['command', /nothing listens on port 81/, /target port to 81/],
   '$ curl -s worker-1:30080/missing',
   ['command', /HTTP status 404/],
   '$ ssh worker-1 curl -s shop',

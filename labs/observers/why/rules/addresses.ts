@@ -10,6 +10,7 @@ import { whyNoVirtualIp } from './load-balancers.ts';
 import { whyBlocked } from './network.ts';
 import { whyOff } from './power.ts';
 import { nameOf } from './processes.ts';
+import { withPendingRepair } from './repairs.ts';
 
 /** A server's address in a client's configuration. */
 export interface Target {
@@ -62,7 +63,10 @@ export function whyNoAnswer(
   const isUsual = port === (name === 'etcd' ? 2379 : 6443);
   const isOwn = listener?.isBoundTo(address) && listener.process.argv[0]?.endsWith(name);
   if (isUsual ? isRunning && !isOwn : !isOwn && (isRunning || target.blame())) {
-    return [whyWrongPort(world, { host, name }, target, port), ...blocked];
+    return [
+      withPendingRepair(world, whyWrongPort(world, { host, name }, target, port)),
+      ...blocked,
+    ];
   }
   return present([...blocked, ...whyServerFails({ host, name })]);
 }

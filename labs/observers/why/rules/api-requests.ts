@@ -12,9 +12,12 @@ import { latestOf, present, type Finding } from '../finding.ts';
 import { blameDeletion, keyOf } from '../blame/objects.ts';
 import type { ClientRun } from '../recording/change-log.ts';
 import type { World } from '../world.ts';
+import { asStarted } from './api-servers.ts';
+import { whyExpired } from './certificates.ts';
 import type { KubeconfigFile } from './kubeconfigs.ts';
 import { whyBlocked } from './network.ts';
 import { titleOf, whyNotRunning } from './processes.ts';
+import { withPendingRepair } from './repairs.ts';
 import { whyNoRuntime } from './runtime.ts';
 
 const NAME = 'kube-apiserver';
@@ -59,7 +62,9 @@ export function whyNotAuthenticated(world: World, file: KubeconfigFile, run: Cli
     const text =
       `${titleOf(host, NAME)} has another issuer or signing key than the one that service ` +
       'account tokens were issued with.';
-    return causes.length > 0 ? [{ text, place: `${host.name}/${NAME}`, causes }] : [];
+    return causes.length > 0
+      ? [withPendingRepair(world, { text, place: `${host.name}/${NAME}`, causes })]
+      : [];
   });
   // A ServiceAccount's token was valid when it was issued, so saving it was no mistake.
   const isOwn =
@@ -154,19 +159,18 @@ function whyKubeletRefuses(
   error: string,
 ): Finding[] {
   if (!/Unauthorized|credentials|Forbidden|x509/.test(error)) return [];
+  const expired = whyExpired(world, server, NAME);
+  if (expired) return [expired];
   const named = { isNamedOnly: true };
   const flags = 'kubelet-client-certificate kubelet-client-key kubelet-certificate-authority';
   const causes = [
-    ...blameConfig(world, server, NAME, flags, named),
-    ...blameConfig(world, node, 'kubelet', 'clientCAFile', named),
+    ...blameConfig(world, server, NAME, flags, { ...named, ...asStarted(server, NAME) }),
+    ...blameConfig(world, node, 'kubelet', 'clientCAFile', {
+      ...named,
+      ...asStarted(node, 'kubelet'),
+    }),
   ];
   const text = 'The API server and the kubelet don’t accept each other’s credentials.';
-  return [
-    {
-      text,
-      place: `${server.name}/${NAME}`,
-      causes,
-      otherwise: 'Check the API server’s `--kubelet-…` flags.',
-    },
-  ];
+  const otherwise = 'Check the API server’s `--kubelet-…` flags.';
+  return [withPendingRepair(world, { text, place: `${server.name}/${NAME}`, causes, otherwise })];
 }

@@ -13,8 +13,14 @@ import { whyExpired } from './certificates.ts';
 import { whyBlocked } from './network.ts';
 import { titleOf, whyNotRunning } from './processes.ts';
 import { whyEtcdFails } from './quorum.ts';
+import { withPendingRepair } from './repairs.ts';
 
 const NAME = 'kube-apiserver';
+
+/** A running process knows nothing of later changes to its files. */
+export const asStarted = (host: ObservedHost, name: string): { untilUs: number } => ({
+  untilUs: host.process(name)?.startedAtUs ?? Infinity,
+});
 
 export function whyApiServerFails(world: World, host: ObservedHost): Finding | undefined {
   const find = (): Finding | undefined => {
@@ -124,15 +130,15 @@ function whyEtcdRejects(world: World, host: ObservedHost): Finding | undefined {
   );
   if (!line) return undefined;
   const expired = whyExpired(world, host, NAME);
-  return {
+  return withPendingRepair(world, {
     text: `${titleOf(host, NAME)} fails its TLS handshake with etcd: ${quote(line.text)}.`,
     place: `${host.name}/${NAME}`,
     topic: 'certificates',
     evidence: line.evidence,
     because: [expired],
-    causes: expired ? [] : blameConfig(world, host, NAME, line.text),
+    causes: expired ? [] : blameConfig(world, host, NAME, line.text, asStarted(host, NAME)),
     otherwise: `Check its \`--etcd-…\` flags.${listSuspects(world, host, NAME)}`,
-  };
+  });
 }
 
 function whyNotReady(world: World, host: ObservedHost): Finding | undefined {
@@ -143,7 +149,13 @@ function whyNotReady(world: World, host: ObservedHost): Finding | undefined {
   const otherwise = `Read \`curl -k https://${host.name}:6443/readyz\`, and then the server’s log.`;
   const because = [whySomeCallsHang(world, host)];
   if (!unreadableKey) return { text: `${title} isn’t ready.`, place, because, otherwise };
-  const causes = blameConfig(world, host, NAME, 'encryption-provider-config');
+  const causes = blameConfig(
+    world,
+    host,
+    NAME,
+    'encryption-provider-config',
+    asStarted(host, NAME),
+  );
   const text = `${title} isn’t ready, because it has no key that decrypts \`${unreadableKey}\`.`;
-  return { text, place, causes, otherwise };
+  return withPendingRepair(world, { text, place, causes, otherwise });
 }

@@ -72,7 +72,7 @@ export function whyUnresolved(
   const [name = '', scope = pod?.metadata.namespace ?? '', zone] = hostname.split('.');
   const other = services().find(({ metadata }) => metadata.name === name)?.metadata.namespace;
   if (!pod) {
-    const text = `${host.name} doesn’t use the cluster’s DNS, so it can’t resolve a Service’s name.`;
+    const text = `${host.name} doesn’t use the cluster’s DNS, so it can’t resolve Service names.`;
     if (other) return [{ text, topic: 'dns', otherwise: 'Send the request from a pod.' }];
     const unknown = whyWrongAddress(
       world,
@@ -141,7 +141,13 @@ function whyOtherNameserver(
     causes: [
       isOwn
         ? blamePodField(world, pod, { name: setting, read })
-        : blameFile(world, host, KUBELET_CONFIG, (text = '') => text.includes(nameserver)),
+        : blameFile(
+            world,
+            host,
+            KUBELET_CONFIG,
+            (text = '') => text.includes(nameserver),
+            container!.createdAtUs,
+          ),
     ],
     otherwise: 'The pod has had that setting from the start.',
   };

@@ -4,6 +4,7 @@ import { ADMIN_KUBECONFIG } from '../../state/configured-servers.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import { blameDeletion } from '../blame/objects.ts';
 import { distinct, firstOf, present, type Finding, type Findings } from '../finding.ts';
+import { whyGone } from '../past/deletions.ts';
 import type { ClientRun } from '../recording/change-log.ts';
 import type { World } from '../world.ts';
 import { targetIn, whyNoApi, whyNoApiAt } from './api-clients.ts';
@@ -92,7 +93,7 @@ function whyNotFound(
   const end = `/${folder}/${isScoped ? `${namespace}/` : ''}${name}`;
   // A custom resource's key starts with its group.
   const key = [...world.changes.read('object').keys()].find((one) => one.endsWith(end));
-  const deletion = blameDeletion(world, key ?? `/registry${end}`);
+  const gone = whyGone(world, key ?? `/registry${end}`);
   const missing = isScoped
     ? `The namespace ${namespace} has no ${resource} named ${name}`
     : `There are no ${resource} named ${name}`;
@@ -100,8 +101,8 @@ function whyNotFound(
     .objects(`${folder}/`)
     .find(({ metadata }) => metadata.name === name && metadata.namespace !== namespace)
     ?.metadata.namespace;
-  if (deletion || !elsewhere)
-    return { text: `${missing}.`, causes: [deletion], otherwise: 'Check the name.' };
+  if (gone || !elsewhere)
+    return { text: `${missing}.`, because: [gone], otherwise: 'Check the name.' };
   const isFromContext = !hasFlag(run, 'namespace', 'context');
   return {
     text: `${missing}, but ${elsewhere} has one.`,
