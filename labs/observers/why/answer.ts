@@ -11,7 +11,9 @@ import {
 import { lessons } from './lessons.ts';
 import { mergeParallel, sortByDepth } from './parallel.ts';
 import { whyNoApi } from './rules/api-clients.ts';
+import { currentNamespace } from './rules/kubeconfigs.ts';
 import { whyAdminForbidden } from './rules/rbac.ts';
+import { withPendingRepairs } from './rules/repairs.ts';
 import type { Inquiry } from './subjects.ts';
 import { summarize } from './summary.ts';
 import type { WhyAnswer, WhyCause, WhyLink, WhyQuery } from './why-shape.ts';
@@ -38,7 +40,8 @@ export function composeAnswer(world: World, query: WhyQuery, inquiry: Inquiry): 
       const { members, merged } = mergeParallel(unseen, hosts);
       for (const one of members) seen.set(identityOf(one), links.length);
       for (const one of members) if (one.next) next.add(one.next);
-      visit(merged, parent, present([...new Set(members.map(({ place }) => place))].slice(1)));
+      const places = members.flatMap(({ otherPlaces = [], place }) => [place, ...otherPlaces]);
+      visit(merged, parent, present([...new Set(places)].slice(1)));
     }
   };
   const visit = (finding: Finding, parent: number | undefined, otherPlaces: string[]): void => {
@@ -62,7 +65,7 @@ export function composeAnswer(world: World, query: WhyQuery, inquiry: Inquiry): 
     mechanisms.push(finding.mechanism);
     visitAll(because, links.length - 1);
   };
-  visitAll(present(findings));
+  visitAll(present(findings).map((one) => (wouldStop ? one : withPendingRepairs(world, one))));
   if (links.length === 0)
     return { query, question, summary: healthy, outcome: 'healthy', links, next: [] };
   const isPartial = causes.size === 0 || links.some(({ deadEnd }) => deadEnd);
@@ -108,11 +111,19 @@ function linkOf(
     ...(parent !== undefined && { parent }),
     ...(place && { place }),
     ...(evidence &&
-      canRun(world, evidence) && { evidence: { command: evidence[0], shows: evidence[1] } }),
+      canRun(world, evidence) && {
+        evidence: { command: withNamespace(world, evidence[0]), shows: evidence[1] },
+      }),
     ...(causes.length > 0 && { causes: causes.map((cause) => describeCause(world, cause)) }),
     ...(deadEnd && { deadEnd }),
     ...(title && url && { lesson: { title, url } }),
   };
+}
+
+/** Rules leave out `-n default`, which the reader needs once their context has another. */
+function withNamespace(world: World, command: string): string {
+  const isNeeded = currentNamespace(world) !== 'default' && !/ -[nA]\b/.test(command);
+  return isNeeded ? command.replace(/^kubectl /, 'kubectl -n default ') : command;
 }
 
 /** A command is no evidence if the outage would make it fail for another reason. */
