@@ -31,8 +31,8 @@ export function matchFilesOf(host: ObservedHost, name: string): (path: string) =
   const ownFile = new RegExp(`/(systemd/system|default|s?bin)/${name}(\\.service(\\.d/.*)?)?$`);
   return (path) =>
     ownFile.test(path) ||
-    paths.some((one) =>
-      one.endsWith('/') ? path.startsWith(one) : `${one}/`.startsWith(`${path}/`),
+    paths.some(
+      (one) => (one.endsWith('/') && path.startsWith(one)) || `${one}/`.startsWith(`${path}/`),
     );
 }
 

@@ -16,6 +16,7 @@ import { blameError, blameWorkload, RECOVERY_US } from '../blame/workloads.ts';
 import { excerptOf, latestOf, quote, type Cause, type Finding } from '../finding.ts';
 import { findFatal, readPodLog } from '../logs.ts';
 import type { World } from '../world.ts';
+import { whyDependencyFails } from './dependencies.ts';
 import { whyPodLacksApi } from './pod-clients.ts';
 import { hasKey, MISSING_KEY, whyNotRetried } from './pod-repairs.ts';
 import { describeBackOff, TRIED_TOO_EARLY } from './repairs.ts';
@@ -56,7 +57,7 @@ function describeRestart(
   return describeBackOff(world, host, `the container of ${pod.metadata.name}`, run);
 }
 
-/** A pod's image can be changed in place, and its status shows the old error until the next pull. */
+/** A pod's image can be changed in place. Its status shows the old error until the next pull. */
 function whyNotPulledYet(world: World, pod: Pod, image: string | undefined): Finding | undefined {
   const failures = world
     .events(pod)
@@ -215,7 +216,9 @@ function whyExiting(
   const fatal = findFatal(readPodLog(world, host, pod.metadata.namespace!, pod.metadata.name!));
   const error = exit.reason === 'StartError' ? (exit.message ?? '') : (fatal?.text ?? '');
   const isFinal = pod.status?.phase === 'Failed';
-  const starved = whyPodLacksApi(world, pod, host, fatal?.atUs);
+  const starved =
+    whyPodLacksApi(world, pod, host, fatal?.atUs) ??
+    (fatal && !isFinal ? whyDependencyFails(world, pod, host, fatal) : undefined);
   return {
     text:
       `${title} ${isFinal ? 'exited' : 'keeps exiting'} with code ` +

@@ -29,6 +29,7 @@ import {
 import type { World } from '../world.ts';
 import { whyNoLeader } from './leases.ts';
 import { findNode } from './nodes.ts';
+import { whyNotResubmitted } from './pod-repairs.ts';
 import { whyPodFails } from './pods.ts';
 import { whyDenied } from './rbac.ts';
 import { whyRefused } from './refusals.ts';
@@ -223,7 +224,9 @@ function whyNotCreated(world: World, workload: Workload): Finding[] {
           `${quote(failure.message)}.`,
       topic: 'admission',
       evidence: [`kubectl describe ${argumentsOf(creator)}`, excerptOf(failure.message)],
-      because: isCurrent ? because : [],
+      because: isCurrent
+        ? because
+        : [whyNotResubmitted(world, creator, failure.message, refusedUs)],
       otherwise: 'If that has been fixed, the controller is backing off before its next attempt.',
     },
   ];

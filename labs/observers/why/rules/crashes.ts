@@ -5,14 +5,14 @@ import { manifestPath } from '../../../topology/static-pods.ts';
 import { diskOf } from '../../scene.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import type { ComponentName } from '../../state/state-shape.ts';
-import { listActions } from '../blame/actions.ts';
+import { listActions, listFaults } from '../blame/actions.ts';
 import {
   blameConfig,
   listConfigChanges,
   listSuspects,
   mentionsDifference,
 } from '../blame/configuration.ts';
-import { describeFileChange, listFileChanges } from '../blame/files.ts';
+import { describeFileChange, diffLines, listFileChanges } from '../blame/files.ts';
 import { attemptTimeOf } from '../blame/load-times.ts';
 import { causeOf, latestOf, present, quote, type Finding } from '../finding.ts';
 import { findFatal, readComponentLog, type LoggedLine } from '../logs.ts';
@@ -39,7 +39,7 @@ export function whyCrashing(world: World, host: ObservedHost, name: ComponentNam
   const [last] = host.containers(name).filter(({ state }) => state === 'exited');
   const overload = last?.reason === 'OOMKilled' && whyOverloaded(world, host);
   if (overload) return { text: `${title} ran out of memory and was killed.`, because: [overload] };
-  const held = whyHeldBack(world, host, name);
+  const held = whyHeldBack(world, host, name) ?? whyDraining(world, host, name);
   if (held) return held;
   const [unstarted, refusedUs] = whyUnstarted(world, host, name) ?? [];
   const fatal = unstarted ? undefined : findFatal(readFailedRun(world, host, name));
@@ -77,6 +77,21 @@ export function whyCrashing(world: World, host: ObservedHost, name: ComponentNam
     : finding;
 }
 
+/** An API server finishes its requests first, even if its manifest is back by then. */
+function whyDraining(world: World, host: ObservedHost, name: ComponentName): Finding | undefined {
+  if (world.component(host, name)?.problem !== 'shutting down') return undefined;
+  const { startedAtUs } = host.process(name)!;
+  const edit = listFileChanges(world, host, (path) => path === manifestPath(name)).find(
+    (one) => one.change.atUs >= startedAtUs && diffLines(one).flat().length > 0,
+  );
+  if (!edit && whyNoEtcd(world, host).length > 0) return undefined;
+  return {
+    text: `${titleOf(host, name)} is still shutting down, and the kubelet restarts it after that.`,
+    causes: [edit && causeOf(edit.change, describeFileChange(edit).did)],
+    otherwise: 'Ask again then.',
+  };
+}
+
 /** In a crash loop, the run that has just begun hasn't logged its error yet. */
 function readFailedRun(world: World, host: ObservedHost, name: ComponentName): LoggedLine[] {
   const log = readComponentLog(world, host, name);
@@ -94,11 +109,19 @@ function whyNotBack(
   error: string,
 ): Finding | undefined {
   const title = titleOf(host, name);
-  if (world.component(host, name)?.problem === 'shutting down') {
-    const otherwise = 'The kubelet restarts it once it has exited, so ask again then.';
-    return { text: `${title} is still shutting down.`, otherwise };
-  }
-  const [, , lack] = NEEDS.find(([who, what]) => who.test(name) && what.test(error)) ?? [];
+  // A full disk may have had no room for the log line that says so.
+  const exitUs = attemptTimeOf(host, name) ?? Infinity;
+  const wasFull =
+    error === '' &&
+    listFaults(world, 'fill-disk').some(
+      ({ atUs, what }) => what.machine === host.name && atUs <= exitUs,
+    ) &&
+    !whyFull(world, host) &&
+    listFileChanges(world, host, () => true).some(
+      ({ after, change }) => after === undefined && change.atUs >= exitUs,
+    );
+  const reason = wasFull ? 'no space left' : error;
+  const [, , lack] = NEEDS.find(([who, what]) => who.test(name) && what.test(reason)) ?? [];
   const goodUs = world.changes.goodStartsUs.get(`${host.name}/${name}`) ?? -1;
   // An untested edit or a refused certificate would make the next attempt fail too.
   const isInDoubt =

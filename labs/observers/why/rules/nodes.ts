@@ -16,6 +16,8 @@ import { whyNoPodNetwork, whyNoRuntime } from './runtime.ts';
 
 /** The default of `--node-monitor-grace-period`. */
 const GRACE_SECONDS = 50;
+/** A kubelet that still hasn't reported this long after its start has some other problem. */
+const FIRST_REPORT_US = 15 * SECOND;
 
 export const findNode = (world: World, name: string | undefined): Node | undefined =>
   world.sources.stored.nodes().find(({ metadata }) => metadata.name === name);
@@ -49,14 +51,20 @@ export function whyNodeNotReady(world: World, node: Node): Finding | undefined {
   const next = describeEviction(world, name);
   const silence = host ? whyKubeletSilent(world, host) : [];
   if (status !== 'False') {
+    const unfit = host?.machine.isOn ? whyUnfit(world, host) : undefined;
+    const ageUs = world.kernel.nowUs - (host?.process('kubelet')?.startedAtUs ?? -Infinity);
+    const isBack = silence.length === 0 && !unfit && ageUs < FIRST_REPORT_US;
     return {
+      mechanism: isBack
+        ? `The kubelet on ${name} has just started, and the node is waiting for its first report.`
+        : undefined,
       text:
         `No heartbeat from ${name} was stored for ${GRACE_SECONDS} seconds, ` +
         'so the node controller marked it NotReady.',
       place: name,
       topic: 'heartbeats',
       evidence: status && [`kubectl describe node ${name}`, readyOf(node)!.reason!],
-      because: [...silence, host?.machine.isOn ? whyUnfit(world, host) : undefined],
+      because: [...silence, unfit],
       otherwise:
         'Nothing keeps its kubelet from reporting now, so the node should be Ready again soon.',
       next: silence.length > 0 ? next : undefined,

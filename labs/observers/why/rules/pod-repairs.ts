@@ -67,3 +67,36 @@ function findWait(world: World, pod: Pod, object: KubeObject): [state: string, n
       ]
     : [state];
 }
+
+/** For a refusal by a quota, a webhook or the like, which has been changed or deleted since. */
+export function whyNotResubmitted(
+  world: World,
+  creator: KubeObject,
+  message: string,
+  refusedUs: number,
+): Finding | undefined {
+  const { namespace } = creator.metadata;
+  const words = new Set(message.match(/[\w.-]+/g));
+  const isInvolved = (object: KubeObject): boolean => {
+    const { kind = '', metadata } = object;
+    const { webhooks = [] } = object as { webhooks?: { name: string }[] };
+    if (kind === 'Namespace') return metadata.name === namespace && words.has('PodSecurity');
+    if ((metadata.namespace ?? namespace) !== namespace) return false;
+    const isNamed =
+      /^(PriorityClass|ResourceQuota|ServiceAccount)$/.test(kind) && words.has(metadata.name!);
+    return isNamed || webhooks.some(({ name }) => words.has(name));
+  };
+  const { after, before } =
+    [...world.changes.read('object').values()]
+      .flat()
+      .findLast(
+        ({ atUs, what }) => atUs > refusedUs && present([what.before, what.after]).some(isInvolved),
+      )?.what ?? {};
+  const object = after ?? before;
+  if (!object) return undefined;
+  const verb = !after ? 'deleted' : before ? 'changed' : 'created';
+  const text =
+    `${describeObject(object).replace('the', 'The')} has been ${verb}, ` +
+    `but ${describeObject(creator)} is waiting for its controller’s back-off to end.`;
+  return { text, mechanism: text, topic: 'controllers', causes: [TRIED_TOO_EARLY] };
+}

@@ -37,9 +37,13 @@ export function whyEtcdFails(world: World, host: ObservedHost): Finding | undefi
     const lost = whyNotRunning(world, one, 'etcd');
     return lost ? [lost] : (whyMemberFails(world, one)?.because ?? []);
   });
-  const because = [...new Set([down, ...others])];
+  const because = underQuorum([...new Set([down, ...others])]);
   return { text, mechanism: text, place: `${host.name}/etcd`, topic: 'quorum', because };
 }
+
+/** The quorum is what the summary should say, whatever each member is waiting for. */
+const underQuorum = (findings: Findings): Finding[] =>
+  present(findings).map((one) => ({ ...one, mechanism: undefined }));
 
 /** Uses the same numbers as the sentence under the diagram. A lone member is simply down. */
 function describeLostQuorum({ state: { etcd } }: World): string | undefined {
@@ -91,7 +95,7 @@ function whyNoQuorum(world: World, host: ObservedHost, view: EtcdView): Finding 
     topic: 'quorum',
     evidence:
       hasLeader || host.role === 'etcd' ? undefined : [`${etcdctl} endpoint status`, 'no leader'],
-    because: [whyMemberRefused(world, host), ...missing.flat()],
+    because: underQuorum([whyMemberRefused(world, host), ...missing.flat()]),
     otherwise: 'An election takes a few seconds. If none succeeds, read etcd’s log.',
   };
 }
