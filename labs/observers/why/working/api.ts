@@ -54,7 +54,7 @@ function describeUnchecked(world: World, { balancer, servers }: ApiPath): string
   const backend = view?.backendAt(findClient(world)!.port);
   const unchecked = backend?.usable.flatMap(({ config }) => (config.isChecked ? [] : config)) ?? [];
   if (servers.length < 2 || unchecked.length === 0) return '';
-  return ` HAProxy has no health check for ${formatHosts(unchecked)}, so it wouldn’t notice a loss.`;
+  return ` HAProxy has no health check for ${formatHosts(unchecked)}, so it would miss a loss.`;
 }
 
 function describeVirtualIp(world: World, { balancer }: ApiPath): Finding | undefined {
@@ -88,7 +88,8 @@ function describeEntry(world: World, { balancer, servers }: ApiPath): Finding {
   const down = world.view<BalancerView>(balancer, 'haproxy')!.servers.filter(({ isUp }) => !isUp);
   return {
     text: down[0]
-      ? `The load balancer’s checks of ${formatHosts(down)} failed, so it sends requests to ${names}.`
+      ? `The load balancer’s checks of ${formatHosts(down)} failed, ` +
+        `so it sends requests to ${names}.`
       : `The load balancer sends requests to the API server${servers[1] ? 's' : ''} on ${names}.`,
     place: `${balancer.name}/haproxy`,
     topic: 'balancer',

@@ -42,7 +42,8 @@ export function findWhatStopsApp(
   const isUpdated = nodes.every((node) => updatesEndpoints(node) && !whyProxyIdle(world, node));
   const rest = isUpdated
     ? 'Requests to a lost node’s pods would fail until it’s marked NotReady.'
-    : 'But a lost node’s pods could stay in the Service’s rules, so some requests would keep failing.';
+    : 'But a lost node’s pods could stay in the Service’s rules, ' +
+      'so some requests would keep failing.';
   return { hosts, text: `${lead} ${rest}` };
 }
 

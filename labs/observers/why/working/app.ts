@@ -1,11 +1,14 @@
 /* Why an app serves requests, with or without the control plane. */
 import { SERVICE_LABEL, type KubeObject, type Service } from '../../../cluster/api/index.ts';
 import { serviceOf, type App } from '../../health/choose-app.ts';
-import type { Health } from '../../health/health-shape.ts';
+import type { Health, ServiceHealth } from '../../health/health-shape.ts';
+import { UNKNOWN } from '../../health/outcome.ts';
 import { checkService } from '../../health/service.ts';
+import type { ObservedHost } from '../../state/hosts.ts';
 import { present, type Finding } from '../finding.ts';
 import { podsOf } from '../rules/controllers.ts';
 import { whyNoLeader } from '../rules/leases.ts';
+import { whyKubeletSilent } from '../rules/nodes.ts';
 import { whyPodFails } from '../rules/pods.ts';
 import { whyProxyIdle } from '../rules/service-rules.ts';
 import { selectPods, stateOf } from '../rules/services.ts';
@@ -46,7 +49,7 @@ export function findApp(world: World, object: KubeObject): App | undefined {
 /** Undefined unless its requests succeed, or it has no Service and runs while the API is down. */
 export function whyAppWorks(world: World, app: App, health: Health): Inquiry | undefined {
   const { name, service } = app;
-  const isServed = isServing(world, app, health);
+  const isServed = checkApp(world, app, health).level === 'up';
   if (!isServed && (service || !isFailing(health.api))) return undefined;
   const targets = service && Object.values(stateOf(world, service).rules).flat();
   const pods = app.pods.filter((pod) => {
@@ -70,6 +73,7 @@ export function whyAppWorks(world: World, app: App, health: Health): Inquiry | u
     },
     service && describeRules(world, service),
     describeControlPlane(world, app, health, lost.length > 0),
+    isFailing(health.api) ? undefined : describeSilentNodes(world, nodes),
   ]);
   const still = isFailing(health.api) || causesOf(findings).length > 0 ? 'still ' : '';
   const them = pods[1] ? 'them' : 'it';
@@ -85,13 +89,26 @@ export function whyAppWorks(world: World, app: App, health: Health): Inquiry | u
   };
 }
 
-function isServing(world: World, { object, service }: App, { app }: Health): boolean {
-  if (!service)
-    return app?.level === 'up' && findMainApp(world)?.object.metadata.uid === object.metadata.uid;
+/** What would happen to a request that was sent now. */
+export function checkApp(world: World, { object, service }: App, { app }: Health): ServiceHealth {
+  if (!service) {
+    const isMain = findMainApp(world)?.object.metadata.uid === object.metadata.uid;
+    return isMain && app ? app : UNKNOWN;
+  }
   const { clusterIP = '', ports: [first] = [] } = service.spec;
+  const isRouted = first?.protocol === 'TCP' && /^\d/.test(clusterIP);
+  return isRouted ? checkService(world.sources.hosts, clusterIP, first.port) : UNKNOWN;
+}
+
+function describeSilentNodes(world: World, nodes: readonly ObservedHost[]): Finding | undefined {
+  const silent = nodes.filter((node) => whyKubeletSilent(world, node).length > 0);
   return (
-    first?.protocol === 'TCP' &&
-    checkService(world.sources.hosts, clusterIP, first.port).level === 'up'
+    silent[0] && {
+      text: `No heartbeats arrive from ${formatHosts(silent)}, but the pods there keep running.`,
+      place: `${silent[0].name}/kubelet`,
+      topic: 'heartbeats',
+      causes: causesOf(silent.flatMap((node) => whyKubeletSilent(world, node))),
+    }
   );
 }
 

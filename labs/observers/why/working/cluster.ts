@@ -9,6 +9,7 @@ import { listConcerns, type Concern } from './concerns.ts';
 import { whyEtcdWorks } from './etcd.ts';
 import {
   causesOf,
+  clauseOf,
   findingsOf,
   findMainApp,
   isCovered,
@@ -19,6 +20,9 @@ import {
 import { findApiOutage, findAppOutage, findEtcdOutage } from './outages.ts';
 
 export function askAboutCluster(world: World, health: Health): Inquiry {
+  // External etcd is built before there's an API.
+  const etcd = !health.api && world.state.etcd.members > 0 && findEtcdOutage(world);
+  if (etcd) return etcd;
   const api = isEtcdLab(world) ? findEtcdOutage(world) : findApiOutage(world, health);
   const app = findAppOutage(world, health);
   const outages = present(isFailing(health.api) ? [api, app] : [app, api]);
@@ -32,8 +36,13 @@ export function askAboutCluster(world: World, health: Health): Inquiry {
 /** The first sets the question. The others follow if they have causes of their own. */
 function merge([first, ...others]: readonly Inquiry[]): Inquiry {
   const own = findingsOf(first);
-  const more = withoutRepeats([...own, ...others.flatMap(findingsOf)]);
-  return { ...first!, findings: [...new Set([...own, ...more])] };
+  const more = withoutRepeats([...own, ...others.flatMap(findingsOf)])
+    .filter((one) => !own.includes(one) && !isCovered([one], own))
+    // The links of one partition belong together.
+    .map((one) =>
+      one.topic === 'network' ? one : { ...one, text: `${one.text} That’s a separate problem.` },
+    );
+  return { ...first!, findings: [...own, ...more] };
 }
 
 /** A worker's loss is a threat to the app, and any other host's to the API. */
@@ -47,13 +56,19 @@ function whyClusterWorks(world: World, health: Health, concerns: readonly Concer
 /** Gives a link to each fault that no link accounts for, so that none goes unmentioned. */
 function addSurvived(inquiry: Inquiry, concerns: readonly Concern[]): Inquiry {
   const faults = withoutRepeats(concerns.flatMap(findingsOf));
-  if (faults.length === 0) return inquiry;
-  const links = faults
-    .filter((fault) => !isCovered([fault], inquiry.findings))
-    .map((fault): Finding => ({ ...fault, because: [], causes: causesOf([fault]) }));
+  const [first] = faults;
+  if (!first) return inquiry;
+  // The link about the leaders doesn't say what became of the other replicas.
+  const told = inquiry.findings.filter((one) => one?.topic !== 'leases');
+  const untold = faults.filter((fault) => !isCovered([fault], told));
+  const links = untold.map((one): Finding => ({ ...one, because: [], causes: causesOf([one]) }));
+  const [, subject = ''] = /^Why does (.+?) (?:still )?work/.exec(inquiry.question) ?? [];
   return {
     ...inquiry,
-    question: inquiry.question.replace(/(still )?work\?$/, 'still work?'),
+    question: `Why does ${subject} still work?`,
+    summary: untold.includes(first)
+      ? `${subject.replace(/^the/, 'The')} still works, although ${clauseOf(first)}.`
+      : inquiry.summary,
     findings: [...inquiry.findings, ...links],
   };
 }

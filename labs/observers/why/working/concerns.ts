@@ -12,7 +12,7 @@ import { whyApisUnavailable } from '../rules/webhooks.ts';
 import type { Inquiry } from '../subjects.ts';
 import type { World } from '../world.ts';
 import { ELECTED } from './api.ts';
-import { listHostFaults } from './host-faults.ts';
+import { listHostFaults, whyLinksFail } from './host-faults.ts';
 import { ask, failure, findingsOf, isCovered } from './inquiries.ts';
 import { whyJoining } from './unbuilt.ts';
 
@@ -42,8 +42,8 @@ export function listConcerns(world: World): Concern[] {
       rate(isTolerated ? 'tolerated' : 'harmful', about(finding)),
     ),
     ...world.sources.hosts.flatMap((host) => rate('survived', about(whyOff(world, host)))),
-    ...checkComponents(world),
   ];
+  infrastructure.push(...checkComponents(world, infrastructure));
   const known = infrastructure.flatMap(findingsOf);
   // A lost node leaves DaemonSets short and old pods Terminating, which is no further fault.
   const others = [...checkObjects(world)].filter(({ findings }) => !isCovered(findings, known));
@@ -63,7 +63,9 @@ function* checkLeaders(world: World): Generator<Concern> {
     const hosts = world.hostsOf(name);
     const isScheduler = name === 'kube-scheduler';
     const isAwaited = isScheduler && world.state.pods.some((pod) => isLive(pod) && !pod.node);
-    const isFailover = hosts.length > 1 && hosts.some((host) => !whyCannotLead(world, host, name));
+    const able = hosts.filter((host) => !whyCannotLead(world, host, name));
+    // The fault that started a failover is the better subject.
+    const isFailover = able.length > 0 && able.length < hosts.length;
     if (isFailover && !isAwaited) continue;
     const work = isScheduler ? 'assigns new pods to nodes' : 'creates or replaces pods';
     const summary = `No ${noun} is active, so nothing ${work}.`;
@@ -85,9 +87,8 @@ function* checkNodes(world: World): Generator<Concern> {
     const hasStrandedPods = world.state.pods.some((pod) => pod.node === name && isStranded(pod));
     const isOff = host?.machine.isOn === false;
     if (host?.role === 'control-plane' && !hasStrandedPods) {
-      const links = [...listHostFaults(world)].map(({ finding }) => finding);
       // What matters about such a node is the API.
-      if (isOff || isCovered(whyKubeletSilent(world, host), links)) continue;
+      if (isOff || isCovered(whyKubeletSilent(world, host), whyLinksFail(world))) continue;
     }
     if (isOff && !isReady && !hasStrandedPods) continue;
     yield* rate('harmful', ask(world, `node/${name}`));
@@ -102,18 +103,21 @@ function isStranded(pod: PodState): boolean {
   return isLive(pod) && owner.kind !== 'Node' && owner.kind !== 'DaemonSet';
 }
 
-function checkComponents(world: World): Concern[] {
+function* checkComponents(world: World, hosts: readonly Concern[]): Generator<Concern> {
+  const known = hosts.flatMap(findingsOf);
   // One that isn't running is more likely a cause than an effect.
-  return world.state.components
+  const components = world.state.components
     .filter(({ status }) => status !== 'off' && status !== 'absent')
-    .sort((a, b) => Number(a.status === 'running') - Number(b.status === 'running'))
-    .flatMap(({ host, name, problem, status }) => {
-      const inquiry = ask(world, `${host}/${name}`);
-      const isBroken = status === 'running' ? problem !== undefined : status !== 'starting';
-      const hasNoStandIn = ['kubelet', 'containerd', 'kube-proxy'].includes(name);
-      const isDenied = findingsOf(inquiry).some(({ topic }) => topic === 'rbac');
-      return rate((hasNoStandIn && isBroken) || isDenied ? 'harmful' : 'survived', inquiry);
-    });
+    .sort((a, b) => Number(a.status === 'running') - Number(b.status === 'running'));
+  for (const { host, name, status } of components) {
+    const inquiry = ask(world, `${host}/${name}`);
+    const findings = findingsOf(inquiry);
+    const isBroken = status === 'running' ? !isCovered(findings, known) : status !== 'starting';
+    const hasNoStandby = ['kubelet', 'containerd', 'kube-proxy'].includes(name);
+    const isDenied = findings.some(({ topic }) => topic === 'rbac');
+    yield* rate((hasNoStandby && isBroken) || isDenied ? 'harmful' : 'survived', inquiry);
+    known.push(...findings);
+  }
 }
 
 /** One pod for each workload and status. Those that are stuck come before those that are new. */
@@ -139,20 +143,17 @@ function checkDns(world: World): Concern[] {
   const isInstalled = [...services, ...workloads].some(({ name }) =>
     /^(kube-|core)dns$/.test(name),
   );
+  if (!isInstalled) return [];
   const client = world.sources.stored.pods().find((pod) => {
     const { dnsPolicy = 'ClusterFirst', hostNetwork } = pod.spec;
     return dnsPolicy === 'ClusterFirst' && !hostNetwork && world.podState(pod).isRunning;
   });
   const host = world.host(client?.spec.nodeName);
-  if (!isInstalled) return [];
   const findings =
     client && host
       ? whyNoDns(world, client, host)
       : findingsOf(ask(world, 'service/kube-dns', 'kube-system'));
-  const outages = [
-    ...world.sources.hosts.map((one) => whyOff(world, one)),
-    ...[...listHostFaults(world)].map(({ finding }) => finding),
-  ];
+  const outages = [...world.sources.hosts.map((one) => whyOff(world, one)), ...whyLinksFail(world)];
   const hasReplica = pods.some(
     (pod) => pod.owner?.name === 'coredns' && pod.isReady && pod.isRunning,
   );
@@ -166,7 +167,11 @@ function* checkObjects(world: World): Generator<Concern> {
     rate('harmful', ask(world, `${kind}/${one.name}`, one.namespace));
   for (const one of workloads) if (!one.custom) yield* check(one.kind, one);
   for (const one of services) yield* check('service', one);
-  for (const one of pods) if (!one.owner || one.isOrphan) yield* check('pod', one);
+  for (const one of pods) {
+    // An etcd host's standalone kubelet never registers its pod.
+    const isStandalone = world.host(one.node)?.role === 'etcd';
+    if (one.isOrphan ? !isStandalone : !one.owner) yield* check('pod', one);
+  }
   for (const { claim } of storage) if (claim) yield* check('pvc', claim);
   yield* rate('harmful', ask(world, 'namespaces'));
   yield* rate('harmful', failure(QUESTION, whyApisUnavailable(world)));

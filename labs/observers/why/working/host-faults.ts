@@ -1,5 +1,6 @@
 /* Faults of the network and disks, whether or not a request has run into them. */
 import { takeScene } from '../../scene.ts';
+import { proxyRulesOn } from '../../state/services.ts';
 import type { Finding } from '../finding.ts';
 import { whyFull, whySlowDisk } from '../rules/disks.ts';
 import { whySplitBrain } from '../rules/load-balancers.ts';
@@ -8,7 +9,7 @@ import type { World } from '../world.ts';
 
 export interface HostFault {
   readonly finding: Finding;
-  /** Whether it can only hurt the API or etcd, so that it's survived while they work. */
+  /** Whether it can hurt nothing but the API or etcd, so it's survived while they work. */
   readonly isTolerated: boolean;
 }
 
@@ -47,8 +48,11 @@ export function* listHostFaults(world: World): Generator<HostFault> {
       };
     }
     for (const port of closedPorts) {
+      const isUsed =
+        host.machine.netns.listeners.has(port) ||
+        proxyRulesOn(host.machine)?.some(({ nodePort }) => nodePort === port);
       for (const finding of whyBlocked(world, world.workstation, host, port))
-        yield { finding, isTolerated: CONTROL_PLANE_PORTS.includes(port) };
+        yield { finding, isTolerated: !isUsed || CONTROL_PLANE_PORTS.includes(port) };
     }
   }
 }

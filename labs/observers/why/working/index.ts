@@ -10,6 +10,7 @@
  *
  * Left out: what an app itself calls, such as a database, and whether the survivors have capacity.
  */
+import type { App } from '../../health/choose-app.ts';
 import { checkEtcdLab } from '../../health/etcd.ts';
 import type { Health } from '../../health/health-shape.ts';
 import type { StateReader } from '../../state/index.ts';
@@ -18,11 +19,11 @@ import { inquire, type Inquiry } from '../subjects.ts';
 import type { WhyQuery } from '../why-shape.ts';
 import type { World } from '../world.ts';
 import { whyApiWorks } from './api.ts';
-import { findApp, whyAppWorks } from './app.ts';
+import { checkApp, findApp, whyAppWorks } from './app.ts';
 import { askAboutCluster } from './cluster.ts';
 import { whyEtcdWorks } from './etcd.ts';
 import { isEtcdLab } from './inquiries.ts';
-import { findApiOutage, findEtcdOutage } from './outages.ts';
+import { findApiOutage, findEtcdOutage, whyAppFails } from './outages.ts';
 
 /** Returns a message if there's no such subject. */
 export function inquireWithHealth(
@@ -40,10 +41,18 @@ export function inquireWithHealth(
   const inquiry = inquire(world, query);
   if (typeof inquiry === 'string' || present(inquiry.findings).length > 0) return inquiry;
   const app = inquiry.object && findApp(world, inquiry.object);
-  if (app) return whyAppWorks(world, app, checkHealth()) ?? inquiry;
+  if (app) return askAboutApp(world, app, checkHealth()) ?? inquiry;
   const whole = wholeOf(world, subject);
   if (whole === 'etcd' && !findEtcdOutage(world)) return whyEtcdWorks(world);
   return whole === 'api' && !findApiOutage(world, checkHealth()) ? whyApiWorks(world) : inquiry;
+}
+
+/** A Service isn't healthy while its requests fail, even if the rules find nothing. */
+function askAboutApp(world: World, app: App, health: Health): Inquiry | undefined {
+  const isReal = !app.pods.some((pod) => world.podState(pod).placeholders);
+  const isJudged = app.object.kind === 'Service' && isReal;
+  const outage = isJudged ? whyAppFails(world, app, checkApp(world, app, health)) : undefined;
+  return outage ?? whyAppWorks(world, app, health);
 }
 
 /** What a component is part of, or a host that has a single job. */

@@ -66,6 +66,12 @@ export function withoutRepeats(findings: Findings): Finding[] {
   return kept;
 }
 
+/** The first sentence of a finding, up to its reason or consequence, to go inside another. */
+export function clauseOf({ text }: Finding): string {
+  const [clause = ''] = text.split(/\.(?: |$)|: |, (?:so|because) /);
+  return clause.replace(/^(The|An?|No|Each|Packets|Pods) /, (word) => word.toLowerCase());
+}
+
 export function findVitalHosts(
   world: World,
   survives: (lost: ObservedHost) => boolean,

@@ -1,9 +1,12 @@
-/* Failures of the API, etcd and the app, summed up in the words of the sentence under the diagram. */
+/* Failures of the API, etcd and the app, in the words of the sentence under the diagram. */
+import type { App } from '../../health/choose-app.ts';
 import { checkEtcdLab, CLIENT_PORT, EtcdMembers } from '../../health/etcd.ts';
 import type { Health, HealthLevel, ServiceHealth } from '../../health/health-shape.ts';
 import { combine } from '../../health/outcome.ts';
 import { present, type Finding, type Findings } from '../finding.ts';
 import { whyNoApi } from '../rules/api-clients.ts';
+import { whyExpired } from '../rules/certificates.ts';
+import { whySlowDisk } from '../rules/disks.ts';
 import { whyCallFails } from '../rules/dns.ts';
 import { whyBlocked } from '../rules/network.ts';
 import { whyEtcdFails } from '../rules/quorum.ts';
@@ -22,7 +25,7 @@ import {
   isFailing,
   withoutRepeats,
 } from './inquiries.ts';
-import { findApiPath, findClient, findQuorum } from './paths.ts';
+import { findApiPath, findClient, findQuorum, type Quorum } from './paths.ts';
 import { whyUnbuilt } from './unbuilt.ts';
 
 type Wording = readonly [question: string, state: string];
@@ -66,9 +69,8 @@ export function findEtcdOutage(world: World): Inquiry | undefined {
   const health = isEtcdLab(world) ? checkEtcdLab(world.cluster) : checkMembers(world);
   const wording = ETCD[health.level];
   if (!wording) {
-    // Every write waits for the leader's disk.
-    const slow = quorum && whyEtcdFails(world, quorum.leader);
-    if (slow) return failure('What’s wrong with etcd?', [slow]);
+    const faults = quorum ? whyImpaired(world, quorum) : [];
+    if (faults.length > 0) return failure('What’s wrong with etcd?', faults);
     return quorum && health.level === 'up' ? undefined : doubt(world, 'etcd');
   }
   const findings = [
@@ -79,6 +81,14 @@ export function findEtcdOutage(world: World): Inquiry | undefined {
     ),
   ];
   return outage(wording, health, withoutRepeats(findings));
+}
+
+/** Raft holds, but the leader or a member that the majority needs is slow or refuses clients. */
+function whyImpaired(world: World, { leader, members, voters }: Quorum): Finding[] {
+  const faults = present(
+    members.map((host) => whyEtcdFails(world, host) ?? whyExpired(world, host, 'etcd')),
+  );
+  return whyEtcdFails(world, leader) || members.length - faults.length <= voters / 2 ? faults : [];
 }
 
 /** A member that's cut off is its API server's problem, as long as the others commit writes. */
@@ -98,6 +108,8 @@ export function findApiOutage(world: World, { api }: Health): Inquiry | undefine
   const path = whyNoApi(world, host, 'kubectl');
   const wording = API[api.level];
   if (!wording) {
+    const disks = world.hostsOf('etcd').map((one) => whySlowDisk(world, one));
+    if (isCovered(path, disks)) return failure('Why is the API slow?', disks);
     // The health observer leaves out authorization and overload.
     const refusal = host === world.workstation ? ask(world, 'kubectl') : undefined;
     const isUp = api.level === 'up' && findApiPath(world).servers.length > 0;
@@ -116,7 +128,7 @@ function whyWebhooksFail(world: World): Finding[] {
     webhooks.flatMap(({ failurePolicy, name, target }): Finding[] => {
       const [namespace = '', service = ''] = target.split('/');
       const because = whyCallFails(world, namespace, service, world.host(host)!);
-      const text = `The API server can’t call the webhook ${name}, whose failure policy is \`Fail\`.`;
+      const text = `The API server can’t call the webhook ${name}, which fails closed.`;
       return failurePolicy === 'Fail' && because.length > 0
         ? [{ text, topic: 'webhooks', because }]
         : [];
@@ -126,7 +138,11 @@ function whyWebhooksFail(world: World): Finding[] {
 
 export function findAppOutage(world: World, { app: health }: Health): Inquiry | undefined {
   const app = findMainApp(world);
-  if (!app || !health?.isServed || !isFailing(health)) return undefined;
+  return app && health?.isServed ? whyAppFails(world, app, health) : undefined;
+}
+
+export function whyAppFails(world: World, app: App, health: ServiceHealth): Inquiry | undefined {
+  if (!isFailing(health)) return undefined;
   const { name, object, service } = app;
   const [routed = [], own = []] = present([service, object]).map(({ kind, metadata }) =>
     findingsOf(ask(world, `${kind}/${metadata.name}`, metadata.namespace)),

@@ -38,7 +38,7 @@ export function hostsRunning(
     .filter((host) => host !== lost && host.process(name)?.state === 'running');
 }
 
-/** The leader stays for as long as it reaches a majority. Otherwise, any member that does can win. */
+/** The leader stays while it reaches a majority. Otherwise, any member that does can win. */
 export function findQuorum(world: World, lost?: ObservedHost): Quorum | undefined {
   const running = hostsRunning(world, 'etcd', lost).flatMap((host) => {
     const view = world.view<EtcdView>(host, 'etcd');

@@ -21,7 +21,7 @@ function findMissingStep(world: World, name: 'etcd' | 'kube-apiserver'): Finding
       text: `${server.name} has an API server, but kubectl has no kubeconfig for it.`,
       place: world.workstation.name,
       topic: 'authentication',
-      otherwise: `Copy \`/etc/kubernetes/admin.conf\` from ${server.name} to \`${ADMIN_KUBECONFIG}\`.`,
+      otherwise: `Copy \`/etc/kubernetes/admin.conf\` from there to \`${ADMIN_KUBECONFIG}\`.`,
     };
   }
   const first = hosts.find(({ planned }) => planned.includes(name));

@@ -1,0 +1,136 @@
+/* Powers off each host in a replay. Real requests must stop only for those that Why? named. */
+import { expect, test } from 'vitest';
+import { formatWhy } from '../../../labs/host/protocol/why-text.ts';
+import { playRecord } from '../../../labs/host/replay.ts';
+import { divide, isDeep, seededNumber } from '../../depth.ts';
+import { inShard } from '../../shard.ts';
+import { LabDriver } from '../../transcripts/lab-driver.ts';
+import { hostsOf } from '../health/faults.ts';
+import { DEPLOY_SHOP } from '../health/health-lab.ts';
+import { apiClient, etcdClient, shopClient, type Client } from '../health/real-requests.ts';
+
+type Hosts = ReturnType<typeof hostsOf>;
+type Scenario = readonly [cluster: string, state: string, lines: (hosts: Hosts) => string[]];
+
+const SHOP = 'service/shop';
+const ONE_REPLICA = '$ kubectl scale deployment shop --replicas=1; sleep 3';
+const REQUESTS = 12;
+const off = (host?: string): string => `! power-off ${host}`;
+
+const SCENARIOS: readonly Scenario[] = [
+  ['stacked-3-1', 'a node off', ({ servers }) => [off(servers[0])]],
+  ['stacked-3-2', 'a node off and one replica', ({ servers }) => [ONE_REPLICA, off(servers[0])]],
+  ['stacked-3-2', 'no fault', () => []],
+  ['stacked-3-2', 'no quorum', ({ servers }) => servers.slice(1).map(off)],
+  [
+    'stacked-3-2',
+    'one API server',
+    ({ servers }) => servers.slice(1).map((host) => `! stop ${host} kube-apiserver`),
+  ],
+  ['stacked-3-2', 'one link cut', ({ members }) => [`! cut ${members[0]} ${members[1]}`]],
+  [
+    'stacked-3-2',
+    'kubectl past the load balancer',
+    ({ servers }) => [`$ sed -i 's/lb:6443/${servers[0]}:6443/' .kube/config`],
+  ],
+  ['stacked-1-2', 'a worker off', ({ workers }) => [off(workers[0]), '! wait 50s']],
+  ['stacked-2-2', 'no fault', () => []],
+  [
+    'external-3-3-2',
+    'a member and two nodes off',
+    ({ members, servers }) => [members[0], ...servers.slice(1)].map(off),
+  ],
+  ['stacked-3-2-vip', 'no fault', () => []],
+  ['stacked-3-2-vip', 'no standby HAProxy', () => ['! stop lb-2 haproxy']],
+  ['etcd-1', 'no fault', () => []],
+  [
+    'etcd-3',
+    'one member in reach',
+    ({ members }) => members.slice(1).map((host) => `! cut workstation ${host}`),
+  ],
+  ['etcd-4', 'a member stopped', ({ members }) => [`! stop ${members[0]} etcd`]],
+  ['etcd-5', 'a member off', ({ members }) => [off(members[0])]],
+  ['etcd-5', 'two members off', ({ members }) => members.slice(3).map(off)],
+];
+
+function open(cluster: string, seed: number): LabDriver {
+  const lab = new LabDriver();
+  lab.run(`! open playground/${cluster} ${seed}`);
+  return lab;
+}
+
+function isAnswered(lab: LabDriver, client: Client): boolean {
+  const results = Array.from({ length: REQUESTS }, (_, n) => client(n));
+  lab.run('! wait 1s');
+  return results.some(({ isOk }) => isOk);
+}
+
+function works(lab: LabDriver, subject: string): boolean {
+  const { cluster } = lab;
+  if (subject !== 'etcd')
+    return isAnswered(lab, (subject === SHOP ? shopClient : apiClient)(cluster));
+  if (cluster.topology.profile === 'etcd') return isAnswered(lab, etcdClient(cluster));
+  return hostsOf(cluster.topology, 0)
+    .members.filter((host) => cluster.machine(host).isOn)
+    .some((host) => lab.run(`$ ssh ${host} etcdctl --command-timeout=1s put a b`).includes('OK'));
+}
+
+test.each(inShard(divide(SCENARIOS, (_, at) => at === 0)))(
+  'only the named hosts stop %s with %s',
+  async (cluster, state, listLines) => {
+    const seed = isDeep ? seededNumber(`${cluster} ${state}`) : 0;
+    const lab = open(cluster, seed);
+    const { topology } = lab.cluster;
+    const isEtcd = topology.profile === 'etcd';
+    lab.run(isEtcd ? '! wait 5s' : `$ ${DEPLOY_SHOP}`);
+    for (const line of listLines(hostsOf(topology, seed))) lab.run(line);
+    lab.run(isDeep ? '! wait 45s' : '! wait 15s');
+    const recording = structuredClone(lab.session.recording(0));
+    const answers = (isEtcd ? ['etcd'] : ['api', 'etcd', SHOP]).map((subject) =>
+      lab.why({ subject }),
+    );
+    const story = answers.flatMap((answer) => formatWhy(answer)).join('\n');
+    const working = answers.filter(({ query }) => works(lab, query.subject));
+    expect(working.length, story).toBeGreaterThan(0);
+    expect(
+      answers.filter(({ outcome }) => outcome === 'working'),
+      story,
+    ).toEqual(working);
+    for (const { evidence } of working.flatMap(({ links }) => links)) {
+      if (evidence) expect(lab.run(`$ ${evidence.command}`).join('\n')).toContain(evidence.shows);
+    }
+
+    for (const { name, role } of topology.machines) {
+      if (role === 'workstation' || !lab.cluster.machine(name).isOn) continue;
+      const replay = open(cluster, seed);
+      await playRecord(replay.session, recording);
+      replay.run(off(name));
+      // The longer wait also lets the node controller act.
+      replay.run(isDeep ? '! wait 60s' : '! wait 12s');
+      for (const { query, wouldStop } of working) {
+        const isStopped = !works(replay, query.subject);
+        expect(wouldStop!.hosts.includes(name), `${query.subject} without ${name}\n${story}`).toBe(
+          isStopped,
+        );
+      }
+    }
+  },
+);
+
+const RECOVERIES = [
+  ['would come back in about 6 minutes', '$ true'],
+  ['no scheduler would be active', '! stop cp-1 kube-scheduler'],
+  ['none can take its pods', '$ kubectl cordon worker-1 worker-2'],
+] as const;
+
+test.each(inShard(divide(RECOVERIES, () => false)))('a lone replica: %s', (forecast, line) => {
+  const lab = open('stacked-1-2', 0);
+  for (const one of [`$ ${DEPLOY_SHOP}`, ONE_REPLICA, line, '! wait 30s']) lab.run(one);
+  const { hosts, text } = lab.why({ subject: SHOP }).wouldStop!;
+  expect(text).toContain(forecast);
+  lab.run(off(hosts[0]));
+  lab.run('! wait 330s');
+  expect(works(lab, SHOP)).toBe(false);
+  lab.run('! wait 60s');
+  expect(works(lab, SHOP)).toBe(text.includes('would come back'));
+});
