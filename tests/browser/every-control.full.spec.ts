@@ -15,9 +15,9 @@ test.use({
 
 const scope: ControlScope = {
   within: '[data-lab], .q-frame-foot',
-  // why.full.spec.ts uses these, which come and go with the cluster's health.
+  // why.full.spec.ts uses Why? and the controls in its answer.
   // Present leaves the page, so present.full.spec.ts has it.
-  except: '.q-frame-foot a, .q-why-link, .q-why-button, [data-present-link]',
+  except: '.q-frame-foot a, .q-why-button, [data-present-link]',
   repeated: {
     clock: '.q-clock-menu > button',
     terminal: '.xterm textarea',

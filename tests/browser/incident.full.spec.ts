@@ -76,7 +76,8 @@ test('an incident is played from the ticket to the debrief', async ({ page, cont
   await expect(lab.foot).toContainText('3 of 3');
   await expect(debrief.locator('.is-command p')).toHaveText([`You ran ${FIX} on workstation`]);
   await expect(debrief.getByRole('img')).toHaveAccessibleName(/kubelet on worker-\d: stopped/);
-  const chain = debrief.getByRole('list', { name: 'From symptom to cause' });
+  const chain = debrief.locator('.q-why-details');
+  await expect(chain.getByRole('list', { name: 'From symptom to cause' })).toBeVisible();
   await expect(chain).toContainText(`disabled kubelet on ${HOST}`);
   await expect(chain.getByRole('button', { name: /Rewind/ })).toHaveCount(0);
   await expect(debrief.locator('.q-why-mark.is-cause')).toBeVisible();

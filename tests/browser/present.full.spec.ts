@@ -101,8 +101,9 @@ test('two keys present a step, and the presenter’s storage stays as it was', a
   await press(page, 'PageDown', 2);
   await expect(caption(page).locator('mark', { hasText: 'Pending' })).toBeVisible();
   await page.getByRole('button', { name: 'Why?' }).click();
-  const names = page.locator('.q-why-chain code > span');
-  await expect(names.filter({ hasText: 'kube-scheduler.yaml' }).first()).toBeAttached();
+  await page.locator('.q-why-commands > summary').click();
+  const names = page.locator('.q-why-details code > span');
+  await expect(names.filter({ hasText: /\w-\w/ }).first()).toBeAttached();
   const isBroken = (all: Element[]) => all.some((one) => one.getClientRects().length > 1);
   expect(await names.evaluateAll(isBroken)).toBe(false);
   await page.locator('.q-why-close').click();

@@ -24,8 +24,9 @@ test('a chapter explains a failed command, and rewinds to before its cause', asy
   page.on('request', (request) => downloads.push(request.url()));
   const lab = new LabPage(page);
   const answer = answerOf(page);
-  const link = button(lab.lab, 'Why did etcdctl fail?');
+  const why = button(lab.lab, 'Why?');
   await lab.open();
+  await expect(why).toHaveAccessibleDescription('Explain the whole cluster');
   await lab.terminal('workstation').focus();
   await lab.run('ssh etcd-1 systemctl stop etcd');
   await lab.run('ssh etcd-2');
@@ -36,41 +37,49 @@ test('a chapter explains a failed command, and rewinds to before its cause', asy
 
   await test.step('by keyboard, in the lesson’s place', async () => {
     const before = await lab.machine('etcd-2').boundingBox();
-    await link.press('Enter');
+    await expect(why).toHaveAccessibleDescription('Explain why etcdctl failed');
+    await why.press('Enter');
     await expect(answer).toBeFocused();
-    await expect(answer).toHaveAccessibleName('Why did that command fail?');
-    await expect(answer).toContainText(
-      /As of \d\d:\d\d[^]*Look for inactive[^]*Another reason for 1/,
-    );
+    await expect(answer).toHaveAccessibleName(/^Why did .* fail/);
+    await expect(answer.locator('.q-why-cause')).toHaveText([/etcd-1/, /etcd-2/]);
+    await expect(answer.getByText(/^Look for/).first()).toBeHidden();
+    await expect(answer.getByRole('link').last()).toBeInViewport();
     await expect(lab.foot).toBeHidden();
     await expect(lab.stage.locator('.q-why-mark.is-cause')).toHaveCount(2);
     expect(await lab.machine('etcd-2').boundingBox()).toEqual(before);
     await expect(answer.getByRole('link').first()).toHaveAttribute('target', '_blank');
     expect(await findViolations(page, '.q-why-panel')).toEqual([]);
     await page.keyboard.press('Escape');
-    await expect(link).toBeFocused();
+    await expect(why).toBeFocused();
     await expect(lab.stage.locator('.q-why-mark')).toHaveCount(0);
   });
+
+  await test.step('while looking back', () => checkLookingBack(lab));
 
   await test.step('hidden by a prediction', async () => {
     await lab.turnTo('two-down');
     await expect(page.locator('[data-shown] .predict')).toBeVisible();
-    await expect(link).toHaveCount(0);
-    const open = lab.lab.locator('.q-why-link');
-    while ((await open.count()) === 0) await lab.turn('Back');
+    await expect(why).toHaveCount(0);
+    while ((await why.count()) === 0) await lab.turn('Back');
   });
 
   await test.step('at full width and on a phone', () => checkPlaces(lab));
 
   await test.step('evidence, asking again and rewinding', async () => {
-    await link.click();
-    await answer.getByRole('button', { name: /^Run ssh etcd-1/ }).click();
+    await why.click();
+    await button(answer, 'Explain the whole cluster').click();
+    await answer.getByText('Check it with commands').click();
+    await expect(answer).toContainText(/As of \d\d:\d\d[^]*Look for inactive/);
+    await answer
+      .getByRole('button', { name: /^Run ssh etcd-[12]/ })
+      .first()
+      .click();
     await expect(lab.screen).toContainText('inactive');
     await lab.terminal('workstation').focus();
     await lab.run('etcdctl put c d');
     await button(answer, 'Ask again').click();
     await expect(button(answer, 'Ask again')).toHaveCount(0);
-    await button(answer, 'Rewind to before that').last().click();
+    await button(answer, 'Rewind').last().click();
     await expect(lab.machine('etcd-2')).not.toHaveAccessibleName(/stopped/);
     await expect(lab.machine('etcd-1')).toHaveAccessibleName(/stopped/);
     await lab.expectLastLine(/root@etcd-2:~#$/);
@@ -78,12 +87,27 @@ test('a chapter explains a failed command, and rewinds to before its cause', asy
   });
 });
 
+async function askAboutSelection(lab: LabPage): Promise<void> {
+  await expect(button(lab.lab, 'Why?')).toHaveAccessibleDescription('Explain etcd-1');
+  await button(lab.lab, 'Why?').click();
+}
+
+async function checkLookingBack({ lab, page }: LabPage): Promise<void> {
+  const answer = answerOf(page);
+  await lab.getByRole('slider', { name: 'Look back in time' }).press('ArrowLeft');
+  await expect(button(lab, 'Why?')).toHaveAccessibleDescription(/ at \d\d:\d\d$/);
+  await button(lab, 'Why?').click();
+  await expect(answer.getByRole('list')).toBeVisible();
+  await button(lab, 'Back to now').click();
+  await expect(answer).toHaveCount(0);
+}
+
 async function checkPlaces(lab: LabPage): Promise<void> {
   const { page } = lab;
   const answer = answerOf(page);
   const size = page.viewportSize()!;
   await lab.machine('etcd-1').press('Enter');
-  await button(lab.inspector, 'Why?').click();
+  await askAboutSelection(lab);
   await expect(button(answer, 'Back to the lesson')).toBeVisible();
   await lab.openMore();
   await lab.lab.locator('.q-width').click();
@@ -99,7 +123,7 @@ async function checkPlaces(lab: LabPage): Promise<void> {
   await lab.show('Diagram');
   await lab.machine('etcd-1').press('Enter');
   const before = await lab.picture.boundingBox();
-  await button(lab.inspector, 'Why?').click();
+  await askAboutSelection(lab);
   await expect(answer).toBeInViewport({ ratio: 1 });
   await expectApart(answer, lab.stage);
   expect((await lab.picture.boundingBox())!.height).toBeCloseTo(before!.height, -1);
@@ -118,9 +142,14 @@ test('a team’s page hides Why? only until its step’s prediction is made', as
   await page.mouse.wheel(0, 100);
   await expect(button(lab.lab, 'Why?')).toHaveCount(0);
   await prediction.getByRole('radio').first().check();
-  await expect(button(lab.lab, 'Why?')).toBeVisible();
+  const answer = answerOf(page);
+  await button(lab.lab, 'Why?').click();
+  await expect(answer.getByRole('list', { name: 'What keeps it working' })).toBeVisible();
+  await expect(answer).not.toContainText('What would stop it');
+  await page.keyboard.press('Escape');
   await button(page, 'Show it now').last().click();
-  await expect(button(lab.lab, 'Why?')).toBeVisible();
+  await button(lab.lab, 'Why?').click();
+  await expect(answer).toContainText('What would stop it');
 });
 
 test('the front page answers below its diagram, without a terminal’s buttons', async ({ page }) => {
@@ -128,7 +157,7 @@ test('the front page answers below its diagram, without a terminal’s buttons',
   await page.getByRole('button', { name: /Lose a worker/ }).click();
   await button(page, 'Why?').click();
   const answer = answerOf(page);
-  await expect(answer).toContainText(/you powered off worker-\d[^]*If you do nothing/);
+  await expect(answer).toContainText(/If you do nothing[^]*you powered off worker-\d/);
   await expect(answer).toBeInViewport({ ratio: 0.8 });
   await expect(page.locator('.q-live .q-why-mark.is-cause')).toBeVisible();
   await expect(answer.getByRole('button', { name: /^(Run|Rewind)/ })).toHaveCount(0);

@@ -18,6 +18,7 @@ export function withholdWhy({ shownStep, steps, why }: LabSession): void {
   effect(() => {
     const chapter = watchChapter();
     const { tasksDone = 0 } = steps.value.find(({ id }) => id === shownStep.value) ?? {};
+    why.awaitsVerdict.value = chapter.awaitsVerdict(shownStep.value);
     // Without predictions, the puzzle may be an incident's.
     if (chapter.predictions.length > 0)
       why.isPuzzleOpen.value = tasksDone === 0 && chapter.isPuzzleOpen(shownStep.value);

@@ -188,10 +188,20 @@ export class Chapter {
 
   /** Whether explaining the cluster would give away a prediction, with `shownStep` in the lab. */
   isPuzzleOpen(shownStep: string | undefined): boolean {
-    const isOpenInDocument = ({ place, state }: Prediction): boolean =>
-      'step' in place && state === 'open' && (place.step ?? shownStep) === shownStep;
-    const isOpen = this.waitingAt(this.at).some(({ state }) => state === 'open');
-    return isOpen || this.predictions.some(isOpenInDocument);
+    return this.#undecided(shownStep).some(({ state }) => state === 'open');
+  }
+
+  /** Whether a prediction there, guessed or not, has yet to show its verdict. */
+  awaitsVerdict(shownStep: string | undefined): boolean {
+    return this.#undecided(shownStep).length > 0;
+  }
+
+  #undecided(shownStep: string | undefined): Prediction[] {
+    const inDocument = this.predictions.filter(
+      ({ place, state }) =>
+        'step' in place && state !== 'shown' && (place.step ?? shownStep) === shownStep,
+    );
+    return [...this.waitingAt(this.at), ...inDocument];
   }
 
   #onPage(at: number): Prediction[] {

@@ -17,14 +17,20 @@ export interface Mark {
   readonly box: Markable;
 }
 
+export function placesOf({ otherPlaces = [], place }: WhyLink): string[] {
+  return [...(place ? [place] : []), ...otherPlaces];
+}
+
 export function placeMarks(boxes: readonly Markable[], links: readonly WhyLink[]): Mark[] {
-  const found = links.map(({ place }) => (place ? findBox(boxes, place) : undefined));
-  return found.flatMap((box, at) => {
-    if (!box) return [];
-    const position = found.slice(0, at).filter((one) => one === box).length;
-    const [x, y] = findRowStart(box, found.filter((one) => one === box).length);
-    const center: Point = [x + position * PITCH, y];
-    return [{ number: at + 1, center, isCause: links[at]!.causes !== undefined, box }];
+  const found = links.flatMap((link, at) => {
+    // Several places may share a box, such as their host's.
+    const own = new Set(placesOf(link).flatMap((place) => findBox(boxes, place) ?? []));
+    return [...own].map((box) => ({ number: at + 1, isCause: link.causes !== undefined, box }));
+  });
+  return found.map((mark): Mark => {
+    const row = found.filter(({ box }) => box === mark.box);
+    const [x, y] = findRowStart(mark.box, row.length);
+    return { ...mark, center: [x + row.indexOf(mark) * PITCH, y] };
   });
 }
 

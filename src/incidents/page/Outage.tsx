@@ -1,7 +1,6 @@
 import { useRef } from 'preact/hooks';
 import type { IncidentBrief } from '../../../labs/host/protocol/incident.ts';
 import StaticDiagram from '../../diagram/render/StaticDiagram.tsx';
-import CodeText from '../../ui/CodeText.tsx';
 import { useLoaded } from '../../ui/use-loaded.ts';
 import { useSize } from '../../ui/use-size.ts';
 import type { GuideProps } from './Guide.tsx';
@@ -30,9 +29,7 @@ export default function Outage({
             size={{ width, height: DIAGRAM_HEIGHT }}
             highlight={outlinedSubjects(brief, why)}
             focus={brief.highlight}
-            overlay={
-              parts && why && ((boxes) => <parts.WhyMarks boxes={boxes} links={why.links} />)
-            }
+            overlay={parts && why && ((boxes) => <parts.WhyMarks boxes={boxes} answer={why} />)}
           />
         )}
         <figcaption class="q-notes">{describeFigure(why)}</figcaption>
@@ -40,9 +37,14 @@ export default function Outage({
       {parts && why && (
         <>
           <h3>
-            <CodeText text={why.question} />
+            <parts.PathText text={why.question} />
           </h3>
-          <parts.Chain links={why.links} />
+          <p>
+            <strong>
+              <parts.PathText text={why.summary} />
+            </strong>
+          </p>
+          <parts.Chain answer={why} />
         </>
       )}
     </>

@@ -15,7 +15,7 @@ export function outlinedSubjects(
 export function describeFigure(why: WhyAnswer | undefined): string {
   return [
     'The cluster when you were paged.',
-    why && 'A link below has its number here, unless it’s about something that isn’t drawn.',
+    why && 'Numbers in the diagram match the list below.',
     why?.outcome !== 'explained' && 'A thick red outline marks the part that was most involved.',
   ]
     .filter(Boolean)

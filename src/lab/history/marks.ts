@@ -4,11 +4,9 @@ import { findSetupInputs, parseSetupMark } from '../../../labs/host/protocol/set
 import { splitCodeSpans } from '../../ui/code-span.ts';
 import { formatFault } from '../../ui/format-fault.ts';
 import type { Mark, Strip } from '../../ui/strips/strip.ts';
-import { isHoldingBack, untaughtTermsOf } from '../essentials/held-back.ts';
-import { isAside } from '../narration/model/sentence.ts';
-import { namesCulprit } from '../session/culprit.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { actionsOf, type Action } from '../session/records/actions.ts';
+import { canMention } from './can-mention.ts';
 
 /** Of each kind, the latest. More would be a solid block, and slow to draw. */
 const MARKS_MAX = 150;
@@ -39,14 +37,13 @@ export function stripsOf(entries: readonly HistoryEntry[], isEtcdLab: boolean): 
 export function marksOf(session: LabSession): Mark[] {
   const inputs = session.recordStore?.inputs.value ?? [];
   const entries = session.disclosure.value === 'all' ? session.history.entries.value : [];
-  const untaught = isHoldingBack(session) ? untaughtTermsOf(session) : [];
   const actions = markedActions(session).map((one) => markOf(one, inputs[one.before]!));
   const actedUs = new Set(actions.map(({ atUs }) => atUs));
   const events = entries.flatMap(({ atUs, events: all }) =>
     all
       // A component takes a moment to stop, and the arrow keys need a mark where it has.
       .filter(({ label, rank }) => label ?? (rank === CAUSE && !actedUs.has(atUs)))
-      .filter(({ text }) => !namesCulprit(session, text) && !isAside(text, untaught))
+      .filter(({ text }) => canMention(session, text))
       .map(({ label = '', text }): Mark => ({
         atUs,
         kind: label ? 'event' : 'command',

@@ -1,6 +1,6 @@
 import './inspector.css';
 import './placement.css';
-import { useEffect, useId, useRef } from 'preact/hooks';
+import { useEffect, useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { targetId, type Target } from '../../diagram/target.ts';
 import { codeSpan } from '../../ui/code-span.ts';
 import type { LabSession } from '../session/lab-session.ts';
@@ -14,7 +14,7 @@ import { detailsOf, titleOf } from './details/index.ts';
 import DetailTabs from './DetailTabs.tsx';
 import { usePanel, type Panel } from './use-panel.ts';
 import { useRoom } from './use-room.ts';
-import { queryOfTarget } from './why-query.ts';
+import { topicOfTarget } from './why-query.ts';
 import { placeOfTarget } from '../inside/places.ts';
 import type { InsidePlace } from '../../diagram/diagram-state.ts';
 
@@ -22,12 +22,13 @@ import type { InsidePlace } from '../../diagram/diagram-state.ts';
 export default function Inspector({ session }: { session: LabSession }) {
   const element = useRef<HTMLDivElement>(null);
   const id = useId();
-  useRoom(element, session);
+  const isShown = useRoom(element, session);
   const panel = usePanel(element, session.diagram.selected);
   const target = session.diagram.selected.value;
   const scene = session.scene.value;
   const isOpen = target !== undefined;
   useEffect(() => session.ask({ type: 'inspect', isOpen }), [session, isOpen, session.run.value]);
+  useWhyTopic(session, isShown ? target : undefined);
   if (!target) return null;
   const details = scene && limitActions(session, detailsOf(scene, target));
   const title = titleOf(target);
@@ -55,13 +56,9 @@ export default function Inspector({ session }: { session: LabSession }) {
         <Head id={`${id}-status`} title={title} status={details?.status} panel={panel} />
         {details ? (
           <>
-            <Summary
-              id={`${id}-summary`}
-              session={session}
-              target={target}
-              text={details.summary}
-              onAsk={panel.close}
-            />
+            <p id={`${id}-summary`}>
+              <CodeText text={details.summary} />
+            </p>
             <MainActions
               onLookInside={place && lookInside}
               actions={details.actions}
@@ -124,36 +121,13 @@ function Head({ id, title, status, panel }: HeadProps) {
   );
 }
 
-interface SummaryProps {
-  id: string;
-  session: LabSession;
-  target: Target;
-  text: string;
-  onAsk: () => void;
-}
-
-/** What the target is, after *Why?* if it's unhealthy. */
-function Summary({ id, session, target, text, onAsk }: SummaryProps) {
-  const query = session.why.isOffered.value && queryOfTarget(session.scene.value!, target);
-  return (
-    <div class="q-inspector-summary">
-      {query && (
-        <button
-          type="button"
-          class="q-primary q-why-button"
-          onClick={() => {
-            onAsk();
-            session.askWhy(query);
-          }}
-        >
-          Why?
-        </button>
-      )}
-      <p id={id}>
-        <CodeText text={text} />
-      </p>
-    </div>
-  );
+/** Makes *Why?* about the target. */
+function useWhyTopic({ scene, why }: LabSession, target: Target | undefined): void {
+  const topic = target && scene.value && topicOfTarget(scene.value, target);
+  useLayoutEffect(() => {
+    why.selection.value = topic;
+    return () => void (why.selection.value = undefined);
+  }, [why, JSON.stringify(topic)]);
 }
 
 function performAction(session: LabSession, { fault, command, isRestore }: Action): void {

@@ -1,4 +1,4 @@
-import { effect, signal } from '@preact/signals';
+import { effect, useSignal, type Signal } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import { isDiagramView } from '../../diagram/diagram-state.ts';
@@ -6,9 +6,15 @@ import { onResize } from '../../ui/on-resize.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { isTextBeside } from '../session/page/text-beside.ts';
 
-/** Has the workspace make room for the open inspector: see placement.css. */
-export function useRoom(element: RefObject<HTMLElement>, session: LabSession): void {
+/**
+ * Has the workspace make room for the open inspector: see placement.css.
+ *
+ * @returns whether it's on screen
+ */
+export function useRoom(element: RefObject<HTMLElement>, session: LabSession): boolean {
   const isOpen = session.diagram.selected.value !== undefined;
+  // A maximized terminal, a ticket or a phone's other pane hides the inspector with its diagram.
+  const isRendered = useSignal(true);
   useLayoutEffect(() => {
     const panel = element.current;
     if (!panel) return undefined;
@@ -19,25 +25,25 @@ export function useRoom(element: RefObject<HTMLElement>, session: LabSession): v
       return () => frontPage?.removeAttribute('data-inspecting');
     }
     const stops = [
-      reserveRoom(panel, workspace, session),
+      reserveRoom(panel, workspace, session, isRendered),
       takeTurnsWithWhy(panel, session),
       closeWithStep(session),
     ];
     return () => stops.forEach((stop) => stop());
   }, [isOpen]);
+  return isOpen && isRendered.value && isDiagramView(session.diagram.tab.value);
 }
 
 function reserveRoom(
   panel: HTMLElement,
   workspace: HTMLElement,
   { diagram }: LabSession,
+  isRendered: Signal<boolean>,
 ): () => void {
   const pane = panel.parentElement!;
   const stage = pane.closest<HTMLElement>('.q-view-stage')!;
   const terminals = workspace.querySelector(':scope > .q-terminals')!;
   stage.style.setProperty('--q-diagram-height', `${pane.offsetHeight}px`);
-  // A maximized terminal, a ticket or a phone's other pane hides the inspector with its diagram.
-  const isRendered = signal(true);
   const mark = (isShown: boolean): void => {
     for (const one of [workspace, workspace.closest('.has-side-panel')])
       one?.toggleAttribute('data-inspecting', isShown);

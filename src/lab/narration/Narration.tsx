@@ -5,7 +5,7 @@ import { isRendered } from '../../ui/is-rendered.ts';
 import { untaughtTermsOf } from '../essentials/held-back.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { isNarrowWindow } from '../session/page/text-beside.ts';
-import WhyLink from '../why/WhyLink.tsx';
+import WhyButton from '../why/WhyButton.tsx';
 import { narratorOf } from './narrator.ts';
 import { labStatus } from './status-text.ts';
 
@@ -23,9 +23,7 @@ export default function Narration({ session }: { session: LabSession }) {
   const hasHint = own === undefined && sentence?.isIdle && canSelect;
   const lead = own === undefined && sentence ? `${sentence.lead}. ` : '';
   const rest = own ?? sentence?.rest ?? '';
-  // Why? can only explain the present.
-  const query = isPast || status !== undefined ? undefined : sentence?.query;
-  const client = !isPast && session.why.failedClient.value;
+  const hasButton = session.why.isOffered.value;
   const notes = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => {
     narrator.isShown = () => notes.current !== null && isRendered(notes.current);
@@ -33,7 +31,7 @@ export default function Narration({ session }: { session: LabSession }) {
     observer.observe(notes.current!.parentElement!);
     return () => observer.disconnect();
   }, [narrator]);
-  useLayoutEffect(() => fit(notes.current), [lead, rest, client, hasHint]);
+  useLayoutEffect(() => fit(notes.current), [lead, rest, hasButton, hasHint]);
   return (
     <div class="q-narration">
       <p class="q-notes" ref={notes} title={splitCodeSpans(lead + rest).join('')}>
@@ -47,16 +45,7 @@ export default function Narration({ session }: { session: LabSession }) {
         </LinkedTerms.Provider>
         {hasHint && <span class="q-narration-hint"> {HINT}</span>}
       </p>
-      <WhyLink session={session} query={query} label={own ? 'What’s wrong?' : 'Why?'} />
-      {client && (
-        <span class="q-narration-end">
-          <WhyLink
-            session={session}
-            query={{ subject: 'command' }}
-            label={`Why did ${client} fail?`}
-          />
-        </span>
-      )}
+      <WhyButton session={session} />
     </div>
   );
 }

@@ -60,7 +60,7 @@ export class SentenceSpeech {
   #settle(): void {
     const sentence = this.#latest!;
     // That all is well is only news if it wasn't.
-    const wasWell = !this.#known || (this.#known.tone === 'good' && !this.#known.query);
+    const wasWell = !this.#known || (this.#known.tone === 'good' && !this.#known.subject);
     this.#known = sentence;
     if (sentence.isIdle && wasWell && this.#lookBackUs === undefined) return;
     this.#heard.add(meaningOf(sentence));

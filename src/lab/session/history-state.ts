@@ -58,16 +58,17 @@ export class HistoryState {
     // These can only describe the present.
     diagram.tab.subscribe((tab) => isDiagramView(tab) || this.returnToNow());
     diagram.selected.subscribe((target) => target && this.returnToNow());
-    why.query.subscribe((query) => query && this.returnToNow());
+    why.query.subscribe((query) => query && query.atUs === undefined && this.returnToNow());
+    // An answer's numbers belong on the diagram of its own moment.
+    this.lookBackUs.subscribe((atUs) => why.query.peek()?.atUs === atUs || why.close());
   }
 
   lookBack(atUs: number): void {
-    const { diagram, isLive, why } = this.#lab;
+    const { diagram, isLive } = this.#lab;
     if (!isLive.peek() || !this.hasStrips.peek()) return;
     batch(() => {
       if (!isDiagramView(diagram.tab.peek())) diagram.tab.value = 'architecture';
       diagram.selected.value = undefined;
-      why.close();
       this.lookBackUs.value = Math.max(atUs, this.startUs.peek());
     });
     if (this.#askedUs === undefined) this.#ask();

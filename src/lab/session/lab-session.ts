@@ -284,7 +284,8 @@ export class LabSession extends LabState {
     const focused = globalThis.document?.activeElement;
     if (!focused?.closest('.q-why-panel')) why.opener = focused;
     batch(() => {
-      why.query.value = query;
+      // A copy, so that asking the same again moves the focus to the answer too.
+      why.query.value = { ...query };
       why.reply.value = undefined;
       this.shownPart.value = 'picture';
     });

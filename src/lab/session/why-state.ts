@@ -11,6 +11,16 @@ const WITHHELD = {
   next: [],
 } as const;
 
+/** A question, and its subject in words that can follow “Explain”. */
+export interface WhyTopic {
+  readonly name: string;
+  readonly query: WhyQuery;
+}
+
+export const WHOLE_CLUSTER: WhyTopic = { name: 'the whole cluster', query: { subject: 'cluster' } };
+
+const QUERY_FIELDS = ['subject', 'namespace', 'atUs', 'event'] as const;
+
 /** The reader's open *Why?* question, and whether they may ask one. */
 export class WhyState {
   readonly query = signal<WhyQuery | undefined>(undefined);
@@ -20,6 +30,10 @@ export class WhyState {
   );
   /** Set by the page, for a puzzle that the lab's steps don't declare. */
   readonly isPuzzleOpen = signal(false);
+  /** Set by the page while a prediction has no verdict, which “What would stop it” could give. */
+  readonly awaitsVerdict = signal(false);
+  /** Set by the inspector while it's on screen. */
+  readonly selection = signal<WhyTopic | undefined>(undefined);
   /** The client that the latest command line ran, if that failed. */
   readonly failedClient = signal<string | undefined>(undefined);
   readonly isOffered: ReadonlySignal<boolean>;
@@ -33,6 +47,7 @@ export class WhyState {
       () =>
         lab.isReady.value &&
         lab.diagram.hasInside.value &&
+        !lab.isCovered.value &&
         !this.isPuzzleOpen.value &&
         !isOnPuzzleStep(lab),
     );
@@ -46,11 +61,11 @@ export class WhyState {
 
   /** Drops a reply to a question that has been closed or replaced since. */
   handleAnswer(answer: WhyAnswer): void {
-    const { namespace, subject } = this.query.peek() ?? {};
-    if (answer.query.subject !== subject || answer.query.namespace !== namespace) return;
+    const { query } = answer;
+    if (QUERY_FIELDS.some((field) => query[field] !== this.query.peek()?.[field])) return;
     const isSpoiler = namesCulprit(this.#lab, JSON.stringify(answer));
     this.reply.value = {
-      answer: isSpoiler ? { ...answer, ...WITHHELD } : answer,
+      answer: isSpoiler ? { query, ...WITHHELD } : answer,
       atUs: this.#lab.clock.peek().nowUs,
     };
   }

@@ -1,99 +1,80 @@
 import './chain.css';
-import type { WhyCause, WhyLink } from '../../../labs/host/protocol/protocol.ts';
+import type { ComponentChildren } from 'preact';
+import type { WhyAnswer, WhyCause } from '../../../labs/host/protocol/protocol.ts';
 import { linkTo } from '../../link-to.ts';
-import CopyButton from '../../ui/CopyButton.tsx';
-import { layOutChain, type ChainItem } from './branches.ts';
-import PathText, { PathCode } from './PathText.tsx';
+import { splitCodeSpans } from '../../ui/code-span.ts';
+import { describeFork, listCauses, listLessons } from './branches.ts';
+import Commands, { type Runner } from './Commands.tsx';
+import PathText from './PathText.tsx';
 
-/** A shorter text, such as the state `T` in `ps`, is no help in finding the line. */
-const SHOWS_MIN_CHARS = 3;
-
-interface Actions {
-  /** Absent where there's no terminal. */
-  onRun?: ((command: string) => void) | undefined;
+interface Props extends Runner {
+  answer: WhyAnswer;
   /** Returns undefined for a cause that the lab can't rewind to. */
   rewindOf?: ((cause: WhyCause) => (() => void) | undefined) | undefined;
+  /** Goes between the links and their causes. */
+  children?: ComponentChildren;
 }
 
-/** The numbered links from a symptom to its causes, in an answer or a debrief. */
-export default function Chain({ links, ...actions }: Actions & { links: readonly WhyLink[] }) {
+/** An answer's numbered links, causes, commands and lessons, in its panel or in a debrief. */
+export default function Chain({ answer, children, onRun, rewindOf }: Props) {
+  const { links } = answer;
   return (
-    <ol class="q-why-chain" aria-label="From symptom to cause">
-      {layOutChain(links).map((item, at) => (
-        <Item key={at} {...item} {...actions} number={at + 1} />
+    <div class="q-why-details">
+      {links.length > 0 && <Links answer={answer} />}
+      {children}
+      {listCauses(links).map((cause) => (
+        <Cause key={cause.text} text={cause.text} onRewind={rewindOf?.(cause)} />
       ))}
+      <Commands answer={answer} onRun={onRun} />
+      {listLessons(links).map(({ title, url }) => (
+        // A step link opens a lab of its own, even in this chapter, so it gets a tab of its own.
+        <a key={url} href={linkTo(url)} target="_blank" rel="noopener">
+          Learn: {title}
+          <span class="q-hidden"> (opens in a new tab)</span>
+        </a>
+      ))}
+    </div>
+  );
+}
+
+function Links({ answer: { links, outcome } }: Pick<Props, 'answer'>) {
+  const isWorking = outcome === 'working';
+  return (
+    <ol
+      class="q-why-chain"
+      aria-label={isWorking ? 'What keeps it working' : 'From symptom to cause'}
+    >
+      {links.map((link, at) => {
+        const fork = !isWorking && describeFork(link, at);
+        return (
+          <li key={at}>
+            <span class="q-why-number">{at + 1}</span>
+            <p>
+              {fork && <span class="q-why-fork">{fork}: </span>}
+              <PathText text={link.text} />
+            </p>
+            {link.deadEnd && (
+              <p class="q-why-dead-end">
+                <strong>The chain ends here.</strong> <PathText text={link.deadEnd} />
+              </p>
+            )}
+          </li>
+        );
+      })}
     </ol>
   );
 }
 
-function Item(props: ChainItem & Actions & { number: number }) {
-  const { fork, isEnd, lesson, link, number, onRun, rewindOf } = props;
-  const { causes, deadEnd, evidence, text } = link;
+function Cause({ text, onRewind }: { text: string; onRewind: (() => void) | undefined }) {
+  const title = `Go back to just before this: ${splitCodeSpans(text).join('')}`;
   return (
-    <li data-end={isEnd || undefined} data-cause={causes && true}>
-      <span class="q-why-number">{number}</span>
-      {fork && <p class="q-why-fork">{fork}</p>}
-      <p>
-        <PathText text={text} />
-      </p>
-      {evidence && <Evidence command={evidence.command} onRun={onRun} />}
-      {evidence && evidence.shows.trim().length >= SHOWS_MIN_CHARS && (
-        <p class="q-why-shows">
-          Look for <PathCode code={evidence.shows.trim()} />
-        </p>
-      )}
-      {causes?.map((cause, at) => (
-        <Cause key={at} cause={cause} onRewind={rewindOf?.(cause)} />
-      ))}
-      {deadEnd && (
-        <p class="q-why-dead-end">
-          <strong>The chain ends here.</strong> <PathText text={deadEnd} />
-        </p>
-      )}
-      {lesson && (
-        // A step link opens a lab of its own, even in this chapter, so it gets a tab of its own.
-        <a href={linkTo(lesson.url)} target="_blank" rel="noopener">
-          Learn: {lesson.title}
-          <span class="q-hidden"> (opens in a new tab)</span>
-        </a>
-      )}
-    </li>
-  );
-}
-
-function Evidence({ command, onRun }: Actions & { command: string }) {
-  return (
-    <div class="q-why-command">
-      <PathCode code={command} />
-      <span class="q-why-buttons print:hidden">
-        {onRun && (
-          <button type="button" aria-label={`Run ${command}`} onClick={() => onRun(command)}>
-            Run
-          </button>
-        )}
-        <CopyButton label="Copy" text={command} class="q-why-copy" />
-      </span>
-    </div>
-  );
-}
-
-function Cause({ cause, onRewind }: { cause: WhyCause; onRewind: (() => void) | undefined }) {
-  const { command, text } = cause;
-  return (
-    <div class="q-why-cause">
-      <strong>
-        <PathText text={text} />
-      </strong>
-      {command && (
-        <p>
-          On {command.host}: <PathCode code={command.line} />
-        </p>
-      )}
+    <p class="q-why-cause">
+      <PathText text={text} />{' '}
       {onRewind && (
-        <button type="button" onClick={onRewind}>
-          Rewind to before that
+        <button type="button" class="q-why-link" title={title} onClick={onRewind}>
+          Rewind
         </button>
       )}
-    </div>
+    </p>
   );
 }

@@ -1,6 +1,5 @@
-/* Code that wraps between words and after a path's slashes, but not within a name. */
+/* Text that wraps between words and after a path's slashes, but not within a name. */
 import { splitCodeSpans } from '../../ui/code-span.ts';
-import CodeText from '../../ui/CodeText.tsx';
 
 /** A longer name may not fit on a line, so it has to wrap anywhere. */
 const NAME_MAX_CHARACTERS = 28;
@@ -23,12 +22,25 @@ export function PathCode({ code }: { code: string }) {
   );
 }
 
+/** A browser would break `cp-1` after its hyphen. */
+function keepNamesWhole(text: string) {
+  return text
+    .split(/(\w+(?:-\w+)+)/)
+    .map((piece, at) =>
+      at % 2 === 0 || piece.length > NAME_MAX_CHARACTERS ? (
+        piece
+      ) : (
+        <span class="q-why-name">{piece}</span>
+      ),
+    );
+}
+
 /** Plain text in which backticks mark code. */
 export default function PathText({ text }: { text: string }) {
   return (
     <>
       {splitCodeSpans(text).map((part, at) =>
-        at % 2 === 0 ? <CodeText text={part} /> : <PathCode code={part} />,
+        at % 2 === 0 ? keepNamesWhole(part) : <PathCode code={part} />,
       )}
     </>
   );

@@ -1,11 +1,13 @@
 import './why.css';
 import { useEffect, useRef } from 'preact/hooks';
 import type { WhyAnswer, WhyCause, WhyQuery } from '../../../labs/host/protocol/protocol.ts';
+import { placesOf } from '../../diagram/why/marks.ts';
 import WhyMarks from '../../diagram/why/WhyMarks.tsx';
 import { formatSeconds } from '../../ui/format-clock.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { isTextBeside } from '../session/page/text-beside.ts';
 import type { Relay } from '../session/relay.ts';
+import { WHOLE_CLUSTER } from '../session/why-state.ts';
 import { rewinderOf } from '../timeline/rewinder.ts';
 import Chain from './Chain.tsx';
 import PathText from './PathText.tsx';
@@ -38,29 +40,49 @@ export default function WhyPanel(props: Props) {
       ref={element}
     >
       <div class="q-why-body">
-        <button type="button" class="q-why-close" onClick={() => session.why.close()}>
-          {placement === 'text' ? back : 'Close'}
-        </button>
-        <div role="status">
-          <h2 id="q-why-question">
-            <PathText text={reply?.answer.question ?? 'Why?'} />
-          </h2>
-          <p class="q-why-summary">
-            <PathText text={reply?.answer.summary ?? 'Following the symptom to its cause…'} />
-          </p>
+        <div class="q-why-head">
+          <button type="button" class="q-why-close" onClick={() => session.why.close()}>
+            {placement === 'text' ? back : 'Close'}
+          </button>
+          {reply && query.atUs === undefined && <Age session={session} {...reply} />}
         </div>
-        {reply && <Answer {...props} {...reply} />}
+        <Lead query={query} answer={reply?.answer} />
+        {reply && <Answer {...props} answer={reply.answer} />}
       </div>
     </section>
   );
 }
 
-function Answer({ session, relay, answer, atUs }: Props & { answer: WhyAnswer; atUs: number }) {
-  const { links, next } = answer;
+/** What a screen reader hears when the answer arrives. */
+function Lead({ query, answer }: { query: WhyQuery; answer: WhyAnswer | undefined }) {
+  const wait =
+    query.atUs === undefined
+      ? 'Working it out…'
+      : `Examining the cluster as it was at ${formatSeconds(query.atUs)}…`;
+  return (
+    <div role="status">
+      <h2 id="q-why-question">
+        <PathText text={answer?.question ?? 'Why?'} />
+      </h2>
+      {answer?.asOfUs !== undefined && (
+        <p class="q-why-moment">
+          This is the cluster at {formatSeconds(answer.asOfUs)},{' '}
+          {query.subject === 'command' ? 'when the command ran' : 'not now'}.
+        </p>
+      )}
+      <p class="q-why-summary">
+        <PathText text={answer?.summary ?? wait} />
+      </p>
+    </div>
+  );
+}
+
+function Answer({ session, relay, query, answer }: Props & { answer: WhyAnswer }) {
+  const { asOfUs, links, next, wouldStop } = answer;
   const { explained, overlay } = session.diagram;
   useEffect(() => {
-    overlay.value = (boxes) => <WhyMarks boxes={boxes} links={links} />;
-    explained.value = links.flatMap(({ place }) => place ?? []);
+    overlay.value = (boxes) => <WhyMarks boxes={boxes} answer={answer} />;
+    explained.value = links.flatMap(placesOf);
     requestAnimationFrame(revealChain);
     return () => {
       overlay.value = undefined;
@@ -79,18 +101,46 @@ function Answer({ session, relay, answer, atUs }: Props & { answer: WhyAnswer; a
   const run = (command: string): void => session.runCommand(command, 'workstation');
   return (
     <>
-      <Age session={session} answer={answer} atUs={atUs} />
-      {links.length > 0 && <Chain links={links} onRun={relay && run} rewindOf={rewindOf} />}
-      {next.length > 0 && (
-        <p class="q-why-next">
-          <strong>If you do nothing:</strong> <PathText text={next.join(' ')} />
+      <Chain
+        answer={answer}
+        onRun={relay && query.atUs === undefined ? run : undefined}
+        rewindOf={rewindOf}
+      >
+        {wouldStop && !session.why.awaitsVerdict.value && (
+          <Outlook title="What would stop it" text={wouldStop.text} />
+        )}
+        {next.length > 0 && asOfUs === undefined && (
+          <Outlook title="If you do nothing" text={next.join(' ')} />
+        )}
+      </Chain>
+      {/* The button stays with a failed command until the reader runs another. */}
+      {query.subject === 'command' && (
+        <p class="q-why-wider">
+          <button
+            type="button"
+            class="q-why-link"
+            onClick={() => session.askWhy(WHOLE_CLUSTER.query)}
+          >
+            Explain {WHOLE_CLUSTER.name}
+          </button>
         </p>
       )}
     </>
   );
 }
 
-/** The link that got the focus back may have gone with the fault. */
+function Outlook({ title, text }: { title: string; text: string }) {
+  return (
+    <div class="q-why-outlook">
+      <h3>{title}</h3>
+      <p>
+        <PathText text={text} />
+      </p>
+    </div>
+  );
+}
+
+/** The button that got the focus back goes with its run. */
 function keepFocusInLab(): void {
   requestAnimationFrame(() => {
     if (document.activeElement !== document.body) return;
@@ -102,12 +152,13 @@ function Age({ session, answer, atUs }: { session: LabSession; answer: WhyAnswer
   const hasChanged = useHasChanged(session, answer);
   return (
     <p class="q-why-age">
-      As of {formatSeconds(atUs)}.{hasChanged && ' The cluster may have changed since. '}
+      {answer.asOfUs === undefined && `As of ${formatSeconds(atUs)}. `}
       {hasChanged && (
         <button
           type="button"
           class="q-why-link"
-          onClick={() => session.askWhy({ ...answer.query })}
+          title="The cluster may have changed since this answer"
+          onClick={() => session.askWhy(answer.query)}
         >
           Ask again
         </button>

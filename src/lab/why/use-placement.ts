@@ -64,7 +64,7 @@ function keepDiagramHeight(panel: HTMLElement): void {
   panel.hidden = false;
 }
 
-/** The opener may be gone, as the status line's link is after a repair. */
+/** The opener may be gone, as the front page's button is after a repair. */
 function restoreFocus(lab: Element, opener: Element | null | undefined): void {
   const fallbacks = lab.querySelectorAll('[data-target][tabindex="0"], .q-undo');
   for (const one of [opener, ...fallbacks]) {

@@ -91,9 +91,7 @@ function explainWait(scene: Scene, sentence: Sentence, lostUs: number): Explanat
   const unnoticed = off.filter((host) =>
     scene.cluster!.nodes.some(({ isReady, name }) => isReady && name === host.name),
   );
-  const subject = off.find(
-    ({ name, role }) => role === 'worker' && name === sentence.query?.subject,
-  );
+  const subject = off.find(({ name, role }) => role === 'worker' && name === sentence.subject);
   if (unnoticed.length > 0) {
     const isFailingOver = !subject && sentence.tone !== 'good' && scene.atUs < lostUs + FAILOVER_US;
     const lesson =

@@ -9,8 +9,8 @@ import { formatSeconds } from '../../ui/format-clock.ts';
 import { buttonFor, showExplanation, type Choice } from './controls.ts';
 import { planExperiment, type ExperimentId, type History } from './experiments.ts';
 import { explain } from './explanation.ts';
-import FaultLink from './FaultLink.tsx';
 import LiveStage from './LiveStage.tsx';
+import LiveWhy from './LiveWhy.tsx';
 import { reportWorkerFailure } from '../../lab/session/worker-host.ts';
 
 const EXPERIMENTS = ['pod', 'worker', 'control-plane', 'restore'] as const;
@@ -43,7 +43,7 @@ export class LiveCluster {
     this.session.open();
     const { session } = this;
     render(h(LiveStage, { session, root }), root.querySelector('.q-live-diagram')!);
-    render(h(FaultLink, { session }), root.querySelector('.q-live-ask')!);
+    render(h(LiveWhy, { session }), root.querySelector('.q-live-ask')!);
     render(h(LazyWhy, { session }), root.querySelector('.q-live-why')!);
     effect(() => this.#runNext());
     effect(() => this.#pace());

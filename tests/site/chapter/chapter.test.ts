@@ -79,7 +79,9 @@ test('a guess waits for its step, across a reload, and can’t change after the 
   const chapter = load();
   const [prediction] = chapter.predictions;
   expect([prediction!.state, chapter.isPuzzleOpen('a')]).toEqual(['guessed', false]);
+  expect(chapter.awaitsVerdict('a')).toBe(true);
   chapter.setRun('one', ['a']);
+  expect(chapter.awaitsVerdict('a')).toBe(false);
   prediction!.choose(0);
   expect(chapter.isPuzzleOpen('a')).toBe(false);
   expect(load().predictions[0]).toMatchObject({ state: 'shown', guess: 1 });

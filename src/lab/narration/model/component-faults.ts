@@ -4,8 +4,6 @@ import { hasFailingServer, lacksApi } from '../../../diagram/scene/failing-serve
 import { componentsOf } from '../../../diagram/scene/scene-queries.ts';
 import { formatWhatWorks } from './outages.ts';
 import {
-  askAbout,
-  askComponent,
   componentName,
   formatHosts,
   formatPods,
@@ -15,6 +13,7 @@ import {
   isLive,
   qualifiedName,
   replicasOf,
+  subjectOf,
   victimsOf,
 } from './phrases.ts';
 import { isAside, type Moment, type Sentence } from './sentence.ts';
@@ -48,7 +47,7 @@ export function* leaderFaults({ scene, untaught }: Moment): Generator<Sentence> 
       lead,
       tone: 'bad',
       onlyBlocksRecovery: true,
-      query: askComponent(broken),
+      subject: subjectOf(broken),
       ...effectOf(scene),
     };
     const successor = all.length > 1 ? `A standby ${noun}` : 'It';
@@ -72,7 +71,6 @@ function withoutScheduler({ cluster }: Scene): Effect {
     return { rest: 'Running pods carry on, but new ones won’t get a node.' };
   return {
     rest: `${formatPods(pending, 'stays', 'stay')} Pending, because nothing assigns pods to nodes.`,
-    query: askAbout('pod', pending[0]!),
     victims: victimsOf(pending),
   };
 }
@@ -107,13 +105,13 @@ export function* componentFaults(scene: Scene): Generator<Sentence> {
         : `${componentName(one)} on ${hosts} ${state}`;
     yield one.status === 'starting'
       ? { lead, rest: '', tone: 'good' }
-      : { lead, tone: 'good', query: askComponent(one), ...withoutComponent(scene, one) };
+      : { lead, tone: 'good', subject: subjectOf(one), ...withoutComponent(scene, one) };
   }
   for (const one of componentsOf(scene)) {
     if (one.name !== 'kube-proxy' || one.status !== 'running') continue;
     if (!hasFailingServer(scene.cluster!, one)) continue;
     const lead = `kube-proxy on ${one.host} can’t reach the API`;
-    yield { lead, query: askComponent(one), ...withoutComponent(scene, one), tone: 'good' };
+    yield { lead, subject: subjectOf(one), ...withoutComponent(scene, one), tone: 'good' };
   }
 }
 

@@ -7,7 +7,7 @@ import {
   raftStateOf,
 } from '../../../diagram/scene/scene-queries.ts';
 import { formatWhatWorks } from './outages.ts';
-import { askComponent, formatHosts, formatQuorum, hostsAre } from './phrases.ts';
+import { formatHosts, formatQuorum, hostsAre } from './phrases.ts';
 import type { Sentence } from './sentence.ts';
 
 export function* missingParts(scene: Scene): Generator<Sentence> {
@@ -27,38 +27,29 @@ export function* missingParts(scene: Scene): Generator<Sentence> {
 }
 
 export function* hostFaults(scene: Scene): Generator<Sentence> {
-  const fault = (
-    lead: string,
-    hosts: readonly string[],
-    rest = formatWhatWorks(scene),
-  ): Sentence => {
-    const failing = componentsOf(scene).find(
-      ({ host, problem, status }) => hosts.includes(host) && (problem ?? status === 'crashing'),
-    );
-    return { lead, rest, tone: 'bad', query: failing && askComponent(failing) };
-  };
+  const fault = (lead: string, rest = formatWhatWorks(scene)): Sentence => ({
+    lead,
+    rest,
+    tone: 'bad',
+  });
   const holders = scene.machines
     .filter(({ heldAddresses, isOn }) => isOn && heldAddresses?.length)
     .map(({ name }) => name);
-  if (holders.length > 1) yield fault(`${formatHosts(holders)} both hold the virtual IP`, holders);
+  if (holders.length > 1) yield fault(`${formatHosts(holders)} both hold the virtual IP`);
   if (scene.links.length > 0) {
     const { available, members } = quorumOf(scene);
     const ends = scene.links.flatMap(({ from, to }) => [from, to]);
     yield fault(
       formatLinks(scene, ends),
-      ends,
       available < members ? `${formatQuorum(scene)}.` : undefined,
     );
   }
   for (const { closedPorts = [], disk, name } of scene.machines) {
     if (raftStateOf(scene, name)?.hasNoSpace)
-      yield fault('etcd has a NOSPACE alarm', [name], 'It rejects new data.');
-    if (disk?.isFull)
-      yield { ...fault(`The disk on ${name} is full`, []), query: { subject: name } };
-    else if (disk)
-      yield fault(`The disk on ${name} is slow: each fsync takes ${disk.syncMs} ms`, [name]);
-    for (const port of closedPorts)
-      yield fault(`A firewall rule on ${name} blocks port ${port}`, [name]);
+      yield fault('etcd has a NOSPACE alarm', 'It rejects new data.');
+    if (disk?.isFull) yield fault(`The disk on ${name} is full`);
+    else if (disk) yield fault(`The disk on ${name} is slow: each fsync takes ${disk.syncMs} ms`);
+    for (const port of closedPorts) yield fault(`A firewall rule on ${name} blocks port ${port}`);
   }
   yield* powerFaults(scene, holders[0]);
 }
@@ -94,5 +85,5 @@ function* powerFaults(scene: Scene, holder: string | undefined): Generator<Sente
   else if (off.some(({ role }) => role === 'control-plane'))
     rest = 'One API server is enough, and etcd has lost no member.';
   else if (holder) rest = `${holder} holds the virtual IP.`;
-  yield { lead, rest, tone: 'good', query: { subject: names[0]! } };
+  yield { lead, rest, tone: 'good', subject: names[0]! };
 }

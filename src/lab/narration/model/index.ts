@@ -51,7 +51,7 @@ function explain(moment: Moment, isSafe: (one: Sentence) => boolean): Sentence {
   const failover = faults.find(({ isFailover }) => isFailover);
   if (survived && failover && !isAside('Lease', moment.untaught)) {
     // The lead may have named the component already.
-    const isNamed = survived.query?.subject === failover.query?.subject;
+    const isNamed = survived.subject === failover.subject;
     const rest = isNamed
       ? failover.rest.replace(/standby .* takes/, 'standby takes')
       : failover.rest;

@@ -8,7 +8,6 @@ import { componentsOf, quorumOf } from '../../../diagram/scene/scene-queries.ts'
 import { plural } from '../../../ui/plural.ts';
 import {
   appWorkload,
-  askAbout,
   componentName,
   formatAppReplicas,
   formatHosts,
@@ -121,33 +120,24 @@ function describeChange(
     subject.replace(/^outcome\//, '') === `${kind}/${one.namespace}/${one.name}`;
   const workload = scene.cluster?.workloads.find((one) => isSubject(one.kind, one));
   if (workload) {
-    const { desired = 0, kind, problem, ready, replicaSets } = workload;
-    if (!hasReplicas(workload))
-      return { ...news(text), query: problem ? askAbout(kind, workload) : undefined };
+    const { desired = 0, ready, replicaSets } = workload;
+    if (!hasReplicas(workload)) return news(text);
     if (rank !== CAUSE) return undefined;
     const isDone = ready === desired && replicaSets.length < 2;
-    return {
-      ...news(
-        isDone ? text.replace('is rolling', 'rolled') : text,
-        `It has ${formatReplicas(scene, workload)}.`,
-      ),
-      query: ready < desired ? askAbout(kind, workload) : undefined,
-    };
+    return news(
+      isDone ? text.replace('is rolling', 'rolled') : text,
+      `It has ${formatReplicas(scene, workload)}.`,
+    );
   }
   const service = scene.cluster?.services.find((one) => isSubject('service', one));
   if (service) {
     const ready = service.endpoints.filter(({ isReady }) => isReady).length;
-    const query = service.selector && ready === 0 ? askAbout('service', service) : undefined;
-    return { ...news(text, `It has ${plural(ready, 'ready endpoint')}.`), query };
+    return news(text, `It has ${plural(ready, 'ready endpoint')}.`);
   }
   const cordoned = scene.cluster?.nodes.find(
     ({ isCordoned, name }) => isCordoned && subject === `cordon/${name}`,
   );
-  if (cordoned)
-    return {
-      ...news(text, 'The scheduler puts no new pods there.'),
-      query: { subject: cordoned.name },
-    };
+  if (cordoned) return news(text, 'The scheduler puts no new pods there.');
   return news(text, subject.startsWith('member') ? '' : formatOverview(moment));
 }
 
@@ -174,13 +164,10 @@ function describePod(
         : now.isRunning
           ? 'It’s not yet ready'
           : 'It’s starting';
-    return {
-      ...news(
-        `Pod ${podName(now)} was created`,
-        now.node ? `${state} on ${now.node}.` : 'It has no node yet.',
-      ),
-      query: now.isReady || now.status === 'Completed' ? undefined : askAbout('pod', now),
-    };
+    return news(
+      `Pod ${podName(now)} was created`,
+      now.node ? `${state} on ${now.node}.` : 'It has no node yet.',
+    );
   }
   if (change !== 'deleted') return undefined;
   if (!owner)
@@ -250,13 +237,12 @@ export function describeHealthy(moment: Moment): Sentence {
   if (short) {
     const desired = plural(short.desired!, 'pod');
     const lead = `${short.kind} ${qualifiedName(short)} has ${short.ready} of ${desired} ready`;
-    return { ...waiting, lead, query: askAbout(short.kind, short) };
+    return { ...waiting, lead };
   }
   if (unready[0])
     return {
       ...waiting,
       lead: `${formatPods(unready, 'isn’t', 'aren’t')} ready`,
-      query: askAbout('pod', unready[0]),
     };
   const isUnknown =
     scene.health?.api?.level === 'unknown' || scene.health?.app?.level === 'unknown';

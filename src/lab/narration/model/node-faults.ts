@@ -24,11 +24,11 @@ export function* nodeFaults(scene: Scene): Generator<Sentence> {
   const lostUs = ({ name }: NodeState): number => findHost(scene, name)?.lostPowerUs ?? 0;
   for (const node of scene.cluster?.nodes.toSorted((a, b) => lostUs(b) - lostUs(a)) ?? []) {
     const { conditions, isReady, name } = node;
-    const query = { subject: name };
     const cause = findCause(scene, name);
     if (isReady && !cause) {
       const lead = `${name} reports ${conditions[0]}`;
-      if (conditions.length > 0) yield { lead, rest: formatAppReplicas(scene), tone: 'bad', query };
+      if (conditions.length > 0)
+        yield { lead, rest: formatAppReplicas(scene), tone: 'bad', subject: name };
       continue;
     }
     const host = findHost(scene, name);
@@ -39,19 +39,19 @@ export function* nodeFaults(scene: Scene): Generator<Sentence> {
     const victims = victimsOf(pods);
     if (!isReady)
       yield {
-        query,
+        subject: name,
         victims,
         ...describeNotReady(scene, name, pods, isCutOff ? 'the network is partitioned' : cause),
       };
     else if (host?.isOn) {
       const lead = cause!.replace(/^its (\w+)/, `The $1 on ${name}`);
       const rest = 'Its containers keep running, but restarts, logs and exec don’t work.';
-      yield { lead, rest, tone: 'bad', query: { subject: `${name}/kubelet` } };
+      yield { lead, rest, tone: 'bad', subject: `${name}/kubelet` };
     } else {
       const rest =
         formatBarePods(pods.filter(isBarePod)) ??
         'It’s listed as Ready until its heartbeat times out.';
-      yield { lead: `${name} lost power`, rest, tone: 'waiting', query, victims };
+      yield { lead: `${name} lost power`, rest, tone: 'waiting', subject: name, victims };
     }
   }
 }

@@ -4,17 +4,9 @@ import type {
   HealthLevel,
   ServiceHealth,
 } from '../../../../labs/host/protocol/history.ts';
-import type { Scene, WhyQuery } from '../../../../labs/host/protocol/protocol.ts';
-import { componentsOf, quorumOf } from '../../../diagram/scene/scene-queries.ts';
-import {
-  appName,
-  appWorkload,
-  askAbout,
-  askComponent,
-  formatAppReplicas,
-  formatQuorum,
-  replicasOf,
-} from './phrases.ts';
+import type { Scene } from '../../../../labs/host/protocol/protocol.ts';
+import { quorumOf } from '../../../diagram/scene/scene-queries.ts';
+import { appName, appWorkload, formatAppReplicas, formatQuorum, replicasOf } from './phrases.ts';
 import type { Sentence } from './sentence.ts';
 
 const API_STATES: Partial<Record<HealthLevel, readonly [kubernetes: string, etcd: string]>> = {
@@ -56,27 +48,15 @@ export function formatWhatWorks(scene: Scene): string {
 
 export function* outages(scene: Scene, faults: readonly Sentence[]): Generator<Sentence> {
   const { api, app } = scene.health ?? {};
-  const outage = (
-    state: string,
-    reason: string | undefined,
-    rest: string,
-    query?: WhyQuery,
-  ): Sentence => ({
+  const outage = (state: string, reason: string | undefined, rest: string): Sentence => ({
     lead: reason ? `${state}: ${reason}` : state,
     rest,
     tone: 'bad',
-    query: query ?? faults[0]?.query,
   });
-  if (api && isFailing(api))
-    yield outage(formatApi(scene)!, api.reason, formatApp(scene), queryOf(api));
+  if (api && isFailing(api)) yield outage(formatApi(scene)!, api.reason, formatApp(scene));
   const { hasQuorum, members } = quorumOf(scene);
   // The API's health may be unknown, or kubectl may not be set up yet.
-  if (members > 0 && !hasQuorum) {
-    const left = componentsOf(scene).find(
-      ({ name, status }) => name === 'etcd' && status === 'running',
-    );
-    yield outage('Writes fail', formatQuorum(scene), formatApp(scene), left && askComponent(left));
-  }
+  if (members > 0 && !hasQuorum) yield outage('Writes fail', formatQuorum(scene), formatApp(scene));
   if (!app?.isServed || !isFailing(app)) return;
   const state = formatAppFailure(app);
   const workload = appWorkload(scene);
@@ -91,17 +71,7 @@ export function* outages(scene: Scene, faults: readonly Sentence[]): Generator<S
     const clause = cause.lead.replace(/^(The|Pod|No) /, (word) => word.toLowerCase());
     yield { ...cause, lead: `${state}${clause.includes(':') ? `. ${cause.lead}` : `: ${clause}`}` };
   }
-  const service = scene.cluster?.services.find(
-    ({ name, namespace, endpoints }) =>
-      namespace === workload?.namespace &&
-      (name === app.name || endpoints.some(({ ip }) => replicas.some((pod) => pod.ip === ip))),
-  );
-  const query = queryOf(app) ?? (isSpared && service ? askAbout('service', service) : undefined);
-  yield outage(state, app.reason, api?.level === 'up' ? 'The API still works.' : '', query);
-}
-
-function queryOf({ subject }: ServiceHealth): WhyQuery | undefined {
-  return subject === undefined ? undefined : { subject };
+  yield outage(state, app.reason, api?.level === 'up' ? 'The API still works.' : '');
 }
 
 /** Only what a user of the cluster would notice. It never calls a puzzle's cluster healthy. */

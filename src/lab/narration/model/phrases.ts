@@ -2,7 +2,6 @@ import type {
   ComponentState,
   PodState,
   Scene,
-  WhyQuery,
   WorkloadState,
 } from '../../../../labs/host/protocol/protocol.ts';
 import { quorumOf } from '../../../diagram/scene/scene-queries.ts';
@@ -114,10 +113,6 @@ export function victimsOf(pods: readonly PodState[]): string[] {
   return pods.map(({ name, owner }) => owner?.name ?? name);
 }
 
-export function askAbout(kind: string, { name, namespace }: Named): WhyQuery {
-  return { subject: `${kind}/${name}`, namespace };
-}
-
-export function askComponent({ host, name }: ComponentState): WhyQuery {
-  return { subject: `${host}/${name}` };
+export function subjectOf({ host, name }: ComponentState): string {
+  return `${host}/${name}`;
 }

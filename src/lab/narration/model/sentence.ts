@@ -1,5 +1,5 @@
 import type { ClusterEvent } from '../../../../labs/host/protocol/history.ts';
-import type { Scene, WhyQuery } from '../../../../labs/host/protocol/protocol.ts';
+import type { Scene } from '../../../../labs/host/protocol/protocol.ts';
 import type { Term } from '../../essentials/terms.ts';
 
 export interface Sentence {
@@ -8,8 +8,8 @@ export interface Sentence {
   readonly rest: string;
   /** 'good' includes a fault that the cluster has survived. */
   readonly tone: 'good' | 'waiting' | 'bad';
-  /** What _Why?_ asks. */
-  readonly query?: WhyQuery | undefined;
+  /** The host or `HOST/COMPONENT` that's lost or broken. */
+  readonly subject?: string;
   /** The workloads and bare pods that are short of running pods because of this. */
   readonly victims?: readonly string[];
   /** The fault harms no running pod, but keeps a lost one from being replaced. */

@@ -1,7 +1,6 @@
 /* Pods, workloads and Services that are stuck. One that's only starting isn't a fault. */
 import type { PodState, Scene } from '../../../../labs/host/protocol/protocol.ts';
 import {
-  askAbout,
   formatPods,
   formatReplicas,
   hasReplicas,
@@ -32,7 +31,6 @@ export function* workloadFaults(scene: Scene): Generator<Sentence> {
       lead: formatPods(alike, one, many),
       rest,
       tone: 'bad',
-      query: askAbout('pod', newest),
       victims: victimsOf(alike),
     };
   }
@@ -44,7 +42,6 @@ export function* workloadFaults(scene: Scene): Generator<Sentence> {
       lead: `${kind} ${qualifiedName(workload)} ${state}`,
       rest: `It has ${formatReplicas(scene, workload)}.`,
       tone: 'bad',
-      query: askAbout(kind, workload),
       victims: [name],
     };
   }
@@ -60,7 +57,6 @@ export function describeEmptyService({ cluster }: Scene): Sentence | undefined {
       lead: `Service ${qualifiedName(service)} has no ready endpoints`,
       rest: `Its selector is ${service.selector}.`,
       tone: 'bad',
-      query: askAbout('service', service),
     }
   );
 }

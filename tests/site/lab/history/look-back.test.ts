@@ -9,6 +9,7 @@ import { words } from '../../../../labs/lessons/essentials-control-plane/steps.t
 import { marksOf } from '../../../../src/lab/history/marks.ts';
 import { LabSession } from '../../../../src/lab/session/lab-session.ts';
 import { findKeyMoment, findStepStart } from '../../../../src/lab/session/step-times.ts';
+import { chooseTopic } from '../../../../src/lab/why/topic.ts';
 
 const event = { subject: 'quorum', text: 'etcd lost quorum.', label: 'quorum lost', rank: 1 };
 
@@ -51,7 +52,7 @@ test.each<[string, (session: LabSession) => unknown]>([
   ['a cover', (session) => (session.isCovered.value = true)],
   ['the inspector', ({ diagram }) => (diagram.selected.value = { type: 'host', host: 'cp-1' })],
   ['the Requests tab', ({ diagram }) => (diagram.tab.value = 'requests')],
-  ['Why?', (session) => session.askWhy({ subject: 'cp-1' })],
+  ['Why? about the present', (session) => session.askWhy({ subject: 'cp-1' })],
 ])('%s ends a look back, even if its scene is on the way', (_, act) => {
   const { answer, session } = open();
   session.lookBack(10);
@@ -60,6 +61,21 @@ test.each<[string, (session: LabSession) => unknown]>([
   answer(10);
   expect(session.history.lookBackUs.value).toBeUndefined();
   expect(session.history.shownScene.value?.atUs).toBe(100);
+});
+
+test('Why? is about the moment or its mark, and its answer lasts until the handle moves', () => {
+  const { session } = open();
+  const { history, why } = session;
+  session.lookBack(5);
+  session.askWhy(chooseTopic(session).query);
+  expect(why.query.value).toEqual({ subject: 'cluster', atUs: 5, event: 'quorum' });
+  expect(history.lookBackUs.value).toBe(5);
+  session.lookBack(10);
+  expect(why.query.value).toBeUndefined();
+  session.askWhy(chooseTopic(session).query);
+  expect(why.query.value).toEqual({ subject: 'cluster', atUs: 10 });
+  history.returnToNow();
+  expect(why.query.value).toBeUndefined();
 });
 
 test('a puzzle hides the turning points, and a cover hides the history', () => {

@@ -111,18 +111,6 @@ test('a dead node isn’t blamed for an outage that one of the replicas escaped'
   expect(sayAt('down')).toContain('is down: nothing listens');
 });
 
-test('Why? is about the Service if the app is down although its pods are ready', () => {
-  const scene = fakeScene(stackedTopology(3, 2), 'healthy', 2);
-  const cluster = scene.cluster!;
-  const { name } = cluster.pods[0]!.owner!;
-  const services = [{ ...cluster.services.at(-1)!, name: 'named-otherwise' }];
-  const down = { ...app, name, level: 'down', reason: 'its target port is closed' } as const;
-  const sentence = describeCluster({
-    scene: { ...scene, cluster: { ...cluster, services }, health: { app: down } },
-  });
-  expect(sentence?.query?.subject).toBe('service/named-otherwise');
-});
-
 test('a new etcd leader is reported only if it has a quorum', () => {
   const ledBy = (leader: string, available: number): Scene => {
     const cluster = sceneWith('running', available).cluster!;

@@ -4,7 +4,7 @@ import { stackedTopology } from '../../../../labs/topology/spec.ts';
 import { drawView } from '../../../../src/diagram/index.ts';
 import { findLit, placeMarks } from '../../../../src/diagram/why/marks.ts';
 import { outlinedSubjects } from '../../../../src/incidents/page/outage-figure.ts';
-import { layOutChain } from '../../../../src/lab/why/branches.ts';
+import { describeFork, listLessons } from '../../../../src/lab/why/branches.ts';
 import { findRewindPoint } from '../../../../src/lab/why/rewind-point.ts';
 import { fakeScene } from '../../diagram/fake-scene.ts';
 
@@ -17,12 +17,20 @@ const links: WhyLink[] = [
 ];
 
 test('a fork says which link it explains, and each branch ends with its last lesson', () => {
-  expect(layOutChain(links).map((item) => [item.fork, item.lesson?.title])).toEqual([
-    [undefined, undefined],
-    [undefined, undefined],
-    ['One reason for 2', 'kubelet'],
-    ['Another reason for 2', 'quorum'],
+  expect(links.map(describeFork)).toEqual([
+    undefined,
+    undefined,
+    undefined,
+    'Another reason for 2',
   ]);
+  expect(listLessons(links).map(({ title }) => title)).toEqual(['kubelet', 'quorum']);
+});
+
+test('a merged link has its number once on each of its boxes', () => {
+  const boxes = ['cp-1', 'cp-2'].map((host, x) => ({ host, x, y: 0, width: 1, height: 1 }));
+  const merged = { text: '', place: 'cp-1/etcd', otherPlaces: ['cp-2/etcd', 'cp-2/kubelet'] };
+  const marks = placeMarks(boxes, [merged]).map(({ box, number }) => `${number} ${box.host}`);
+  expect(marks).toEqual(['1 cp-1', '1 cp-2']);
 });
 
 test('links are numbered side by side at their places, and only their host stays lit', () => {

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ClusterState, Scene } from '../../../../labs/host/protocol/protocol.ts';
 import { stackedTopology } from '../../../../labs/topology/spec.ts';
-import { queryOfTarget } from '../../../../src/lab/inspector/why-query.ts';
-import { describeCluster } from '../../../../src/lab/narration/model/index.ts';
+import { topicOfTarget } from '../../../../src/lab/inspector/why-query.ts';
 import { healthKey } from '../../../../src/lab/why/use-has-changed.ts';
 import { fakeScene } from '../../diagram/fake-scene.ts';
 
@@ -53,24 +52,14 @@ test.each([
   ['Deployment/web', short, { type: 'workload', kind: 'Deployment', ...web }],
   ['service/web', noEndpoints, { type: 'service', ...web }],
   [`${claimKind}/web`, unbound, { type: 'storage', kind: claimKind, ...web }],
-] as const)('the inspector asks about %s only while it’s unhealthy', (subject, scene, target) => {
-  expect(queryOfTarget(scene, target)?.subject).toBe(subject);
-  expect(queryOfTarget(healthy, target)).toBeUndefined();
+] as const)('a selection asks about %s', (subject, scene, target) => {
+  expect(topicOfTarget(scene, target).query.subject).toBe(subject);
 });
 
-test.each([
-  ['worker-1', notReady],
-  ['cp-2/etcd', stopped],
-  ['pod/web', noImage],
-  ['Deployment/web', short],
-  ['service/web', noEndpoints],
-])('the sentence asks about %s until it’s repaired', (subject, scene) => {
-  expect(describeCluster({ scene })?.query?.subject).toBe(subject);
-  expect(describeCluster({ scene: healthy })?.query).toBeUndefined();
-});
-
-test('a lab that opens broken can be asked about its fault', () => {
-  expect(describeCluster({ scene: stopped })?.query).toEqual({ subject: 'cp-2/etcd' });
+test('a healthy selection is asked about too, and one without rules leaves it to the cluster', () => {
+  const host = topicOfTarget(healthy, { type: 'host', host: 'cp-2' });
+  expect(host).toEqual({ name: 'cp-2', query: { subject: 'cp-2' } });
+  expect(topicOfTarget(healthy, { type: 'zone', name: 'a' }).query.subject).toBe('cluster');
 });
 
 test('an answer goes out of date with the cluster’s health, not with time', () => {

@@ -4,6 +4,7 @@ import type { StepText } from '../../../../labs/lessons/kit/definition/steps.ts'
 import { words } from '../../../../labs/lessons/quorum/steps.ts';
 import { LabSession } from '../../../../src/lab/session/lab-session.ts';
 import { findFailedClient } from '../../../../src/lab/session/why-state.ts';
+import { chooseTopic } from '../../../../src/lab/why/topic.ts';
 
 const query = { subject: 'etcd-1' };
 const summary = 'Because of `noisy`.';
@@ -35,6 +36,7 @@ test('shows only the reply to the open question, until the lab restarts', () => 
   session.askWhy(query);
   expect(asked.at(-1)).toEqual({ type: 'why', query });
   reply({ type: 'why', answer: { ...answer, query: { subject: 'etcd-2' } } });
+  reply({ type: 'why', answer: { ...answer, query: { ...query, atUs: 1 } } });
   expect(session.why.reply.value).toBeUndefined();
   reply({ type: 'why', answer });
   expect(session.why.reply.value?.answer).toBe(answer);
@@ -65,10 +67,29 @@ test('a page’s puzzle and an open incident hide Why?', () => {
   expect(why.isOffered.value).toBe(false);
 });
 
+test('a covered diagram hides Why?', () => {
+  const { isCovered, why } = openLab().session;
+  isCovered.value = true;
+  expect(why.isOffered.value).toBe(false);
+});
+
+test('the button is about the selection, or else a failed command, or else the cluster', () => {
+  const { session } = openLab();
+  expect(chooseTopic(session).query).toEqual({ subject: 'cluster' });
+  session.why.handleCommand('etcdctl get a', 1);
+  expect(chooseTopic(session)).toEqual({
+    name: 'why etcdctl failed',
+    query: { subject: 'command' },
+  });
+  session.why.selection.value = { name: 'etcd-1', query };
+  expect(chooseTopic(session).query).toBe(query);
+});
+
 test('an answer doesn’t name a later step’s culprit', () => {
   const { session, reply } = openLab({ culprit: 'noisy' });
   session.askWhy(query);
-  reply({ type: 'why', answer });
+  reply({ type: 'why', answer: { ...answer, wouldStop: { hosts: [], text: summary } } });
+  expect(JSON.stringify(session.why.reply.value)).not.toContain('noisy');
   expect(session.why.reply.value?.answer.summary).toContain('give away');
 });
 

@@ -1,0 +1,28 @@
+import type { ClusterEvent } from '../../../labs/host/protocol/history.ts';
+import { formatSeconds } from '../../ui/format-clock.ts';
+import { canMention } from '../history/can-mention.ts';
+import type { LabSession } from '../session/lab-session.ts';
+import { WHOLE_CLUSTER, type WhyTopic } from '../session/why-state.ts';
+
+/** The moment that's looked back at, or the selection, or a failed command, or the cluster. */
+export function chooseTopic(session: LabSession): WhyTopic {
+  const { history, why } = session;
+  const atUs = history.lookBackUs.value;
+  if (atUs !== undefined) {
+    const query = { ...WHOLE_CLUSTER.query, atUs };
+    const time = formatSeconds(atUs);
+    const event = findTurningPoint(session, atUs);
+    return event
+      ? { name: `“${event.label}” at ${time}`, query: { ...query, event: event.subject } }
+      : { name: `the cluster at ${time}`, query };
+  }
+  if (why.selection.value) return why.selection.value;
+  const client = why.failedClient.value;
+  return client ? { name: `why ${client} failed`, query: { subject: 'command' } } : WHOLE_CLUSTER;
+}
+
+/** An entry lists its most important event first. */
+function findTurningPoint(session: LabSession, atUs: number): ClusterEvent | undefined {
+  const entry = session.history.entries.value.find((one) => one.atUs === atUs);
+  return entry?.events.find(({ label, text }) => label && canMention(session, text));
+}
