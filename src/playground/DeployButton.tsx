@@ -1,4 +1,5 @@
 import { useComputed, useSignal } from '@preact/signals';
+import { useLayoutEffect } from 'preact/hooks';
 import type { LabSession } from '../lab/session/lab-session.ts';
 import type { Outcome } from '../lab/session/queue/action.ts';
 import { shopCommand } from './shop-command.ts';
@@ -7,7 +8,9 @@ export default function DeployButton({ session }: { session: LabSession }) {
   const command = useComputed(() => shopCommand(session.scene.value?.cluster)).value;
   const isRunning = useSignal(false);
   const { takesManifests } = session.words;
-  if (command === undefined || !session.isReady.value || takesManifests) return null;
+  const isShown = command !== undefined && session.isReady.value && !takesManifests;
+  useLayoutEffect(() => void (session.why.sharesRow.value = isShown), [session, isShown]);
+  if (!isShown) return null;
   const onEnd = (outcome: Outcome): void => {
     isRunning.value = false;
     // The status line is announced, and a phone shows it while the terminal is hidden.

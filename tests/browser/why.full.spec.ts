@@ -92,9 +92,9 @@ async function askAboutSelection(lab: LabPage): Promise<void> {
   await button(lab.lab, 'Why?').click();
 }
 
-async function checkLookingBack({ lab, page }: LabPage): Promise<void> {
+async function checkLookingBack({ handle, lab, page }: LabPage): Promise<void> {
   const answer = answerOf(page);
-  await lab.getByRole('slider', { name: 'Look back in time' }).press('ArrowLeft');
+  await handle.press('ArrowLeft');
   await expect(button(lab, 'Why?')).toHaveAccessibleDescription(/ at \d\d:\d\d$/);
   await button(lab, 'Why?').click();
   await expect(answer.getByRole('list')).toBeVisible();

@@ -1,11 +1,10 @@
 import type { LabSession } from '../session/lab-session.ts';
 import type { WhyTopic } from '../session/why-state.ts';
-import { chooseTopic } from './topic.ts';
 
 /** The one way to ask. Its tooltip, which is also its description, says what it's about. */
-export default function WhyButton({ session, topic }: { session: LabSession; topic?: WhyTopic }) {
+export default function WhyButton({ session, topic }: { session: LabSession; topic: WhyTopic }) {
   if (!session.why.isOffered.value) return null;
-  const { name, query } = topic ?? chooseTopic(session);
+  const { name, query } = topic;
   const ask = (): void => {
     // The answer needs the inspector's room.
     session.diagram.selected.value = undefined;

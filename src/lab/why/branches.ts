@@ -15,13 +15,15 @@ export function listCauses(links: readonly WhyLink[]): WhyCause[] {
   return links.flatMap(({ causes = [] }) => causes).sort((a, b) => a.atUs - b.atUs);
 }
 
-/** The last lesson on each branch. */
+/** The end of a branch names the fault, and the lesson before it the mechanism, such as quorum. */
 export function listLessons(links: readonly WhyLink[]): Lesson[] {
-  const lastLesson = (link: WhyLink | undefined): Lesson | undefined =>
-    link && (link.lesson ?? lastLesson(links[link.parent ?? -1]));
+  const lessonsTo = (link: WhyLink | undefined): Lesson[] =>
+    link ? lessonsTo(links[link.parent ?? -1]).concat(link.lesson ?? []) : [];
+  const isFirst = ({ url }: Lesson, at: number, all: Lesson[]): boolean =>
+    all.findIndex((one) => one.url === url) === at;
   return links
     .filter((_, at) => !links.some(({ parent }) => parent === at))
-    .flatMap((end) => lastLesson(end) ?? [])
-    .filter(({ url }, at, all) => all.findIndex((one) => one.url === url) === at)
+    .flatMap((end) => lessonsTo(end).filter(isFirst).slice(-LESSONS_MAX))
+    .filter(isFirst)
     .slice(0, LESSONS_MAX);
 }

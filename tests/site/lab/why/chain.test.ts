@@ -16,14 +16,14 @@ const links: WhyLink[] = [
   { text: '', place: 'Secret/shop-tls', parent: 1 },
 ];
 
-test('a fork says which link it explains, and each branch ends with its last lesson', () => {
+test('a fork says which link it explains, and the lessons are those nearest the cause', () => {
   expect(links.map(describeFork)).toEqual([
     undefined,
     undefined,
     undefined,
     'Another reason for 2',
   ]);
-  expect(listLessons(links).map(({ title }) => title)).toEqual(['kubelet', 'quorum']);
+  expect(listLessons(links).map(({ title }) => title)).toEqual(['quorum', 'kubelet']);
 });
 
 test('a merged link has its number once on each of its boxes', () => {
