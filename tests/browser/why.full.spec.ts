@@ -97,7 +97,7 @@ async function checkLookingBack({ handle, lab, page }: LabPage): Promise<void> {
   await handle.press('ArrowLeft');
   await expect(button(lab, 'Why?')).toHaveAccessibleDescription(/ at \d\d:\d\d$/);
   await button(lab, 'Why?').click();
-  await expect(answer.getByRole('list')).toBeVisible();
+  await expect(answer).toContainText(/This is the cluster at \d\d:\d\d/);
   await button(lab, 'Back to now').click();
   await expect(answer).toHaveCount(0);
 }
@@ -136,6 +136,8 @@ test('a team’s page hides Why? only until its step’s prediction is made', as
   const lab = new LabPage(page);
   await lab.open();
   await lab.perform(lab.machine('etcd-2'), 'Stop etcd');
+  // During an election, the answer would be about a failure.
+  await expect(lab.lab.locator('.q-narration')).toContainText(/is stopped.*still work/);
   await expect(button(lab.lab, 'Why?')).toBeVisible();
   const prediction = page.locator('q-choice.predict').last();
   await prediction.hover();

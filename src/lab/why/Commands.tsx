@@ -13,16 +13,13 @@ export interface Runner {
 
 /** One fold with each link's evidence, and the commands that made the changes. */
 export default function Commands({ answer, onRun }: Runner & { answer: WhyAnswer }) {
-  const { asOfUs, links } = answer;
+  const { links } = answer;
   const checks = links.flatMap(({ evidence }, at) => (evidence ? { ...evidence, at } : []));
   const changes = listCauses(links).flatMap(({ command }) => command ?? []);
   if (checks.length + changes.length === 0) return null;
   return (
     <details class="q-why-commands">
       <summary>{checks.length > 0 ? 'Check it with commands' : 'Show the commands'}</summary>
-      {asOfUs !== undefined && checks.length > 0 && (
-        <p>Commands show the present, so their output may have changed.</p>
-      )}
       {checks.map(({ at, command, shows }) => (
         <div key={at} class="q-why-check">
           <span class="q-why-number">{at + 1}</span>

@@ -78,7 +78,7 @@ function Lead({ query, answer }: { query: WhyQuery; answer: WhyAnswer | undefine
 }
 
 function Answer({ session, relay, query, answer }: Props & { answer: WhyAnswer }) {
-  const { asOfUs, links, next, wouldStop } = answer;
+  const { links, next, wouldStop } = answer;
   const { explained, overlay } = session.diagram;
   useEffect(() => {
     overlay.value = (boxes) => <WhyMarks boxes={boxes} answer={answer} />;
@@ -109,9 +109,7 @@ function Answer({ session, relay, query, answer }: Props & { answer: WhyAnswer }
         {wouldStop && !session.why.awaitsVerdict.value && (
           <Outlook title="What would stop it" text={wouldStop.text} />
         )}
-        {next.length > 0 && asOfUs === undefined && (
-          <Outlook title="If you do nothing" text={next.join(' ')} />
-        )}
+        {next.length > 0 && <Outlook title="If you do nothing" text={next.join(' ')} />}
       </Chain>
       {/* The button stays with a failed command until the reader runs another. */}
       {query.subject === 'command' && (

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ComponentState, Scene } from '../../../../labs/host/protocol/protocol.ts';
 import { stackedTopology } from '../../../../labs/topology/spec.ts';
-import { describeCluster, eventsBetween } from '../../../../src/lab/narration/model/index.ts';
+import { eventsBetween } from '../../../../src/lab/narration/model/index.ts';
 import { followEvents } from '../../../../labs/observers/history/events/index.ts';
 import { sceneAfter } from '../../../../src/figures/scenes/scenes.ts';
 import { fakeScene } from '../../diagram/fake-scene.ts';

@@ -56,7 +56,7 @@ test.each([
   expect(topicOfTarget(scene, target).query.subject).toBe(subject);
 });
 
-test('a healthy selection is asked about too, and one without rules leaves it to the cluster', () => {
+test('a healthy selection is a subject too, unless the lab has no rules for it', () => {
   const host = topicOfTarget(healthy, { type: 'host', host: 'cp-2' });
   expect(host).toEqual({ name: 'cp-2', query: { subject: 'cp-2' } });
   expect(topicOfTarget(healthy, { type: 'zone', name: 'a' }).query.subject).toBe('cluster');
