@@ -28,7 +28,8 @@ export function summarize(
     .filter((at) => keys.every((key) => key !== at && pathTo(key).includes(at)))
     .map((at) => cutAt(clauseAt(at), /: /))
     .findLast((clause) => !REFERS_BACK.test(clause));
-  const whole = `${effect}${cutAt(reason, /: /) === reason ? ':' : ', because'} ${lowerFirst(reason)}`;
+  const joint = cutAt(reason, /: /) === reason ? ':' : ', because';
+  const whole = `${effect}${joint} ${lowerFirst(reason)}`;
   const saysEnough = keys.every((at) => mechanisms[at] ?? clauseAt(at).includes(', so '));
   const needsEffect =
     REFERS_BACK.test(reason) || (!saysEnough && whole.length <= SUMMARY_MAX_CHARS);

@@ -60,7 +60,7 @@ function* explainLatest(lab: Timeline, query: WhyQuery): HostTask<WhyAnswer> {
   } catch (error) {
     if (!(error instanceof OutOfReach)) throw error;
     const caveat = `${error.message} This answer goes by the cluster as it is now.`;
-    return { ...answer, next: [...answer.next, caveat] };
+    return { ...answer, summary: `${answer.summary} ${caveat}` };
   }
 }
 
