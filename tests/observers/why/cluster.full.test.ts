@@ -66,7 +66,7 @@ const STORIES: Record<string, readonly Step[]> = {
     '$ ssh worker-1 iptables -F OUTPUT',
     '! power-off etcd-1',
     '! wait 50s',
-    ['working', /etcd (has 2 of 3|still has a quorum)/, 'powered off etcd-1'],
+    ['working', /etcd has .*2 of 3/, 'powered off etcd-1'],
     '! slow-disk etcd-2 400',
     ['explained', /fsync.* takes 400 ms/, 'slowed down'],
     ['explained', /fsync.* takes 400 ms/, 'slowed down', 'etcd'],

@@ -28,7 +28,8 @@ export function whyApiWorks(world: World): Inquiry {
     describeLeaders(world),
   ];
   const isShort = quorum.members.length < quorum.voters;
-  const etcd = quorum.voters === 1 ? 'is up' : `${isShort ? 'still ' : ''}has a quorum`;
+  const members = `${quorum.members.length} of ${quorum.voters} members`;
+  const etcd = quorum.voters === 1 ? 'is up' : `has a quorum with ${members}`;
   const servers =
     world.hostsOf('kube-apiserver').length === 1
       ? 'the API server'
@@ -42,7 +43,7 @@ export function whyApiWorks(world: World): Inquiry {
   );
   return {
     question: `Why does the API ${isShort || causesOf(findings).length > 0 ? 'still ' : ''}work?`,
-    summary: `${holder}etcd ${etcd}, and ${servers} can reach it.`,
+    summary: `${holder}etcd ${etcd}, and ${servers} can read and write.`,
     findings,
     healthy: '',
     wouldStop: { hosts, text: text + describeUnchecked(world, path) },
@@ -88,8 +89,7 @@ function describeEntry(world: World, { balancer, servers }: ApiPath): Finding {
   const down = world.view<BalancerView>(balancer, 'haproxy')!.servers.filter(({ isUp }) => !isUp);
   return {
     text: down[0]
-      ? `The load balancer’s checks of ${formatHosts(down)} failed, ` +
-        `so it sends requests to ${names}.`
+      ? `The load balancer has marked ${formatHosts(down)} down, and uses only ${names}.`
       : `The load balancer sends requests to the API server${servers[1] ? 's' : ''} on ${names}.`,
     place: `${balancer.name}/haproxy`,
     topic: 'balancer',
@@ -126,7 +126,7 @@ function describeLeaders(world: World): Finding {
         ? `The active ${formatList(all.map(({ noun }) => noun))} are on ${manager}.`
         : `The active controller manager is on ${manager}, and the scheduler on ${scheduler}.`;
   } else if (idle.every(({ hasStandby }) => hasStandby))
-    text = `No ${nouns} is active yet. A standby takes over when the old Lease expires.`;
+    text = `No ${nouns} is active until the old Lease runs out and a standby acquires it.`;
   return {
     text,
     place: host && `${host.name}/${name}`,

@@ -9,14 +9,7 @@ import { whyBlocked } from '../rules/network.ts';
 import { whyEtcdFails } from '../rules/quorum.ts';
 import type { Inquiry } from '../subjects.ts';
 import type { World } from '../world.ts';
-import {
-  capitalize,
-  causesOf,
-  findVitalHosts,
-  formatHosts,
-  isEtcdLab,
-  spell,
-} from './inquiries.ts';
+import { causesOf, findVitalHosts, formatHosts, isEtcdLab, spell } from './inquiries.ts';
 import { findQuorum, hostsRunning, reachesQuorum, type Quorum } from './paths.ts';
 
 /** For an etcd in which `findEtcdOutage` finds nothing. */
@@ -54,8 +47,8 @@ export function describeQuorum(world: World, { leader, members, voters }: Quorum
   const all = voters === 2 ? 'Both' : `All ${spell(voters)}`;
   const text =
     members.length < voters
-      ? `${capitalize(spell(members.length))} of etcd’s ${spell(voters)} members are ${state}. ` +
-        'That’s a majority, so it accepts writes.'
+      ? `A write needs ${spell(Math.floor(voters / 2) + 1)} etcd members, and those on ` +
+        `${formatHosts(members)} are ${state}.`
       : `${voters === 1 ? 'etcd’s one member is' : `${all} etcd members are`} up, ` +
         'so it accepts writes.';
   const faults = missing.flatMap((host) => {

@@ -82,7 +82,7 @@ export function findVitalHosts(
   const hosts = vital.map(({ name }) => name);
   const names = formatList(hosts.map((name) => (name === 'lb' ? 'the load balancer' : name)));
   const text = names
-    ? `Losing ${names.replace(' and ', ' or ')}.`
+    ? `The loss of ${names.replace(' and ', ' or ')}.`
     : 'No single host’s loss would, though some requests can fail during the failover.';
   return { hosts, text };
 }
