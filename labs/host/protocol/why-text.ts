@@ -38,7 +38,8 @@ function formatChain({ links, next, summary, wouldStop }: WhyAnswer): string[] {
     const end = deadEnd ? ` The chain ends here. ${deadEnd}` : '';
     return `${at + 1}. ${fork}${text}${end}${evidence ? `  $ ${evidence.command}` : ''}`;
   });
-  const causes = links.flatMap((link) => link.causes ?? []).map(({ text }) => `Cause: ${text}`);
+  const label = wouldStop ? 'Despite' : 'Cause';
+  const causes = links.flatMap((link) => link.causes ?? []).map(({ text }) => `${label}: ${text}`);
   const limit = wouldStop ? [`What would stop it: ${wouldStop.text}`] : [];
   return [summary, ...chain, ...limit, ...causes, ...next.map((text) => `Next: ${text}`)];
 }

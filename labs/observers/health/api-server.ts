@@ -18,7 +18,7 @@ import {
   serverDown,
   type ServerKind,
 } from './network.ts';
-import { combine, down, UNKNOWN, UP, type Outcome } from './outcome.ts';
+import { clientFault, combine, down, UNKNOWN, UP, type Outcome } from './outcome.ts';
 import { checkBackends } from './service.ts';
 
 export const API_SERVER: ServerKind = { program: 'kube-apiserver', noun: 'API server' };
@@ -84,7 +84,7 @@ function checkTls(server: Process, view: ApiServerView, client: TlsOptions): Out
   }
   const own = client.certificate;
   const refusal = own && (allowsClientAuth(own) ? problemOf(own, authorities) : 'isn’t valid');
-  return refusal ? down(`kubectl’s client certificate ${refusal}`) : undefined;
+  return refusal ? clientFault(`kubectl’s client certificate ${refusal}`) : undefined;
 }
 
 /** gRPC keeps using a connection until it times out, and waits longer and longer to reconnect. */

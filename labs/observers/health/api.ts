@@ -11,10 +11,10 @@ import { API_SERVER, checkApiServer } from './api-server.ts';
 import type { EtcdMembers } from './etcd.ts';
 import { cacheByFiles } from './file-cache.ts';
 import { checkFrozen, findServer, runs, type ServerKind } from './network.ts';
-import { combine, down, UNKNOWN, type Outcome } from './outcome.ts';
+import { clientFault, combine, down, UNKNOWN, type Outcome } from './outcome.ts';
 
 const BALANCER: ServerKind = { program: 'haproxy', noun: 'load balancer' };
-const NO_KUBECONFIG = down('kubectl’s kubeconfig is missing or invalid');
+const NO_KUBECONFIG = clientFault('kubectl’s kubeconfig is missing or invalid');
 
 export interface Client extends TlsOptions {
   readonly address: string;
@@ -67,7 +67,8 @@ export function parseClient(reader: FileReader): Client | Outcome {
     const [, host, port = 443] = /^https:\/\/([^:/]+)(?::(\d+))?$/.exec(config.server) ?? [];
     if (host === undefined) return UNKNOWN;
     const address = resolveHostName(reader.files, host);
-    if (address === undefined) return down('the server name in the kubeconfig doesn’t resolve');
+    if (address === undefined)
+      return clientFault('the server name in the kubeconfig doesn’t resolve');
     return {
       ...config,
       address,
@@ -109,6 +110,9 @@ function checkBalancer(
   const outcome = combine(
     (isRetried ? connected : found).map((server) => checkApiServer(server, client, etcd)),
   );
+  const port = outcome.wrongPort;
+  if (port && found.every((server) => 'level' in server && server.wrongPort === port))
+    return down(`the load balancer uses port ${port}, but no API server answers there`, subject);
   if (outcome.level === 'down') return outcome;
   if (servers.length === 1 && !servers[0]!.isUp)
     return down('the API server hasn’t passed its health checks', subject);

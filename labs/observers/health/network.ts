@@ -70,7 +70,7 @@ export function findServer(
   if (listener?.isBoundTo(address)) return failure ?? listener.process;
   const isElsewhere = [...to.listeners.values()].some(({ process }) => runs(process, kind));
   return isElsewhere
-    ? serverDown(kind, to, `isn’t listening on port ${port}`)
+    ? { ...serverDown(kind, to, `isn’t listening on port ${port}`), wrongPort: port }
     : serverDown(kind, to, 'isn’t running', `no ${kind.noun} is running`);
 }
 

@@ -4,6 +4,8 @@ import type { ServiceHealth } from './health-shape.ts';
 export interface Outcome extends ServiceHealth {
   /** The reason to give if every path fails this way, each on a different host. */
   readonly everywhere?: string | undefined;
+  /** The port that the request went to, if the server listens on another. */
+  readonly wrongPort?: number;
 }
 
 export const UP: Outcome = { level: 'up' };
@@ -11,6 +13,10 @@ export const UNKNOWN: Outcome = { level: 'unknown' };
 
 export function down(reason: string, subject?: string, everywhere?: string): Outcome {
   return { level: 'down', reason, ...(subject && { subject }), everywhere };
+}
+
+export function clientFault(reason: string): Outcome {
+  return { ...down(reason), isClientFault: true };
 }
 
 /** The outcome of requests that are spread over one or more paths. */
@@ -29,6 +35,11 @@ export function combine(paths: readonly Outcome[]): Outcome {
   return everywhere && isEverywhere ? { ...failure, reason: everywhere } : failure;
 }
 
-export function healthOf({ level, reason, subject }: Outcome): ServiceHealth {
-  return { level, ...(reason && { reason }), ...(subject && { subject }) };
+export function healthOf({ isClientFault, level, reason, subject }: Outcome): ServiceHealth {
+  return {
+    level,
+    ...(reason && { reason }),
+    ...(subject && { subject }),
+    ...(isClientFault && { isClientFault }),
+  };
 }

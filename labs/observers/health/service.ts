@@ -93,6 +93,9 @@ export function checkBackends(from: NetworkNamespace, backends: readonly Backend
     if (failure) return failure;
     const listener = pod.listeners.get(port);
     if (!listener?.isBoundTo(address)) {
+      // A pod on the host's network may have no Service, and so no target port.
+      if (pod === pod.host.netns)
+        return down(`nothing listens on port ${port} of ${pod.host.name}`);
       return down(
         `a pod on ${pod.host.name} isn’t listening on target port ${port}`,
         undefined,

@@ -57,12 +57,15 @@ export function composeAnswer(world: World, query: WhyQuery, inquiry: Inquiry): 
     const shared = because.map((one) => seen.get(identityOf(one)));
     const isCovered = shared.length > 0 && !shared.includes(undefined);
     const numbers = [...new Set(shared)].map((at) => `${at! + 1}`);
-    const text = isCovered
-      ? `${finding.text} That’s because of ${formatList(numbers)} above.`
-      : finding.text;
+    // One pending repair can be behind several links.
+    const { mechanism } = finding;
+    const isTold = mechanism && mechanisms.includes(mechanism);
+    const text =
+      (isTold ? finding.text.replace(` ${mechanism}`, '') : finding.text) +
+      (isCovered ? ` That’s because of ${formatList(numbers)} above.` : '');
     const link = linkOf(world, { ...finding, text }, parent, fresh, deadEnd);
     links.push(otherPlaces.length > 0 ? { ...link, otherPlaces } : link);
-    mechanisms.push(finding.mechanism);
+    mechanisms.push(mechanism);
     visitAll(because, links.length - 1);
   };
   visitAll(present(findings).map((one) => (wouldStop ? one : withPendingRepairs(world, one))));

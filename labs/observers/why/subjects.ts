@@ -317,7 +317,7 @@ function askAboutObject(world: World, object: KubeObject): Inquiry {
     default:
       return inquiry(
         [whyHeld(world, object) ?? whyWorkloadFails(world, object)],
-        kind === 'Job' ? describeJob(object) : 'has the pods that it wants',
+        kind === 'Job' ? describeJob(object) : 'has all of its desired pods',
       );
   }
 }

@@ -52,5 +52,5 @@ function cutAt(text: string, pattern: RegExp): string {
 }
 
 /** Leaves names such as HAProxy and CoreDNS as they are. */
-const lowerFirst = (text: string): string =>
+export const lowerFirst = (text: string): string =>
   text.replace(/^(?!Kubernetes)[A-Z](?=[a-z]*\b)/, (letter) => letter.toLowerCase());

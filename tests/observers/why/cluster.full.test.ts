@@ -45,6 +45,11 @@ const STORIES: Record<string, readonly Step[]> = {
     ['explained', /^Some shop requests fail: a firewall blocks port 30080/, 'DROP'],
     ['explained', /port 30080/, 'DROP', 'service/shop'],
     '$ ssh worker-1 iptables -F INPUT',
+    '$ mv .kube/config saved',
+    ['explained', /^Your API requests fail: kubectl’s kubeconfig/, 'moved'],
+    '$ mv saved .kube/config',
+    "$ ssh lb 'sed -i /server/s/:6443/:8443/ /etc/haproxy/haproxy.cfg; systemctl restart haproxy'",
+    ['explained', /the load balancer uses port 8443/, 'haproxy.cfg'],
     '! power-off cp-1',
     ['explained', /^The API is down: the only control plane node/, 'powered off cp-1'],
     ['working', /API/, 'powered off cp-1', 'deployment/shop'],
@@ -100,6 +105,7 @@ test.each(divide(Object.keys(STORIES), (_, at) => at < 3))('the summary agrees i
     expect.soft(answer.outcome, story).toBe(outcome);
     expect.soft(causes.join(), story).toMatch(cause ?? /^$/);
     if (outcome !== 'working') continue;
+    expect.soft(story).not.toContain('Cause:');
     // The page withholds only `wouldStop` during a prediction.
     const shown = [answer.summary, ...answer.links.map(({ text }) => text)];
     expect.soft(shown.join(' ')).not.toMatch(/would|losing|surviv|tolerat/i);

@@ -78,6 +78,9 @@ function elections(lab: Story): void {
   lab.blames(lab.mark('elected'), 'move-leader');
   lab.play('! stop etcd-1', '! stop etcd-2', '! wait 10s', '! start etcd-2', '! wait 5s');
   lab.blames(lab.mark('has quorum'), 'started etcd on etcd-2');
+  const { links, summary } = lab.why({ subject: lab.mark('elected') });
+  expect(summary).toContain('a majority elected');
+  expect(links.at(-1)?.text).toMatch(/^As of \d\d:\d\d, /);
 }
 
 function virtualIp(lab: Story): void {

@@ -17,7 +17,15 @@ import type { World } from '../world.ts';
 import { whyGone } from './deletions.ts';
 import { holdersOf, whyHandedOver, type Elected } from './handovers.ts';
 import { blameRepairs } from './repairs.ts';
-import { listCauses, OutOfReach, worldAt, worldOf, type Rerun, type Timeline } from './timeline.ts';
+import {
+  asOf,
+  listCauses,
+  OutOfReach,
+  worldAt,
+  worldOf,
+  type Rerun,
+  type Timeline,
+} from './timeline.ts';
 
 /** A timeout can run out just after the fault behind it was repaired. */
 const LOOK_BACK_US = [5_000_000, 2_000_000, 0];
@@ -176,7 +184,12 @@ function* accountFor(event: Occurrence, condition: Condition): HostTask<Account>
   const recovery = `${text} It has recovered from the failure at ${formatTime(start.atUs)}.`;
   return [
     questions[1],
-    { text: recovery, mechanism: recovery, causes, because: causes.length > 0 ? [] : because },
+    {
+      text: recovery,
+      mechanism: recovery,
+      causes,
+      because: causes.length > 0 ? [] : asOf(start.atUs, because),
+    },
   ];
 }
 

@@ -20,7 +20,7 @@ import { nameOf, titleOf, whyNotRunning } from '../rules/processes.ts';
 import { whyEtcdFails } from '../rules/quorum.ts';
 import type { World } from '../world.ts';
 import { blameRepairs } from './repairs.ts';
-import { listCauses, worldAt, type Rerun } from './timeline.ts';
+import { asOf, listCauses, worldAt, type Rerun } from './timeline.ts';
 
 export type Elected = 'etcd' | 'kube-scheduler' | 'kube-controller-manager' | 'keepalived';
 
@@ -81,13 +81,19 @@ export function* whyHandedOver(
   const place = `${heir ?? old.name}/${name}`;
   const deliberate =
     name === 'keepalived'
-      ? !lost && successor && whyOutranked(world, old, successor, earlier)
+      ? !lost &&
+        successor &&
+        whyOutranked(world, old, successor, own ? asOf(own.atUs, [earlier])[0] : undefined)
       : whyReassigned(world, name, loss);
   if (deliberate) return { ...deliberate, place, mechanism: deliberate.text };
+  const handover = describeHandover(name, old, heir, formatTime(loss.atUs));
+  const lasting = listCauses([whyUnfit(world, old, name)]).map(({ did }) => did);
+  const isOver = listCauses([lost]).some(({ did }) => !lasting.includes(did));
   return {
-    ...describeHandover(name, old, heir, formatTime(loss.atUs)),
+    ...handover,
+    mechanism: isOver ? handover.text : undefined,
     place,
-    because: [lost],
+    because: isOver ? asOf(loss.atUs, [lost]) : [lost],
     otherwise: `Read the log of ${nameOf(old, name)} from that time.`,
   };
 }

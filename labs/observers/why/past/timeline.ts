@@ -3,7 +3,8 @@ import type { HostTask } from '../../../cluster/kernel/index.ts';
 import type { Cluster } from '../../../topology/cluster.ts';
 import type { HistoryLog } from '../../history/index.ts';
 import type { StateReader } from '../../state/index.ts';
-import { present, type Cause, type Findings } from '../finding.ts';
+import { formatTime, present, type Cause, type Finding, type Findings } from '../finding.ts';
+import { lowerFirst } from '../summary.ts';
 import { World } from '../world.ts';
 
 export interface Run {
@@ -34,6 +35,18 @@ export const worldOf = ({ cluster, isIncident, read }: Run): World =>
 export function* worldAt(rerun: Rerun, atUs: number): HostTask<World> {
   yield* rerun.runTo(atUs);
   return worldOf(rerun);
+}
+
+/** Dates each link of a failure that's over by the time that an answer describes. */
+export function asOf(atUs: number, findings: Findings): Finding[] {
+  return present(findings).map(({ because = [], causes, otherwise, place, text, topic }) => ({
+    text: `As of ${formatTime(atUs)}, ${lowerFirst(text)}`,
+    place,
+    topic,
+    because: asOf(atUs, because),
+    causes,
+    otherwise,
+  }));
 }
 
 export function listCauses(findings: Findings): Cause[] {

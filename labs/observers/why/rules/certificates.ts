@@ -56,7 +56,7 @@ export function whyExpired(
         ? world.hostsOf('kube-apiserver').find((one) => isValid(one, ADMIN_CONF))
         : undefined;
     const others = SERVING[name]
-      ? ' kubeadm issues the node’s others at the same time, so check them all.'
+      ? ' kubeadm issues the node’s other certificates at the same time, so check them all.'
       : '';
     const check = `ssh ${host.name} kubeadm certs check-expiration`;
     return {

@@ -157,6 +157,6 @@ export function observeObject(world: World, object: KubeObject): Finding | undef
   if (!job && ready < desired)
     return { text: `${title} has ${ready} of ${desired} pods ready.`, place, otherwise };
   const failure = findApp(world)?.object.metadata.uid === metadata.uid && observeApp(world);
-  const text = `${title} has the pods that it wants, but that isn’t enough to serve its requests.`;
+  const text = `${title} has its desired replicas, but that isn’t enough to serve its requests.`;
   return failure ? { text, place, because: [failure] } : undefined;
 }

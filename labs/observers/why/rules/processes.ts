@@ -105,7 +105,7 @@ function whyUnitDown(world: World, host: ObservedHost, name: ComponentName): Fin
   const atBoot = links.findLast(({ atUs }) => atUs <= (host.machine.lostPowerUs ?? -1));
   if (!hasRunSinceBoot && atBoot?.what.before !== undefined) {
     const text = `${title} is enabled again, but that only starts it at the next boot.`;
-    const next = `Nothing changes until you run \`systemctl start ${name}\` on ${host.name}.`;
+    const next = `It stays stopped until you run \`systemctl start ${name}\` on ${host.name}.`;
     const causes = [causeOf(atBoot, `disabled ${name} on ${host.name}`)];
     return { text, mechanism: text, causes, next };
   }

@@ -70,7 +70,7 @@ export function findWait(world: World, host: ObservedHost, name: ComponentName, 
   const unit = systemd.find(`${name}.service`);
   const isUp = world.component(host, name)?.status === 'running';
   const until = (command: string): string =>
-    `Nothing changes until you run \`${command}\` on ${host.name}.`;
+    `The change has no effect until you run \`${command}\` on ${host.name}.`;
   const stale = 'still uses what it loaded earlier, and is waiting for a';
   if (unit && isUnitFile(path) && systemd.store.hasChanged(unit.file)) {
     return {

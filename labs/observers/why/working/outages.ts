@@ -35,6 +35,7 @@ const API: Partial<Record<HealthLevel, Wording>> = {
   'read-only': ['Why is the API read-only?', 'The API is read-only'],
   down: ['Why is the API down?', 'The API is down'],
 };
+const LOCKED_OUT: Wording = ['Why do your API requests fail?', 'Your API requests fail'];
 const ETCD: Partial<Record<HealthLevel, Wording>> = {
   partial: ['Why do some writes to etcd fail?', 'Some writes fail'],
   'read-only': ['Why is etcd read-only?', 'etcd is read-only'],
@@ -106,7 +107,7 @@ export function findApiOutage(world: World, { api }: Health): Inquiry | undefine
   if (!api) return whyUnbuilt(world, 'kube-apiserver');
   const { host = world.workstation } = findClient(world) ?? {};
   const path = whyNoApi(world, host, 'kubectl');
-  const wording = API[api.level];
+  const wording = api.isClientFault && api.level === 'down' ? LOCKED_OUT : API[api.level];
   if (!wording) {
     const disks = world.hostsOf('etcd').map((one) => whySlowDisk(world, one));
     if (isCovered(path, disks)) return failure('Why is the API slow?', disks);

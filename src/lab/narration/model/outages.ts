@@ -53,7 +53,13 @@ export function* outages(scene: Scene, faults: readonly Sentence[]): Generator<S
     rest,
     tone: 'bad',
   });
-  if (api && isFailing(api)) yield outage(formatApi(scene)!, api.reason, formatApp(scene));
+  const isLockedOut = api?.isClientFault && api.level === 'down';
+  if (api && isFailing(api))
+    yield outage(
+      isLockedOut ? 'Your API requests fail' : formatApi(scene)!,
+      api.reason,
+      formatApp(scene),
+    );
   const { hasQuorum, members } = quorumOf(scene);
   // The API's health may be unknown, or kubectl may not be set up yet.
   if (members > 0 && !hasQuorum) yield outage('Writes fail', formatQuorum(scene), formatApp(scene));
