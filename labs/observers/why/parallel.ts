@@ -5,7 +5,9 @@ import { formatList, present, type Finding } from './finding.ts';
 function framesOf({ because = [], text }: Finding, hosts: readonly string[]): string[][] {
   // After a merge, “it” could be any of them.
   if (present(because).some((one) => one.text.startsWith('It'))) return [];
-  return [...text.matchAll(/^[\w-]+(?= is [\w ]+\.$)|(?<= (?:on|of|from) )[\w-]+/g)]
+  return [
+    ...text.matchAll(/(?<=^|^As of \S+ )[\w-]+(?= is [\w ]+\.$)|(?<= (?:on|of|from) )[\w-]+/g),
+  ]
     .filter(([word]) => hosts.includes(word))
     .map(({ 0: host, index }) => [text.slice(0, index), host, text.slice(index + host.length)]);
 }
@@ -25,7 +27,10 @@ export function mergeParallel(
     if (names.length < 2) continue;
     const merged = {
       ...first,
-      text: before + formatList(names.sort()) + (before ? after : after.replace(' is ', ' are ')),
+      text:
+        before +
+        formatList(names.sort()) +
+        (/\w $/.test(before) ? after : after.replace(' is ', ' are ')),
       mechanism: members.every((one) => one.mechanism === first.mechanism)
         ? first.mechanism
         : undefined,

@@ -42,6 +42,8 @@ type Account = readonly [question: string, finding: Finding | undefined];
 /** Something that fails and recovers. */
 interface Condition {
   readonly questions: readonly [failed: string, recovered: string];
+  /** Replaces the event's own text, if that would repeat its cause. */
+  readonly text?: string;
   readonly isFailing: (scene: Scene) => boolean;
   readonly why: (world: World) => Findings;
 }
@@ -139,6 +141,7 @@ function conditionOf(kind: string | undefined, name: string): Condition | undefi
     case 'backend':
       return {
         questions: [`Why was ${name} marked down?`, ''],
+        text: `HAProxy marked ${name} down after its health checks failed.`,
         // Only the way down is marked.
         isFailing: () => true,
         why: (world) =>
@@ -171,8 +174,9 @@ function* accountFor(event: Occurrence, condition: Condition): HostTask<Account>
       why,
       LOOK_BACK_US.map((us) => atUs - us),
     );
+    const told = condition.text ?? text;
     // The rule for a node already says what the event does.
-    return [questions[0], (subject.startsWith('node/') && because[0]) || { text, because }];
+    return [questions[0], (subject.startsWith('node/') && because[0]) || { text: told, because }];
   }
   const start = history.entries.findLast(
     (one) => one.atUs < atUs && one.events.some((other) => other.subject === subject),

@@ -37,7 +37,7 @@ export function whyNoApi(world: World, host: ObservedHost, name: Client): Findin
     const found = whyNoApiAt(world, host, target, name);
     if (found.length === 0) return present([whyRejected(world, host, name)]);
     const expired = whyExpired(world, host, name);
-    const next = expired && { ...expired, text: `${expired.text} That would be the next error.` };
+    const next = expired && { ...expired, text: `${expired.text} That needs a repair too.` };
     return present([...found, next]);
   };
   return world.once(`client ${host.name}/${name}`, find, []);

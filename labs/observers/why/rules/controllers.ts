@@ -176,7 +176,17 @@ function whyNotCreated(world: World, workload: Workload): Finding[] {
       read: (one: Workload) => one.spec?.paused,
       did: (it: string) => `paused ${it}`,
     };
-    return [{ text: 'Its rollout is paused.', causes: [blameField(world, workload, field)] }];
+    const resume = `kubectl rollout resume ${argumentsOf(workload)}`;
+    const next = `It stays paused until you run \`${resume}\`.`;
+    const mechanism = `The rollout of ${describeObject(workload)} is paused.`;
+    return [
+      {
+        text: 'Its rollout is paused.',
+        mechanism,
+        next,
+        causes: [blameField(world, workload, field)],
+      },
+    ];
   }
   const names = kind === 'Deployment' ? ['deployment', 'replicaset'] : [kind.toLowerCase()];
   const idle = whyNoController(world, ...names);

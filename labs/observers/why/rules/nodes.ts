@@ -121,7 +121,7 @@ export function whyCordoned(world: World, node: Node): Finding | undefined {
   const { name = '' } = node.metadata;
   const read = ({ spec }: Node): boolean => spec?.unschedulable === true;
   return {
-    text: `${name} is cordoned, so it takes no new pods.`,
+    text: `${name} is cordoned against new pods.`,
     place: name,
     topic: 'placement',
     evidence: [`kubectl get node ${name}`, 'SchedulingDisabled'],

@@ -44,7 +44,9 @@ export function withPendingUpdate(world: World, pod: Pod, finding: Finding): Fin
   const title = describeObject(object).replace('the', 'The');
   const mechanism = `${title} has changed since, but ${pod.metadata.name} ${state}.`;
   // An edit to something that isn't blamed may not be a repair, so it stays out of the summary.
-  return { ...finding, text: `${finding.text} ${mechanism}`, next, ...(repaired && { mechanism }) };
+  // A pause has its own link, which says what the repair is waiting for.
+  const isKey = repaired && !(object.spec as { paused?: boolean } | undefined)?.paused;
+  return { ...finding, text: `${finding.text} ${mechanism}`, next, ...(isKey && { mechanism }) };
 }
 
 function findWait(world: World, pod: Pod, object: KubeObject): [state: string, next?: string] {

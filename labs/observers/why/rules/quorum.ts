@@ -132,7 +132,24 @@ export function whyMemberRefused(world: World, host: ObservedHost): Finding | un
   const title = `etcd on ${host.name}`;
   const place = `${host.name}/etcd`;
   const wiped = blameLostData(world, host);
-  if (wiped) return { text: `${title} has lost its data directory.`, place, causes: [wiped] };
+  if (wiped) {
+    const isRemembered = world.hostsOf('etcd').some(
+      (peer) =>
+        peer !== host &&
+        world
+          .view<EtcdView>(peer, 'etcd')
+          ?.members()
+          .some(({ name }) => name === host.name),
+    );
+    const conflict = isRemembered ? ', but its peers still list the member that had it' : '';
+    const next = isRemembered ? `${title} can’t rejoin until its member is replaced.` : undefined;
+    return {
+      text: `${title} has lost its data directory${conflict}.`,
+      place,
+      causes: [wiped],
+      next,
+    };
+  }
   const { problem } = world.component(host, 'etcd') ?? {};
   if (problem === 'removed') {
     const fault = listFaults(world, 'remove-member').findLast(

@@ -125,7 +125,7 @@ function whyRejects(world: World, pod: Pod, node: Node, reason: string): Finding
       return {
         text:
           `${name} has the taint \`${key}${value ? `=${value}` : ''}:${effect}\`, ` +
-          'which the pod doesn’t tolerate.',
+          `which ${pod.metadata.name} doesn’t tolerate.`,
         place: name,
         topic: 'placement',
         evidence: [`kubectl describe node ${name}`, key],

@@ -67,8 +67,10 @@ function describeVirtualIp(world: World, { balancer }: ApiPath): Finding | undef
       whyNotRunning(world, host, 'keepalived'),
       whyNotRunning(world, host, 'haproxy'),
     ]);
+  const [fault] = present(faults);
+  const holder = `${balancer.name} holds the virtual IP ${address}, which clients connect to.`;
   return {
-    text: `${balancer.name} holds the virtual IP ${address}, which clients connect to.`,
+    text: fault ? `${fault.text} ${holder}` : holder,
     place: `${balancer.name}/keepalived`,
     topic: 'virtualIp',
     evidence: [`ssh ${balancer.name} ip -br address`, address],

@@ -36,11 +36,14 @@ export function askAboutCluster(world: World, health: Health): Inquiry {
 /** The first sets the question. The others follow if they have causes of their own. */
 function merge([first, ...others]: readonly Inquiry[]): Inquiry {
   const own = findingsOf(first);
+  const blamed = causesOf(own).map(({ did }) => did);
   const more = withoutRepeats([...own, ...others.flatMap(findingsOf)])
     .filter((one) => !own.includes(one) && !isCovered([one], own))
-    // The links of one partition belong together.
+    // The links of one partition belong together, as do chains that share a cause.
     .map((one) =>
-      one.topic === 'network' ? one : { ...one, text: `${one.text} That’s a separate problem.` },
+      one.topic === 'network' || causesOf([one]).some(({ did }) => blamed.includes(did))
+        ? one
+        : { ...one, text: `${one.text} That’s a separate problem.` },
     );
   return { ...first!, findings: [...own, ...more] };
 }

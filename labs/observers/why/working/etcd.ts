@@ -50,7 +50,7 @@ export function describeQuorum(world: World, { leader, members, voters }: Quorum
       ? `A write needs ${spell(Math.floor(voters / 2) + 1)} etcd members, and those on ` +
         `${formatHosts(members)} are ${state}.`
       : `${voters === 1 ? 'etcd’s one member is' : `${all} etcd members are`} up, ` +
-        'so it accepts writes.';
+        'so writes succeed.';
   const faults = missing.flatMap((host) => {
     const own = present([whyEtcdFails(world, host)]);
     return own.length > 0 ? own : whyBlocked(world, leader, host, PEER_PORT);
