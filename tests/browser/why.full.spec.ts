@@ -94,10 +94,13 @@ async function askAboutSelection(lab: LabPage): Promise<void> {
 
 async function checkLookingBack({ handle, lab, page }: LabPage): Promise<void> {
   const answer = answerOf(page);
+  await handle.getByText(/quorum lost/).click();
+  await expect(button(lab, 'Why?')).toHaveAccessibleDescription(/quorum lost/);
+  await button(lab, 'Back to now').click();
   await handle.press('ArrowLeft');
   await expect(button(lab, 'Why?')).toHaveAccessibleDescription(/ at \d\d:\d\d$/);
   await button(lab, 'Why?').click();
-  await expect(answer).toContainText(/This is the cluster at \d\d:\d\d/);
+  await expect(answer).toContainText(/This is about the cluster at \d\d:\d\d/);
   await button(lab, 'Back to now').click();
   await expect(answer).toHaveCount(0);
 }

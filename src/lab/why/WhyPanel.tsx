@@ -66,7 +66,7 @@ function Lead({ query, answer }: { query: WhyQuery; answer: WhyAnswer | undefine
       </h2>
       {answer?.asOfUs !== undefined && (
         <p class="q-why-moment">
-          This is the cluster at {formatSeconds(answer.asOfUs)},{' '}
+          This is about the cluster at {formatSeconds(answer.asOfUs)},{' '}
           {query.subject === 'command' ? 'when the command ran' : 'not now'}.
         </p>
       )}
@@ -81,6 +81,10 @@ function Answer({ session, relay, query, answer }: Props & { answer: WhyAnswer }
   const { links, next, wouldStop } = answer;
   const { explained, overlay } = session.diagram;
   useEffect(() => {
+    // The numbers of an earlier moment would point at components that have changed since.
+    const { asOfUs = Infinity } = answer;
+    const hasMovedOn = session.history.entries.peek().some(({ atUs }) => atUs > asOfUs);
+    if (hasMovedOn && query.atUs === undefined) return undefined;
     overlay.value = (boxes) => <WhyMarks boxes={boxes} answer={answer} />;
     explained.value = links.flatMap(placesOf);
     requestAnimationFrame(revealChain);
@@ -112,7 +116,7 @@ function Answer({ session, relay, query, answer }: Props & { answer: WhyAnswer }
         {next.length > 0 && <Outlook title="If you do nothing" text={next.join(' ')} />}
       </Chain>
       {/* The button stays with a failed command until the reader runs another. */}
-      {query.subject === 'command' && (
+      {(query.subject === 'command' || answer.outcome === 'healthy') && (
         <p class="q-why-wider">
           <button
             type="button"
@@ -149,7 +153,7 @@ function keepFocusInLab(): void {
 function Age({ session, answer, atUs }: { session: LabSession; answer: WhyAnswer; atUs: number }) {
   const hasChanged = useHasChanged(session, answer);
   return (
-    <p class="q-why-age">
+    <p class="q-why-age" data-outdated={hasChanged || undefined}>
       {answer.asOfUs === undefined && `As of ${formatSeconds(atUs)}. `}
       {hasChanged && (
         <button

@@ -17,9 +17,13 @@ export default function Handle({ atUs, children, momentsUs, onSeek, said, scale 
   const drawing = <div aria-hidden="true">{children}</div>;
   if (!onSeek) return drawing;
   const percent = 100 * scale.shareOf(atUs ?? Infinity);
-  const follow = ({ button, clientX, currentTarget, pointerId, type }: PointerEvent): void => {
+  const follow = (event: PointerEvent): void => {
+    const { button, clientX, currentTarget, pointerId, target, type } = event;
+    const isPress = type === 'pointerdown' && button === 0;
+    const labelUs = (target as HTMLElement).dataset['atUs'];
+    if (isPress && labelUs) return onSeek(Number(labelUs));
     const slider = currentTarget as HTMLElement;
-    if (type === 'pointerdown' && button === 0) slider.setPointerCapture(pointerId);
+    if (isPress) slider.setPointerCapture(pointerId);
     if (!slider.hasPointerCapture(pointerId)) return;
     const { left, width } = slider.getBoundingClientRect();
     onSeek(seekByPointer(scale, momentsUs, clientX - left, width));

@@ -120,7 +120,11 @@ function Tick({ label, mark, percent }: { mark: Mark; label: Label | undefined; 
       title={mark.text}
       style={{ left: `${percent}%` }}
     >
-      {label && <span class={label.isBefore ? 'is-before' : undefined}>{label.text}</span>}
+      {label && (
+        <span class={label.isBefore ? 'is-before' : undefined} data-at-us={label.atUs}>
+          {label.text}
+        </span>
+      )}
     </div>
   );
 }

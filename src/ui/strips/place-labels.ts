@@ -8,6 +8,8 @@ const AT_ONCE_US = 3_000_000;
 
 export interface Label {
   readonly text: string;
+  /** Where a click on it leads: to the last thing that it names. */
+  readonly atUs: number;
   readonly left: number;
   readonly right: number;
   /** It ends at its mark, instead of starting there. */
@@ -21,7 +23,7 @@ export function placeLabels(
   width: number,
 ): Map<Mark, Label> {
   const labels = new Map<Mark, Label>();
-  const place = (mark: Mark, text: string): boolean => {
+  const place = (mark: Mark, text: string, atUs = mark.atUs): boolean => {
     const [x, length] = [xOf(mark.atUs), text.length * LETTER_PX + PADDING_PX];
     const free = [
       { text, left: x, right: x + length, isBefore: false },
@@ -32,7 +34,7 @@ export function placeLabels(
         right <= width &&
         [...labels].every(([of, one]) => of === mark || one.right <= left || one.left >= right),
     );
-    if (free) labels.set(mark, free);
+    if (free) labels.set(mark, { ...free, atUs });
     return free !== undefined;
   };
   const ofKind = (kind: Mark['kind']): Mark[] =>
@@ -51,7 +53,7 @@ export function placeLabels(
   for (const [fault, text] of groups) {
     const effect = [...events].findLast(({ atUs }) => atUs >= fault.atUs);
     if (!effect || effect.atUs - fault.atUs > AT_ONCE_US) continue;
-    if (place(fault, `${text}: ${effect.label}`)) events.delete(effect);
+    if (place(fault, `${text}: ${effect.label}`, effect.atUs)) events.delete(effect);
   }
   for (const mark of [...events, ...ofKind('command')]) place(mark, mark.label);
   return labels;

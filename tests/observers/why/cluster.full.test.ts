@@ -53,6 +53,7 @@ const STORIES: Record<string, readonly Step[]> = {
     '! power-off cp-1',
     ['explained', /^The API is down: the only control plane node/, 'powered off cp-1'],
     ['working', /API/, 'powered off cp-1', 'deployment/shop'],
+    ['working', /API/, 'powered off cp-1', 'pod/web-1'],
   ],
   'stacked-3-2-vip': [
     '! stop cp-2 kube-scheduler',

@@ -9,7 +9,7 @@ import type { World } from '../world.ts';
 import { whyNoVirtualIp } from './load-balancers.ts';
 import { whyBlocked } from './network.ts';
 import { whyOff } from './power.ts';
-import { nameOf } from './processes.ts';
+import { nameOf, whyNotRunning } from './processes.ts';
 import { withPendingRepair } from './repairs.ts';
 
 /** A server's address in a client's configuration. */
@@ -57,8 +57,13 @@ export function whyNoAnswer(
   if (!host || !name) return [whyWrongAddress(world, client, target, address)];
   const off = whyOff(world, host);
   const blocked = whyBlocked(world, client, host, port);
+  if (off && name === 'haproxy') {
+    const text = `${client.name} connects to the API through the load balancer, which is down.`;
+    return [{ text, place: client.name, topic: 'balancer', because: [off] }, ...blocked];
+  }
   if (off) return [off, ...blocked];
-  const isRunning = world.component(host, name)!.status === 'running';
+  const isRunning =
+    world.component(host, name)!.status === 'running' && !whyNotRunning(world, host, name);
   const listener = host.machine.netns.listeners.get(port);
   const isUsual = port === (name === 'etcd' ? 2379 : 6443);
   const isOwn = listener?.isBoundTo(address) && listener.process.argv[0]?.endsWith(name);

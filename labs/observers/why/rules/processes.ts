@@ -1,5 +1,6 @@
 /* Why a component isn't running, whether systemd or the kubelet should run it. */
 import { manifestPath } from '../../../topology/static-pods.ts';
+import { CLIENT_PORT } from '../../health/etcd.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import type { ComponentName } from '../../state/state-shape.ts';
 import { clickOf, findCommand, firstOfLastRun, listActions } from '../blame/actions.ts';
@@ -36,7 +37,7 @@ export function whyNotRunning(
 ): Finding | undefined {
   const find = (): Finding | undefined => {
     const { status = 'absent' } = world.component(host, name) ?? {};
-    if (status === 'running') return undefined;
+    if (status === 'running') return name === 'etcd' ? whyEtcdStopping(world, host) : undefined;
     const power = whyOff(world, host) ?? whyShuttingDown(world, host);
     if (power) return power;
     const finding =
@@ -50,6 +51,20 @@ export function whyNotRunning(
     return withPendingRepair(world, { place: `${host.name}/${name}`, ...finding });
   };
   return world.once(`process ${host.name}/${name}`, find, undefined);
+}
+
+/** etcd closes its client port at once, and then waits for its open streams. */
+function whyEtcdStopping(world: World, host: ObservedHost): Finding | undefined {
+  const { files, netns, systemd } = host.machine;
+  const [path, unit] = [manifestPath('etcd'), systemd.find('etcd.service')];
+  if (netns.listeners.has(CLIENT_PORT)) return undefined;
+  const job =
+    unit?.state === 'deactivating' ? listActions(world, host, unit.name).at(-1) : undefined;
+  const cause =
+    causeOf(job, `${job?.what === 'restart' ? 'restarted' : 'stopped'} etcd on ${host.name}`) ??
+    (files.isFile(path) ? undefined : blameMissing(world, host, path));
+  const text = `${titleOf(host, 'etcd')} is shutting down, and accepts no new connections.`;
+  return cause && { text, place: `${host.name}/etcd`, causes: [cause] };
 }
 
 function whyFrozen(world: World, host: ObservedHost, name: string): Finding {

@@ -37,7 +37,7 @@ export function findWhatStopsApp(
     const pod = pods.find(({ spec }) => spec.nodeName === vital.name)!;
     return { hosts, text: `${text} ${describeRecovery(world, pod, vital)}` };
   }
-  const lead = 'No single host’s loss would.';
+  const lead = 'It can lose any one host.';
   if (!service) return { hosts, text: `${lead} The pods on the other nodes would keep running.` };
   const isUpdated = nodes.every((node) => updatesEndpoints(node) && !whyProxyIdle(world, node));
   const rest = isUpdated

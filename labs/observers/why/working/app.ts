@@ -41,6 +41,12 @@ export function findApp(world: World, object: KubeObject): App | undefined {
       }
     );
   }
+  if (object.kind === 'Pod') {
+    const pods = world.sources.stored
+      .pods()
+      .filter((pod) => pod.metadata.uid === object.metadata.uid);
+    return { name, object, service: undefined, pods };
+  }
   if (!/^(Deployment|StatefulSet|DaemonSet)$/.test(object.kind ?? '')) return undefined;
   const service = serviceOf(name, object, world.sources.stored.services());
   return { name, object, service, pods: podsOf(world, object) };
@@ -49,7 +55,7 @@ export function findApp(world: World, object: KubeObject): App | undefined {
 /** Undefined unless its requests succeed, or it has no Service and runs while the API is down. */
 export function whyAppWorks(world: World, app: App, health: Health): Inquiry | undefined {
   const { name, service } = app;
-  const isServed = checkApp(world, app, health).level === 'up';
+  const isServed = app.object.kind !== 'Pod' && checkApp(world, app, health).level === 'up';
   if (!isServed && (service || !isFailing(health.api))) return undefined;
   const targets = service && Object.values(stateOf(world, service).rules).flat();
   const pods = app.pods.filter((pod) => {
@@ -76,12 +82,13 @@ export function whyAppWorks(world: World, app: App, health: Health): Inquiry | u
     isFailing(health.api) ? undefined : describeSilentNodes(world, nodes),
   ]);
   const still = isFailing(health.api) || causesOf(findings).length > 0 ? 'still ' : '';
+  const title = app.object.kind === 'Pod' ? name : formatApp(name);
   const them = pods[1] ? 'them' : 'it';
   const how = service
     ? `, and the nodes’ Service rules send requests to ${them}`
     : ` on ${formatHosts(nodes)}`;
   return {
-    question: `Why does ${formatApp(name)} ${still}${isServed ? 'work' : 'run'}?`,
+    question: `Why does ${title} ${still}${isServed ? 'work' : 'run'}?`,
     summary: `${running}${how}${isFailing(health.api) ? ' without the API' : ''}.`,
     findings,
     healthy: '',

@@ -83,6 +83,6 @@ export function findVitalHosts(
   const names = formatList(hosts.map((name) => (name === 'lb' ? 'the load balancer' : name)));
   const text = names
     ? `The loss of ${names.replace(' and ', ' or ')}.`
-    : 'No single host’s loss would, though some requests can fail during the failover.';
+    : 'It can lose any one host, though some requests may fail during the failover.';
   return { hosts, text };
 }
