@@ -111,7 +111,7 @@ function checkBalancer(
     (isRetried ? connected : found).map((server) => checkApiServer(server, client, etcd)),
   );
   const port = outcome.wrongPort;
-  if (port && found.every((server) => 'level' in server && server.wrongPort === port))
+  if (port && servers.every(({ config }) => config.port === port) && connected.length === 0)
     return down(`the load balancer uses port ${port}, but no API server answers there`, subject);
   if (outcome.level === 'down') return outcome;
   if (servers.length === 1 && !servers[0]!.isUp)

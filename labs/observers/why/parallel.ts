@@ -28,7 +28,7 @@ export function mergeParallel(
     const merged = {
       ...first,
       text:
-        before +
+        before.replace(/^The (?=(API server|kubelet|scheduler|controller manager) on $)/, 'Each ') +
         formatList(names.sort()) +
         (/\w $/.test(before) ? after : after.replace(' is ', ' are ')),
       mechanism: members.every((one) => one.mechanism === first.mechanism)

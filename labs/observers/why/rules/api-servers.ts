@@ -56,7 +56,7 @@ export function whyNoEtcd(world: World, host: ObservedHost): Finding[] {
   const isLocal = urls.length === 1 && urls[0]!.includes('127.0.0.1');
   const detail = isLocal ? ' With stacked etcd, it uses only the member on its own node.' : '';
   const text = isCutOff
-    ? `${titleOf(host, NAME)} can’t store anything in etcd.${detail}`
+    ? `${titleOf(host, NAME)} can’t use etcd.${detail}`
     : `Some API requests on ${host.name} go to an etcd member that doesn’t answer in time.`;
   const readyz = `ssh ${host.name} curl -sk https://localhost:6443/readyz`;
   const isShown = isUnready && isCutOff && world.component(host, NAME)?.status === 'running';

@@ -178,7 +178,9 @@ function whyNotAuthoritative(world: World): Finding | undefined {
   if (!config || read(config)) return undefined;
   const did = (it: string): string => `edited ${it}`;
   return {
-    text: 'The Corefile has no `kubernetes` plugin for `cluster.local`, so no Service has a name.',
+    text:
+      'The Corefile has no `kubernetes` plugin for `cluster.local`, ' +
+      'so Service names don’t resolve.',
     topic: 'dns',
     evidence: ['kubectl get configmap coredns -n kube-system -o yaml', 'Corefile'],
     causes: [blameField(world, config, { name: 'that Corefile', read, did })],

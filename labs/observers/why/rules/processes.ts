@@ -119,7 +119,7 @@ function whyUnitDown(world: World, host: ObservedHost, name: ComponentName): Fin
   const links = world.changes.read('file').get(`${host.name}:${link}`) ?? [];
   const atBoot = links.findLast(({ atUs }) => atUs <= (host.machine.lostPowerUs ?? -1));
   if (!hasRunSinceBoot && atBoot?.what.before !== undefined) {
-    const text = `${title} is enabled again, but that only starts it at the next boot.`;
+    const text = `${title} was disabled at the last boot, and enabling it doesn’t start it.`;
     const next = `It stays stopped until you run \`systemctl start ${name}\` on ${host.name}.`;
     const causes = [causeOf(atBoot, `disabled ${name} on ${host.name}`)];
     return { text, mechanism: text, causes, next };

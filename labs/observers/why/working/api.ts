@@ -34,7 +34,7 @@ export function whyApiWorks(world: World): Inquiry {
     world.hostsOf('kube-apiserver').length === 1
       ? 'the API server'
       : path.balancer
-        ? `${spell(count)} API server${count === 1 ? '' : 's'}`
+        ? `${count} of ${world.hostsOf('kube-apiserver').length} API servers`
         : 'kubectl’s API server';
   const holder = virtualIp ? `${path.balancer!.name} holds the virtual IP, ` : '';
   const { hosts, text } = findVitalHosts(

@@ -59,7 +59,12 @@ export function describeQuorum(world: World, { leader, members, voters }: Quorum
     text,
     place: `${leader.name}/etcd`,
     topic: 'quorum',
-    evidence: etcdctl(world, leader, 'endpoint health', 'is healthy'),
+    evidence: etcdctl(
+      world,
+      leader,
+      `endpoint health${members.length < voters ? '' : ' --cluster'}`,
+      'is healthy',
+    ),
     causes: members.length < voters ? causesOf(faults) : [],
   };
 }
