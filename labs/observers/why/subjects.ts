@@ -144,7 +144,7 @@ function askAboutKubectl(world: World): Inquiry | string {
   const path = whyNoApi(world, world.workstation, 'kubectl');
   const because = path.length > 0 ? path : present([whyAdminForbidden(world)]);
   const failure = {
-    text: 'kubectl’s requests to the API fail, always or at times.',
+    text: 'Some or all of kubectl’s requests to the API fail.',
     place: world.workstation.name,
     because,
   };

@@ -6,7 +6,7 @@ import { formatFault } from '../../ui/format-fault.ts';
 import type { Mark, Strip } from '../../ui/strips/strip.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { actionsOf, type Action } from '../session/records/actions.ts';
-import { canMention } from './can-mention.ts';
+import { canMention } from '../narration/can-mention.ts';
 
 /** Of each kind, the latest. More would be a solid block, and slow to draw. */
 const MARKS_MAX = 150;

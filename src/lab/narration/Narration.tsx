@@ -6,7 +6,7 @@ import { untaughtTermsOf } from '../essentials/held-back.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { isNarrowWindow } from '../session/page/text-beside.ts';
 import { WHOLE_CLUSTER } from '../session/why-state.ts';
-import { chooseTopic } from '../why/topic.ts';
+import { chooseTopic } from './why-topic.ts';
 import WhyButton from '../why/WhyButton.tsx';
 import { narratorOf } from './narrator.ts';
 import { labStatus } from './status-text.ts';

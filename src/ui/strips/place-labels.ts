@@ -49,10 +49,12 @@ export function placeLabels(
       groups.set(first, `${text.slice(0, -state.length)}, ${fault.label}`);
     else groups.set(fault, fault.label);
   }
-  for (const [fault, text] of groups) place(fault, text);
+  for (const [fault, text] of [...groups].reverse()) place(fault, text);
   for (const [fault, text] of groups) {
     const effect = [...events].findLast(({ atUs }) => atUs >= fault.atUs);
     if (!effect || effect.atUs - fault.atUs > AT_ONCE_US) continue;
+    // A timeout can run out just after a repair, which didn't cause it.
+    if (/^Start | on$/.test(text) && /down|lost|NotReady|evict/.test(effect.label)) continue;
     if (place(fault, `${text}: ${effect.label}`, effect.atUs)) events.delete(effect);
   }
   for (const mark of [...events, ...ofKind('command')]) place(mark, mark.label);

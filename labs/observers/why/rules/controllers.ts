@@ -168,26 +168,23 @@ function describeShortfall(workload: Workload, state: WorkloadState | undefined)
   return `${title} has ${ready} of ${formatCount(desired, 'pod')} ready.`;
 }
 
+function whyPaused(world: World, workload: Workload): Finding {
+  const field = {
+    name: '`paused`',
+    read: (one: Workload) => one.spec?.paused,
+    did: (it: string) => `paused ${it}`,
+  };
+  return {
+    text: 'Its rollout is paused.',
+    mechanism: `The rollout of ${describeObject(workload)} is paused.`,
+    next: `It stays paused until you run \`kubectl rollout resume ${argumentsOf(workload)}\`.`,
+    causes: [blameField(world, workload, field)],
+  };
+}
+
 function whyNotCreated(world: World, workload: Workload): Finding[] {
   const { kind = '', metadata, spec } = workload;
-  if (spec?.paused) {
-    const field = {
-      name: '`paused`',
-      read: (one: Workload) => one.spec?.paused,
-      did: (it: string) => `paused ${it}`,
-    };
-    const resume = `kubectl rollout resume ${argumentsOf(workload)}`;
-    const next = `It stays paused until you run \`${resume}\`.`;
-    const mechanism = `The rollout of ${describeObject(workload)} is paused.`;
-    return [
-      {
-        text: 'Its rollout is paused.',
-        mechanism,
-        next,
-        causes: [blameField(world, workload, field)],
-      },
-    ];
-  }
+  if (spec?.paused) return [whyPaused(world, workload)];
   const names = kind === 'Deployment' ? ['deployment', 'replicaset'] : [kind.toLowerCase()];
   const idle = whyNoController(world, ...names);
   if (idle.length > 0) {

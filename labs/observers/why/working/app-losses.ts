@@ -67,9 +67,9 @@ function describeRecovery(world: World, pod: Pod, lost: ObservedHost): string {
   const obstacle =
     findObstacle(world, pod, lost) ??
     (seconds === Infinity && 'its pods tolerate an unreachable node forever');
-  if (obstacle) return `It wouldn’t come back on another node, because ${obstacle}.`;
+  if (obstacle) return `The app wouldn’t come back on another node, because ${obstacle}.`;
   const wait = formatCount(Math.round((GRACE_SECONDS + seconds) / 60), 'minute');
-  return `It would come back in about ${wait}, once its pods are replaced on another node.`;
+  return `The app would come back in about ${wait}, once its pods are replaced on another node.`;
 }
 
 function findObstacle(world: World, pod: Pod, lost: ObservedHost): string | undefined {

@@ -68,7 +68,8 @@ export function whyAppWorks(world: World, app: App, health: Health): Inquiry | u
   const [pod] = pods;
   if (!pod) return undefined;
   const lost = app.pods.filter((one) => !pods.includes(one));
-  const running = `${capitalize(spell(pods.length))} ${pods[1] ? 'pods are' : 'pod is'} running`;
+  const count = `${capitalize(spell(pods.length))} ${pods[1] ? 'pods are' : 'pod is'}`;
+  const running = app.object.kind === 'Pod' ? `${name} keeps running` : `${count} running`;
   const findings: Finding[] = present([
     {
       text: `${running} on ${formatHosts(nodes)}.`,

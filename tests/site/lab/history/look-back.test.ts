@@ -9,7 +9,7 @@ import { words } from '../../../../labs/lessons/essentials-control-plane/steps.t
 import { marksOf } from '../../../../src/lab/history/marks.ts';
 import { LabSession } from '../../../../src/lab/session/lab-session.ts';
 import { findKeyMoment, findStepStart } from '../../../../src/lab/session/step-times.ts';
-import { chooseTopic } from '../../../../src/lab/why/topic.ts';
+import { chooseTopic } from '../../../../src/lab/narration/why-topic.ts';
 
 const event = { subject: 'quorum', text: 'etcd lost quorum.', label: 'quorum lost', rank: 1 };
 

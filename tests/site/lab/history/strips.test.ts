@@ -66,8 +66,8 @@ test('labels never overlap, and a fault shares its label with its effect', () =>
   ];
   const labels = [...placeLabels(marks, (atUs) => atUs / S, 400).values()];
   expect(labels.map(({ isBefore, text }) => [text, isBefore])).toEqual([
-    ['cp-2, cp-3 off: quorum lost', false],
     ['cp-2 on', true],
+    ['cp-2, cp-3 off: quorum lost', false],
     ['kubectl get', true],
   ]);
 });
@@ -105,4 +105,13 @@ test('the command that starts an outage ranks as a fault, and a look at it doesn
     'fault',
     'command',
   ]);
+});
+
+test('the latest fault keeps its label, and a repair isn’t shown as causing a failure', () => {
+  const textsOf = (...marks: [kind: 'fault' | 'event', label: string][]): string[] => {
+    const timed = marks.map(([kind, label], atUs) => ({ atUs, kind, label, text: label }));
+    return [...placeLabels(timed, () => 0, 600).values()].map(({ text }) => text);
+  };
+  expect(textsOf(['fault', 'Stop etcd'], ['fault', 'cp-1 off'])).toEqual(['cp-1 off']);
+  expect(textsOf(['fault', 'Start etcd'], ['event', 'cp-2 marked down'])).toEqual(['Start etcd']);
 });

@@ -4,7 +4,7 @@ import type { StepText } from '../../../../labs/lessons/kit/definition/steps.ts'
 import { words } from '../../../../labs/lessons/quorum/steps.ts';
 import { LabSession } from '../../../../src/lab/session/lab-session.ts';
 import { findFailedClient } from '../../../../src/lab/session/why-state.ts';
-import { chooseTopic } from '../../../../src/lab/why/topic.ts';
+import { chooseTopic } from '../../../../src/lab/narration/why-topic.ts';
 
 const query = { subject: 'etcd-1' };
 const summary = 'Because of `noisy`.';

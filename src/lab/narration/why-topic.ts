@@ -1,6 +1,6 @@
 import type { ClusterEvent } from '../../../labs/host/protocol/history.ts';
 import { formatSeconds } from '../../ui/format-clock.ts';
-import { canMention } from '../history/can-mention.ts';
+import { canMention } from './can-mention.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { WHOLE_CLUSTER, type WhyTopic } from '../session/why-state.ts';
 

@@ -1,5 +1,5 @@
 import { isHoldingBack, untaughtTermsOf } from '../essentials/held-back.ts';
-import { isAside } from '../narration/model/sentence.ts';
+import { isAside } from './model/sentence.ts';
 import { namesCulprit } from '../session/culprit.ts';
 import type { LabSession } from '../session/lab-session.ts';
 
