@@ -49,7 +49,7 @@ export function placeLabels(
       groups.set(first, `${text.slice(0, -state.length)}, ${fault.label}`);
     else groups.set(fault, fault.label);
   }
-  for (const [fault, text] of [...groups].reverse()) place(fault, text);
+  for (const [fault, text] of [...groups].toReversed()) place(fault, text);
   for (const [fault, text] of groups) {
     const effect = [...events].findLast(({ atUs }) => atUs >= fault.atUs);
     if (!effect || effect.atUs - fault.atUs > AT_ONCE_US) continue;

@@ -35,8 +35,8 @@ export function whyDependencyFails(
     ? world.object<Service>(keyOf('Service', 'kube-system', 'kube-dns'))
     : undefined;
   if (!present([service, dns]).some((one) => hasChangedSince(world, one, atUs))) return undefined;
-  const text =
-    `The Service ${called} works now, ` + `but ${name} is waiting for its restart back-off to end.`;
+  const wait = `${name} is waiting for its restart back-off to end`;
+  const text = `The Service ${called} works now, but ${wait}.`;
   return { text, mechanism: text, causes: [TRIED_TOO_EARLY] };
 }
 

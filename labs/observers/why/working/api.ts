@@ -7,7 +7,7 @@ import { whyNotRunning } from '../rules/processes.ts';
 import type { Inquiry } from '../subjects.ts';
 import type { World } from '../world.ts';
 import { describeQuorum, describeStorage } from './etcd.ts';
-import { causesOf, findVitalHosts, formatHosts, spell } from './inquiries.ts';
+import { causesOf, findVitalHosts, formatHosts } from './inquiries.ts';
 import { findApiPath, findClient, findQuorum, type ApiPath } from './paths.ts';
 
 export const ELECTED = [
