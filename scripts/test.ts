@@ -7,7 +7,12 @@ import { formatFailures, formatSlowest } from './testing/file-results.ts';
 import { root, UsageError } from './testing/project-files.ts';
 import { runTests, type Outcome } from './testing/run-tests.ts';
 import { splitFiles } from './testing/shards.ts';
-import { deepTag, listNodeTests, listQuickSpecs, quickBrowserTests } from './testing/test-sets.mjs';
+import {
+  deepTags,
+  listNodeTests,
+  listQuickSpecs,
+  quickBrowserTests,
+} from './testing/test-sets.mjs';
 
 const flag = { type: 'boolean' } as const;
 const options = {
@@ -76,7 +81,7 @@ async function run(): Promise<Outcome | undefined> {
     nodeTests: splitFiles(listNodeTests(set)),
     browsers: flags.full ? ['chromium', 'firefox', 'webkit'] : ['chromium'],
     playwrightArgs: flags.full
-      ? ['--grep-invert', `${quickBrowserTests}|${deepTag}`]
+      ? ['--grep-invert', `${quickBrowserTests}|${deepTags}`]
       : ['--grep', quickBrowserTests, ...listQuickSpecs()],
   });
   const wasCutShort = common.shouldBail && outcome.counts.some(({ failed }) => failed > 0);

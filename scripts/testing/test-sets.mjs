@@ -11,8 +11,8 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 /** Matches Playwright's "project file title tags" for a quick test. The full set inverts it. */
 export const quickBrowserTests = String.raw`^\s*chromium (?:.*@smoke|(?!\S+\.full\.spec\.ts))`;
 
-/** Tags a browser test that CI leaves to `test:deep` and `test:changed`. */
-export const deepTag = '@deep';
+/** Matches the tests that CI leaves to `test:deep`: in every browser, or only in Firefox. */
+export const deepTags = String.raw`@deep|^\s*firefox .*@firefox-deep`;
 
 /** @param {string} file  relative to the project root @returns {TestSet} */
 export function setOf(file) {

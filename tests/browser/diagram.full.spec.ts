@@ -4,7 +4,7 @@ import { LabPage } from './lab-page.ts';
 
 test(
   'the three views follow the cluster and work by keyboard',
-  { tag: '@firefox' },
+  { tag: '@firefox-deep' },
   async ({ browserName, page }) => {
     const lab = new LabPage(page);
     await page.setViewportSize({ width: 1366, height: 768 });

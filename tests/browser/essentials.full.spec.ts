@@ -45,69 +45,71 @@ async function openLab(page: Page, address: string): Promise<LabPage> {
   return lab;
 }
 
-test('tasks get ticked off, the diagram grows, and a reload keeps the page @firefox', async ({
-  page,
-}) => {
-  const lab = await openLab(page, CONTROL_PLANE);
-  await expect(lab.stage.locator('[data-target^="component/cp-1"]')).toHaveCount(0);
-  await expect(shown(page).locator('.q-why')).toBeHidden();
-  await expect(viewTabs(page)).toHaveText(['Architecture']);
-  for (const name of ['Trace', 'Files']) await expect(button(page, name)).toHaveCount(0);
-  await run(lab, 'k get nodes');
-  await expectTicks(page, 1);
-  await button(page, 'Hint').click();
-  // Tasks don't fold while one of them has the focus.
-  const command = shown(page).locator('.q-command').first();
-  await command.focus();
-  await page
-    .locator('.q-task-hint')
-    .getByRole('button', { name: 'Run', exact: true })
-    .dispatchEvent('click');
-  await expect(shown(page).locator('.q-why')).toBeVisible();
-  await expect(shown(page).locator('.q-checklist-title')).toHaveText('2 tasks done');
-  await expect(command).toBeFocused();
-  await button(page, 'Hide tasks').press('Enter');
-  await expect(button(page, 'Show tasks')).toBeFocused();
-  await expect(command).toBeHidden();
-  await shown(page).locator('.q-why .q-name', { hasText: 'cp-1' }).hover();
-  await expect(lab.stage.locator('.q-pointed')).toHaveCount(1);
-  await heading(page).hover();
-  await expect(lab.stage.locator('.q-pointed')).toHaveCount(0);
+test(
+  'tasks get ticked off, the diagram grows, and a reload keeps the page',
+  { tag: '@firefox-deep' },
+  async ({ page }) => {
+    const lab = await openLab(page, CONTROL_PLANE);
+    await expect(lab.stage.locator('[data-target^="component/cp-1"]')).toHaveCount(0);
+    await expect(shown(page).locator('.q-why')).toBeHidden();
+    await expect(viewTabs(page)).toHaveText(['Architecture']);
+    for (const name of ['Trace', 'Files']) await expect(button(page, name)).toHaveCount(0);
+    await run(lab, 'k get nodes');
+    await expectTicks(page, 1);
+    await button(page, 'Hint').click();
+    // Tasks don't fold while one of them has the focus.
+    const command = shown(page).locator('.q-command').first();
+    await command.focus();
+    await page
+      .locator('.q-task-hint')
+      .getByRole('button', { name: 'Run', exact: true })
+      .dispatchEvent('click');
+    await expect(shown(page).locator('.q-why')).toBeVisible();
+    await expect(shown(page).locator('.q-checklist-title')).toHaveText('2 tasks done');
+    await expect(command).toBeFocused();
+    await button(page, 'Hide tasks').press('Enter');
+    await expect(button(page, 'Show tasks')).toBeFocused();
+    await expect(command).toBeHidden();
+    await shown(page).locator('.q-why .q-name', { hasText: 'cp-1' }).hover();
+    await expect(lab.stage.locator('.q-pointed')).toHaveCount(1);
+    await heading(page).hover();
+    await expect(lab.stage.locator('.q-pointed')).toHaveCount(0);
 
-  await button(page, 'Next').press('Enter');
-  await expect(heading(page)).toBeFocused();
-  await expect(lab.stage.locator('[data-target^="component/cp-1"]')).toHaveCount(1);
-  // Typing goes to the terminal without a click.
-  await lab.run('kubectl run hello --image=nginx');
-  await run(lab, 'kubectl delete pod hello --as=guest');
-  const stages = lab.stage.getByRole('region', { name: 'Inside the API server' });
-  await expect(stages.locator('[data-outcome=refused]')).toContainText('Authorization');
-  await expect(stages).toContainText('403 Forbidden');
-  await expectTicks(page, 2);
+    await button(page, 'Next').press('Enter');
+    await expect(heading(page)).toBeFocused();
+    await expect(lab.stage.locator('[data-target^="component/cp-1"]')).toHaveCount(1);
+    // Typing goes to the terminal without a click.
+    await lab.run('kubectl run hello --image=nginx');
+    await run(lab, 'kubectl delete pod hello --as=guest');
+    const stages = lab.stage.getByRole('region', { name: 'Inside the API server' });
+    await expect(stages.locator('[data-outcome=refused]')).toContainText('Authorization');
+    await expect(stages).toContainText('403 Forbidden');
+    await expectTicks(page, 2);
 
-  await page.evaluate((items) => Object.assign(localStorage, items), readSample('all-views'));
+    await page.evaluate((items) => Object.assign(localStorage, items), readSample('all-views'));
 
-  await page.reload();
-  await expect(heading(page)).toContainText('API server');
-  await expectTicks(page, 2);
-  await expect(viewTabs(page)).toHaveCount(5);
-  for (const name of ['Trace', 'Files']) await expect(button(page, name)).toBeVisible();
-  await expect(lab.stage.locator('[data-target^="component/cp-1"]')).toHaveCount(1);
+    await page.reload();
+    await expect(heading(page)).toContainText('API server');
+    await expectTicks(page, 2);
+    await expect(viewTabs(page)).toHaveCount(5);
+    for (const name of ['Trace', 'Files']) await expect(button(page, name)).toBeVisible();
+    await expect(lab.stage.locator('[data-target^="component/cp-1"]')).toHaveCount(1);
 
-  await lab.expectPrompt();
-  await run(lab, 'ssh cp-1 pkill -STOP kube-scheduler');
-  await lab.shape('badge/host/cp-1').click();
-  await expect(lab.shape('component/cp-1/kube-scheduler')).toContainText('frozen');
-  await expect(page.getByRole('checkbox', { name: 'Show everything' })).toBeChecked();
-  expect(await page.evaluate(() => ({ ...localStorage }))).toMatchObject(
-    readSample('show-everything'),
-  );
-  await run(lab, 'ssh cp-1 pkill -CONT kube-scheduler');
-  await run(lab, 'kubectl run typo --image=ngnix; sleep 20');
-  await expect(lab.lab).toContainText('can’t pull its image', { timeout: 30_000 });
-  await expect(lab.lab.locator('.q-record')).toHaveCount(0);
-  await expect(button(page, 'Run as placeholders')).toHaveCount(0);
-});
+    await lab.expectPrompt();
+    await run(lab, 'ssh cp-1 pkill -STOP kube-scheduler');
+    await lab.shape('badge/host/cp-1').click();
+    await expect(lab.shape('component/cp-1/kube-scheduler')).toContainText('frozen');
+    await expect(page.getByRole('checkbox', { name: 'Show everything' })).toBeChecked();
+    expect(await page.evaluate(() => ({ ...localStorage }))).toMatchObject(
+      readSample('show-everything'),
+    );
+    await run(lab, 'ssh cp-1 pkill -CONT kube-scheduler');
+    await run(lab, 'kubectl run typo --image=ngnix; sleep 20');
+    await expect(lab.lab).toContainText('can’t pull its image', { timeout: 30_000 });
+    await expect(lab.lab.locator('.q-record')).toHaveCount(0);
+    await expect(button(page, 'Run as placeholders')).toHaveCount(0);
+  },
+);
 
 test('steps can be skipped, and the last step hides the diagram', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });

@@ -149,7 +149,7 @@ test('a phone’s sheet opens on the first frame', async ({ page }) => {
 
 test(
   'a reopened lab shows its last screen until it has caught up',
-  { tag: '@firefox' },
+  { tag: '@firefox-deep' },
   async ({ page }) => {
     const lab = new LabPage(page);
     await lab.open();

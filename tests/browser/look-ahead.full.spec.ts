@@ -1,6 +1,5 @@
 // What a chapter downloads and boots before the reader asks for it.
 import type { Page, Worker } from '@playwright/test';
-import { inFirefoxIfDeep } from './deep-tags.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
@@ -77,7 +76,7 @@ test('Essentials loads its worker’s files in two rounds, then the next chapter
 
 test(
   'the next cluster boots during the step before, and opens without a reload @deep',
-  inFirefoxIfDeep,
+  { tag: '@firefox-deep' },
   async ({ page }) => {
     await claim(page, { deviceMemory: 8 });
     // The standby for Undo would add workers of its own.

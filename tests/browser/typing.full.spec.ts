@@ -1,9 +1,8 @@
 // A whole lab, key by key.
-import { inFirefoxIfDeep } from './deep-tags.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
-test('the quorum lab can be completed by typing', inFirefoxIfDeep, async ({ page }) => {
+test('the quorum lab can be completed by typing', { tag: '@firefox-deep' }, async ({ page }) => {
   // Two of the commands take five seconds to time out.
   test.slow();
   const lab = new LabPage(page);

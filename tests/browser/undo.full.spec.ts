@@ -27,7 +27,7 @@ async function countWorkers(page: Page): Promise<() => Promise<number[]>> {
 
 test(
   'Undo switches to a worker that has already replayed',
-  { tag: '@firefox' },
+  { tag: '@firefox-deep' },
   async ({ page }) => {
     const workers = await countWorkers(page);
     const lab = new LabPage(page);

@@ -1,15 +1,14 @@
 /* Divides the causes between the test sets, and decides how thoroughly each is tested. */
 import { allIncidents } from '../../labs/incidents/index.ts';
-import { askedFor, isDeep, isExhaustive, sample, seededNumber } from '../depth.ts';
+import { askedFor, divide, isDeep, isExhaustive, sample, seededNumber } from '../depth.ts';
 import { proveCause } from './prove.ts';
 
 /** The cause in the quick set. */
 const SAMPLE = ['pods-pending/scheduler-typo'];
 
 /**
- * CI runs every cause's evidence, and the reference fix of each incident's first cause. Only these
- * also get the long wait and the other fixes. They cover each kind of verdict, and faults that time
- * could heal: back-offs, evictions, garbage collection and leader elections.
+ * CI runs every cause's evidence, and some reference fixes. Only these also get the long wait and
+ * the other fixes. They cover each kind of verdict.
  */
 export const THOROUGH_IN_CI = [
   'node-not-ready/kubelet-disabled',
@@ -45,19 +44,28 @@ export function proveSample(): void {
 
 const others = named ? [] : allCauses.filter(({ name }) => !SAMPLE.includes(name));
 const drawn = sample('incident causes', others);
-
-/** The causes that `proveSample` leaves. */
-export const fullSetCauses = others.filter(
-  (cause) => drawn.includes(cause) || THOROUGH_IN_EACH_DEEP_RUN.includes(cause.name),
+const isThoroughIfDeep = (cause: (typeof allCauses)[number]): boolean =>
+  drawn.includes(cause) || THOROUGH_IN_EACH_DEEP_RUN.includes(cause.name);
+/** The reference fix of each incident's first cause runs in CI, or else in every deep run. */
+const fixed = divide(
+  others.filter(({ index }) => index === 0),
+  (_, at) => at % 3 === 0,
 );
 
-export function prove({ incident, index, name }: (typeof allCauses)[number]): void {
+/** The causes that `proveSample` leaves. */
+export const fullSetCauses = others.filter((one) => isThoroughIfDeep(one) || fixed.includes(one));
+
+export function prove(cause: (typeof allCauses)[number]): void {
+  const { incident, index, name } = cause;
   const isAskedFor = named !== undefined || askedFor.includes(`incident/${incident.id}`);
   const isThorough =
-    isAskedFor || isDeep || name.startsWith('team/') || THOROUGH_IN_CI.includes(name);
+    isAskedFor ||
+    (isDeep && (isThoroughIfDeep(cause) || SAMPLE.includes(name))) ||
+    name.startsWith('team/') ||
+    THOROUGH_IN_CI.includes(name);
   proveCause(incident, index, {
     isThorough,
-    skipsChecks: !isThorough && index > 0 && !SAMPLE.includes(name),
+    skipsChecks: !isThorough && !fixed.includes(cause) && !SAMPLE.includes(name),
     startingHost: isAskedFor || isExhaustive ? 'each' : isDeep ? seededNumber(name) : 0,
   });
 }

@@ -252,6 +252,8 @@ test('the deep set has a tagged browser test, but not the rest of its spec', () 
   const pattern = new RegExp(deepBrowserTests(['tests/browser/pages.spec.ts']));
   const titles = ['a.spec.ts slow @deep', 'pages.spec.ts any', 'a.spec.ts', 'front-pages.spec.ts'];
   expect(titles.filter((title) => pattern.test(`chromium ${title}`))).toEqual(titles.slice(0, 2));
+  const runsIn = (browser: string): boolean => pattern.test(`${browser} a.spec.ts @firefox-deep`);
+  expect(['chromium', 'firefox'].filter(runsIn)).toEqual(['firefox']);
 });
 
 test('the feature table names every spec, and only folders and specs that exist', () => {

@@ -7,7 +7,7 @@ import { selectTests } from '../changed/select-tests.ts';
 import { hashProjectFiles, root } from '../project-files.ts';
 import { runTests, type Outcome, type TestRun } from '../run-tests.ts';
 import { parseShard, splitFiles } from '../shards.ts';
-import { deepTag, needsSite } from '../test-sets.mjs';
+import { deepTags, needsSite } from '../test-sets.mjs';
 import { Progress } from './progress.ts';
 
 interface Options extends Pick<TestRun, 'shouldBail' | 'shouldBuild'> {
@@ -65,14 +65,14 @@ export async function testDeep(options: Options): Promise<Outcome> {
 
 export function listTaggedSpecs(project: Pick<Project, 'files' | 'read'>): string[] {
   return project.files.filter(
-    (file) => file.endsWith('.spec.ts') && project.read(file).includes(deepTag),
+    (file) => file.endsWith('.spec.ts') && /@(?:firefox-)?deep/.test(project.read(file)),
   );
 }
 
 /** Matches Playwright's "project file title tags" for a tagged test, or any test in `files`. */
 export function deepBrowserTests(files: readonly string[]): string {
   const specs = files.filter((file) => file.endsWith('.spec.ts'));
-  return [deepTag, ...specs.map((file) => file.replace('tests/browser/', ' '))].join('|');
+  return [deepTags, ...specs.map((file) => file.replace('tests/browser/', ' '))].join('|');
 }
 
 /** The files that depend on the depth, or on fast-check's seed. Others would only repeat CI. */

@@ -83,7 +83,9 @@ test('the quorum lab can be completed by typing @deep', async ({ window }) => {
   }
 });
 
-test('the stacked lab can be completed with the Solve this step button', async ({ window }) => {
+test('the stacked lab can be completed with the Solve this step button @deep', async ({
+  window,
+}) => {
   const { steps } = stacked;
   await openLab(window, '/stacked/');
   await setSpeed(window, 60);

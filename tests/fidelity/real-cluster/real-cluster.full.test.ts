@@ -1,12 +1,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { askedFor, divide } from '../../depth.ts';
 import { knownDifferences } from './known-differences.ts';
 import { RECORDINGS, type Recording } from './recording.ts';
 import { replay } from './replay.ts';
 
 const names = readdirSync(RECORDINGS).map((file) => file.replace(/\.json$/, ''));
+const chosen = divide(names, (name, at) => at % 2 === 0 || askedFor.includes(name));
 
-test.each(names)('%s has a real cluster’s outcomes, errors and durations', (name) => {
+test.each(chosen)('%s has a real cluster’s outcomes, errors and durations', (name) => {
   const recording = JSON.parse(readFileSync(`${RECORDINGS}/${name}.json`, 'utf8')) as Recording;
   const differences = replay(recording);
   const known = Object.keys(knownDifferences[name] ?? {});
