@@ -35,7 +35,7 @@ const scope: ControlScope = {
   },
 };
 
-test('every control of a Kubernetes lab works', async ({ double, page }) => {
+test('every control of a Kubernetes lab works @deep', async ({ double, page }) => {
   await useTeamPage(page, 'leases');
   // It has over a hundred steps, and each has its own timeout.
   test.setTimeout(600_000);
