@@ -25,8 +25,11 @@ export function findWhatStopsApp(
 ): Inquiry['wouldStop'] {
   const updatesEndpoints = (lost: ObservedHost): boolean =>
     keeps(world, 'kube-controller-manager', lost);
-  // A node without heartbeats is about to have its pods taken out of the Service.
-  const lasting = nodes.filter((node) => whyKubeletSilent(world, node).length === 0);
+  // A node without heartbeats is about to have its pods taken out of the Service. If its
+  // kube-proxy can't hear of that either, its own rules keep leading to them.
+  const lasting = nodes.filter(
+    (node) => whyKubeletSilent(world, node).length === 0 || whyProxyIdle(world, node),
+  );
   const { hosts, text } = findVitalHosts(world, (lost) =>
     (service && lasting.length > 0 && updatesEndpoints(lost) ? lasting : nodes).some(
       (node) => node !== lost,
