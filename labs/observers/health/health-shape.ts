@@ -18,7 +18,7 @@ export interface ServiceHealth {
   readonly reason?: string;
   /** What to ask _Why?_ about, such as `cp-3/etcd`. */
   readonly subject?: string;
-  /** Set if the failure lies in kubectl's own kubeconfig, so the API itself may be up. */
+  /** Set if the problem is in kubectl's own kubeconfig, so the API itself may be up. */
   readonly isClientFault?: boolean;
 }
 

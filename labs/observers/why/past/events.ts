@@ -13,19 +13,12 @@ import { whyBackendFails } from '../rules/load-balancers.ts';
 import { findNode, whyNodeNotReady } from '../rules/nodes.ts';
 import { whyEtcdFails, whyMemberFails } from '../rules/quorum.ts';
 import type { WhyAnswer, WhyQuery } from '../why-shape.ts';
+import { causesOf } from '../working/inquiries.ts';
 import type { World } from '../world.ts';
 import { whyGone } from './deletions.ts';
 import { holdersOf, whyHandedOver, type Elected } from './handovers.ts';
 import { blameRepairs } from './repairs.ts';
-import {
-  asOf,
-  listCauses,
-  OutOfReach,
-  worldAt,
-  worldOf,
-  type Rerun,
-  type Timeline,
-} from './timeline.ts';
+import { asOf, OutOfReach, worldAt, worldOf, type Rerun, type Timeline } from './timeline.ts';
 
 /** A timeout can run out just after the fault behind it was repaired. */
 const LOOK_BACK_US = [5_000_000, 2_000_000, 0];
@@ -183,7 +176,7 @@ function* accountFor(event: Occurrence, condition: Condition): HostTask<Account>
   );
   if (!start) return [questions[1], undefined];
   const because = yield* findLastCause(rerun, why, [start.atUs]);
-  if (listCauses(because).length === 0) return [questions[1], undefined];
+  if (causesOf(because).length === 0) return [questions[1], undefined];
   const causes = blameRepairs(yield* worldAt(rerun, atUs), because);
   const recovery = `${text} It has recovered from the failure at ${formatTime(start.atUs)}.`;
   return [
@@ -204,5 +197,5 @@ function* findLastCause(
 ): HostTask<Findings> {
   const samples: Findings[] = [];
   for (const atUs of timesUs) samples.push(why(yield* worldAt(rerun, atUs)));
-  return samples.findLast((one) => listCauses(one).length > 0) ?? samples.at(-1)!;
+  return samples.findLast((one) => causesOf(one).length > 0) ?? samples.at(-1)!;
 }

@@ -5,8 +5,9 @@ import type { Findings } from '../finding.ts';
 import type { ChangeLog, ClientRun } from '../recording/change-log.ts';
 import { findFailedCommand, whyCommandFails } from '../rules/commands.ts';
 import type { WhyAnswer } from '../why-shape.ts';
+import { causesOf } from '../working/inquiries.ts';
 import type { World } from '../world.ts';
-import { listCauses, OutOfReach, worldAt, worldOf, type Timeline } from './timeline.ts';
+import { OutOfReach, worldAt, worldOf, type Timeline } from './timeline.ts';
 
 /** The cluster isn't expected to change by itself within this time. */
 const MOMENT_US = 100 * MILLISECOND;
@@ -48,7 +49,7 @@ export function* explainFailure(
     const twin = findTwin();
     // With the error that it ended on, the rules look only for faults that would cause that.
     const because = twin && whyCommandFails(world, { ...command, process: twin.process }).because;
-    if (because && listCauses(because).length > 0) sample = { atUs, because };
+    if (because && causesOf(because).length > 0) sample = { atUs, because };
   }
   let answer: WhyAnswer | undefined;
   // The rest of its line may repair the fault within the same microsecond.
@@ -64,7 +65,7 @@ export function* explainFailure(
 function explainExit(world: World, run: ClientRun, current: WhyAnswer, sample?: Sample): WhyAnswer {
   const { query, question } = current;
   const failure = whyCommandFails(world, run);
-  const earlier = listCauses([failure]).length === 0 ? sample : undefined;
+  const earlier = causesOf([failure]).length === 0 ? sample : undefined;
   const findings = [earlier ? { ...failure, because: earlier.because } : failure];
   const asOfUs = earlier?.atUs ?? world.kernel.nowUs;
   return { ...composeAnswer(world, query, { question, findings, healthy: '' }), asOfUs };

@@ -18,9 +18,10 @@ import { whyCannotLead } from '../rules/leases.ts';
 import { whyBalancerFails } from '../rules/load-balancers.ts';
 import { nameOf, titleOf, whyNotRunning } from '../rules/processes.ts';
 import { whyEtcdFails } from '../rules/quorum.ts';
+import { causesOf } from '../working/inquiries.ts';
 import type { World } from '../world.ts';
 import { blameRepairs } from './repairs.ts';
-import { asOf, listCauses, worldAt, type Rerun } from './timeline.ts';
+import { asOf, worldAt, type Rerun } from './timeline.ts';
 
 export type Elected = 'etcd' | 'kube-scheduler' | 'kube-controller-manager' | 'keepalived';
 
@@ -87,8 +88,8 @@ export function* whyHandedOver(
       : whyReassigned(world, name, loss);
   if (deliberate) return { ...deliberate, place, mechanism: deliberate.text };
   const handover = describeHandover(name, old, heir, formatTime(loss.atUs));
-  const lasting = listCauses([whyUnfit(world, old, name)]).map(({ did }) => did);
-  const isOver = listCauses([lost]).some(({ did }) => !lasting.includes(did));
+  const lasting = causesOf([whyUnfit(world, old, name)]).map(({ did }) => did);
+  const isOver = causesOf([lost]).some(({ did }) => !lasting.includes(did));
   return {
     ...handover,
     mechanism: isOver ? handover.text : undefined,
@@ -137,7 +138,7 @@ function* whyLost(
     if (offset === 0) restart = whyRestarted(world, host, name);
   }
   const [then, ...around] = OFFSETS_SECONDS.map((offset) => found.get(offset));
-  return [then, restart, ...around].find((one) => listCauses([one]).length > 0) ?? then;
+  return [then, restart, ...around].find((one) => causesOf([one]).length > 0) ?? then;
 }
 
 function whyUnfit(world: World, host: ObservedHost, name: Elected): Finding | undefined {

@@ -3,8 +3,8 @@ import type { Fault } from '../../../topology/fault.ts';
 import { describeFileChange, listFileChanges } from '../blame/files.ts';
 import { causeOf, present, type Cause, type Findings } from '../finding.ts';
 import type { Origin } from '../recording/change-log.ts';
+import { causesOf } from '../working/inquiries.ts';
 import type { World } from '../world.ts';
-import { listCauses } from './timeline.ts';
 
 const RESUMPTIONS: Partial<Record<string, string>> = {
   start: 'started',
@@ -13,7 +13,7 @@ const RESUMPTIONS: Partial<Record<string, string>> = {
 };
 
 export function blameRepairs(world: World, failure: Findings): Cause[] {
-  const origins = present(listCauses(failure).map(({ origin }) => origin));
+  const origins = present(causesOf(failure).map(({ origin }) => origin));
   return present(
     origins.map((one) => undoFault(world, one) ?? undoAction(world, one) ?? undoEdit(world, one)),
   );

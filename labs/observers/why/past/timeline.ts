@@ -3,7 +3,7 @@ import type { HostTask } from '../../../cluster/kernel/index.ts';
 import type { Cluster } from '../../../topology/cluster.ts';
 import type { HistoryLog } from '../../history/index.ts';
 import type { StateReader } from '../../state/index.ts';
-import { formatTime, present, type Cause, type Finding, type Findings } from '../finding.ts';
+import { formatTime, present, type Finding, type Findings } from '../finding.ts';
 import { lowerFirst } from '../summary.ts';
 import { World } from '../world.ts';
 
@@ -47,11 +47,4 @@ export function asOf(atUs: number, findings: Findings): Finding[] {
     causes,
     otherwise,
   }));
-}
-
-export function listCauses(findings: Findings): Cause[] {
-  // A set visits what's added during the loop, and branches share many findings.
-  const all = new Set(present(findings));
-  for (const { because = [] } of all) for (const one of present(because)) all.add(one);
-  return [...all].flatMap(({ causes = [] }) => present(causes));
 }
