@@ -20,6 +20,7 @@ import { DEBRIEF, findSpoilers, findUnsetVariables } from './warnings.ts';
 
 export { LabFileError } from './markdown-lab.ts';
 export type * from './markdown-lab.ts';
+export { NewerReleaseError } from './saved-cluster.ts';
 export { FILE_BYTES_MAX } from './text.ts';
 
 /** The parser's time grows with the square of the number of lists and quotes. */

@@ -15,20 +15,22 @@ export interface SavedCluster {
   readonly generation?: number;
 }
 
+/** The file is fine, but a later release chose its cluster. */
+export class NewerReleaseError extends LabFileError {
+  constructor(needed: string) {
+    super(1, `This lab needs ${needed} from a newer release of the site.`);
+  }
+}
+
 export function withSavedCluster(
   topology: TopologySpec,
   { generation: saved, version: savedVersion }: SavedCluster,
 ): TopologySpec & Required<SavedCluster> {
   // A file that was saved before there were generations has only a version.
   const generation = saved ?? (savedVersion === undefined ? LATEST_GENERATION : FIRST_GENERATION);
-  if (!isGeneration(generation)) {
-    throw new LabFileError(1, 'This lab needs a cluster from a newer release of the site.');
-  }
+  if (!isGeneration(generation)) throw new NewerReleaseError('a cluster');
   const cluster = { ...topology, generation };
   const version = savedVersion ?? versionOf(cluster);
   if (generationOf(cluster).kubernetes.includes(version)) return { ...cluster, version };
-  throw new LabFileError(
-    1,
-    'This lab needs a Kubernetes version from a newer release of the site.',
-  );
+  throw new NewerReleaseError('a Kubernetes version');
 }

@@ -171,12 +171,15 @@ test('an incident hides its status and debrief until it’s fixed, and reports p
   await expect(picture.getByRole('img', { name: /cp-1/ })).toBeVisible();
 });
 
-test('a damaged link, a mistake and a failed setup are each explained', async ({ page }) => {
+test('explains a damaged link, a mistake, a newer link and a failed setup', async ({ page }) => {
   const alert = page.getByRole('alert').filter({ visible: true });
   await page.goto((await linkOf(runbook)).slice(0, -40));
   await expect(alert).toContainText('This link is damaged');
   await page.goto(await linkOf(frontmatter('setpu: []')));
   await expect(alert).toContainText(/^Line 2 .*Did you mean setup/);
+  const newer = await encodeLabFile({ name: 'keys', text: runbook, generation: 999 });
+  await page.goto(`/lab/#md=${newer}`);
+  await expect(alert).toHaveText(/^This lab needs a cluster from a newer release.* upgrade it\.$/);
   await page.goto(await linkOf(frontmatter('cluster: etcd-2', 'setup:', '  - ls missing')));
   await expect(alert).toContainText(/^Line 4 .*Setup failed.*cannot access/s);
 });

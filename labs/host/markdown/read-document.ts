@@ -1,6 +1,11 @@
 /* Reads a Markdown file into everything that a page needs to show and run it. */
 import type { LessonText } from '../../lessons/kit/definition/steps.ts';
-import { LabFileError, readLabFile, type MarkdownLab } from '../../markdown/index.ts';
+import {
+  LabFileError,
+  NewerReleaseError,
+  readLabFile,
+  type MarkdownLab,
+} from '../../markdown/index.ts';
 import { readPageText } from '../../markdown/page-text.ts';
 import { parseText, plainTextOf, summarize } from '../../markdown/plain-text.ts';
 import { decodeLabFile, normalizeText } from '../../markdown/text.ts';
@@ -18,6 +23,9 @@ export function readDocument(request: ReadRequest): ReadReply {
   } catch (error) {
     if (error instanceof RangeError) {
       return { mistake: { line: 1, message: 'The file’s formatting is nested too deeply.' } };
+    }
+    if (error instanceof NewerReleaseError) {
+      return { mistake: { line: error.line, message: error.message, needsNewerRelease: true } };
     }
     if (!(error instanceof LabFileError)) throw error;
     const [first, ...others] = [error, ...error.others].map(({ line, message }) => ({

@@ -32,6 +32,8 @@ export interface LabFileMistake {
   readonly line: number;
   readonly message: string;
   readonly others?: readonly LabFileMistake[];
+  /** The site is too old for the link, so there's nothing to fix in the file. */
+  readonly needsNewerRelease?: boolean;
 }
 
 export type ReadReply = { readonly lab: LabDocument } | { readonly mistake: LabFileMistake };

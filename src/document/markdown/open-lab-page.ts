@@ -57,7 +57,9 @@ async function read(source: LabSource): Promise<LabDocument | string> {
   try {
     const reply = await readLabFile(source);
     if ('lab' in reply) return reply.lab;
-    return `Line ${reply.mistake.line} of this lab’s file has a problem. ${reply.mistake.message}`;
+    const { line, message, needsNewerRelease } = reply.mistake;
+    if (needsNewerRelease) return `${message} Ask whoever hosts this site to upgrade it.`;
+    return `Line ${line} of this lab’s file has a problem. ${message}`;
   } catch (error) {
     return (error as Error).message;
   }
