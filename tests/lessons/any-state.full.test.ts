@@ -50,7 +50,8 @@ describe.each(inShard(withSteps))('the lab $words.id', (lesson) => {
   const ids = lesson.words.steps.map(({ id }) => id);
 
   // lessons.test.ts covers the last step, as opened from its link.
-  const chosen = ids.slice(0, -1).filter((_, at) => isDeep || at % 4 === 1);
+  const opensEveryStep = isDeep || askedFor.includes(lesson.words.id);
+  const chosen = ids.slice(0, -1).filter((_, at) => opensEveryStep || at % 4 === 1);
 
   test.each(chosen)('can solve step %s in a new cluster', async (id) => {
     const passed = lesson.needs?.[id] ?? ids.slice(0, ids.indexOf(id));
