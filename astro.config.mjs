@@ -10,7 +10,7 @@ import { searchIndex } from './scripts/build/search/search-index.ts';
 import { buildProgress } from './scripts/build/plugins/build-progress.ts';
 import { compressedAssets } from './scripts/build/plugins/compressed-assets.ts';
 import { diagramFiles } from './scripts/build/plugins/diagram-files.mjs';
-import { earlyWorker } from './scripts/build/plugins/early-worker.ts';
+import { startWorkerEarly } from './scripts/build/plugins/early-worker.ts';
 import { figureScenes } from './scripts/build/plugins/figure-scenes.ts';
 import { glossaryLinks } from './scripts/build/plugins/glossary-links.mjs';
 import { lazyPrefetch } from './scripts/build/plugins/lazy-prefetch.ts';
@@ -19,7 +19,7 @@ import { isolation } from './scripts/build/isolation.mjs';
 import { labChunks } from './scripts/build/plugins/lab-chunks.ts';
 import { labProgram } from './scripts/build/plugins/lab-program.mjs';
 import { lessonText } from './scripts/build/plugins/lesson-text.ts';
-import { useOwnSettings } from './scripts/build/own-settings.mjs';
+import { loadTeamSettings } from './scripts/build/own-settings.mjs';
 import { pageFaults } from './scripts/build/plugins/page-faults.mjs';
 import { scrolledCode } from './scripts/build/plugins/scrolled-code.mjs';
 import { shortCode } from './scripts/build/plugins/short-code.mjs';
@@ -54,7 +54,7 @@ const markdownPackages = [
   'yaml',
 ];
 
-const own = useOwnSettings();
+const own = loadTeamSettings();
 const bundled = new BundledPackages();
 
 /**
@@ -158,7 +158,7 @@ export default defineConfig({
     own.integration,
     teamLabs(),
     figureScenes(),
-    earlyWorker(),
+    startWorkerEarly(),
     diagramFiles(),
     siteNotices(bundled),
     webServerFiles(),

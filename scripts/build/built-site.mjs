@@ -33,7 +33,7 @@ export function readPages() {
   if (pages) return [...pages];
   const files = listFiles(dist).filter((file) => file.endsWith('.html'));
   if (files.length === 0) throw new Error('No pages found in dist/. Run `npm run build` first.');
-  pages = files.map((file) => parsePage(addressOf(file), readFileSync(dist + file, 'utf8')));
+  pages = files.map((file) => parsePage(urlOfFile(file), readFileSync(dist + file, 'utf8')));
   return [...pages];
 }
 
@@ -53,7 +53,7 @@ export function listFiles(folder, below = '') {
 }
 
 /** `quorum/index.html` is served at `/quorum/`. */
-export function addressOf(file) {
+export function urlOfFile(file) {
   return `/${file.replace(/(^|\/)index\.html$/, '$1')}`;
 }
 

@@ -35,7 +35,7 @@ export function readOwnSettings() {
  *   integration: import('astro').AstroIntegration,
  * }} `chapters` is the sidebar heading of the team's pages
  */
-export function useOwnSettings() {
+export function loadTeamSettings() {
   const settings = isPacked ? undefined : readOwnSettings();
   const chapters = isPacked ? packedChapters : (settings?.chapters ?? defaultChapters);
   const name = isPacked ? packedName : (settings?.name ?? 'Quorate');

@@ -19,7 +19,7 @@ const CHAPTER_LAB = /<div (?![^>]*data-live)[^>]*data-lesson="([^"]+)" data-prof
 /** The window's width isn't known before this tag. */
 const VIEWPORT = /<meta name="viewport"[^>]*>/;
 
-export function earlyWorker(): AstroIntegration {
+export function startWorkerEarly(): AstroIntegration {
   let base = '/';
   return {
     name: 'quorate:early-worker',

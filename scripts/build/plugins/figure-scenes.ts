@@ -33,7 +33,7 @@ export function figureScenes(): AstroIntegration {
       'astro:config:setup': ({ command, logger, updateConfig }) => {
         // Node can't load the simulator without Vite before 22.18.
         if (command !== 'build' || !process.features.typescript) return;
-        const plan = findMissing(planFigures(readSources(['content', teamPages])));
+        const plan = findMissing(planFigures(readMdxFiles(['content', teamPages])));
         updateConfig({ vite: { plugins: [renderAfter(simulate(plan, logger))] } });
       },
     },
@@ -85,7 +85,7 @@ export function findMissing(plan: FigurePlan): FigurePlan {
   );
 }
 
-export function readSources(folders: readonly string[]): string[] {
+export function readMdxFiles(folders: readonly string[]): string[] {
   return folders.filter(existsSync).flatMap((folder) =>
     listFiles(folder)
       .filter((file: string) => file.endsWith('.mdx'))

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { INDEX_FILE, type SearchDocument } from '../../../src/search/documents.ts';
-import { addressOf, dist, listFiles } from '../built-site.mjs';
+import { urlOfFile, dist, listFiles } from '../built-site.mjs';
 import { readDocuments } from './page-documents.ts';
 
 /** Must come before the integration that lists the site's files for offline use. */
@@ -18,7 +18,7 @@ export function searchIndex(): AstroIntegration {
 export function readSiteDocuments(site: string): SearchDocument[] {
   return listFiles(site)
     .filter((file) => file.endsWith('.html'))
-    .flatMap((file) => readDocuments(addressOf(file), readFileSync(site + file, 'utf8')));
+    .flatMap((file) => readDocuments(urlOfFile(file), readFileSync(site + file, 'utf8')));
 }
 
 function writeIndex(site: string): void {

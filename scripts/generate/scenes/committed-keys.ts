@@ -1,9 +1,9 @@
 import { lessons } from '../../../labs/lessons/index.ts';
-import { planFigures, readSources } from '../../build/plugins/figure-scenes.ts';
+import { planFigures, readMdxFiles } from '../../build/plugins/figure-scenes.ts';
 
 /** What the course's pages draw, and every lesson, since tests and teams may draw any step. */
 export function listCommittedKeys(): string[] {
-  const drawn = planFigures(readSources(['content'])).keys();
+  const drawn = planFigures(readMdxFiles(['content'])).keys();
   return [...new Set([...lessons.map(({ words }) => words.id), ...drawn])];
 }
 

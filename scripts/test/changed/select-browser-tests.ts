@@ -30,7 +30,7 @@ export function allBrowserTests({ files }: Project): BrowserTests {
   return { specs: files.filter(isSpec), pages: undefined, needsAllBrowsers: true };
 }
 
-export function addressOf(slug: string): string {
+export function urlOfSlug(slug: string): string {
   return slug === 'index' ? '/' : `/${slug}/`;
 }
 
@@ -62,7 +62,7 @@ export function selectBrowserTests(
     .map(slugOf)
     .filter((slug) => labsOf(slug).some((lab) => lessons.includes(lab)));
   const addresses = [...slugs, ...labPages, ...incidents.map((name) => `incidents/${name}`)].map(
-    addressOf,
+    urlOfSlug,
   );
   const browserCode = project.files.filter((file) => /^tests\/browser\/.*\.ts$/.test(file));
   const visitors = browserCode.filter(

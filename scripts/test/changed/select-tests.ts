@@ -3,7 +3,7 @@ import { labsOf } from '../../../src/curriculum/chapters.ts';
 import { readsSite, setOf } from '../runner/test-sets.mjs';
 import { Dependents, LAB, type Project } from './dependents.ts';
 import {
-  addressOf,
+  urlOfSlug,
   allBrowserTests,
   selectBrowserTests,
   type BrowserTests,
@@ -71,7 +71,7 @@ export function selectTests(changed: readonly string[], project: Project): Selec
   const thorough = [
     ...labs,
     ...incidents.map((name) => `incident/${name}`),
-    ...slugs.map(addressOf),
+    ...slugs.map(urlOfSlug),
   ];
 
   const untraced = changed.find((file) => !isTraceable(file, dependents));

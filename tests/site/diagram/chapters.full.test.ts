@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { demos } from '../../../labs/demos/index.ts';
 import { lessons } from '../../../labs/lessons/index.ts';
-import { planFigures, readSources } from '../../../scripts/build/plugins/figure-scenes.ts';
+import { planFigures, readMdxFiles } from '../../../scripts/build/plugins/figure-scenes.ts';
 import { drawDemo, lastStep, LAYOUTS } from '../../../src/demos/draw-demo.ts';
 import { drawStep, drawView } from '../../../src/diagram/index.ts';
 import { isHighlighted } from '../../../src/diagram/subjects.ts';
@@ -41,7 +41,7 @@ test.each(chapters)(
 
 test('every starting cluster is drawn cleanly', async () => {
   const flaws: string[] = [];
-  const keys = [...planFigures(readSources(['content'])).keys()];
+  const keys = [...planFigures(readMdxFiles(['content'])).keys()];
   const labs = keys.flatMap((key) => /^(.*)\/start$/.exec(key)?.[1] ?? []);
   expect(labs).toContain('landing');
   for (const lab of labs) {

@@ -8,7 +8,7 @@ import { findDifference } from '../../../scripts/generate/scenes/find-difference
 import {
   findMissing,
   planFigures,
-  readSources,
+  readMdxFiles,
 } from '../../../scripts/build/plugins/figure-scenes.ts';
 import { committedFileOf, readCommitted } from '../../../src/figures/scenes/scene-cache.ts';
 
@@ -36,7 +36,7 @@ test('a changed scene is described by the first value that differs', () => {
 
 test('a build simulates only a team’s figures', () => {
   const team = '<ClusterFigure lesson="team/unbuilt" after="fix" />';
-  const plan = planFigures([...readSources(['content']), team]);
+  const plan = planFigures([...readMdxFiles(['content']), team]);
   expect([...findMissing(plan)], 'Run `npm run scenes -- --edited`').toEqual([
     ['team/unbuilt', ['fix']],
   ]);
