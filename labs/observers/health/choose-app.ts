@@ -7,6 +7,8 @@ import { indexOwners, topOwnerOf } from '../state/workloads.ts';
 const LONG_RUNNING = ['Deployment', 'StatefulSet', 'DaemonSet'];
 /** A pod that is this much younger than its workload is taken to be a replacement. */
 const REPLACEMENT_AGE_SECONDS = 10;
+/** How far apart a new Deployment's first conditions may be. Timestamps are in whole seconds. */
+const FIRST_STATUS_SECONDS = 1;
 
 /** A workload, or the bare pods that share an `app` label. */
 export interface App {
@@ -110,8 +112,20 @@ function hasStarted(app: App): boolean {
   const { metadata, status } = object as Deployment;
   return (
     Number(metadata.annotations?.['deployment.kubernetes.io/revision']) > 1 ||
-    status?.conditions?.some(({ reason }) => reason === 'NewReplicaSetAvailable') === true
+    status?.conditions?.some(({ reason }) => reason === 'NewReplicaSetAvailable') === true ||
+    hasLostAvailability(object as Deployment)
   );
+}
+
+/**
+ * A deleted ReplicaSet comes back with the same revision and all new pods, like a first rollout.
+ * But a first rollout gets both of these conditions together.
+ */
+function hasLostAvailability({ status }: Deployment): boolean {
+  const changedSeconds = (wanted: string): number =>
+    parseTimestamp(status?.conditions?.find(({ type }) => type === wanted)?.lastTransitionTime) ??
+    NaN;
+  return changedSeconds('Available') - changedSeconds('Progressing') > FIRST_STATUS_SECONDS;
 }
 
 /** Whether the pod has been ready, or has crashed. */

@@ -60,6 +60,10 @@ test('follows an app from its first start, which is no outage', async () => {
     'shop up',
   ]);
   expect(during('kubectl create deployment blog --image=nginx')).toEqual(['shop up']);
+  const replaced = during('kubectl delete replicaset -l app=shop');
+  expect(replaced.filter((state) => !state.startsWith('shop '))).toEqual([]);
+  expect(replaced).toContainEqual(expect.stringMatching(/^shop down/));
+  expect(health().app).toMatchObject({ name: 'shop', level: 'up' });
   const patch = (spec: object) =>
     during(`kubectl patch service shop -p '${JSON.stringify({ spec })}'`).at(-1);
   expect(patch({ ports: [{ port: 80, targetPort: 81 }] })).toMatch(
