@@ -6,6 +6,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 const IN_A_LESSON = /^(?:lessons\/(?!kit\/|landing\/|playground\/)[^/]+|demos)\//;
 
 const TEST_OR_LEFTOVER = /(?:\.test\.ts|~|\.(?:swp|orig|rej|bak|DS_Store))$/;
+/** A README in `files/` is different: the lab puts it on the workstation. */
+const OVERVIEW = /(?<!\bfiles\/.*)README\.md$/;
 const GENERATED = /^(?:demos\/|lessons\/[^/]+\/)?(?:released|scenes)$/;
 
 /** Everything except the demos and the lessons' own folders. */
@@ -42,11 +44,12 @@ function hashFiles(folder: string, paths: readonly string[]): string {
   return hash.digest('hex');
 }
 
-/** Paths relative to `folder`. No lab reads its tests, or what scripts and editors write. */
+/** Paths relative to `folder`. No lab reads its tests, docs, or generated or backup files. */
 function listSources(folder: string, below = ''): string[] {
   if (!existsSync(folder)) return [];
   return readdirSync(`${folder}/${below}`, { withFileTypes: true })
     .filter(({ name }) => !TEST_OR_LEFTOVER.test(name) && !GENERATED.test(below + name))
+    .filter(({ name }) => !OVERVIEW.test(below + name))
     .flatMap((entry) =>
       entry.isDirectory() ? listSources(folder, `${below}${entry.name}/`) : [below + entry.name],
     )

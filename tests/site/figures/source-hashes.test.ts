@@ -29,6 +29,8 @@ test.each([
   ['lessons/quorum/files/backup.sh', ['quorum']],
   ['lessons/operator/lesson.ts', ['operator']],
   ['lessons/shop/manifest.ts', ['operator', 'scheduler']],
+  ['lessons/quorum/files/README.md', ['quorum']],
+  ['lessons/kit/tasks/README.md', []],
   ['lessons/quorum/lesson.test.ts', []],
   ['lessons/quorum/released/steps.txt', []],
   ['lessons/quorum/scenes/steps.json', []],
