@@ -48,12 +48,17 @@ test('the manual, the site and the recipes name the current tarball', () => {
   expect([...new Set(names)]).toEqual([`quorate-${version}.tgz`]);
 });
 
-test('each safety correction since 0.2.0 names a page of the site', () => {
+test('each safety correction since 0.2.0 names pages of the site, and never a list of them', () => {
   const [recent = ''] = read('CHANGELOG.md').split('\n## 0.2.0\n');
   const sections = recent.match(/^### Safety corrections$.*?(?=^### )/gms)!;
   const entries = sections.flatMap((section) => section.split(/^- /m).slice(1));
   expect(entries).not.toEqual([]);
   const slugs = [...pageFiles.keys()].map((slug) => `/${slug}/`);
   const urls = new Set([...slugs, ...read('tests/tidy/addresses.txt').split('\n')]);
-  expect(entries.filter((entry) => !urls.has(/See `(\S+)`\./.exec(entry)?.[1] ?? '?'))).toEqual([]);
+  const lists = ['/reference/runbooks/', '/reference/kubeadm-runbooks/', '/rehearse/'];
+  const namesPages = (entry: string): boolean =>
+    (/See `.*/s.exec(entry)?.[0].match(/(?<=`)\/[^`]*(?=`)/g) ?? ['none']).every(
+      (url) => urls.has(url) && !lists.includes(url),
+    );
+  expect(entries.filter((entry) => !namesPages(entry))).toEqual([]);
 });
