@@ -9,6 +9,7 @@ import {
   labHashOf,
   readCommitted,
 } from '../../src/figures/scenes/scene-cache.ts';
+import { checkMarks } from './scenes/check-marks.ts';
 import { labOfKey, listCommittedKeys } from './scenes/committed-keys.ts';
 import { findDifference } from './scenes/find-difference.ts';
 import { simulateInWorkers } from '../build/scenes/simulate-in-workers.ts';
@@ -41,6 +42,10 @@ await simulateInWorkers(new Map(keys.map((key) => [key, undefined])), (result) =
   const text = formatCommitted(result.key, result.scenes, hashes.get(result.key));
   console.log(`${++done} of ${keys.length}: ${file} ${describeChange(file, text)}`);
   writeFileSync(file, text);
+  for (const problem of checkMarks(result.key, readCommitted(result.key) ?? new Map())) {
+    console.error(problem);
+    process.exitCode = 1;
+  }
 });
 if (keys.length === 0) console.log('No lesson has been edited since its scenes were written.');
 

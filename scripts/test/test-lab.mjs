@@ -50,7 +50,7 @@ if (process.argv.slice(2).some(isMarkdownPath)) {
   const own = [...listNodeTests('quick'), ...listNodeTests('full')].filter((file) =>
     file.startsWith(`labs/lessons/${name}/`),
   );
-  const time = own.length > 0 ? 'a minute' : '30 seconds';
+  const time = own.length > 0 ? 'two minutes' : 'a minute';
   console.log(`Testing ${name} and its page. This takes about ${time}.\n`);
   run([...files, ...own], { QUORATE_LAB: name, QUORATE_THOROUGH: name });
 }

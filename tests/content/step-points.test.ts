@@ -27,16 +27,17 @@ test.each(chapters)('each guided step of $file shows one point', async ({ source
       tasks = [],
     } = lesson.steps.find((one) => one.id === prop('step'))!;
     if (isUnguided) continue;
-    expect
-      .soft({
-        id,
-        sentences: prop('point')?.match(/[.?!]”?(\s|$)/g)?.length,
-        hasExperiment: /\sexperiment=/.test(tag),
-        keyMoments: tasks.filter((task) => task.isKeyMoment).length,
-        // A focus would draw the pair's two load balancers as one box.
-        hasFocus: focus !== undefined || lesson.profile === 'etcd' || lesson.id === 'balancer-pair',
-      })
-      .toEqual({ id, sentences: 1, hasExperiment: true, keyMoments: 1, hasFocus: true });
+    const sentences = prop('point')?.match(/[.?!]”?(\s|$)/g)?.length;
+    const keyMoments = tasks.filter((task) => task.isKeyMoment).length;
+    // A focus would draw the pair's two load balancers as one box.
+    const hasFocus =
+      focus !== undefined || lesson.profile === 'etcd' || lesson.id === 'balancer-pair';
+    const onPage = `On the StepperPage of ${id}`;
+    const inSteps = `In the step ${id} of ${lesson.id}’s steps.ts`;
+    expect.soft(sentences, `${onPage}, write a \`point\` of one sentence`).toBe(1);
+    expect.soft(/\sexperiment=/.test(tag), `${onPage}, write an \`experiment\``).toBe(true);
+    expect.soft(keyMoments, `${inSteps}, set \`isKeyMoment\` on one task`).toBe(1);
+    expect.soft(hasFocus, `${inSteps}, set a \`focus\``).toBe(true);
   }
 });
 

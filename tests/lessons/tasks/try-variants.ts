@@ -72,7 +72,9 @@ function tryTask(
     tryOut(() => {
       tally.equivalent++;
       reader.type(line);
-      if (reader.done === at) report(`stays open for ${line} (${reader.advice})`);
+      if (reader.done > at) return;
+      const fix = 'Readers may type this instead, so accept it, or check a fact that it shows.';
+      report(`stays open for ${line} (${reader.advice}) ${fix}`);
     });
   }
   tally.equivalent += otherWay ? 1 : 0;

@@ -3,6 +3,8 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { findLesson } from '../../../labs/lessons/index.ts';
+import { checkMarks } from '../../../scripts/generate/scenes/check-marks.ts';
 import { labOfKey, listCommittedKeys } from '../../../scripts/generate/scenes/committed-keys.ts';
 import { findDifference } from '../../../scripts/generate/scenes/find-difference.ts';
 import {
@@ -15,6 +17,17 @@ import { committedFileOf, readCommitted } from '../../../src/figures/scenes/scen
 test('no lesson has changed since its scenes were committed', () => {
   const stale = listCommittedKeys().filter((key) => readCommitted(key) === undefined);
   expect([...new Set(stale.map(labOfKey))], 'Run `npm run scenes -- --edited`').toEqual([]);
+});
+
+test('writing scenes reports a mark that isn’t in its task’s output', () => {
+  expect(listCommittedKeys().flatMap((key) => checkMarks(key, readCommitted(key)!))).toEqual([]);
+  const { words } = findLesson('scheduler')!;
+  const step = words.steps.find(({ id }) => id === 'cycle')!;
+  const tasks = step.tasks!.map((task) => (task.marks ? { ...task, marks: ['Success'] } : task));
+  const edited = { ...words, steps: [{ ...step, tasks }] };
+  expect(checkMarks('scheduler', readCommitted('scheduler')!, [edited])).toEqual([
+    expect.stringMatching(/^scheduler\/cycle, task \w+: the mark 'Success' isn't in the output/),
+  ]);
 });
 
 test('there is one committed file for each lab, and no other', () => {
