@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'astro/config';
 import preact from '@astrojs/preact';
 import starlight from '@astrojs/starlight';
-import { buildTarget, clientTarget } from './scripts/build/supported-browsers.ts';
+import { buildTarget, buildTargetPlugin } from './scripts/build/supported-browsers.ts';
 import { BundledPackages } from './scripts/build/licenses/bundled-packages.ts';
 import { siteNotices } from './scripts/build/licenses/site-notices.ts';
 import { searchIndex } from './scripts/build/search/search-index.ts';
@@ -19,7 +19,7 @@ import { isolation } from './scripts/build/isolation.mjs';
 import { labChunks } from './scripts/build/plugins/lab-chunks.ts';
 import { labProgram } from './scripts/build/plugins/lab-program.mjs';
 import { lessonText } from './scripts/build/plugins/lesson-text.ts';
-import { loadTeamSettings } from './scripts/build/own-settings.mjs';
+import { loadOwnSettings } from './scripts/build/own-settings.mjs';
 import { pageFaults } from './scripts/build/plugins/page-faults.mjs';
 import { scrolledCode } from './scripts/build/plugins/scrolled-code.mjs';
 import { shortCode } from './scripts/build/plugins/short-code.mjs';
@@ -54,7 +54,7 @@ const markdownPackages = [
   'yaml',
 ];
 
-const own = loadTeamSettings();
+const own = loadOwnSettings();
 const bundled = new BundledPackages();
 
 /**
@@ -187,7 +187,7 @@ export default defineConfig({
       lessonText(),
       inlineScripts(),
       lazyPrefetch(),
-      clientTarget(),
+      buildTargetPlugin(),
     ],
     worker: {
       format: 'es',

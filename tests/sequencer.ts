@@ -1,6 +1,6 @@
 import { relative } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { readRecordedSeconds } from '../scripts/test/costs/cost.ts';
+import { createSecondsLookup } from '../scripts/test/costs/cost.ts';
 import { parseShard } from '../scripts/test/runner/shards.ts';
 
 /** Starts the files that took the longest first, so that the cores finish together. */
@@ -10,7 +10,7 @@ export class SlowestFirst extends BaseSequencer {
       relative(this.ctx.config.root, moduleId).replaceAll('\\', '/');
     // `npm run test:changed` starts with the tests nearest to the change, to fail early.
     const nearest = process.env['QUORATE_FIRST']?.split(',') ?? [];
-    const compare = compareFiles(readRecordedSeconds(), nearest);
+    const compare = compareFiles(createSecondsLookup(), nearest);
     return files.toSorted((a, b) => compare(pathOf(a), pathOf(b)));
   }
 }

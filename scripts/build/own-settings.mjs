@@ -1,5 +1,5 @@
-// The settings of whoever hosts the course, team/settings.json, for the build: pages import them as
-// `virtual:own-settings`, and the files that they bring join the site. See command/settings.mjs.
+// Loads team/settings.json for the build. Pages import the settings as `virtual:own-settings`, and
+// the team's logo and stylesheet are added to the site. See command/settings.mjs.
 import { existsSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -35,7 +35,7 @@ export function readOwnSettings() {
  *   integration: import('astro').AstroIntegration,
  * }} `chapters` is the sidebar heading of the team's pages
  */
-export function loadTeamSettings() {
+export function loadOwnSettings() {
   const settings = isPacked ? undefined : readOwnSettings();
   const chapters = isPacked ? packedChapters : (settings?.chapters ?? defaultChapters);
   const name = isPacked ? packedName : (settings?.name ?? 'Quorate');

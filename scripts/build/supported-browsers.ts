@@ -7,7 +7,7 @@ export const supportedBrowsers = { safari: 17, firefox: 125, chrome: 114 } as co
 export const buildTarget = Object.entries(supportedBrowsers).map(([name, from]) => name + from);
 
 /** Astro builds the pages' scripts for `esnext`, whatever `build.target` says. */
-export function clientTarget(): Plugin {
+export function buildTargetPlugin(): Plugin {
   return {
     name: 'quorate:client-target',
     apply: 'build',

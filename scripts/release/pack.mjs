@@ -22,7 +22,7 @@ if (isOld && existsSync(brought)) {
   console.error(`Quorate: ${nodeProblem}`);
   process.exitCode = 1;
 } else {
-  // `quorate serve` would take half a site for a whole one.
+  // Remove a failed build's output, because `quorate serve` can't tell that it's incomplete.
   process.on('exit', (code) => {
     if (code !== 0) rmSync(packed, { recursive: true, force: true });
   });

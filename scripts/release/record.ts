@@ -5,7 +5,7 @@ import { lessons } from '../../labs/lessons/index.ts';
 import { playgrounds } from '../../labs/lessons/playground/lesson.ts';
 import { recordAddresses } from './addresses.mjs';
 import { fileOfLab, readLines, readReleased, writeText } from './released/files.ts';
-import { compareLines, formatEditions, formatRevisions } from './released/lab-lines.ts';
+import { compareWithReleased, formatEditions, formatRevisions } from './released/lab-lines.ts';
 import { recordQuestions } from './released/questions.ts';
 import { recordSamples } from './released/samples.ts';
 import { readPages } from '../build/built-site.mjs';
@@ -21,7 +21,7 @@ const lists = [
     current: [...lessons, ...playgrounds].flatMap(formatRevisions),
     advice: 'Put the released seed and topology in `earlierRevisions`.',
   },
-].map((list) => ({ ...list, ...compareLines(readReleased(list.name), list.current) }));
+].map((list) => ({ ...list, ...compareWithReleased(readReleased(list.name), list.current) }));
 
 function findProblems(named: readonly string[]): string[] {
   const unknown = named.filter((id) => !lessons.some(({ words }) => words.id === id));

@@ -7,12 +7,7 @@ import { formatFailures, formatSlowest } from './runner/file-results.ts';
 import { root, UsageError } from './runner/project-files.ts';
 import { runTests, type Outcome } from './runner/run-tests.ts';
 import { splitFiles } from './runner/shards.ts';
-import {
-  deepTags,
-  listNodeTests,
-  listQuickSpecs,
-  quickBrowserTestPattern,
-} from './runner/test-sets.mjs';
+import { deepTags, listNodeTests, listQuickSpecs, quickSpecPattern } from './runner/test-sets.mjs';
 
 const flag = { type: 'boolean' } as const;
 const options = {
@@ -81,8 +76,8 @@ async function run(): Promise<Outcome | undefined> {
     nodeTests: splitFiles(listNodeTests(set)),
     browsers: flags.full ? ['chromium', 'firefox', 'webkit'] : ['chromium'],
     playwrightArgs: flags.full
-      ? ['--grep-invert', `${quickBrowserTestPattern}|${deepTags}`]
-      : ['--grep', quickBrowserTestPattern, ...listQuickSpecs()],
+      ? ['--grep-invert', `${quickSpecPattern}|${deepTags}`]
+      : ['--grep', quickSpecPattern, ...listQuickSpecs()],
   });
   const wasCutShort = common.shouldBail && outcome.counts.some(({ failed }) => failed > 0);
   return wasCutShort ? outcome : applyBudget(set, outcome);

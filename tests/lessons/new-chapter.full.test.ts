@@ -8,7 +8,7 @@ import { lesson } from '../../scripts/generate/new/course/lesson.ts';
 // Runs the tests that a new chapter starts with.
 import '../../scripts/generate/new/course/lesson.full.test.ts';
 import { fileOfAddress } from '../../scripts/release/released/files.ts';
-import { compareLines } from '../../scripts/release/released/lab-lines.ts';
+import { compareWithReleased } from '../../scripts/release/released/lab-lines.ts';
 import { findNewQuestions } from '../../scripts/release/released/questions.ts';
 import { compareLabs } from '../../labs/lessons/index.ts';
 import { expectTasksInTurn } from './checklist-reader.ts';
@@ -62,7 +62,7 @@ test.each([
 
 test('recording adds a new edition, and reports a changed or missing one', () => {
   const released = ['a 1 x', 'b 1 x', 'c 1 x'];
-  expect(compareLines(released, ['a 1 x', 'a 2 y', 'b 1 x y'])).toEqual({
+  expect(compareWithReleased(released, ['a 1 x', 'a 2 y', 'b 1 x y'])).toEqual({
     added: ['a 2 y'],
     broken: ['b 1 x', 'c 1 x'],
   });

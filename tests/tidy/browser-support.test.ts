@@ -7,7 +7,7 @@ import { checkScripts } from '../../scripts/check/browsers/check-scripts.ts';
 import { checkStyles } from '../../scripts/check/browsers/check-styles.ts';
 import {
   buildTarget,
-  clientTarget,
+  buildTargetPlugin,
   supportedBrowsers,
 } from '../../scripts/build/supported-browsers.ts';
 
@@ -18,10 +18,10 @@ test('the README promises the supported browsers', () => {
   }
 });
 
-test('the pages are built for them, although Astro asks for the newest syntax', async () => {
+test('scripts are built for the supported browsers, not Astro’s default of esnext', async () => {
   const environments = { client: { build: { target: 'esnext' } } };
   const config = await resolveConfig(
-    { configFile: false, environments, plugins: [clientTarget()] },
+    { configFile: false, environments, plugins: [buildTargetPlugin()] },
     'build',
   );
   expect(config.environments['client']?.build.target).toEqual(buildTarget);

@@ -45,7 +45,7 @@ describe.each([
   { name: 'site', folder: dist, works: inSite },
   ...(pack === undefined ? [] : [{ name: 'terminal programs', folder: pack, works: inPrograms }]),
 ])('the notices of the $name', ({ folder, works }) => {
-  test('have our own, and the license of each work', () => {
+  test('include Quorate’s license and that of each bundled work', () => {
     const notices = read(`${folder}licenses.txt`);
     expect(notices).toContain(read('NOTICE'));
     expect(notices).toContain(read('LICENSE').trim());

@@ -2,11 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { lessons } from '../../labs/lessons/index.ts';
 import { readCosts, recordedFileOf } from '../../scripts/test/costs/cost.ts';
-import {
-  listNodeTests,
-  quickBrowserTestPattern,
-  setOf,
-} from '../../scripts/test/runner/test-sets.mjs';
+import { listNodeTests, quickSpecPattern, setOf } from '../../scripts/test/runner/test-sets.mjs';
 
 const quick = listNodeTests('quick');
 
@@ -51,7 +47,7 @@ test.each([
   ['chromium webcontainer\\moves.full.spec.ts title', false],
   ['firefox new.spec.ts title @smoke @firefox', false],
 ])('the browser test "%s" is in the quick set: %s', (title, isQuick) => {
-  expect(new RegExp(quickBrowserTestPattern).test(title)).toBe(isQuick);
+  expect(new RegExp(quickSpecPattern).test(title)).toBe(isQuick);
 });
 
 describe('the quick set', () => {

@@ -276,7 +276,7 @@ describe('each folder in labs/ opens with an overview', () => {
 });
 
 describe('the lockfile has no registry URLs', () => {
-  test('holds for the project’s lockfile', () => {
+  test('package-lock.json has none', () => {
     expect(checkLockfile(readFileSync(`${root}package-lock.json`, 'utf8'))).toEqual([]);
   });
 

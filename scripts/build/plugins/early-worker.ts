@@ -16,7 +16,7 @@ const SCRIPT = fileURLToPath(
   new URL('../../../src/lab/first-frame/start-worker.ts', import.meta.url),
 );
 const CHAPTER_LAB = /<div (?![^>]*data-live)[^>]*data-lesson="([^"]+)" data-profile=/;
-/** The window's width isn't known before this tag. */
+/** The script goes after this tag, because it reads the window's width, which the tag changes. */
 const VIEWPORT = /<meta name="viewport"[^>]*>/;
 
 export function startWorkerEarly(): AstroIntegration {

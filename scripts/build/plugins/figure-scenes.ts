@@ -107,7 +107,7 @@ function renderAfter(simulation: Promise<void>): Plugin {
   return {
     name: 'quorate:figures',
     enforce: 'pre',
-    // The pages rarely need the simulator, so bundling it for them would be wasted.
+    // Rendering a page rarely runs the simulator, so leave it out of the bundle to save build time.
     resolveId: {
       filter: { id: /\/labs\/host\/scene\.ts$/ },
       handler: () => ({ id: simulator.href, external: true }),

@@ -1,5 +1,5 @@
-// What is wrong in the text of a page, told with the page's name: a tag or a brace that nobody
-// closed. Astro's Markdown processor says only the line, and servers and builds pass that on.
+// Adds the page's file name to a syntax error, such as an unclosed tag or brace. Astro's Markdown
+// processor gives only the line.
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -13,15 +13,18 @@ export function pageFaults() {
         const create = processor.createMdxRenderer;
         processor.createMdxRenderer = async (...options) => {
           const renderer = await create(...options);
-          return { ...renderer, process: named(renderer.process, fileURLToPath(config.root)) };
+          return {
+            ...renderer,
+            process: withFileAndLine(renderer.process, fileURLToPath(config.root)),
+          };
         };
       },
     },
   };
 }
 
-/** The same step, whose errors name file, line and fault. */
-function named(process, root) {
+/** Wraps the processor, so that a syntax error gives its file and line. */
+function withFileAndLine(process, root) {
   return async (text, file, head) => {
     try {
       return await process(text, file, head);

@@ -22,7 +22,7 @@ export function makeDescriptionTable(packages, names) {
   return `${header()}export const descriptionTable = \`\n${body.join('\n')}\n\`;\n`;
 }
 
-/** Of two types of one name the first counts, as in the table of types. */
+/** If two types have the same name, the first one wins, as it does in the table of types. */
 function readDocs(docs, source) {
   for (const [, name, fields] of source.matchAll(/^var map_(\w+) = map.*?\{\n(.*?)^\}/gms)) {
     if (docs.has(name)) continue;

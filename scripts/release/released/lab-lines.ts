@@ -25,8 +25,11 @@ export function formatRevisions(lesson: Lesson): string[] {
   });
 }
 
-/** `added` has a new lab or number. `broken` was released, and today differs or is gone. */
-export function compareLines(released: readonly string[], current: readonly string[]) {
+/**
+ * Each line starts with a lab's name and an edition or revision number.
+ * @returns the lines that are new, as `added`, and the released ones that changed, as `broken`
+ */
+export function compareWithReleased(released: readonly string[], current: readonly string[]) {
   const keyOf = (line: string): string => line.split(' ', 2).join(' ');
   const keys = new Set(released.map(keyOf));
   return {

@@ -58,8 +58,8 @@ export function writeCosts(file: string, costs: Costs): void {
   writeFileSync(file, `{\n${lines.join(',\n')}\n}\n`);
 }
 
-/** The recorded time of each Node test file. No such file is in both sets. */
-export function readRecordedSeconds(): (file: string) => number {
+/** Returns a function that looks up a Node test file's recorded time, in either set. */
+export function createSecondsLookup(): (file: string) => number {
   const costs = { ...readCosts(recordedFileOf('quick')), ...readCosts(recordedFileOf('full')) };
   return (file) => costs[file]?.seconds ?? 0;
 }

@@ -4,7 +4,7 @@
 // imports the real one, whose `inShard` then picks its cases: see tests/shard.ts.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { readRecordedSeconds } from '../costs/cost.ts';
+import { createSecondsLookup } from '../costs/cost.ts';
 import { root } from './project-files.ts';
 
 /** Short enough to fill the cores evenly, and to lose little when a deep run is interrupted. */
@@ -24,7 +24,7 @@ export interface Shard {
 }
 
 /** Replaces each slow file with the names of its shards, such as `a.test.ts.1-of-3.test.ts`. */
-export function splitFiles(files: readonly string[], secondsOf = readRecordedSeconds()): string[] {
+export function splitFiles(files: readonly string[], secondsOf = createSecondsLookup()): string[] {
   return files.flatMap((file) => splitFile(file, secondsOf(file)));
 }
 

@@ -9,7 +9,7 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 /** @typedef {'quick' | 'full'} TestSet */
 
 /** Matches Playwright's "project file title tags" for a quick test. The full set inverts it. */
-export const quickBrowserTestPattern = String.raw`^\s*chromium (?:.*@smoke|(?!\S+\.full\.spec\.ts))`;
+export const quickSpecPattern = String.raw`^\s*chromium (?:.*@smoke|(?!\S+\.full\.spec\.ts))`;
 
 /** Matches the tests that CI leaves to `test:deep`: in every browser, or only in Firefox. */
 export const deepTags = String.raw`@deep|^\s*firefox .*@firefox-deep`;
