@@ -2,6 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { readReleased } from '../../scripts/release/released/files.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import { readPages } from '../../scripts/build/built-site.mjs';
 import { pageFiles } from '../../src/curriculum/page-files.ts';
@@ -54,7 +55,7 @@ test('each safety correction since 0.2.0 names pages of the site, and never a li
   const entries = sections.flatMap((section) => section.split(/^- /m).slice(1));
   expect(entries).not.toEqual([]);
   const slugs = [...pageFiles.keys()].map((slug) => `/${slug}/`);
-  const urls = new Set([...slugs, ...read('tests/tidy/addresses.txt').split('\n')]);
+  const urls = new Set([...slugs, ...readReleased('addresses.txt')]);
   const lists = ['/reference/runbooks/', '/reference/kubeadm-runbooks/', '/rehearse/'];
   const namesPages = (entry: string): boolean =>
     (/See `.*/s.exec(entry)?.[0].match(/(?<=`)\/[^`]*(?=`)/g) ?? ['none']).every(
