@@ -30,6 +30,7 @@ const keys = all.filter(
     (names.includes('--edited') && !readCommitted(key)),
 );
 const hashes = new Map(keys.map((key) => [key, labHashOf(key)]));
+const wrongMarks: string[] = [];
 let done = 0;
 await simulateInWorkers(new Map(keys.map((key) => [key, undefined])), (result) => {
   const file = committedFileOf(result.key);
@@ -42,10 +43,7 @@ await simulateInWorkers(new Map(keys.map((key) => [key, undefined])), (result) =
   const text = formatCommitted(result.key, result.scenes, hashes.get(result.key));
   console.log(`${++done} of ${keys.length}: ${file} ${describeChange(file, text)}`);
   writeFileSync(file, text);
-  for (const problem of checkMarks(result.key, readCommitted(result.key) ?? new Map())) {
-    console.error(problem);
-    process.exitCode = 1;
-  }
+  wrongMarks.push(...checkMarks(result.key, readCommitted(result.key) ?? new Map()));
 });
 if (keys.length === 0) console.log('No lesson has been edited since its scenes were written.');
 
@@ -54,6 +52,11 @@ for (const file of globSync('labs/{demos,lessons/*}/scenes/*.json')) {
   if (used.includes(file)) continue;
   rmSync(file);
   console.log(`Removed ${file}, which no lab or page uses.`);
+}
+
+if (wrongMarks.length > 0) {
+  console.error(`\n${wrongMarks.join('\n\n')}\n\nFailed: correct \`marks\`, and run this again.`);
+  process.exitCode = 1;
 }
 
 function describeChange(file: string, text: string): string {
