@@ -49,7 +49,7 @@ test('the manual, the site and the recipes name the current tarball', () => {
   expect([...new Set(names)]).toEqual([`quorate-${version}.tgz`]);
 });
 
-test('each safety correction since 0.2.0 names pages of the site, and never a list of them', () => {
+test('each safety correction since 0.2.0 names pages to read, never a list or a lab', () => {
   const [recent = ''] = read('CHANGELOG.md').split('\n## 0.2.0\n');
   const sections = recent.match(/^### Safety corrections$.*?(?=^### )/gms)!;
   const entries = sections.flatMap((section) => section.split(/^- /m).slice(1));
@@ -57,9 +57,14 @@ test('each safety correction since 0.2.0 names pages of the site, and never a li
   const slugs = [...pageFiles.keys()].map((slug) => `/${slug}/`);
   const urls = new Set([...slugs, ...readReleased('addresses.txt')]);
   const lists = ['/reference/runbooks/', '/reference/kubeadm-runbooks/', '/rehearse/'];
+  const isReadable = (url: string): boolean => {
+    const [path = ''] = url.split('#');
+    // A chapter's lab hides each explanation until its step is done. Its article doesn't, and has
+    // the same anchors.
+    if (urls.has(`${path}read/`) || lists.includes(url)) return false;
+    return urls.has(path) && urls.has(url.replace('/read/', '/'));
+  };
   const namesPages = (entry: string): boolean =>
-    (/See `.*/s.exec(entry)?.[0].match(/(?<=`)\/[^`]*(?=`)/g) ?? ['none']).every(
-      (url) => urls.has(url) && !lists.includes(url),
-    );
+    (/See `.*/s.exec(entry)?.[0].match(/(?<=`)\/[^`]*(?=`)/g) ?? ['none']).every(isReadable);
   expect(entries.filter((entry) => !namesPages(entry))).toEqual([]);
 });
