@@ -19,6 +19,26 @@ export function hasOrphans(view: LabView): boolean {
   );
 }
 
+interface PodTemplate {
+  readonly metadata: { readonly annotations?: unknown };
+  readonly spec: { readonly containers: readonly { readonly image: string }[] };
+}
+
+/** Orphans with another image, or the annotation from a restart, would be replaced in a rollout. */
+export function hasOrphansToKeep(view: LabView): boolean {
+  const replicaSets = view.objects?.('/registry/replicasets/default/shop-') ?? [];
+  const templates = replicaSets
+    .filter(({ spec }) => spec?.['replicas'])
+    .map(({ spec }) => spec!['template'] as PodTemplate);
+  const isUnmodified = ({ metadata, spec }: PodTemplate): boolean =>
+    !metadata.annotations && spec.containers[0]?.image === 'nginx:1.28';
+  return hasOrphans(view) && templates.every(isUnmodified);
+}
+
+export const orphansToKeep = briefly(
+  condition('the orphans of an unmodified `nginx:1.28` Deployment', hasOrphansToKeep),
+);
+
 export const orphaned = advising(
   (view) =>
     findShop(view)

@@ -25,6 +25,22 @@ test('Solve creates the budget once for a drain in a new cluster', async () => {
   expect(session.commands.filter(({ line }) => line.includes('create pdb'))).toHaveLength(1);
 });
 
+test.each(['rollout restart deployment shop', 'set image deployment/shop nginx=nginx:1.27'])(
+  'the adoption doesn’t start with orphans that it would replace, after %s',
+  async (change) => {
+    const passed = ['update', 'stuck', 'undo', 'budget', 'drain', 'orphan'];
+    const session = await openSession({ lesson, passed });
+    const command =
+      `kubectl create deployment shop --image=nginx:1.28 --replicas=4; sleep 10; ` +
+      `kubectl ${change}; sleep 30; kubectl delete deployment shop --cascade=orphan; sleep 2`;
+    expect(followText(session, [{ run: { command, fails: '' } }], 0)).toEqual([]);
+    expect(session.checkSteps().find(({ id }) => id === 'adopt')?.why).toContain('unmodified');
+    playStep(session, 'adopt');
+    expect(explainUnpassedStep(session, 'adopt')).toBe('');
+    expect(session.commands.some(({ line }) => line.includes('delete deployment,rs'))).toBe(true);
+  },
+);
+
 const DRAIN = 'kubectl drain worker-1 --ignore-daemonsets --force';
 
 test('the rollouts lab explains each mistake, and Solve recovers from it', async () => {

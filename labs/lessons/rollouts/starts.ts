@@ -1,7 +1,7 @@
 /* The states that this lab's steps start in. */
 import { findObject } from '../kit/checks/checks.ts';
 import { ensure } from '../kit/starts/starts.ts';
-import { hasOrphans, HELD } from './deletion.ts';
+import { hasOrphansToKeep, HELD } from './deletion.ts';
 import { findShop, hasWorkingPredecessor, isRolledOut, isStuck } from './deployment.ts';
 import { BUDGET, findBudgets, hasPodToEvict, hasSpareNode, isStrict } from './drain.ts';
 
@@ -39,7 +39,7 @@ export const strictBudget = ensure(
   'kubectl delete pdb --all; kubectl create pdb shop --selector=app=shop --min-available=4',
 );
 export const orphaned = ensure(
-  hasOrphans,
+  hasOrphansToKeep,
   `${RECREATE_SHOP}; kubectl delete deployment shop --cascade=orphan`,
 );
 export const released = ensure(

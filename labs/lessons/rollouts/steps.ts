@@ -284,7 +284,7 @@ export const lab = declareLab({
       highlight: ['kube-controller-manager'],
       focus: CONTROLLERS,
       starts: [starts.schedulable, starts.orphaned],
-      needs: [briefly(condition('the orphans of `shop`', deletion.hasOrphans))],
+      needs: [deletion.orphansToKeep],
       tasks: [
         {
           id: 'create',
