@@ -11,7 +11,7 @@ import {
 } from '../../src/figures/scenes/scene-cache.ts';
 import { checkMarks } from './scenes/check-marks.ts';
 import { labOfKey, listCommittedKeys } from './scenes/committed-keys.ts';
-import { findDifference } from './scenes/find-difference.ts';
+import { findDifference, listChangedOutputs } from './scenes/find-difference.ts';
 import { simulateInWorkers } from '../build/scenes/simulate-in-workers.ts';
 
 const all = listCommittedKeys();
@@ -61,10 +61,12 @@ if (wrongMarks.length > 0) {
 
 function describeChange(file: string, text: string): string {
   try {
-    const difference = findDifference(readFileSync(file, 'utf8'), text);
-    return difference === undefined
-      ? 'was rewritten, with the same scenes.'
-      : `changed, first at ${difference}`;
+    const before = readFileSync(file, 'utf8');
+    const difference = findDifference(before, text);
+    if (difference === undefined) return 'was rewritten, with the same scenes.';
+    const steps = listChangedOutputs(before, text).join(', ');
+    const advice = steps && `\n  Reread these steps in the article. Their output changed: ${steps}`;
+    return `changed, first at ${difference}${advice}`;
   } catch {
     // The file is missing, or has a merge conflict.
     return 'is new.';

@@ -18,7 +18,7 @@ describe('URLs and anchors are permanent', () => {
 
   test('every diagram file is listed, even one that no page links to', () => {
     const diagrams = listed.filter((address) => address.startsWith('/diagrams/'));
-    expect(listDiagrams().toSorted()).toEqual(diagrams.toSorted());
+    expect(listDiagrams().toSorted(), 'Is the build current?').toEqual(diagrams.toSorted());
   });
 
   test('the list has no duplicates', () => {

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { build } from 'vite';
@@ -46,6 +46,7 @@ describe.each([
   ...(pack === undefined ? [] : [{ name: 'terminal programs', folder: pack, works: inPrograms }]),
 ])('the notices of the $name', ({ folder, works }) => {
   test('include Quorate’s license and that of each bundled work', () => {
+    expect(existsSync(folder), 'Run `npm run build` first').toBe(true);
     const notices = read(`${folder}licenses.txt`);
     expect(notices).toContain(read('NOTICE'));
     expect(notices).toContain(read('LICENSE').trim());

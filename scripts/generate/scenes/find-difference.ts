@@ -5,8 +5,19 @@ const VALUE_MAX_CHARS = 120;
  * in a diff. Returns undefined if they have the same scenes.
  */
 export function findDifference(before: string, after: string): string | undefined {
-  const scenesOf = (text: string): unknown => Object.fromEntries(JSON.parse(text).scenes);
   return compare(scenesOf(before), scenesOf(after), []);
+}
+
+/** The steps in both files whose commands print something else, so their text may be untrue. */
+export function listChangedOutputs(before: string, after: string): string[] {
+  const earlier = scenesOf(before);
+  return Object.entries(scenesOf(after))
+    .filter(([id, { outputs }]) => earlier[id] && compare(earlier[id].outputs, outputs, []))
+    .map(([id]) => id);
+}
+
+function scenesOf(text: string): Record<string, { readonly outputs?: unknown }> {
+  return Object.fromEntries(JSON.parse(text).scenes);
 }
 
 function compare(before: unknown, after: unknown, path: readonly string[]): string | undefined {

@@ -6,7 +6,10 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { findLesson } from '../../../labs/lessons/index.ts';
 import { checkMarks } from '../../../scripts/generate/scenes/check-marks.ts';
 import { labOfKey, listCommittedKeys } from '../../../scripts/generate/scenes/committed-keys.ts';
-import { findDifference } from '../../../scripts/generate/scenes/find-difference.ts';
+import {
+  findDifference,
+  listChangedOutputs,
+} from '../../../scripts/generate/scenes/find-difference.ts';
 import {
   findMissing,
   planFigures,
@@ -45,6 +48,15 @@ test('a changed scene is described by the first value that differs', () => {
     'vote.machines.0.role: "leader" → "follower"',
   );
   expect(findDifference(fileOf('a'), fileOf('a', 'leader'))).toMatch(/^vote.machines.0: nothing →/);
+});
+
+test('a step is listed if its output changed, but not if it’s new or only starts later', () => {
+  const step = (id: string, atUs: number, age: string): unknown => [id, { atUs, outputs: [age] }];
+  const before = JSON.stringify({ scenes: [step('drain', 1, '9s'), step('adopt', 2, '57s')] });
+  const after = JSON.stringify({
+    scenes: [step('restart', 1, '1s'), step('drain', 2, '9s'), step('adopt', 3, '5s')],
+  });
+  expect(listChangedOutputs(before, after)).toEqual(['adopt']);
 });
 
 test('a build simulates only a team’s figures', () => {
