@@ -69,7 +69,7 @@ const warnings: Readonly<Record<string, readonly Warning[]>> = {
   ],
   'single-to-ha#Bring the first node back': [['`/root/snapshot.db`', WAY_BACK]],
   'single-to-ha#The way back': [
-    ['both nodes have `pgrep`', '! pgrep'],
+    ['Both nodes need `pgrep`', 'pgrep -x kube-apiserver; [ $? -eq 1 ]'],
     ['deletes `emptyDir` data', 'kubectl drain'],
     ["confirm that it's powered off", 'kubectl delete node', 'force-delete-stateful-set-pod/'],
   ],

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { readChangeRehearsals, readRehearsals } from '../../../src/runbooks/compose-rehearsal.ts';
 import { formatSections, readRunbooks } from '../../../src/runbooks/runbooks.ts';
-import { readPageSource } from '../../../src/curriculum/page-files.ts';
+import { pageFiles, readPageSource } from '../../../src/curriculum/page-files.ts';
 
 /** The warning's words, the text that it must precede, and part of its source's URL. */
 type Warning = readonly [says: string, before: string, source?: string];
@@ -85,6 +85,7 @@ const warnings: Readonly<Record<string, readonly Warning[]>> = {
   ],
   'stacked#Replace a failed control-plane node': [[POWER_OFF, TASKS, RUNS_TWICE]],
   'build-stacked#Replace a dead control-plane node': [[POWER_OFF, TASKS, RUNS_TWICE]],
+  'storage#Force deletion': [['confirm that its node is powered off', '<Tangent', RUNS_TWICE]],
   'backup#In production': [['Delete old backups from the node', '</StepperPage>']],
 };
 
@@ -110,4 +111,18 @@ test.each(Object.entries(warnings))('%s warns before the harmful step', (place, 
     expect(above).toContain(says);
     if (source) expect(above).toContain(source);
   }
+});
+
+test('every runbook that restarts a kubelet with stop_pods says to check its certificate', () => {
+  const users = [...composed].filter(
+    ([slug, text]) => slug.startsWith('reference/') && text.includes('stop_pods()'),
+  );
+  expect(users).not.toEqual([]);
+  const warns = (text: string): boolean => /certificate has expired.*stop_pods\(\)/s.test(text);
+  expect(users.filter(([, text]) => !warns(text)).map(([slug]) => slug)).toEqual([]);
+});
+
+test('no page has a wait that ends at once if pgrep is missing', () => {
+  const texts = [...composed.values(), ...[...pageFiles.keys()].map(readPageSource)];
+  expect(texts.flatMap((text) => text.match(/(?:while|retry.*!) pgrep.*/g) ?? [])).toEqual([]);
 });
