@@ -45,6 +45,10 @@ export interface KubeletView {
   readonly hasDiskPressure: boolean;
   /** True while it stops no static pods, because it hasn't listed its API pods yet. */
   readonly awaitsApi: boolean;
+  /** The local port of its connection for node status and leases, if that's open. */
+  readonly heartbeatPort: number | undefined;
+  /** The same for its other connection, which reports the status of pods. */
+  readonly clientPort: number | undefined;
   readonly pods: readonly {
     readonly uid: string;
     /** True if its manifest was removed or edited while `awaitsApi` was true. */
@@ -165,6 +169,8 @@ function start(
     hasLostNetwork: health.hasLostNetwork,
     hasDiskPressure: context.pressure.conditions.includes('DiskPressure'),
     awaitsApi: workers.awaitsApi,
+    heartbeatPort: heartbeats?.localPort,
+    clientPort: client?.localPort,
     get pods() {
       return viewOf(workers);
     },

@@ -135,10 +135,56 @@ test.each(inShard(divide(['kubelets'], () => false)))('an app won’t outlast it
   const lab = open('stacked-1-2', 0);
   for (const line of [`$ ${DEPLOY_SHOP}`, '! stop worker-1 kubelet']) lab.run(line);
   expect(lab.why({ subject: SHOP }).wouldStop!.text).not.toContain(ENDING);
+  expect(lab.why({ subject: SHOP }).wouldStop!.text).toContain(
+    'The loss of worker-2. Unless heartbeats from worker-1 resume,',
+  );
   lab.run('! stop worker-2 kubelet');
   expect(lab.why({ subject: SHOP }).wouldStop!.text).toContain(ENDING);
   expect(followForecast(lab)).toBe('stopped');
 });
+
+// With this seed, cp-2 gets worker-1's heartbeats, and only the other requests of worker-2.
+test.each(inShard(divide([3388747666], () => true)))(
+  'heartbeats have their own connection, with the seed %i',
+  (seed) => {
+    const lab = open('stacked-3-2', seed);
+    for (const line of [`$ ${DEPLOY_SHOP}`, '! cut cp-2 cp-3', '! wait 40s']) lab.run(line);
+    const ask = (subject: string): string => formatWhy(lab.why({ subject })).join('\n');
+    expect(ask('worker-2/kubelet')).toContain('through the load balancer leads to cp-2');
+    expect(ask('node/worker-1')).toContain('its heartbeats have stopped');
+    expect(ask('node/worker-2')).not.toContain('heartbeats');
+    expect(ask(SHOP)).toContain('No heartbeats arrive from worker-1, but');
+    expect(lab.why({ subject: SHOP }).wouldStop!.hosts).toEqual([]);
+    lab.run('! wait 20s');
+    const nodes = lab.run('$ kubectl get nodes').join('\n');
+    expect(nodes).toMatch(/worker-1 +NotReady.*\nworker-2 +Ready/);
+  },
+);
+
+// With this seed, cp-2 gets both workers' heartbeats, but not worker-1's other requests.
+test.each(inShard(divide([2415176661], () => true)))(
+  'a kubelet without heartbeats can keep its pods ready, with the seed %i',
+  (seed) => {
+    const lab = open('stacked-3-2', seed);
+    for (const line of [`$ ${DEPLOY_SHOP}`, '! cut cp-1 cp-2', '! wait 45s']) lab.run(line);
+    expect(lab.why({ subject: SHOP }).wouldStop!.text).toMatch(/^It can lose any one host/);
+    for (const line of [off('worker-2'), '! wait 30s']) lab.run(line);
+    expect(lab.run('$ kubectl get node worker-1').join('\n')).toContain('NotReady');
+    expect(works(lab, SHOP)).toBe(true);
+  },
+);
+
+test.each(inShard(divide(['publishNotReadyAddresses'], () => false)))(
+  'a silent node keeps serving with %s',
+  (field) => {
+    const lab = open('stacked-1-2', 0);
+    const patch = `$ kubectl patch service shop -p '{"spec":{"${field}":true}}'`;
+    for (const line of [`$ ${DEPLOY_SHOP}`, patch, '! stop worker-2 kubelet']) lab.run(line);
+    expect(lab.why({ subject: SHOP }).wouldStop!.hosts).toEqual([]);
+    for (const line of [off('worker-1'), '! wait 70s']) lab.run(line);
+    expect(works(lab, SHOP)).toBe(true);
+  },
+);
 
 const RECOVERIES = [
   ['would come back in about 6 minutes', '$ true'],

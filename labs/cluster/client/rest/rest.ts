@@ -95,6 +95,11 @@ export class RestClient {
     this.config = config;
   }
 
+  /** The local port of the connection that the next request would reuse. */
+  get localPort(): number | undefined {
+    return this.#link?.isUsable ? this.#link.connection.localPort : undefined;
+  }
+
   /**
    * Sends a request and waits for the complete response, whatever its status code.
    *

@@ -29,18 +29,27 @@ const authorityOf = (url = ''): string => url.replace(/^\w+:\/\/|\/.*$/g, '');
 const serverOf = (kubeconfig = ''): string =>
   authorityOf(/^\s*server: *(\S+)/m.exec(kubeconfig)?.[1]);
 
-/** Empty if the client's requests get through and are allowed. */
-export function whyNoApi(world: World, host: ObservedHost, name: Client): Finding[] {
+/**
+ * Empty if the client's requests get through and are allowed.
+ *
+ * @param localPort Judges only the client's connection from this port.
+ */
+export function whyNoApi(
+  world: World,
+  host: ObservedHost,
+  name: Client,
+  localPort?: number,
+): Finding[] {
   const find = (): Finding[] => {
     const target = targetOf(world, host, name);
     if (!('authority' in target)) return [target];
-    const found = whyNoApiAt(world, host, target, name);
+    const found = whyNoApiAt(world, host, target, name, localPort);
     if (found.length === 0) return present([whyRejected(world, host, name)]);
     const expired = whyExpired(world, host, name);
     const next = expired && { ...expired, text: `${expired.text} That needs a repair too.` };
     return present([...found, next]);
   };
-  return world.once(`client ${host.name}/${name}`, find, []);
+  return world.once(`client ${host.name}/${name} ${localPort}`, find, []);
 }
 
 export function whyNoApiAt(
@@ -48,6 +57,7 @@ export function whyNoApiAt(
   host: ObservedHost,
   target: Target,
   name: Client,
+  localPort?: number,
 ): Finding[] {
   const process = name === 'kubectl' ? undefined : host.process(name);
   // A name is resolved only for a new connection.
@@ -59,7 +69,7 @@ export function whyNoApiAt(
   const used = isOpen ? { ...target, authority: `${open.remote.address}:${port}` } : target;
   return whyNoAnswer(world, host, used, ['haproxy', 'kube-apiserver'], (server) => {
     if (server.name !== 'haproxy') return [whyApiServerFails(world, server.host)];
-    const found = whyBalancerFails(world, server.host, process);
+    const found = whyBalancerFails(world, server.host, process, localPort);
     const behind = present(found?.because ?? []);
     // The load balancer plays no part if its servers answer some requests and not others.
     if (behind.length > 0 && behind.every((one) => one.isIntermittent)) return behind;

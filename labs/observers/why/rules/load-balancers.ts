@@ -23,11 +23,15 @@ const hasPassed = ({ lastCheck }: Backend): boolean => lastCheck.includes('check
 const readLoaded = (world: World, host: ObservedHost): string =>
   readFileAt(world, host, CONFIG, loadTimeOf(host, 'haproxy'));
 
-/** @param client Its open connections stay with their servers. Without it, new ones are judged. */
+/**
+ * @param client Its open connections stay with their servers. Without it, new ones are judged.
+ * @param localPort Judges only the client's connection from this port.
+ */
 export function whyBalancerFails(
   world: World,
   host: ObservedHost,
   client?: Process,
+  localPort?: number,
 ): Finding | undefined {
   const down = whyNotRunning(world, host, 'haproxy');
   if (down) return down;
@@ -35,7 +39,7 @@ export function whyBalancerFails(
   const whyBad = (server: Backend): Finding[] => whyBackendFails(world, host, server);
   const place = `${host.name}/haproxy`;
   const title = titleOf(host, 'haproxy');
-  const used = client ? serversUsedBy(host, client) : [];
+  const used = client ? serversUsedBy(host, client, localPort) : [];
   const stuck = used.filter((server) => whyBad(server).length > 0);
   const usable = servers.filter(({ isUsable }) => isUsable);
   const bad = usable.filter((server) => whyBad(server).length > 0);
@@ -113,10 +117,10 @@ function withHealthChecks(
 }
 
 /** After a reload, the old worker keeps its connections. */
-function serversUsedBy({ machine }: ObservedHost, client: Process): Backend[] {
-  const ports = [...client.netns.connections].flatMap((one) =>
-    one.process === client ? one.localPort : [],
-  );
+function serversUsedBy({ machine }: ObservedHost, client: Process, localPort?: number): Backend[] {
+  const ports = [...client.netns.connections]
+    .flatMap((one) => (one.process === client ? one.localPort : []))
+    .filter((port) => localPort === undefined || port === localPort);
   return [...machine.processes.values()]
     .filter((process) => programOf(process) === 'haproxy')
     .flatMap((process) => (process.readView() as BalancerView | undefined)?.servers ?? [])

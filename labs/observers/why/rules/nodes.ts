@@ -1,6 +1,7 @@
 /* Why a node isn't Ready, or takes no pods. */
 import type { Lease, Node } from '../../../cluster/api/index.ts';
 import { SECOND } from '../../../cluster/kernel/index.ts';
+import type { KubeletView } from '../../../cluster/kubelet/index.ts';
 import { KUBELET_CONF } from '../../../topology/empty-host.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import { blameField, keyOf } from '../blame/objects.ts';
@@ -26,11 +27,15 @@ export const findNode = (world: World, name: string | undefined): Node | undefin
 export const readyOf = ({ status }: Node) =>
   status?.conditions?.find(({ type }) => type === 'Ready');
 
-/** Why a node's kubelet neither reports to the API nor hears from it. */
-export function whyKubeletSilent(world: World, host: ObservedHost): Finding[] {
+/**
+ * Why a node's kubelet can't report to the API or hear from it.
+ *
+ * @param localPort Judges only its connection from this port.
+ */
+export function whyKubeletSilent(world: World, host: ObservedHost, localPort?: number): Finding[] {
   const down = whyNotRunning(world, host, 'kubelet');
   const isSetUp = host.machine.files.isFile(KUBELET_CONF);
-  const path = down && !isSetUp ? [] : whyNoApi(world, host, 'kubelet');
+  const path = down && !isSetUp ? [] : whyNoApi(world, host, 'kubelet', localPort);
   // On a control plane node, the API server is down with the host, which is no second cause.
   const because =
     down && !host.machine.isOn ? path.filter(({ topic }) => topic === 'network') : path;
@@ -44,13 +49,23 @@ export function whyKubeletSilent(world: World, host: ObservedHost): Finding[] {
   ]);
 }
 
+/** A load balancer can send heartbeats and the kubelet's other requests to different servers. */
+export function whyNoHeartbeats(world: World, host: ObservedHost): Finding[] {
+  return whyKubeletSilent(world, host, world.view<KubeletView>(host, 'kubelet')?.heartbeatPort);
+}
+
+export function canReportPods(world: World, host: ObservedHost): boolean {
+  const port = world.view<KubeletView>(host, 'kubelet')?.clientPort;
+  return whyKubeletSilent(world, host, port).length === 0;
+}
+
 export function whyNodeNotReady(world: World, node: Node): Finding | undefined {
   const { name = '' } = node.metadata;
   const host = world.host(name);
   const { status, message = '' } = readyOf(node) ?? {};
   if (status === 'True') return undefined;
   const next = describeEviction(world, name);
-  const silence = host ? whyKubeletSilent(world, host) : [];
+  const silence = host ? whyNoHeartbeats(world, host) : [];
   if (status !== 'False') {
     const unfit = host?.machine.isOn ? whyUnfit(world, host, silence) : undefined;
     const ageUs = world.kernel.nowUs - (host?.process('kubelet')?.startedAtUs ?? -Infinity);
@@ -108,7 +123,7 @@ function describeEviction(world: World, node: string): string | undefined {
 export function whyNodeUnnoticed(world: World, node: Node): Finding | undefined {
   const { name = '' } = node.metadata;
   const host = world.host(name);
-  const because = host ? whyKubeletSilent(world, host) : [];
+  const because = host ? whyNoHeartbeats(world, host) : [];
   if (because.length === 0) return undefined;
   const { renewTime } = world.object<Lease>(keyOf('Lease', 'kube-node-lease', name))?.spec ?? {};
   const dueUs = world.timeOf(renewTime) + GRACE_SECONDS * SECOND;

@@ -6,11 +6,11 @@ import { runFilters } from '../../state/scheduling.ts';
 import { sourceOf, templateOf } from '../blame/objects.ts';
 import { formatCount } from '../finding.ts';
 import { whyCannotLead, whyNoLeader } from '../rules/leases.ts';
-import { whyKubeletSilent } from '../rules/nodes.ts';
+import { canReportPods, whyKubeletSilent, whyNoHeartbeats } from '../rules/nodes.ts';
 import { whyProxyIdle } from '../rules/service-rules.ts';
 import type { Inquiry } from '../subjects.ts';
 import type { World } from '../world.ts';
-import { findVitalHosts } from './inquiries.ts';
+import { findVitalHosts, formatHosts } from './inquiries.ts';
 import { findApiPath } from './paths.ts';
 
 const UNREACHABLE = 'node.kubernetes.io/unreachable';
@@ -28,16 +28,18 @@ export function findWhatStopsApp(
 ): Inquiry['wouldStop'] {
   const updatesEndpoints = (lost: ObservedHost): boolean =>
     keeps(world, 'kube-controller-manager', lost);
-  // A node without heartbeats is about to have its pods taken out of the Service. If its
-  // kube-proxy can't hear of that either, its own rules keep leading to them.
+  // A node without heartbeats is about to have its pods taken out of the Service. But a kubelet
+  // that can still report pods marks them ready again, and if the node's kube-proxy can't hear of
+  // the change, its own rules keep leading to them.
   const lasting = nodes.filter(
-    (node) => whyKubeletSilent(world, node).length === 0 || whyProxyIdle(world, node),
+    (node) =>
+      service?.spec.publishNotReadyAddresses ||
+      whyNoHeartbeats(world, node).length === 0 ||
+      canReportPods(world, node) ||
+      whyProxyIdle(world, node),
   );
   const isEnding =
-    service &&
-    !service.spec.publishNotReadyAddresses &&
-    lasting.length === 0 &&
-    whyNoLeader(world, 'kube-controller-manager').length === 0;
+    service && lasting.length === 0 && whyNoLeader(world, 'kube-controller-manager').length === 0;
   if (isEnding) return { hosts: [], text: ENDING };
   const { hosts, text } = findVitalHosts(world, (lost) =>
     (service && lasting.length > 0 && updatesEndpoints(lost) ? lasting : nodes).some(
@@ -47,7 +49,12 @@ export function findWhatStopsApp(
   const vital = world.host(hosts[0]);
   if (vital) {
     const pod = pods.find(({ spec }) => spec.nodeName === vital.name)!;
-    return { hosts, text: `${text} ${describeRecovery(world, pod, vital)}` };
+    // Any other node that serves is silent, or this one wouldn't be vital.
+    const silent = formatHosts(nodes.filter((node) => node !== vital));
+    const condition = silent
+      ? ` Unless heartbeats from ${silent} resume, the Service is about to lose the pods there.`
+      : '';
+    return { hosts, text: `${text}${condition} ${describeRecovery(world, pod, vital)}` };
   }
   const lead = 'It can lose any one host.';
   if (!service) return { hosts, text: `${lead} The pods on the other nodes would keep running.` };

@@ -8,7 +8,7 @@ import type { ObservedHost } from '../../state/hosts.ts';
 import { present, type Finding } from '../finding.ts';
 import { podsOf } from '../rules/controllers.ts';
 import { whyNoLeader } from '../rules/leases.ts';
-import { whyKubeletSilent } from '../rules/nodes.ts';
+import { whyNoHeartbeats } from '../rules/nodes.ts';
 import { whyPodFails } from '../rules/pods.ts';
 import { whyProxyIdle } from '../rules/service-rules.ts';
 import { selectPods, stateOf } from '../rules/services.ts';
@@ -109,13 +109,13 @@ export function checkApp(world: World, { object, service }: App, { app }: Health
 }
 
 function describeSilentNodes(world: World, nodes: readonly ObservedHost[]): Finding | undefined {
-  const silent = nodes.filter((node) => whyKubeletSilent(world, node).length > 0);
+  const silent = nodes.filter((node) => whyNoHeartbeats(world, node).length > 0);
   return (
     silent[0] && {
       text: `No heartbeats arrive from ${formatHosts(silent)}, but the pods there keep running.`,
       place: `${silent[0].name}/kubelet`,
       topic: 'heartbeats',
-      causes: causesOf(silent.flatMap((node) => whyKubeletSilent(world, node))),
+      causes: causesOf(silent.flatMap((node) => whyNoHeartbeats(world, node))),
     }
   );
 }
