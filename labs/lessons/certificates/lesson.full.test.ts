@@ -79,7 +79,9 @@ test('the restart commands wait for each node to recover, and pass the step', as
   const session = await openSession({ lesson });
   playStep(session, 'renew');
   const [, block = ''] = /```sh\n(.*?)\n```/s.exec(readPageSource('certificates'))!;
-  const lines = [1, 2, 3].map((n) => `ssh cp-${n} '${block.replaceAll('\n', '; ')}'`);
+  // Records what still runs when the manifests go back.
+  const probed = block.replace('\nmv off/', '\npgrep "^(etcd|kube-api)" > left\nmv off/');
+  const lines = [1, 2, 3].map((n) => `ssh cp-${n} '${probed}'`);
   const expectRecovery = (line: string): void => {
     run(session, line);
     const health = run(session, 'ssh cp-1 etcdctl endpoint health --cluster');
@@ -93,6 +95,7 @@ test('the restart commands wait for each node to recover, and pass the step', as
   lines.slice(0, 2).forEach(expectRecovery);
   expect(attempt(session, 'restart', [])).not.toBeUndefined();
   expectRecovery(lines[2]!);
+  expect(run(session, 'for n in 1 2 3; do ssh cp-$n cat left; done')).toBe('');
   expect(attempt(session, 'restart', [])).toBeUndefined();
   const loop = solutionOf('restart').find((line) => line.startsWith('for n in 1 2 3;'))!;
   expectRecovery(loop.replace('1 2 3', '3'));
