@@ -69,6 +69,10 @@ const warnings: Readonly<Record<string, readonly Warning[]>> = {
   ],
   'single-to-ha#Bring the first node back': [['`/root/snapshot.db`', WAY_BACK]],
   'single-to-ha#The way back': [
+    ['endpoint health --cluster &&', '/server spare-/d'],
+    ['get --raw /readyz &&', '/server spare-/d'],
+    ['systemctl reload haproxy" &&', 'for node in'],
+    ['get configmap kubeadm-config', 'upload-config'],
     ['Both nodes need `pgrep`', 'pgrep -x kube-apiserver; [ $? -eq 1 ]'],
     ['deletes `emptyDir` data', 'kubectl drain'],
     ["confirm that it's powered off", 'kubectl delete node', 'force-delete-stateful-set-pod/'],
