@@ -151,6 +151,7 @@ test.each(inShard(divide([3388747666], () => true)))(
     for (const line of [`$ ${DEPLOY_SHOP}`, '! cut cp-2 cp-3', '! wait 40s']) lab.run(line);
     const ask = (subject: string): string => formatWhy(lab.why({ subject })).join('\n');
     expect(ask('worker-2/kubelet')).toContain('through the load balancer leads to cp-2');
+    expect(ask('worker-2/kubelet')).toContain('but some of its requests to the API fail');
     expect(ask('node/worker-1')).toContain('its heartbeats have stopped');
     expect(ask('node/worker-2')).not.toContain('heartbeats');
     expect(ask(SHOP)).toContain('No heartbeats arrive from worker-1, but');
@@ -171,6 +172,18 @@ test.each(inShard(divide([2415176661], () => true)))(
     for (const line of [off('worker-2'), '! wait 30s']) lab.run(line);
     expect(lab.run('$ kubectl get node worker-1').join('\n')).toContain('NotReady');
     expect(works(lab, SHOP)).toBe(true);
+  },
+);
+
+test.each(inShard(divide(['cp-1'], () => true)))(
+  'stale rules on %s outlast a lost node',
+  (host) => {
+    const lab = open('stacked-1-2', 0);
+    const forecast = (): string => lab.why({ subject: SHOP }).wouldStop!.text;
+    lab.run(`$ ${DEPLOY_SHOP}`);
+    expect(forecast()).toContain('until it’s marked NotReady');
+    lab.run(`$ ssh ${host} pkill -STOP -x kube-proxy`);
+    expect(forecast()).toContain('some requests would keep failing');
   },
 );
 

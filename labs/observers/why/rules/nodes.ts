@@ -40,9 +40,14 @@ export function whyKubeletSilent(world: World, host: ObservedHost, localPort?: n
   const because =
     down && !host.machine.isOn ? path.filter(({ topic }) => topic === 'network') : path;
   if (because.length === 0) return present([down]);
+  const { clientPort, heartbeatPort } = world.view<KubeletView>(host, 'kubelet') ?? {};
+  const isPartial = [clientPort, heartbeatPort].some(
+    (port) => whyNoApi(world, host, 'kubelet', port).length === 0,
+  );
+  const requests = isPartial ? 'some of its requests' : 'its requests';
   const text = down
     ? `If the kubelet on ${host.name} were running, its requests to the API would fail too.`
-    : `The kubelet on ${host.name} is running, but its requests to the API fail.`;
+    : `The kubelet on ${host.name} is running, but ${requests} to the API fail.`;
   return present([
     down,
     withPendingRepairs(world, { text, place: `${host.name}/kubelet`, because }),

@@ -8,6 +8,7 @@ import { formatCount } from '../finding.ts';
 import { whyCannotLead, whyNoLeader } from '../rules/leases.ts';
 import { canReportPods, whyKubeletSilent, whyNoHeartbeats } from '../rules/nodes.ts';
 import { whyProxyIdle } from '../rules/service-rules.ts';
+import { stateOf } from '../rules/services.ts';
 import type { Inquiry } from '../subjects.ts';
 import type { World } from '../world.ts';
 import { findVitalHosts, formatHosts } from './inquiries.ts';
@@ -58,7 +59,12 @@ export function findWhatStopsApp(
   }
   const lead = 'It can lose any one host.';
   if (!service) return { hosts, text: `${lead} The pods on the other nodes would keep running.` };
-  const isUpdated = nodes.every((node) => updatesEndpoints(node) && !whyProxyIdle(world, node));
+  // Every node's rules lead to the pods, so one stale kube-proxy is enough.
+  const hasRules = ({ machine, name }: ObservedHost): boolean =>
+    machine.isOn && name in stateOf(world, service).rules;
+  const isUpdated =
+    nodes.every(updatesEndpoints) &&
+    !world.sources.hosts.some((host) => hasRules(host) && whyProxyIdle(world, host));
   const rest = isUpdated
     ? 'Requests to a lost node’s pods would fail until it’s marked NotReady.'
     : 'But a lost node’s pods could stay in the Service’s rules, ' +
