@@ -19,7 +19,7 @@ const labs = chapters.flatMap(({ chapter, title, sharePercent }) => [
       unit: 'kB',
       budget: firstAnswerLimitsKb[chapter],
     },
-    async () => totalKb(firstAnswer(chapter, 'gzip').files),
+    async () => totalKb(firstAnswer(chapter).files),
   ),
   single(
     {

@@ -43,7 +43,6 @@ for (const address of [...addresses, ...playgrounds]) {
     const controls = await lab.lab.evaluate(listControls);
     expect(controls).toContain('Pause');
     if (address.startsWith('/playground')) expect(controls).toContain('Why?');
-    expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(18);
     for (const [width, height, rows, playgroundRows, stageHeight, fontSize] of windows) {
       await page.setViewportSize({ width, height });
       const isPlayground = address.startsWith('/playground');

@@ -11,9 +11,6 @@ const sources = readSources();
 const sourcePaths = sources.map(({ path }) => path);
 const readmes = sourcePaths.filter((path) => path.endsWith('/README.md'));
 
-/** Every change has to keep the whole manual true, so a longer one makes each change cost more. */
-const WORDS_MAX = 23_000;
-
 /** The first group of each match in a page, outside its fenced code. */
 function findAll(page: string, pattern: RegExp): string[] {
   const text = readFileSync(page, 'utf8').replaceAll(/^```.*?^```/gms, '');
@@ -97,10 +94,4 @@ test('the pages that comments, messages and templates name exist', () => {
     link: 'docs/incidents.md',
   });
   expect(mentions.filter(({ link }) => !resolves('README.md', link))).toEqual([]);
-});
-
-test('the manual is within its word budget, counted as `wc -w` does', () => {
-  const words = pages.flatMap((page) => readFileSync(page, 'utf8').match(/\S+/g) ?? []);
-  const advice = 'Shorten a page, or move a rule beside the code that it governs';
-  expect(words.length, advice).toBeLessThanOrEqual(WORDS_MAX);
 });

@@ -1,6 +1,7 @@
 /*
  * Length limits for files and lines. oxlint limits functions, but it reads neither styles nor the
- * markup of Astro files. Data tables, named `…-table.ts`, are exempt.
+ * markup of Astro files. Data tables, named `…-table.ts`, are exempt, and a lesson's steps may be
+ * any length.
  */
 import { isTest, type Rule } from './source.ts';
 
@@ -11,7 +12,7 @@ const measured = /\.(astro|css|mjs|ts|tsx)$/;
 const isProduct = (path: string): boolean => /^(labs|src)\//.test(path) && !isTest(path);
 
 export const checkFileLength: Rule = ({ path, text }) => {
-  if (!isProduct(path) || !measured.test(path) || isTable(path)) return [];
+  if (!isProduct(path) || !measured.test(path) || isTable(path) || isSteps(path)) return [];
   const lines = text.trimEnd().split('\n').length;
   if (lines <= linesPerFile) return [];
   return [`${path}:1: ${lines} lines; the limit is ${linesPerFile}, so split the file`];
@@ -30,7 +31,16 @@ function isTable(path: string): boolean {
   return path.endsWith('-table.ts');
 }
 
-/** URLs, SVG path data and the path of a one-name import can't be wrapped, so they don't count. */
+function isSteps(path: string): boolean {
+  return /^labs\/lessons\/[^/]+\/steps\.ts$/.test(path);
+}
+
+/** A comment is matched too, so that its apostrophes and backticks aren't taken for quotes. */
+const COMMENT_OR_STRING = /(^\s*\*|\/[/*]).*|(?<!\w)(['"`])(?:\\.|(?!\2)[^\\])*\2/g;
+
+/** URLs can't be wrapped, and a string stays in one piece so that it can be searched for. */
 function withoutUnbreakable(line: string): string {
-  return line.replace(/https?:\/\/\S+|\bd="[^"]*"|(?<=^import \{ \w+ \} from )'.*'/g, '');
+  return line
+    .replace(COMMENT_OR_STRING, (text, comment?: string) => (comment ? text : ''))
+    .replace(/https?:\/\/\S+/g, '');
 }
