@@ -1,17 +1,15 @@
 // `npm run scenes` runs the course's labs, and writes the scenes that figures are drawn from.
 // `npm run scenes -- NAME...` does so only for those folders of labs/lessons/, or for `demos`.
 // `npm run scenes -- --edited` does so for the lessons whose scenes are out of date.
-import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, normalize } from 'node:path';
-import {
-  committedFileOf,
-  formatCommitted,
-  labHashOf,
-  readCommitted,
-} from '../../src/figures/scenes/scene-cache.ts';
+import { globSync, rmSync } from 'node:fs';
+import { normalize } from 'node:path';
+import { checkHashFile, readText } from '../../src/figures/scenes/hash-file.ts';
+import { committedFileOf, labHashOf, readCommitted } from '../../src/figures/scenes/scene-cache.ts';
+import { formatScenes, parseScenes } from '../../src/figures/scenes/scene-file.ts';
 import { checkMarks } from './scenes/check-marks.ts';
 import { labOfKey, listCommittedKeys } from './scenes/committed-keys.ts';
-import { findDifference, listChangedOutputs } from './scenes/find-difference.ts';
+import { describeChange } from './scenes/describe-change.ts';
+import { pruneHashFile, writeScenes } from './scenes/write-scenes.ts';
 import { simulateInWorkers } from '../build/scenes/simulate-in-workers.ts';
 
 const all = listCommittedKeys();
@@ -22,6 +20,9 @@ if (unknown !== undefined) {
   console.error(`Available labs: ${[...new Set(all.map(labOfKey))].join(', ')}`);
   process.exit(2);
 }
+
+const damage = checkHashFile();
+if (damage) console.log(`${damage} Writing it again.`);
 
 const keys = all.filter(
   (key) =>
@@ -39,16 +40,18 @@ await simulateInWorkers(new Map(keys.map((key) => [key, undefined])), (result) =
     process.exitCode = 1;
     return;
   }
-  mkdirSync(dirname(file), { recursive: true });
-  const text = formatCommitted(result.key, result.scenes, hashes.get(result.key));
-  console.log(`${++done} of ${keys.length}: ${file} ${describeChange(file, text)}`);
-  writeFileSync(file, text);
-  wrongMarks.push(...checkMarks(result.key, readCommitted(result.key) ?? new Map()));
+  const text = formatScenes(result.scenes);
+  const change = describeChange(readText(file), text) ?? 'is unchanged.';
+  console.log(`${++done} of ${keys.length}: ${file} ${change}`);
+  writeScenes(result.key, text, hashes.get(result.key)!);
+  wrongMarks.push(...checkMarks(result.key, parseScenes(text)));
 });
 if (keys.length === 0) console.log('No lesson has been edited since its scenes were written.');
 
+pruneHashFile(all);
 const used = all.map((key) => normalize(committedFileOf(key)));
-for (const file of globSync('labs/{demos,lessons/*}/scenes/*.json')) {
+// A lesson that was added to a fork of 0.3.0 still has its scenes as JSON.
+for (const file of globSync('labs/{demos,lessons/*}/scenes/*.{yaml,json}')) {
   if (used.includes(file)) continue;
   rmSync(file);
   console.log(`Removed ${file}, which no lab or page uses.`);
@@ -57,18 +60,4 @@ for (const file of globSync('labs/{demos,lessons/*}/scenes/*.json')) {
 if (wrongMarks.length > 0) {
   console.error(`\n${wrongMarks.join('\n\n')}\n\nFailed: correct \`marks\`, and run this again.`);
   process.exitCode = 1;
-}
-
-function describeChange(file: string, text: string): string {
-  try {
-    const before = readFileSync(file, 'utf8');
-    const difference = findDifference(before, text);
-    if (difference === undefined) return 'was rewritten, with the same scenes.';
-    const steps = listChangedOutputs(before, text).join(', ');
-    const advice = steps && `\n  Reread these steps in the article. Their output changed: ${steps}`;
-    return `changed, first at ${difference}${advice}`;
-  } catch {
-    // The file is missing, or has a merge conflict.
-    return 'is new.';
-  }
 }

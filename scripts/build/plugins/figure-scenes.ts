@@ -10,6 +10,7 @@ import { topologyNames } from '../../../labs/host/protocol/comparison.ts';
 import { designs } from '../../../labs/lessons/essentials-five-nodes/steps.ts';
 import { labsOf } from '../../../src/curriculum/chapters.ts';
 import { parts } from '../../../src/curriculum/parts.ts';
+import { checkHashFile } from '../../../src/figures/scenes/hash-file.ts';
 import { cacheHashOf, cacheScenes, readScenes } from '../../../src/figures/scenes/scene-cache.ts';
 import { INSIDE_EXAMPLES_KEY } from '../../../src/figures/scenes/scenes.ts';
 import { hasStepper } from '../../../src/lab/session/page/stepper-page.ts';
@@ -33,6 +34,8 @@ export function figureScenes(): AstroIntegration {
       'astro:config:setup': ({ command, logger, updateConfig }) => {
         // Node can't load the simulator without Vite before 22.18.
         if (command !== 'build' || !process.features.typescript) return;
+        const damage = checkHashFile();
+        if (damage) logger.warn(`${damage} Run \`npm run scenes -- --edited\` to repair it.`);
         const plan = findMissing(planFigures(readMdxFiles(['content', teamPages])));
         updateConfig({ vite: { plugins: [renderAfter(simulate(plan, logger))] } });
       },

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
-import type { Scenes } from '../../../src/figures/scenes/scene-cache.ts';
+import type { Scenes } from '../../../src/figures/scenes/scene-file.ts';
 
 /** The steps that are needed, by the keys of scene-cache.ts. Undefined means every scene. */
 export type FigurePlan = ReadonlyMap<string, readonly string[] | undefined>;

@@ -1,7 +1,7 @@
 import { lessons } from '../../../labs/lessons/index.ts';
 import type { LessonText } from '../../../labs/lessons/kit/definition/steps.ts';
 import { listKeyOutputs } from '../../../src/chapter/article/output/key-outputs.ts';
-import type { Scenes } from '../../../src/figures/scenes/scene-cache.ts';
+import type { Scenes } from '../../../src/figures/scenes/scene-file.ts';
 
 /**
  * Reports each step with a mark that its output lacks. A build would too, but minutes later.

@@ -2,7 +2,7 @@
  * Stores scenes, because running the labs takes longer than the rest of a build.
  *
  * The course's own scenes are committed, in the `scenes/` folder beside each lab. Such a file is
- * valid until its lesson changes. A test catches a change to the simulator, as for a transcript.
+ * valid until its lesson changes: see hash-file.ts. A test catches a change to the simulator.
  * Any other scene, such as a team's, is cached until its lesson or the simulator changes.
  *
  * A key is `LESSON` for the scenes after its steps, `LAB/start`, `demos/ID` or `playground/inside`.
@@ -11,15 +11,15 @@ import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import type { StepScene } from '../../../labs/host/protocol/step-scene.ts';
 import { teamFolder } from '../../curriculum/team-folder.ts';
+import { formatEntry, readEntries, readText } from './hash-file.ts';
+import { parseScenes, type Scenes } from './scene-file.ts';
 import { hashFolder, hashLesson, hashSimulator } from './source-hashes.ts';
 
 const CACHE = 'node_modules/.cache/quorate';
 /** The simulator has thousands of files, so the figures of one page share their hash. */
 const SIMULATOR_HASH_MS = 2_000;
 
-export type Scenes<T = StepScene> = ReadonlyMap<string, T>;
-
-interface SceneFile<T> {
+interface CacheFile<T> {
   /** The hash of the sources that were simulated. */
   readonly hash: string;
   readonly scenes: readonly (readonly [name: string, scene: T])[];
@@ -33,11 +33,15 @@ let simulator: { readonly hash: string; readonly atMs: number } | undefined;
 
 /** Returns undefined if the scenes are missing or stale. */
 export function readScenes<T = StepScene>(key: string): Scenes<T> | undefined {
-  return readCommitted<T>(key) ?? read<T>(cacheFileOf(key), () => cacheHashOf(key));
+  return readCommitted<T>(key) ?? readCached<T>(key);
 }
 
 export function readCommitted<T = StepScene>(key: string): Scenes<T> | undefined {
-  return read<T>(committedFileOf(key), () => labHashOf(key));
+  const file = committedFileOf(key);
+  const text = readText(file);
+  if (text === '') return undefined;
+  const isCurrent = readEntries().includes(formatEntry(file, text, labHashOf(key)));
+  return isCurrent ? parseScenes<T>(text) : undefined;
 }
 
 /** @param hash from before the lab ran, since its lesson may have been edited meanwhile */
@@ -45,31 +49,20 @@ export function cacheScenes<T>(key: string, scenes: Scenes<T>, hash: string): vo
   mkdirSync(CACHE, { recursive: true });
   // Tests read the cache while a build writes it.
   const temporary = `${CACHE}/${randomUUID()}.tmp`;
-  writeFileSync(temporary, format(hash, scenes));
+  writeFileSync(temporary, JSON.stringify({ hash, scenes: [...scenes] } satisfies CacheFile<T>));
   renameSync(temporary, cacheFileOf(key));
 }
 
 export function committedFileOf(key: string): string {
   const [lab, ...rest] = key.split('/');
   const folder = lab === 'demos' ? 'labs/demos' : `labs/lessons/${lab}`;
-  return `${folder}/scenes/${rest.join('-') || 'steps'}.json`;
+  return `${folder}/scenes/${rest.join('-') || 'steps'}.yaml`;
 }
 
-/** @param hash from before the lab ran, as for `cacheScenes` */
-export function formatCommitted<T>(key: string, scenes: Scenes<T>, hash = labHashOf(key)): string {
-  return format(hash, scenes);
-}
-
-/** One scene to a line, so that git stores only the ones that changed. */
-function format<T>(hash: string, scenes: Scenes<T>): string {
-  const lines = [...scenes].map((entry) => JSON.stringify(entry));
-  return `{"hash":"${hash}","scenes":[\n${lines.join(',\n')}\n]}\n`;
-}
-
-function read<T>(file: string, expectedHash: () => string): Scenes<T> | undefined {
+function readCached<T>(key: string): Scenes<T> | undefined {
   try {
-    const { hash, scenes } = JSON.parse(readFileSync(file, 'utf8')) as SceneFile<T>;
-    return hash === expectedHash() ? new Map(scenes) : undefined;
+    const { hash, scenes } = JSON.parse(readFileSync(cacheFileOf(key), 'utf8')) as CacheFile<T>;
+    return hash === cacheHashOf(key) ? new Map(scenes) : undefined;
   } catch {
     return undefined;
   }

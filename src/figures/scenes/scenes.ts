@@ -2,7 +2,8 @@ import type { DemoFigure } from '../../../labs/host/protocol/demo.ts';
 import type { Scene, Story } from '../../../labs/host/protocol/protocol.ts';
 import { applyPatch } from '../../../labs/host/protocol/scene-patch.ts';
 import type { StepScene, TaskMoment } from '../../../labs/host/protocol/step-scene.ts';
-import { cacheHashOf, cacheScenes, isDevServer, readScenes, type Scenes } from './scene-cache.ts';
+import { cacheHashOf, cacheScenes, isDevServer, readScenes } from './scene-cache.ts';
+import type { Scenes } from './scene-file.ts';
 
 /** The key of the Inside views' examples. scene-cache.ts describes the others. */
 export const INSIDE_EXAMPLES_KEY = 'playground/inside';

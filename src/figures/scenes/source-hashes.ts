@@ -8,7 +8,7 @@ const IN_A_LESSON = /^(?:lessons\/(?!kit\/|landing\/|playground\/)[^/]+|demos)\/
 const TEST_OR_LEFTOVER = /(?:\.test\.ts|~|\.(?:swp|orig|rej|bak|DS_Store))$/;
 /** A README in `files/` is different: the lab puts it on the workstation. */
 const OVERVIEW = /(?<!\bfiles\/.*)README\.md$/;
-const GENERATED = /^(?:demos\/|lessons\/[^/]+\/)?(?:released|scenes)$/;
+const GENERATED = /^(?:demos\/|lessons\/[^/]+\/)?(?:released|scenes)$|^scene-hashes\.txt$/;
 
 /** Everything except the demos and the lessons' own folders. */
 export function hashSimulator(labs: string): string {

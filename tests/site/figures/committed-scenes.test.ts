@@ -7,19 +7,20 @@ import { findLesson } from '../../../labs/lessons/index.ts';
 import { checkMarks } from '../../../scripts/generate/scenes/check-marks.ts';
 import { labOfKey, listCommittedKeys } from '../../../scripts/generate/scenes/committed-keys.ts';
 import {
-  findDifference,
-  listChangedOutputs,
-} from '../../../scripts/generate/scenes/find-difference.ts';
-import {
   findMissing,
   planFigures,
   readMdxFiles,
 } from '../../../scripts/build/plugins/figure-scenes.ts';
+import { checkHashFile } from '../../../src/figures/scenes/hash-file.ts';
 import { committedFileOf, readCommitted } from '../../../src/figures/scenes/scene-cache.ts';
 
 test('no lesson has changed since its scenes were committed', () => {
   const stale = listCommittedKeys().filter((key) => readCommitted(key) === undefined);
   expect([...new Set(stale.map(labOfKey))], 'Run `npm run scenes -- --edited`').toEqual([]);
+});
+
+test('the hash file is intact', () => {
+  expect(checkHashFile(), 'Run `npm run scenes -- --edited`').toBeUndefined();
 });
 
 test('writing scenes reports a mark that isn’t in its task’s output', () => {
@@ -38,25 +39,6 @@ test('there is one committed file for each lab, and no other', () => {
   expect(files.sort(), 'Run `npm run scenes -- --edited`').toEqual(
     listCommittedKeys().map(committedFileOf).sort(),
   );
-});
-
-test('a changed scene is described by the first value that differs', () => {
-  const fileOf = (hash: string, ...roles: string[]): string =>
-    JSON.stringify({ hash, scenes: [['vote', { machines: roles.map((role) => ({ role })) }]] });
-  expect(findDifference(fileOf('a', 'leader'), fileOf('b', 'leader'))).toBeUndefined();
-  expect(findDifference(fileOf('a', 'leader'), fileOf('a', 'follower'))).toBe(
-    'vote.machines.0.role: "leader" → "follower"',
-  );
-  expect(findDifference(fileOf('a'), fileOf('a', 'leader'))).toMatch(/^vote.machines.0: nothing →/);
-});
-
-test('a step is listed if its output changed, but not if it’s new or only starts later', () => {
-  const step = (id: string, atUs: number, age: string): unknown => [id, { atUs, outputs: [age] }];
-  const before = JSON.stringify({ scenes: [step('drain', 1, '9s'), step('adopt', 2, '57s')] });
-  const after = JSON.stringify({
-    scenes: [step('restart', 1, '1s'), step('drain', 2, '9s'), step('adopt', 3, '5s')],
-  });
-  expect(listChangedOutputs(before, after)).toEqual(['adopt']);
 });
 
 test('a build simulates only a team’s figures', () => {
@@ -87,10 +69,10 @@ const editLesson = (): void => fs.appendFileSync('labs/lessons/quorum/lesson.ts'
 
 test('a lesson is drawn from its committed scenes until it is edited', async () => {
   enterCopy();
-  const { formatCommitted } = await import('../../../src/figures/scenes/scene-cache.ts');
+  const { writeScenes } = await import('../../../scripts/generate/scenes/write-scenes.ts');
+  const { labHashOf } = await import('../../../src/figures/scenes/scene-cache.ts');
   const { sceneAtStart } = await import('../../../src/figures/scenes/scenes.ts');
-  const empty = new Map([['start', { machines: [] }]]);
-  fs.writeFileSync(committedFileOf('quorum/start'), formatCommitted('quorum/start', empty));
+  writeScenes('quorum/start', 'start:\n  {"machines":[]}\n', labHashOf('quorum/start'));
   expect((await sceneAtStart('quorum')).machines).toEqual([]);
   editLesson();
   expect((await sceneAtStart('quorum')).machines).not.toEqual([]);

@@ -1,0 +1,6525 @@
+plan:
+  {
+    "atUs": 72230000,
+    "machines": [
+      {"name":"workstation","address":"10.0.0.5","role":"workstation","isOn":true,"units":[{"name":"traffic","state":"active","isFrozen":false,"pid":338}],"pods":[]},
+      {
+        "name": "lb",
+        "address": "10.0.0.10",
+        "role": "balancer",
+        "isOn": true,
+        "units": [
+          {
+            "name": "haproxy",
+            "state": "active",
+            "isFrozen": false,
+            "pid": 369,
+            "balancer": {"servers":[{"name":"cp-1","isUp":true},{"name":"cp-2","isUp":true},{"name":"cp-3","isUp":true}]}
+          }
+        ],
+        "pods": []
+      },
+      {
+        "name": "cp-1",
+        "address": "10.0.0.21",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":327}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":338,"apiserver":{"isReady":true,"watches":32}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 339,
+            "etcd": {
+              "memberId": "6cbdd801d2c800d9",
+              "role": "leader",
+              "term": 2,
+              "commitIndex": 630,
+              "appliedIndex": 630,
+              "revision": 570,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "6cbdd801d2c800d9"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":336,"manager":{"isLeader":true}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":337,"scheduler":{"isLeader":false}}
+        ]
+      },
+      {
+        "name": "cp-2",
+        "address": "10.0.0.22",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":402}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":414,"apiserver":{"isReady":true,"watches":29}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 413,
+            "etcd": {
+              "memberId": "74538ef5dc383e39",
+              "role": "follower",
+              "term": 2,
+              "commitIndex": 630,
+              "appliedIndex": 630,
+              "revision": 570,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "6cbdd801d2c800d9"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":412,"manager":{"isLeader":false}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":411,"scheduler":{"isLeader":false}}
+        ]
+      },
+      {
+        "name": "cp-3",
+        "address": "10.0.0.23",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":353}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":365,"apiserver":{"isReady":true,"watches":11}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 364,
+            "etcd": {
+              "memberId": "fba3f9d21c819624",
+              "role": "follower",
+              "term": 2,
+              "commitIndex": 630,
+              "appliedIndex": 630,
+              "revision": 570,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "6cbdd801d2c800d9"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":362,"manager":{"isLeader":false}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":363,"scheduler":{"isLeader":true}}
+        ]
+      },
+      {
+        "name": "worker-1",
+        "address": "10.0.0.31",
+        "role": "worker",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":345}],
+        "pods": [],
+        "application": {"isAnswering":false},
+        "userPods": [{"name":"shop","count":1}],
+        "guests": [{"name":"shop","count":1}]
+      },
+      {
+        "name": "worker-2",
+        "address": "10.0.0.32",
+        "role": "worker",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":381}],
+        "pods": [],
+        "application": {"isAnswering":false},
+        "userPods": [{"name":"shop","count":1}],
+        "guests": [{"name":"shop","count":1}]
+      }
+    ],
+    "links": [],
+    "cluster": {
+      "components": [
+        {"host":"lb","name":"haproxy","status":"running"},
+        {"host":"cp-1","name":"kube-apiserver","status":"running","version":"v1.35.7"},
+        {"host":"cp-1","name":"etcd","status":"running","role":"leader"},
+        {"host":"cp-1","name":"kube-controller-manager","status":"running","role":"leader","version":"v1.35.7"},
+        {"host":"cp-1","name":"kube-scheduler","status":"running","role":"standby","version":"v1.35.7"},
+        {"host":"cp-1","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"cp-1","name":"containerd","status":"running"},
+        {"host":"cp-1","name":"kube-proxy","status":"running","version":"v1.35.7"},
+        {"host":"cp-2","name":"kube-apiserver","status":"running","version":"v1.35.7"},
+        {"host":"cp-2","name":"etcd","status":"running","role":"follower"},
+        {"host":"cp-2","name":"kube-controller-manager","status":"running","role":"standby","version":"v1.35.7"},
+        {"host":"cp-2","name":"kube-scheduler","status":"running","role":"standby","version":"v1.35.7"},
+        {"host":"cp-2","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"cp-2","name":"containerd","status":"running"},
+        {"host":"cp-2","name":"kube-proxy","status":"running","version":"v1.35.7"},
+        {"host":"cp-3","name":"kube-apiserver","status":"running","version":"v1.35.7"},
+        {"host":"cp-3","name":"etcd","status":"running","role":"follower"},
+        {"host":"cp-3","name":"kube-controller-manager","status":"running","role":"standby","version":"v1.35.7"},
+        {"host":"cp-3","name":"kube-scheduler","status":"running","role":"leader","version":"v1.35.7"},
+        {"host":"cp-3","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"cp-3","name":"containerd","status":"running"},
+        {"host":"cp-3","name":"kube-proxy","status":"running","version":"v1.35.7"},
+        {"host":"worker-1","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"worker-1","name":"containerd","status":"running"},
+        {"host":"worker-1","name":"kube-proxy","status":"running","version":"v1.35.7"},
+        {"host":"worker-2","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"worker-2","name":"containerd","status":"running"},
+        {"host":"worker-2","name":"kube-proxy","status":"running","version":"v1.35.7"}
+      ],
+      "connections": [
+        {"from":{"host":"workstation","name":"kubectl"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-1","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-controller-manager"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-scheduler"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kubelet"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-2","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-controller-manager"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-scheduler"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kubelet"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-controller-manager"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-scheduler"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kubelet"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kubelet"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kubelet"},"to":{"host":"cp-1","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kubelet"},"to":{"host":"cp-2","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kubelet"},"to":{"host":"cp-3","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kubelet"},"to":{"host":"worker-1","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-2","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
+      ],
+      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "nodes": [
+        {
+          "name": "cp-1",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":650,"allocatable":2000},
+          "memory": {"requested":104857600,"allocatable":4019286016},
+          "podCIDR": "10.244.0.0/24"
+        },
+        {
+          "name": "cp-2",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":650,"allocatable":2000},
+          "memory": {"requested":104857600,"allocatable":4019286016},
+          "podCIDR": "10.244.1.0/24"
+        },
+        {
+          "name": "cp-3",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":650,"allocatable":2000},
+          "memory": {"requested":104857600,"allocatable":4019286016},
+          "podCIDR": "10.244.2.0/24"
+        },
+        {
+          "name": "worker-1",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": [],
+          "cpu": {"requested":100,"allocatable":2000},
+          "memory": {"requested":73400320,"allocatable":4019286016},
+          "podCIDR": "10.244.3.0/24"
+        },
+        {
+          "name": "worker-2",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": [],
+          "cpu": {"requested":100,"allocatable":2000},
+          "memory": {"requested":73400320,"allocatable":4019286016},
+          "podCIDR": "10.244.4.0/24"
+        }
+      ],
+      "workloads": [
+        {
+          "kind": "Deployment",
+          "namespace": "default",
+          "name": "shop",
+          "desired": 2,
+          "ready": 2,
+          "updated": 2,
+          "replicaSets": [{"name":"shop-856f54998d","desired":2,"current":2,"ready":2}]
+        },
+        {
+          "kind": "Deployment",
+          "namespace": "kube-system",
+          "name": "coredns",
+          "desired": 2,
+          "ready": 2,
+          "updated": 2,
+          "replicaSets": [{"name":"coredns-5f666556b4","desired":2,"current":2,"ready":2}]
+        },
+        {"kind":"DaemonSet","namespace":"kube-system","name":"kube-proxy","desired":5,"ready":5,"replicaSets":[]},
+        {"kind":"Job","namespace":"kube-system","name":"upgrade-health-check-jj4pq","ready":0,"job":{"succeeded":1,"completions":1,"isComplete":true},"replicaSets":[]}
+      ],
+      "pods": [
+        {
+          "namespace": "default",
+          "name": "shop-856f54998d-bdnqg",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 26000000,
+          "node": "worker-2",
+          "ip": "10.244.4.3",
+          "replicaSet": "shop-856f54998d",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"shop"}
+        },
+        {
+          "namespace": "default",
+          "name": "shop-856f54998d-jkd9h",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 27000000,
+          "node": "worker-1",
+          "ip": "10.244.3.3",
+          "replicaSet": "shop-856f54998d",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"shop"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "coredns-5f666556b4-c4ps6",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "worker-1",
+          "ip": "10.244.3.2",
+          "replicaSet": "coredns-5f666556b4",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"coredns"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "coredns-5f666556b4-w7zqq",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "worker-2",
+          "ip": "10.244.4.2",
+          "replicaSet": "coredns-5f666556b4",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"coredns"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-cp8nv",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "worker-2",
+          "ip": "10.0.0.32",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-kjd45",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-p622p",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-pb9nn",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "worker-1",
+          "ip": "10.0.0.31",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-twk8j",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "upgrade-health-check-jj4pq-492gx",
+          "status": "Completed",
+          "isReady": false,
+          "isFinished": true,
+          "restarts": 0,
+          "createdUs": 66000000,
+          "node": "worker-1",
+          "ip": "10.244.3.4",
+          "isRunning": false,
+          "owner": {"kind":"Job","name":"upgrade-health-check-jj4pq"}
+        }
+      ],
+      "services": [
+        {
+          "namespace": "default",
+          "name": "kubernetes",
+          "type": "ClusterIP",
+          "clusterIP": "10.96.0.1",
+          "ports": [443],
+          "portMappings": ["443/TCP → 6443"],
+          "selector": "",
+          "endpoints": [{"ip":"10.0.0.21","isReady":true},{"ip":"10.0.0.22","isReady":true},{"ip":"10.0.0.23","isReady":true}],
+          "rules": {
+            "cp-1": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "cp-2": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "cp-3": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "worker-1": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "worker-2": ["10.0.0.21","10.0.0.22","10.0.0.23"]
+          },
+          "expectedRules": {}
+        },
+        {
+          "namespace": "default",
+          "name": "shop",
+          "type": "NodePort",
+          "clusterIP": "10.99.225.238",
+          "ports": [80],
+          "portMappings": ["80/TCP → 80, node port 30080"],
+          "selector": "app=shop",
+          "endpoints": [{"ip":"10.244.4.3","isReady":true},{"ip":"10.244.3.3","isReady":true}],
+          "rules": {
+            "cp-1": ["10.244.4.3","10.244.3.3"],
+            "cp-2": ["10.244.4.3","10.244.3.3"],
+            "cp-3": ["10.244.4.3","10.244.3.3"],
+            "worker-1": ["10.244.4.3","10.244.3.3"],
+            "worker-2": ["10.244.4.3","10.244.3.3"]
+          },
+          "expectedRules": {}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-dns",
+          "type": "ClusterIP",
+          "clusterIP": "10.96.0.10",
+          "ports": [53,9153],
+          "portMappings": ["53/UDP → 53","53/TCP → 53","9153/TCP → 9153"],
+          "selector": "k8s-app=kube-dns",
+          "endpoints": [{"ip":"10.244.3.2","isReady":true},{"ip":"10.244.4.2","isReady":true}],
+          "rules": {
+            "cp-1": ["10.244.3.2","10.244.4.2"],
+            "cp-2": ["10.244.3.2","10.244.4.2"],
+            "cp-3": ["10.244.3.2","10.244.4.2"],
+            "worker-1": ["10.244.3.2","10.244.4.2"],
+            "worker-2": ["10.244.3.2","10.244.4.2"]
+          },
+          "expectedRules": {}
+        }
+      ],
+      "storage": [],
+      "requests": [
+        {"id":1,"atUs":64087642,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":2,"atUs":65089455,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":3,"atUs":66091117,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":4,"atUs":67092088,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":5,"atUs":68094079,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":6,"atUs":69095886,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":7,"atUs":70096782,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":8,"atUs":71098648,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":9,"atUs":72100392,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"}
+      ],
+      "hasPlaceholders": false,
+      "operations": [{"kind":"plan","host":"cp-1","startUs":66699555,"detail":"v1.36.3","endUs":69228803}],
+      "programs": []
+    },
+    "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+    "outputs": [
+      [
+        "cat > /root/web.yaml <<'END'\napiVersion: v1\nkind: Pod\nmetadata:\n  name: web-1\n  labels:\n    app: web\nspec:\n  nodeName: worker-1\n  hostNetwork: true\n  containers:\n  - name: nginx\n    image: nginx\n    volumeMounts:\n    - name: pages\n      mountPath: /usr/share/nginx/html\n  volumes:\n  - name: pages\n    hostPath:\n      path: /srv/www\n---\napiVersion: v1\nkind: Pod\nmetadata:\n  name: web-2\n  labels:\n    app: web\nspec:\n  nodeName: worker-2\n  hostNetwork: true\n  containers:\n  - name: nginx\n    image: nginx\n    volumeMounts:\n    - name: pages\n      mountPath: /usr/share/nginx/html\n  volumes:\n  - name: pages\n    hostPath:\n      path: /srv/www\nEND",
+        "\r"
+      ],
+      [
+        "for n in cp-{1,2,3} worker-{1,2}; do ssh $n 'sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list && apt-get update'; done",
+        "\rGet:1 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  InRelease [1227 B]\r",
+        "Get:2 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  Packages [2708 B]\r",
+        "Fetched 3935 B in 0s (7870 B/s)\r",
+        "Reading package lists...\r",
+        "Get:1 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  InRelease [1227 B]\r",
+        "Get:2 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  Packages [2708 B]\r",
+        "Fetched 3935 B in 0s (7870 B/s)\r",
+        "Reading package lists...\r",
+        "Get:1 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  InRelease [1227 B]\r",
+        "Get:2 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  Packages [2708 B]\r",
+        "Fetched 3935 B in 0s (7870 B/s)\r",
+        "Reading package lists...\r",
+        "Get:1 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  InRelease [1227 B]\r",
+        "Get:2 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  Packages [2708 B]\r",
+        "Fetched 3935 B in 0s (7870 B/s)\r",
+        "Reading package lists...\r",
+        "Get:1 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  InRelease [1227 B]\r",
+        "Get:2 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  Packages [2708 B]\r",
+        "Fetched 3935 B in 0s (7870 B/s)\r",
+        "Reading package lists...\r",
+        ""
+      ],
+      [
+        "ssh cp-1 'apt-mark unhold kubeadm && apt-get install -y kubeadm=1.36.3-1.1 && apt-mark hold kubeadm'",
+        "\rCanceled hold on kubeadm.\r",
+        "Reading package lists...\r",
+        "Building dependency tree...\r",
+        "Reading state information...\r",
+        "The following packages will be upgraded:\r",
+        "  kubeadm\r",
+        "1 upgraded, 0 newly installed, 0 to remove and 2 not upgraded.\r",
+        "Need to get 12.4 MB of archives.\r",
+        "After this operation, 0 B of additional disk space will be used.\r",
+        "Get:1 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  kubeadm 1.36.3-1.1 [12.4 MB]\r",
+        "Fetched 12.4 MB in 1s (12.4 MB/s)\r",
+        "(Reading database ... 28416 files and directories currently installed.)\r",
+        "Preparing to unpack .../kubeadm_1.36.3-1.1_amd64.deb ...\r",
+        "Unpacking kubeadm (1.36.3-1.1) over (1.35.7-1.1) ...\r",
+        "Setting up kubeadm (1.36.3-1.1) ...\r",
+        "kubeadm set on hold.\r",
+        ""
+      ],
+      [
+        "ssh cp-1 kubeadm upgrade plan",
+        "\r[preflight] Running pre-flight checks.\r",
+        "[upgrade/config] Reading configuration from the \"kubeadm-config\" ConfigMap in namespace \"kube-system\"...\r",
+        "[upgrade/config] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.\r",
+        "[upgrade] Running cluster health checks\r",
+        "[upgrade] Fetching available versions to upgrade to\r",
+        "[upgrade/versions] Cluster version: 1.35.7\r",
+        "[upgrade/versions] kubeadm version: v1.36.3\r",
+        "[upgrade/versions] Target version: v1.36.3\r",
+        "[upgrade/versions] Latest version in the v1.35 series: v1.35.7\r",
+        "\r",
+        "Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':\r",
+        "COMPONENT   NODE       CURRENT   TARGET\r",
+        "kubelet     cp-1       v1.35.7   v1.36.3\r",
+        "kubelet     cp-2       v1.35.7   v1.36.3\r",
+        "kubelet     cp-3       v1.35.7   v1.36.3\r",
+        "kubelet     worker-1   v1.35.7   v1.36.3\r",
+        "kubelet     worker-2   v1.35.7   v1.36.3\r",
+        "\r",
+        "Upgrade to the latest stable version:\r",
+        "\r",
+        "COMPONENT                 NODE      CURRENT   TARGET\r",
+        "kube-apiserver            cp-1      v1.35.7   v1.36.3\r",
+        "kube-apiserver            cp-2      v1.35.7   v1.36.3\r",
+        "kube-apiserver            cp-3      v1.35.7   v1.36.3\r",
+        "kube-controller-manager   cp-1      v1.35.7   v1.36.3\r",
+        "kube-controller-manager   cp-2      v1.35.7   v1.36.3\r",
+        "kube-controller-manager   cp-3      v1.35.7   v1.36.3\r",
+        "kube-scheduler            cp-1      v1.35.7   v1.36.3\r",
+        "kube-scheduler            cp-2      v1.35.7   v1.36.3\r",
+        "kube-scheduler            cp-3      v1.35.7   v1.36.3\r",
+        "kube-proxy                          1.35.7    v1.36.3\r",
+        "CoreDNS                             v1.14.2   v1.14.2\r",
+        "etcd                      cp-1      3.6.8-0   3.6.8-0\r",
+        "etcd                      cp-2      3.6.8-0   3.6.8-0\r",
+        "etcd                      cp-3      3.6.8-0   3.6.8-0\r",
+        "\r",
+        "You can now apply the upgrade by executing the following command:\r",
+        "\r",
+        "\tkubeadm upgrade apply v1.36.3\r",
+        "\r",
+        "_____________________________________________________________________\r",
+        "\r",
+        "\r",
+        "The table below shows the current state of component configs as understood by this version of kubeadm.\r",
+        "Configs that have a \"yes\" mark in the \"MANUAL UPGRADE REQUIRED\" column require manual config upgrade or\r",
+        "resetting to kubeadm defaults before a successful upgrade can be performed. The version to manually\r",
+        "upgrade to is denoted in the \"PREFERRED VERSION\" column.\r",
+        "\r",
+        "API GROUP                 CURRENT VERSION   PREFERRED VERSION   MANUAL UPGRADE REQUIRED\r",
+        "kubeproxy.config.k8s.io   v1alpha1          v1alpha1            no\r",
+        "kubelet.config.k8s.io     v1beta1           v1beta1             no\r",
+        "_____________________________________________________________________\r",
+        "\r",
+        ""
+      ]
+    ],
+    "keyMoment": {
+      "scene": {
+        "atUs": 69230000,
+        "machines": {
+          "2": {"pods":{"1":{"etcd":{"commitIndex":628,"appliedIndex":628,"revision":568}}}},
+          "3": {"pods":{"1":{"etcd":{"commitIndex":628,"appliedIndex":628,"revision":568}}}},
+          "4": {"pods":{"1":{"etcd":{"commitIndex":628,"appliedIndex":628,"revision":568}}}}
+        },
+        "cluster": {
+          "requests": [
+            {"id":1,"atUs":64087642,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+            {"id":2,"atUs":65089455,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+            {"id":3,"atUs":66091117,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+            {"id":4,"atUs":67092088,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+            {"id":5,"atUs":68094079,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+            {"id":6,"atUs":69095886,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"}
+          ]
+        }
+      },
+      "entries": [
+        {"atUs":64069999,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},"events":[]},
+        {
+          "atUs": 67000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [
+            {"subject":"Job/kube-system/upgrade-health-check-jj4pq","rank":4,"text":"Job kube-system/upgrade-health-check-jj4pq was created."},
+            {
+              "subject": "pod/kube-system/upgrade-health-check-jj4pq-492gx",
+              "rank": 1,
+              "text": "Pod kube-system/upgrade-health-check-jj4pq-492gx was created and assigned to worker-1.",
+              "pod": {"change":"created","count":1,"namespace":"kube-system","name":"upgrade-health-check-jj4pq-492gx","owner":"upgrade-health-check-jj4pq"}
+            }
+          ]
+        },
+        {
+          "atUs": 69000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [
+            {"subject":"outcome/Job/kube-system/upgrade-health-check-jj4pq","rank":2,"text":"Job kube-system/upgrade-health-check-jj4pq completed: 1 pod succeeded."},
+            {"subject":"pod/kube-system/upgrade-health-check-jj4pq-492gx","rank":0,"text":"Pod kube-system/upgrade-health-check-jj4pq-492gx completed."}
+          ]
+        }
+      ],
+      "inputs": [
+        {
+          "atUs": 64070000,
+          "input": {
+            "type": "type",
+            "terminal": "workstation",
+            "text": "for n in cp-{1,2,3} worker-{1,2}; do ssh $n 'sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list && apt-get update'; done\r"
+          },
+          "isAtPrompt": true
+        },
+        {
+          "atUs": 66087079,
+          "input": {"type":"type","terminal":"workstation","text":"ssh cp-1 'apt-mark unhold kubeadm && apt-get install -y kubeadm=1.36.3-1.1 && apt-mark hold kubeadm'\r"},
+          "isAtPrompt": true
+        },
+        {"atUs":66698408,"input":{"type":"type","terminal":"workstation","text":"ssh cp-1 kubeadm upgrade plan\r"},"isAtPrompt":true}
+      ]
+    }
+  }
+apply:
+  {
+    "atUs": 130850000,
+    "machines": [
+      {"name":"workstation","address":"10.0.0.5","role":"workstation","isOn":true,"units":[{"name":"traffic","state":"active","isFrozen":false,"pid":338}],"pods":[]},
+      {
+        "name": "lb",
+        "address": "10.0.0.10",
+        "role": "balancer",
+        "isOn": true,
+        "units": [
+          {
+            "name": "haproxy",
+            "state": "active",
+            "isFrozen": false,
+            "pid": 369,
+            "balancer": {"servers":[{"name":"cp-1","isUp":true},{"name":"cp-2","isUp":true},{"name":"cp-3","isUp":true}]}
+          }
+        ],
+        "pods": []
+      },
+      {
+        "name": "cp-1",
+        "address": "10.0.0.21",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":327}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":378,"apiserver":{"isReady":true,"watches":6}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 374,
+            "etcd": {
+              "memberId": "6cbdd801d2c800d9",
+              "role": "follower",
+              "term": 3,
+              "commitIndex": 889,
+              "appliedIndex": 889,
+              "revision": 781,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "fba3f9d21c819624"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":381,"manager":{"isLeader":false}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":384,"scheduler":{"isLeader":false}}
+        ]
+      },
+      {
+        "name": "cp-2",
+        "address": "10.0.0.22",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":402}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":414,"apiserver":{"isReady":true,"watches":54}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 413,
+            "etcd": {
+              "memberId": "74538ef5dc383e39",
+              "role": "follower",
+              "term": 3,
+              "commitIndex": 889,
+              "appliedIndex": 889,
+              "revision": 781,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "fba3f9d21c819624"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":412,"manager":{"isLeader":true}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":411,"scheduler":{"isLeader":false}}
+        ]
+      },
+      {
+        "name": "cp-3",
+        "address": "10.0.0.23",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":353}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":365,"apiserver":{"isReady":true,"watches":11}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 364,
+            "etcd": {
+              "memberId": "fba3f9d21c819624",
+              "role": "leader",
+              "term": 3,
+              "commitIndex": 889,
+              "appliedIndex": 889,
+              "revision": 781,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "fba3f9d21c819624"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":362,"manager":{"isLeader":false}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":363,"scheduler":{"isLeader":true}}
+        ]
+      },
+      {
+        "name": "worker-1",
+        "address": "10.0.0.31",
+        "role": "worker",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":345}],
+        "pods": [],
+        "application": {"isAnswering":false},
+        "userPods": [{"name":"shop","count":1}],
+        "guests": [{"name":"shop","count":1}]
+      },
+      {
+        "name": "worker-2",
+        "address": "10.0.0.32",
+        "role": "worker",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":381}],
+        "pods": [],
+        "application": {"isAnswering":false},
+        "userPods": [{"name":"shop","count":1}],
+        "guests": [{"name":"shop","count":1}]
+      }
+    ],
+    "links": [],
+    "cluster": {
+      "components": [
+        {"host":"lb","name":"haproxy","status":"running"},
+        {"host":"cp-1","name":"kube-apiserver","status":"running","version":"v1.36.3"},
+        {"host":"cp-1","name":"etcd","status":"running","role":"follower"},
+        {"host":"cp-1","name":"kube-controller-manager","status":"running","role":"standby","version":"v1.36.3"},
+        {"host":"cp-1","name":"kube-scheduler","status":"running","role":"standby","version":"v1.36.3"},
+        {"host":"cp-1","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"cp-1","name":"containerd","status":"running"},
+        {"host":"cp-1","name":"kube-proxy","status":"running","version":"v1.35.7"},
+        {"host":"cp-2","name":"kube-apiserver","status":"running","version":"v1.35.7"},
+        {"host":"cp-2","name":"etcd","status":"running","role":"follower"},
+        {"host":"cp-2","name":"kube-controller-manager","status":"running","role":"leader","version":"v1.35.7"},
+        {"host":"cp-2","name":"kube-scheduler","status":"running","role":"standby","version":"v1.35.7"},
+        {"host":"cp-2","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"cp-2","name":"containerd","status":"running"},
+        {"host":"cp-2","name":"kube-proxy","status":"running","version":"v1.35.7"},
+        {"host":"cp-3","name":"kube-apiserver","status":"running","version":"v1.35.7"},
+        {"host":"cp-3","name":"etcd","status":"running","role":"leader"},
+        {"host":"cp-3","name":"kube-controller-manager","status":"running","role":"standby","version":"v1.35.7"},
+        {"host":"cp-3","name":"kube-scheduler","status":"running","role":"leader","version":"v1.35.7"},
+        {"host":"cp-3","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"cp-3","name":"containerd","status":"running"},
+        {"host":"cp-3","name":"kube-proxy","status":"running","version":"v1.35.7"},
+        {"host":"worker-1","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"worker-1","name":"containerd","status":"running"},
+        {"host":"worker-1","name":"kube-proxy","status":"running","version":"v1.35.7"},
+        {"host":"worker-2","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"worker-2","name":"containerd","status":"running"},
+        {"host":"worker-2","name":"kube-proxy","status":"running","version":"v1.35.7"}
+      ],
+      "connections": [
+        {"from":{"host":"workstation","name":"kubectl"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-1","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-controller-manager"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-scheduler"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kubelet"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-2","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-controller-manager"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-scheduler"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kubelet"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-controller-manager"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-scheduler"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kubelet"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kubelet"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kubelet"},"to":{"host":"cp-1","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kubelet"},"to":{"host":"cp-2","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kubelet"},"to":{"host":"cp-3","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kubelet"},"to":{"host":"worker-1","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-2","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
+      ],
+      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "nodes": [
+        {
+          "name": "cp-1",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":650,"allocatable":2000},
+          "memory": {"requested":104857600,"allocatable":4019286016},
+          "podCIDR": "10.244.0.0/24"
+        },
+        {
+          "name": "cp-2",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":650,"allocatable":2000},
+          "memory": {"requested":104857600,"allocatable":4019286016},
+          "podCIDR": "10.244.1.0/24"
+        },
+        {
+          "name": "cp-3",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":650,"allocatable":2000},
+          "memory": {"requested":104857600,"allocatable":4019286016},
+          "podCIDR": "10.244.2.0/24"
+        },
+        {
+          "name": "worker-1",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": [],
+          "cpu": {"requested":100,"allocatable":2000},
+          "memory": {"requested":73400320,"allocatable":4019286016},
+          "podCIDR": "10.244.3.0/24"
+        },
+        {
+          "name": "worker-2",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": [],
+          "cpu": {"requested":100,"allocatable":2000},
+          "memory": {"requested":73400320,"allocatable":4019286016},
+          "podCIDR": "10.244.4.0/24"
+        }
+      ],
+      "workloads": [
+        {
+          "kind": "Deployment",
+          "namespace": "default",
+          "name": "shop",
+          "desired": 2,
+          "ready": 2,
+          "updated": 2,
+          "replicaSets": [{"name":"shop-856f54998d","desired":2,"current":2,"ready":2}]
+        },
+        {
+          "kind": "Deployment",
+          "namespace": "kube-system",
+          "name": "coredns",
+          "desired": 2,
+          "ready": 2,
+          "updated": 2,
+          "replicaSets": [{"name":"coredns-5f666556b4","desired":2,"current":2,"ready":2}]
+        },
+        {"kind":"DaemonSet","namespace":"kube-system","name":"kube-proxy","desired":5,"ready":5,"replicaSets":[]},
+        {"kind":"Job","namespace":"kube-system","name":"upgrade-health-check-5j8fd","ready":0,"job":{"succeeded":1,"completions":1,"isComplete":true},"replicaSets":[]},
+        {"kind":"Job","namespace":"kube-system","name":"upgrade-health-check-jj4pq","ready":0,"job":{"succeeded":1,"completions":1,"isComplete":true},"replicaSets":[]}
+      ],
+      "pods": [
+        {
+          "namespace": "default",
+          "name": "shop-856f54998d-bdnqg",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 26000000,
+          "node": "worker-2",
+          "ip": "10.244.4.3",
+          "replicaSet": "shop-856f54998d",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"shop"}
+        },
+        {
+          "namespace": "default",
+          "name": "shop-856f54998d-jkd9h",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 27000000,
+          "node": "worker-1",
+          "ip": "10.244.3.3",
+          "replicaSet": "shop-856f54998d",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"shop"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "coredns-5f666556b4-c4ps6",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "worker-1",
+          "ip": "10.244.3.2",
+          "replicaSet": "coredns-5f666556b4",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"coredns"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "coredns-5f666556b4-w7zqq",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "worker-2",
+          "ip": "10.244.4.2",
+          "replicaSet": "coredns-5f666556b4",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"coredns"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 85000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-1",
+          "status": "Running",
+          "isReady": false,
+          "restarts": 0,
+          "createdUs": 126000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "message": "ContainersNotReady: containers with unready status: [kube-apiserver]",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-1",
+          "status": "Running",
+          "isReady": false,
+          "restarts": 0,
+          "createdUs": 126000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "message": "ContainersNotReady: containers with unready status: [kube-controller-manager]",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-cp8nv",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "worker-2",
+          "ip": "10.0.0.32",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-kjd45",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-p622p",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-pb9nn",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "worker-1",
+          "ip": "10.0.0.31",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-twk8j",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-1",
+          "status": "Running",
+          "isReady": false,
+          "restarts": 0,
+          "createdUs": 127000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "message": "ContainersNotReady: containers with unready status: [kube-scheduler]",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "upgrade-health-check-5j8fd-nnt2m",
+          "status": "Completed",
+          "isReady": false,
+          "isFinished": true,
+          "restarts": 0,
+          "createdUs": 72000000,
+          "node": "worker-1",
+          "ip": "10.244.3.5",
+          "isRunning": false,
+          "owner": {"kind":"Job","name":"upgrade-health-check-5j8fd"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "upgrade-health-check-jj4pq-492gx",
+          "status": "Completed",
+          "isReady": false,
+          "isFinished": true,
+          "restarts": 0,
+          "createdUs": 66000000,
+          "node": "worker-1",
+          "ip": "10.244.3.4",
+          "isRunning": false,
+          "owner": {"kind":"Job","name":"upgrade-health-check-jj4pq"}
+        }
+      ],
+      "services": [
+        {
+          "namespace": "default",
+          "name": "kubernetes",
+          "type": "ClusterIP",
+          "clusterIP": "10.96.0.1",
+          "ports": [443],
+          "portMappings": ["443/TCP → 6443"],
+          "selector": "",
+          "endpoints": [{"ip":"10.0.0.21","isReady":true},{"ip":"10.0.0.22","isReady":true},{"ip":"10.0.0.23","isReady":true}],
+          "rules": {
+            "cp-1": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "cp-2": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "cp-3": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "worker-1": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "worker-2": ["10.0.0.21","10.0.0.22","10.0.0.23"]
+          },
+          "expectedRules": {}
+        },
+        {
+          "namespace": "default",
+          "name": "shop",
+          "type": "NodePort",
+          "clusterIP": "10.99.225.238",
+          "ports": [80],
+          "portMappings": ["80/TCP → 80, node port 30080"],
+          "selector": "app=shop",
+          "endpoints": [{"ip":"10.244.4.3","isReady":true},{"ip":"10.244.3.3","isReady":true}],
+          "rules": {
+            "cp-1": ["10.244.4.3","10.244.3.3"],
+            "cp-2": ["10.244.4.3","10.244.3.3"],
+            "cp-3": ["10.244.4.3","10.244.3.3"],
+            "worker-1": ["10.244.4.3","10.244.3.3"],
+            "worker-2": ["10.244.4.3","10.244.3.3"]
+          },
+          "expectedRules": {}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-dns",
+          "type": "ClusterIP",
+          "clusterIP": "10.96.0.10",
+          "ports": [53,9153],
+          "portMappings": ["53/UDP → 53","53/TCP → 53","9153/TCP → 9153"],
+          "selector": "k8s-app=kube-dns",
+          "endpoints": [{"ip":"10.244.3.2","isReady":true},{"ip":"10.244.4.2","isReady":true}],
+          "rules": {
+            "cp-1": ["10.244.3.2","10.244.4.2"],
+            "cp-2": ["10.244.3.2","10.244.4.2"],
+            "cp-3": ["10.244.3.2","10.244.4.2"],
+            "worker-1": ["10.244.3.2","10.244.4.2"],
+            "worker-2": ["10.244.3.2","10.244.4.2"]
+          },
+          "expectedRules": {}
+        }
+      ],
+      "storage": [],
+      "requests": [
+        {"id":28,"atUs":91123365,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":29,"atUs":92124294,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":30,"atUs":93126159,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":31,"atUs":94127931,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":32,"atUs":95128812,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":33,"atUs":96130511,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":34,"atUs":97132372,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":35,"atUs":98133218,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":36,"atUs":99134167,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":37,"atUs":100135992,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":38,"atUs":101136875,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":39,"atUs":102138644,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":40,"atUs":103139578,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":41,"atUs":104141408,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":42,"atUs":105143235,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":43,"atUs":106144186,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":44,"atUs":107145957,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":45,"atUs":108147723,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":46,"atUs":109149732,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":47,"atUs":110150617,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":48,"atUs":111152571,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":49,"atUs":112154441,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":50,"atUs":113155363,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":51,"atUs":114157305,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":52,"atUs":115159113,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":53,"atUs":116160033,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":54,"atUs":117161000,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":55,"atUs":118162774,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":56,"atUs":119164602,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":57,"atUs":120165533,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":58,"atUs":121166430,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":59,"atUs":122167334,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":60,"atUs":123169021,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":61,"atUs":124169904,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":62,"atUs":125171683,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":63,"atUs":126173409,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":64,"atUs":127174318,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":65,"atUs":128176029,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":66,"atUs":129177903,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":67,"atUs":130178805,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"}
+      ],
+      "hasPlaceholders": false,
+      "operations": [
+        {"kind":"plan","host":"cp-1","startUs":66699555,"detail":"v1.36.3","endUs":69228803},
+        {"kind":"manifest","host":"cp-1","startUs":127670584,"endUs":127670584,"detail":"kube-scheduler"},
+        {"kind":"upgrade","host":"cp-1","startUs":72239697,"endUs":127841574}
+      ],
+      "programs": []
+    },
+    "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+    "outputs": [
+      [
+        "ssh cp-1 kubeadm upgrade diff v1.36.3",
+        "\r[upgrade/diff] Reading configuration from the \"kubeadm-config\" ConfigMap in namespace \"kube-system\"...\r",
+        "[upgrade/diff] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.\r",
+        "--- /etc/kubernetes/manifests/kube-apiserver.yaml\r",
+        "+++ new manifest\r",
+        "@@ -42 +42 @@\r",
+        "-    image: registry.k8s.io/kube-apiserver:v1.35.7\r",
+        "+    image: registry.k8s.io/kube-apiserver:v1.36.3\r",
+        "--- /etc/kubernetes/manifests/kube-controller-manager.yaml\r",
+        "+++ new manifest\r",
+        "@@ -30 +30 @@\r",
+        "-    image: registry.k8s.io/kube-controller-manager:v1.35.7\r",
+        "+    image: registry.k8s.io/kube-controller-manager:v1.36.3\r",
+        "--- /etc/kubernetes/manifests/kube-scheduler.yaml\r",
+        "+++ new manifest\r",
+        "@@ -18 +18 @@\r",
+        "-    image: registry.k8s.io/kube-scheduler:v1.35.7\r",
+        "+    image: registry.k8s.io/kube-scheduler:v1.36.3\r",
+        ""
+      ],
+      [
+        "ssh cp-1 kubeadm upgrade apply v1.36.3 --yes",
+        "\r[upgrade] Reading configuration from the \"kubeadm-config\" ConfigMap in namespace \"kube-system\"...\r",
+        "[upgrade] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.\r",
+        "[upgrade/preflight] Running preflight checks\r",
+        "[upgrade] Running cluster health checks\r",
+        "\t[WARNING ContainerRuntimeVersion]: You must update your container runtime to a version that supports the CRI method RuntimeConfig. Falling back to using cgroupDriver from kubelet config will be removed in 1.37. For more information, see https://git.k8s.io/enhancements/keps/sig-node/4033-group-driver-detection-over-cri\r",
+        "[upgrade/preflight] You have chosen to upgrade the cluster version to \"v1.36.3\"\r",
+        "[upgrade/versions] Cluster version: v1.35.7\r",
+        "[upgrade/versions] kubeadm version: v1.36.3\r",
+        "[upgrade/preflight] Pulling images required for setting up a Kubernetes cluster\r",
+        "[upgrade/preflight] This might take a minute or two, depending on the speed of your internet connection\r",
+        "[upgrade/preflight] You can also perform this action beforehand using 'kubeadm config images pull'\r",
+        "[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version \"v1.36.3\" (timeout: 5m0s)...\r",
+        "[upgrade/staticpods] Writing new Static Pod manifests to \"/etc/kubernetes/tmp/kubeadm-upgraded-manifests3896306457\"\r",
+        "[upgrade/staticpods] Preparing for \"etcd\" upgrade\r",
+        "[upgrade/staticpods] Renewing etcd-server certificate\r",
+        "[upgrade/staticpods] Renewing etcd-peer certificate\r",
+        "[upgrade/staticpods] Renewing etcd-healthcheck-client certificate\r",
+        "[upgrade/staticpods] Moving new manifest to \"/etc/kubernetes/manifests/etcd.yaml\" and backing up old manifest to \"/etc/kubernetes/tmp/kubeadm-backup-manifests-2026-11-02-08-01-17/etcd.yaml\"\r",
+        "[upgrade/staticpods] Waiting for the kubelet to restart the component\r",
+        "[upgrade/staticpods] This can take up to 5m0s\r",
+        "[apiclient] Found 3 Pods for label selector component=etcd\r",
+        "[upgrade/staticpods] Component \"etcd\" upgraded successfully!\r",
+        "[upgrade/etcd] Waiting for etcd to become available\r",
+        "[upgrade/staticpods] Preparing for \"kube-apiserver\" upgrade\r",
+        "[upgrade/staticpods] Renewing apiserver certificate\r",
+        "[upgrade/staticpods] Renewing apiserver-kubelet-client certificate\r",
+        "[upgrade/staticpods] Renewing front-proxy-client certificate\r",
+        "[upgrade/staticpods] Renewing apiserver-etcd-client certificate\r",
+        "[upgrade/staticpods] Moving new manifest to \"/etc/kubernetes/manifests/kube-apiserver.yaml\" and backing up old manifest to \"/etc/kubernetes/tmp/kubeadm-backup-manifests-2026-11-02-08-01-17/kube-apiserver.yaml\"\r",
+        "[upgrade/staticpods] Waiting for the kubelet to restart the component\r",
+        "[upgrade/staticpods] This can take up to 5m0s\r",
+        "[apiclient] Found 3 Pods for label selector component=kube-apiserver\r",
+        "[upgrade/staticpods] Component \"kube-apiserver\" upgraded successfully!\r",
+        "[upgrade/staticpods] Preparing for \"kube-controller-manager\" upgrade\r",
+        "[upgrade/staticpods] Renewing controller-manager.conf certificate\r",
+        "[upgrade/staticpods] Moving new manifest to \"/etc/kubernetes/manifests/kube-controller-manager.yaml\" and backing up old manifest to \"/etc/kubernetes/tmp/kubeadm-backup-manifests-2026-11-02-08-01-17/kube-controller-manager.yaml\"\r",
+        "[upgrade/staticpods] Waiting for the kubelet to restart the component\r",
+        "[upgrade/staticpods] This can take up to 5m0s\r",
+        "[apiclient] Found 3 Pods for label selector component=kube-controller-manager\r",
+        "[upgrade/staticpods] Component \"kube-controller-manager\" upgraded successfully!\r",
+        "[upgrade/staticpods] Preparing for \"kube-scheduler\" upgrade\r",
+        "[upgrade/staticpods] Renewing scheduler.conf certificate\r",
+        "[upgrade/staticpods] Moving new manifest to \"/etc/kubernetes/manifests/kube-scheduler.yaml\" and backing up old manifest to \"/etc/kubernetes/tmp/kubeadm-backup-manifests-2026-11-02-08-01-17/kube-scheduler.yaml\"\r",
+        "[upgrade/staticpods] Waiting for the kubelet to restart the component\r",
+        "[upgrade/staticpods] This can take up to 5m0s\r",
+        "[apiclient] Found 3 Pods for label selector component=kube-scheduler\r",
+        "[upgrade/staticpods] Component \"kube-scheduler\" upgraded successfully!\r",
+        "[upgrade/control-plane] The control plane instance for this node was successfully upgraded!\r",
+        "[upload-config] Storing the configuration used in ConfigMap \"kubeadm-config\" in the \"kube-system\" Namespace\r",
+        "[kubelet] Creating a ConfigMap \"kubelet-config\" in namespace kube-system with the configuration for the kubelets in the cluster\r",
+        "[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!\r",
+        "W1102 08:02:07.797926     370 postupgrade.go:105] Using temporary directory /etc/kubernetes/tmp/kubeadm-kubelet-config-2026-11-02-08-02-07 for kubelet config. To override it set the environment variable KUBEADM_UPGRADE_DRYRUN_DIR\r",
+        "[upgrade] Backing up kubelet config file to /etc/kubernetes/tmp/kubeadm-kubelet-config-2026-11-02-08-02-07/config.yaml\r",
+        "[patches] Applied patch of type \"application/strategic-merge-patch+json\" to target \"kubeletconfiguration\"\r",
+        "[kubelet-start] Writing kubelet configuration to file \"/var/lib/kubelet/config.yaml\"\r",
+        "[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!\r",
+        "[upgrade/bootstrap-token] Configuring bootstrap token and cluster-info RBAC rules\r",
+        "[bootstrap-token] Configured RBAC rules to allow Node Bootstrap tokens to get nodes\r",
+        "[bootstrap-token] Configured RBAC rules to allow Node Bootstrap tokens to post CSRs in order for nodes to get long term certificate credentials\r",
+        "[bootstrap-token] Configured RBAC rules to allow the csrapprover controller automatically approve CSRs from a Node Bootstrap Token\r",
+        "[bootstrap-token] Configured RBAC rules to allow certificate rotation for all node client certificates in the cluster\r",
+        "[bootstrap-token] Configured RBAC rules to allow the API server kubelet client certificate to access the kubelet API\r",
+        "[upgrade/addon] Skipping upgrade of addons because control plane instances [cp-2 cp-3] have not been upgraded\r",
+        "[upgrade/addon] Skipping upgrade of addons because control plane instances [cp-2 cp-3] have not been upgraded\r",
+        "\r",
+        "[upgrade] SUCCESS! A control plane node of your cluster was upgraded to \"v1.36.3\".\r",
+        "\r",
+        "[upgrade] Now please proceed with upgrading the rest of the nodes by following the right order.\r",
+        ""
+      ],
+      ["cut -d' ' -f2 traffic.log | sort | uniq -c","\r     84 ok\r",""]
+    ],
+    "keyMoment": {
+      "scene": {
+        "atUs": 127850000,
+        "machines": {
+          "2": {"pods":{"0":{"apiserver":{"watches":2}},"1":{"etcd":{"commitIndex":881,"appliedIndex":881,"revision":776}}}},
+          "3": {"pods":{"1":{"etcd":{"commitIndex":881,"appliedIndex":881,"revision":776}}}},
+          "4": {"pods":{"1":{"etcd":{"commitIndex":881,"appliedIndex":881,"revision":776}}}}
+        },
+        "cluster": {
+          "components": {"4":{"status":"starting","role":null}},
+          "connections": {"6":{"status":"idle"}},
+          "requests": {
+            "0": {"id":25,"atUs":88119646},
+            "1": {"id":26,"atUs":89120589,"target":"10.244.3.3"},
+            "2": {"id":27,"atUs":90121507},
+            "3": {"id":28,"atUs":91123365},
+            "4": {"id":29,"atUs":92124294},
+            "5": {"id":30,"atUs":93126159},
+            "6": {"id":31,"atUs":94127931},
+            "7": {"id":32,"atUs":95128812,"target":"10.244.4.3"},
+            "8": {"id":33,"atUs":96130511},
+            "9": {"id":34,"atUs":97132372},
+            "10": {"id":35,"atUs":98133218,"target":"10.244.3.3"},
+            "11": {"id":36,"atUs":99134167,"target":"10.244.4.3"},
+            "12": {"id":37,"atUs":100135992,"target":"10.244.3.3"},
+            "13": {"id":38,"atUs":101136875},
+            "14": {"id":39,"atUs":102138644},
+            "15": {"id":40,"atUs":103139578},
+            "16": {"id":41,"atUs":104141408},
+            "17": {"id":42,"atUs":105143235,"target":"10.244.3.3"},
+            "18": {"id":43,"atUs":106144186,"target":"10.244.4.3"},
+            "19": {"id":44,"atUs":107145957},
+            "20": {"id":45,"atUs":108147723},
+            "21": {"id":46,"atUs":109149732},
+            "22": {"id":47,"atUs":110150617},
+            "23": {"id":48,"atUs":111152571},
+            "24": {"id":49,"atUs":112154441},
+            "25": {"id":50,"atUs":113155363,"target":"10.244.4.3"},
+            "26": {"id":51,"atUs":114157305},
+            "27": {"id":52,"atUs":115159113,"target":"10.244.3.3"},
+            "28": {"id":53,"atUs":116160033},
+            "29": {"id":54,"atUs":117161000,"target":"10.244.4.3"},
+            "30": {"id":55,"atUs":118162774,"target":"10.244.4.3"},
+            "31": {"id":56,"atUs":119164602,"target":"10.244.3.3"},
+            "32": {"id":57,"atUs":120165533},
+            "33": {"id":58,"atUs":121166430,"target":"10.244.3.3"},
+            "34": {"id":59,"atUs":122167334},
+            "35": {"id":60,"atUs":123169021},
+            "36": {"id":61,"atUs":124169904},
+            "37": {"id":62,"atUs":125171683},
+            "38": {"id":63,"atUs":126173409},
+            "39": {"id":64,"atUs":127174318,"target":"10.244.4.3"}
+          }
+        }
+      },
+      "entries": [
+        {"atUs":72229999,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},"events":[]},
+        {
+          "atUs": 73000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [
+            {"subject":"Job/kube-system/upgrade-health-check-5j8fd","rank":4,"text":"Job kube-system/upgrade-health-check-5j8fd was created."},
+            {
+              "subject": "pod/kube-system/upgrade-health-check-5j8fd-nnt2m",
+              "rank": 1,
+              "text": "Pod kube-system/upgrade-health-check-5j8fd-nnt2m was created and assigned to worker-1.",
+              "pod": {"change":"created","count":1,"namespace":"kube-system","name":"upgrade-health-check-5j8fd-nnt2m","owner":"upgrade-health-check-5j8fd"}
+            }
+          ]
+        },
+        {
+          "atUs": 74000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [
+            {"subject":"outcome/Job/kube-system/upgrade-health-check-5j8fd","rank":2,"text":"Job kube-system/upgrade-health-check-5j8fd completed: 1 pod succeeded."},
+            {"subject":"pod/kube-system/upgrade-health-check-5j8fd-nnt2m","rank":0,"text":"Pod kube-system/upgrade-health-check-5j8fd-nnt2m completed."}
+          ]
+        },
+        {
+          "atUs": 78000000,
+          "health": {
+            "api": {"level":"partial","reason":"the etcd member on cp-1 isn’t listening on port 2379","subject":"cp-1/etcd"},
+            "app": {"name":"shop","isServed":true,"level":"up"}
+          },
+          "events": []
+        },
+        {
+          "atUs": 85000000,
+          "health": {
+            "api": {"level":"partial","reason":"the API server on cp-1 hasn’t reconnected to etcd","subject":"cp-1/kube-apiserver"},
+            "app": {"name":"shop","isServed":true,"level":"up"}
+          },
+          "events": [{"subject":"leader/etcd","rank":2,"text":"cp-3 was elected etcd leader for term 3.","label":"new etcd leader"}]
+        },
+        {"atUs":86000000,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},"events":[]},
+        {
+          "atUs": 87000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [
+            {"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 down: its API server is starting.","label":"cp-1 marked down"},
+            {"subject":"kube-apiserver on cp-1","rank":0,"text":"kube-apiserver on cp-1 is starting."}
+          ]
+        },
+        {
+          "atUs": 98000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"kube-controller-manager on cp-1","rank":2,"text":"kube-controller-manager on cp-1 exited and is waiting to be restarted."}]
+        },
+        {
+          "atUs": 99000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"kube-controller-manager on cp-1","rank":0,"text":"kube-controller-manager on cp-1 is running, but can’t use the API."}]
+        },
+        {
+          "atUs": 104000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [
+            {
+              "subject": "leader/kube-controller-manager",
+              "rank": 2,
+              "text": "kube-controller-manager on cp-2 acquired the Lease and is now the leader.",
+              "label": "new controller leader"
+            }
+          ]
+        },
+        {
+          "atUs": 118000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"kube-apiserver on cp-1","rank":0,"text":"kube-apiserver on cp-1 is running."}]
+        },
+        {
+          "atUs": 123000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up."}]
+        },
+        {
+          "atUs": 127000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"kube-controller-manager on cp-1","rank":0,"text":"kube-controller-manager on cp-1 is starting."}]
+        },
+        {
+          "atUs": 127841835,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [
+            {"subject":"kube-controller-manager on cp-1","rank":0,"text":"kube-controller-manager on cp-1 is running."},
+            {"subject":"kube-scheduler on cp-1","rank":0,"text":"kube-scheduler on cp-1 is starting."}
+          ]
+        }
+      ],
+      "inputs": [
+        {"atUs":72230000,"input":{"type":"type","terminal":"workstation","text":"ssh cp-1 kubeadm upgrade diff v1.36.3\r"},"isAtPrompt":true},
+        {"atUs":72238624,"input":{"type":"type","terminal":"workstation","text":"ssh cp-1 kubeadm upgrade apply v1.36.3 --yes\r"},"isAtPrompt":true},
+        {"atUs":127841835,"input":{"type":"type","terminal":"workstation","text":"cut -d' ' -f2 traffic.log | sort | uniq -c\r"},"isAtPrompt":true}
+      ]
+    }
+  }
+skew:
+  {
+    "atUs": 133860000,
+    "machines": [
+      {"name":"workstation","address":"10.0.0.5","role":"workstation","isOn":true,"units":[{"name":"traffic","state":"active","isFrozen":false,"pid":338}],"pods":[]},
+      {
+        "name": "lb",
+        "address": "10.0.0.10",
+        "role": "balancer",
+        "isOn": true,
+        "units": [
+          {
+            "name": "haproxy",
+            "state": "active",
+            "isFrozen": false,
+            "pid": 369,
+            "balancer": {"servers":[{"name":"cp-1","isUp":true},{"name":"cp-2","isUp":true},{"name":"cp-3","isUp":true}]}
+          }
+        ],
+        "pods": []
+      },
+      {
+        "name": "cp-1",
+        "address": "10.0.0.21",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":327}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":378,"apiserver":{"isReady":true,"watches":7}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 374,
+            "etcd": {
+              "memberId": "6cbdd801d2c800d9",
+              "role": "follower",
+              "term": 3,
+              "commitIndex": 905,
+              "appliedIndex": 905,
+              "revision": 794,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "fba3f9d21c819624"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":381,"manager":{"isLeader":false}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":384,"scheduler":{"isLeader":false}}
+        ]
+      },
+      {
+        "name": "cp-2",
+        "address": "10.0.0.22",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":402}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":414,"apiserver":{"isReady":true,"watches":54}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 413,
+            "etcd": {
+              "memberId": "74538ef5dc383e39",
+              "role": "follower",
+              "term": 3,
+              "commitIndex": 905,
+              "appliedIndex": 905,
+              "revision": 794,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "fba3f9d21c819624"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":412,"manager":{"isLeader":true}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":411,"scheduler":{"isLeader":false}}
+        ]
+      },
+      {
+        "name": "cp-3",
+        "address": "10.0.0.23",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":353}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":365,"apiserver":{"isReady":true,"watches":11}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 364,
+            "etcd": {
+              "memberId": "fba3f9d21c819624",
+              "role": "leader",
+              "term": 3,
+              "commitIndex": 905,
+              "appliedIndex": 905,
+              "revision": 794,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "fba3f9d21c819624"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":362,"manager":{"isLeader":false}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":363,"scheduler":{"isLeader":true}}
+        ]
+      },
+      {
+        "name": "worker-1",
+        "address": "10.0.0.31",
+        "role": "worker",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":345}],
+        "pods": [],
+        "application": {"isAnswering":false},
+        "userPods": [{"name":"shop","count":1}],
+        "guests": [{"name":"shop","count":1}]
+      },
+      {
+        "name": "worker-2",
+        "address": "10.0.0.32",
+        "role": "worker",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":381}],
+        "pods": [],
+        "application": {"isAnswering":false},
+        "userPods": [{"name":"shop","count":1}],
+        "guests": [{"name":"shop","count":1}]
+      }
+    ],
+    "links": [],
+    "cluster": {
+      "components": [
+        {"host":"lb","name":"haproxy","status":"running"},
+        {"host":"cp-1","name":"kube-apiserver","status":"running","version":"v1.36.3"},
+        {"host":"cp-1","name":"etcd","status":"running","role":"follower"},
+        {"host":"cp-1","name":"kube-controller-manager","status":"running","role":"standby","version":"v1.36.3"},
+        {"host":"cp-1","name":"kube-scheduler","status":"running","role":"standby","version":"v1.36.3"},
+        {"host":"cp-1","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"cp-1","name":"containerd","status":"running"},
+        {"host":"cp-1","name":"kube-proxy","status":"running","version":"v1.35.7"},
+        {"host":"cp-2","name":"kube-apiserver","status":"running","version":"v1.35.7"},
+        {"host":"cp-2","name":"etcd","status":"running","role":"follower"},
+        {"host":"cp-2","name":"kube-controller-manager","status":"running","role":"leader","version":"v1.35.7"},
+        {"host":"cp-2","name":"kube-scheduler","status":"running","role":"standby","version":"v1.35.7"},
+        {"host":"cp-2","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"cp-2","name":"containerd","status":"running"},
+        {"host":"cp-2","name":"kube-proxy","status":"running","version":"v1.35.7"},
+        {"host":"cp-3","name":"kube-apiserver","status":"running","version":"v1.35.7"},
+        {"host":"cp-3","name":"etcd","status":"running","role":"leader"},
+        {"host":"cp-3","name":"kube-controller-manager","status":"running","role":"standby","version":"v1.35.7"},
+        {"host":"cp-3","name":"kube-scheduler","status":"running","role":"leader","version":"v1.35.7"},
+        {"host":"cp-3","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"cp-3","name":"containerd","status":"running"},
+        {"host":"cp-3","name":"kube-proxy","status":"running","version":"v1.35.7"},
+        {"host":"worker-1","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"worker-1","name":"containerd","status":"running"},
+        {"host":"worker-1","name":"kube-proxy","status":"running","version":"v1.35.7"},
+        {"host":"worker-2","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"worker-2","name":"containerd","status":"running"},
+        {"host":"worker-2","name":"kube-proxy","status":"running","version":"v1.35.7"}
+      ],
+      "connections": [
+        {"from":{"host":"workstation","name":"kubectl"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-1","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-controller-manager"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-scheduler"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kubelet"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-2","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-controller-manager"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-scheduler"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kubelet"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-controller-manager"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-scheduler"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kubelet"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kubelet"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kubelet"},"to":{"host":"cp-1","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kubelet"},"to":{"host":"cp-2","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kubelet"},"to":{"host":"cp-3","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kubelet"},"to":{"host":"worker-1","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-2","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
+      ],
+      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "nodes": [
+        {
+          "name": "cp-1",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":650,"allocatable":2000},
+          "memory": {"requested":104857600,"allocatable":4019286016},
+          "podCIDR": "10.244.0.0/24"
+        },
+        {
+          "name": "cp-2",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":650,"allocatable":2000},
+          "memory": {"requested":104857600,"allocatable":4019286016},
+          "podCIDR": "10.244.1.0/24"
+        },
+        {
+          "name": "cp-3",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":650,"allocatable":2000},
+          "memory": {"requested":104857600,"allocatable":4019286016},
+          "podCIDR": "10.244.2.0/24"
+        },
+        {
+          "name": "worker-1",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": [],
+          "cpu": {"requested":100,"allocatable":2000},
+          "memory": {"requested":73400320,"allocatable":4019286016},
+          "podCIDR": "10.244.3.0/24"
+        },
+        {
+          "name": "worker-2",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": [],
+          "cpu": {"requested":100,"allocatable":2000},
+          "memory": {"requested":73400320,"allocatable":4019286016},
+          "podCIDR": "10.244.4.0/24"
+        }
+      ],
+      "workloads": [
+        {
+          "kind": "Deployment",
+          "namespace": "default",
+          "name": "shop",
+          "desired": 2,
+          "ready": 2,
+          "updated": 2,
+          "replicaSets": [{"name":"shop-856f54998d","desired":2,"current":2,"ready":2}]
+        },
+        {
+          "kind": "Deployment",
+          "namespace": "kube-system",
+          "name": "coredns",
+          "desired": 2,
+          "ready": 2,
+          "updated": 2,
+          "replicaSets": [{"name":"coredns-5f666556b4","desired":2,"current":2,"ready":2}]
+        },
+        {"kind":"DaemonSet","namespace":"kube-system","name":"kube-proxy","desired":5,"ready":5,"replicaSets":[]},
+        {"kind":"Job","namespace":"kube-system","name":"upgrade-health-check-5j8fd","ready":0,"job":{"succeeded":1,"completions":1,"isComplete":true},"replicaSets":[]}
+      ],
+      "pods": [
+        {
+          "namespace": "default",
+          "name": "shop-856f54998d-bdnqg",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 26000000,
+          "node": "worker-2",
+          "ip": "10.244.4.3",
+          "replicaSet": "shop-856f54998d",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"shop"}
+        },
+        {
+          "namespace": "default",
+          "name": "shop-856f54998d-jkd9h",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 27000000,
+          "node": "worker-1",
+          "ip": "10.244.3.3",
+          "replicaSet": "shop-856f54998d",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"shop"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "coredns-5f666556b4-c4ps6",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "worker-1",
+          "ip": "10.244.3.2",
+          "replicaSet": "coredns-5f666556b4",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"coredns"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "coredns-5f666556b4-w7zqq",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "worker-2",
+          "ip": "10.244.4.2",
+          "replicaSet": "coredns-5f666556b4",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"coredns"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 85000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-1",
+          "status": "Running",
+          "isReady": false,
+          "restarts": 0,
+          "createdUs": 126000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "message": "ContainersNotReady: containers with unready status: [kube-apiserver]",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-1",
+          "status": "Running",
+          "isReady": false,
+          "restarts": 0,
+          "createdUs": 126000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "message": "ContainersNotReady: containers with unready status: [kube-controller-manager]",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-cp8nv",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "worker-2",
+          "ip": "10.0.0.32",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-kjd45",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-p622p",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-pb9nn",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "worker-1",
+          "ip": "10.0.0.31",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-twk8j",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-1",
+          "status": "Running",
+          "isReady": false,
+          "restarts": 0,
+          "createdUs": 127000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "message": "ContainersNotReady: containers with unready status: [kube-scheduler]",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 3000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "upgrade-health-check-5j8fd-nnt2m",
+          "status": "Completed",
+          "isReady": false,
+          "isFinished": true,
+          "restarts": 0,
+          "createdUs": 72000000,
+          "node": "worker-1",
+          "ip": "10.244.3.5",
+          "isRunning": false,
+          "owner": {"kind":"Job","name":"upgrade-health-check-5j8fd"}
+        }
+      ],
+      "services": [
+        {
+          "namespace": "default",
+          "name": "kubernetes",
+          "type": "ClusterIP",
+          "clusterIP": "10.96.0.1",
+          "ports": [443],
+          "portMappings": ["443/TCP → 6443"],
+          "selector": "",
+          "endpoints": [{"ip":"10.0.0.21","isReady":true},{"ip":"10.0.0.22","isReady":true},{"ip":"10.0.0.23","isReady":true}],
+          "rules": {
+            "cp-1": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "cp-2": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "cp-3": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "worker-1": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "worker-2": ["10.0.0.21","10.0.0.22","10.0.0.23"]
+          },
+          "expectedRules": {}
+        },
+        {
+          "namespace": "default",
+          "name": "shop",
+          "type": "NodePort",
+          "clusterIP": "10.99.225.238",
+          "ports": [80],
+          "portMappings": ["80/TCP → 80, node port 30080"],
+          "selector": "app=shop",
+          "endpoints": [{"ip":"10.244.4.3","isReady":true},{"ip":"10.244.3.3","isReady":true}],
+          "rules": {
+            "cp-1": ["10.244.4.3","10.244.3.3"],
+            "cp-2": ["10.244.4.3","10.244.3.3"],
+            "cp-3": ["10.244.4.3","10.244.3.3"],
+            "worker-1": ["10.244.4.3","10.244.3.3"],
+            "worker-2": ["10.244.4.3","10.244.3.3"]
+          },
+          "expectedRules": {}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-dns",
+          "type": "ClusterIP",
+          "clusterIP": "10.96.0.10",
+          "ports": [53,9153],
+          "portMappings": ["53/UDP → 53","53/TCP → 53","9153/TCP → 9153"],
+          "selector": "k8s-app=kube-dns",
+          "endpoints": [{"ip":"10.244.3.2","isReady":true},{"ip":"10.244.4.2","isReady":true}],
+          "rules": {
+            "cp-1": ["10.244.3.2","10.244.4.2"],
+            "cp-2": ["10.244.3.2","10.244.4.2"],
+            "cp-3": ["10.244.3.2","10.244.4.2"],
+            "worker-1": ["10.244.3.2","10.244.4.2"],
+            "worker-2": ["10.244.3.2","10.244.4.2"]
+          },
+          "expectedRules": {}
+        }
+      ],
+      "storage": [],
+      "requests": [
+        {"id":31,"atUs":94127931,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":32,"atUs":95128812,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":33,"atUs":96130511,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":34,"atUs":97132372,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":35,"atUs":98133218,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":36,"atUs":99134167,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":37,"atUs":100135992,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":38,"atUs":101136875,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":39,"atUs":102138644,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":40,"atUs":103139578,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":41,"atUs":104141408,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":42,"atUs":105143235,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":43,"atUs":106144186,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":44,"atUs":107145957,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":45,"atUs":108147723,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":46,"atUs":109149732,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":47,"atUs":110150617,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":48,"atUs":111152571,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":49,"atUs":112154441,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":50,"atUs":113155363,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":51,"atUs":114157305,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":52,"atUs":115159113,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":53,"atUs":116160033,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":54,"atUs":117161000,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":55,"atUs":118162774,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":56,"atUs":119164602,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":57,"atUs":120165533,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":58,"atUs":121166430,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":59,"atUs":122167334,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":60,"atUs":123169021,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":61,"atUs":124169904,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":62,"atUs":125171683,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":63,"atUs":126173409,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":64,"atUs":127174318,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":65,"atUs":128176029,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":66,"atUs":129177903,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":67,"atUs":130178805,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":68,"atUs":131179728,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":69,"atUs":132181683,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":70,"atUs":133182621,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"}
+      ],
+      "hasPlaceholders": false,
+      "operations": [
+        {"kind":"plan","host":"cp-1","startUs":66699555,"detail":"v1.36.3","endUs":69228803},
+        {"kind":"manifest","host":"cp-1","startUs":127670584,"endUs":127670584,"detail":"kube-scheduler"},
+        {"kind":"upgrade","host":"cp-1","startUs":72239697,"endUs":127841574}
+      ],
+      "apiRequest": {
+        "request": "list pods",
+        "status": 200,
+        "statusText": "OK",
+        "isWaiting": false,
+        "stages": [
+          {"stage":"authentication","outcome":"passed","detail":"You are kubernetes-admin"},
+          {"stage":"authorization","outcome":"passed","detail":"Allowed by role cluster-admin"},
+          {"stage":"mutating-admission","outcome":"skipped","detail":"Skipped for reads"},
+          {"stage":"validation","outcome":"skipped","detail":"Skipped for reads"},
+          {"stage":"validating-admission","outcome":"skipped","detail":"Skipped for reads"},
+          {"stage":"etcd","outcome":"passed","detail":"Watch cache, in sync with etcd"}
+        ],
+        "credential": "client certificate",
+        "atUs": 130853071,
+        "earlier": [{"request":"list nodes","status":200,"statusText":"OK","isWaiting":false,"atUs":130851619,"stages":[]}]
+      },
+      "programs": []
+    },
+    "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+    "outputs": [
+      [
+        "kubectl get nodes",
+        "\rNAME       STATUS   ROLES           AGE    VERSION\r",
+        "cp-1       Ready    control-plane   2m8s   v1.35.7\r",
+        "cp-2       Ready    control-plane   2m7s   v1.35.7\r",
+        "cp-3       Ready    control-plane   2m8s   v1.35.7\r",
+        "worker-1   Ready    <none>          2m8s   v1.35.7\r",
+        "worker-2   Ready    <none>          2m8s   v1.35.7\r",
+        ""
+      ],
+      [
+        "kubectl get pods -n kube-system -l component=kube-apiserver -o custom-columns=NAME:.metadata.name,IMAGE:.spec.containers[0].image",
+        "\rNAME                  IMAGE\r",
+        "kube-apiserver-cp-1   registry.k8s.io/kube-apiserver:v1.36.3\r",
+        "kube-apiserver-cp-2   registry.k8s.io/kube-apiserver:v1.35.7\r",
+        "kube-apiserver-cp-3   registry.k8s.io/kube-apiserver:v1.35.7\r",
+        ""
+      ]
+    ],
+    "keyMoment": {
+      "scene": {
+        "atUs": 130860000,
+        "machines": {
+          "2": {"pods":{"0":{"apiserver":{"watches":6}},"1":{"etcd":{"commitIndex":889,"appliedIndex":889,"revision":781}}}},
+          "3": {"pods":{"1":{"etcd":{"commitIndex":889,"appliedIndex":889,"revision":781}}}},
+          "4": {"pods":{"1":{"etcd":{"commitIndex":889,"appliedIndex":889,"revision":781}}}}
+        },
+        "cluster": {
+          "workloads": [
+            {
+              "kind": "Deployment",
+              "namespace": "default",
+              "name": "shop",
+              "desired": 2,
+              "ready": 2,
+              "updated": 2,
+              "replicaSets": [{"name":"shop-856f54998d","desired":2,"current":2,"ready":2}]
+            },
+            {
+              "kind": "Deployment",
+              "namespace": "kube-system",
+              "name": "coredns",
+              "desired": 2,
+              "ready": 2,
+              "updated": 2,
+              "replicaSets": [{"name":"coredns-5f666556b4","desired":2,"current":2,"ready":2}]
+            },
+            {"kind":"DaemonSet","namespace":"kube-system","name":"kube-proxy","desired":5,"ready":5,"replicaSets":[]},
+            {"kind":"Job","namespace":"kube-system","name":"upgrade-health-check-5j8fd","ready":0,"job":{"succeeded":1,"completions":1,"isComplete":true},"replicaSets":[]},
+            {"kind":"Job","namespace":"kube-system","name":"upgrade-health-check-jj4pq","ready":0,"job":{"succeeded":1,"completions":1,"isComplete":true},"replicaSets":[]}
+          ],
+          "pods": [
+            {
+              "namespace": "default",
+              "name": "shop-856f54998d-bdnqg",
+              "status": "Running",
+              "isReady": true,
+              "restarts": 0,
+              "createdUs": 26000000,
+              "node": "worker-2",
+              "ip": "10.244.4.3",
+              "replicaSet": "shop-856f54998d",
+              "isRunning": true,
+              "owner": {"kind":"Deployment","name":"shop"}
+            },
+            {
+              "namespace": "default",
+              "name": "shop-856f54998d-jkd9h",
+              "status": "Running",
+              "isReady": true,
+              "restarts": 0,
+              "createdUs": 27000000,
+              "node": "worker-1",
+              "ip": "10.244.3.3",
+              "replicaSet": "shop-856f54998d",
+              "isRunning": true,
+              "owner": {"kind":"Deployment","name":"shop"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "coredns-5f666556b4-c4ps6",
+              "status": "Running",
+              "isReady": true,
+              "restarts": 0,
+              "createdUs": 6000000,
+              "node": "worker-1",
+              "ip": "10.244.3.2",
+              "replicaSet": "coredns-5f666556b4",
+              "isRunning": true,
+              "owner": {"kind":"Deployment","name":"coredns"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "coredns-5f666556b4-w7zqq",
+              "status": "Running",
+              "isReady": true,
+              "restarts": 0,
+              "createdUs": 6000000,
+              "node": "worker-2",
+              "ip": "10.244.4.2",
+              "replicaSet": "coredns-5f666556b4",
+              "isRunning": true,
+              "owner": {"kind":"Deployment","name":"coredns"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "etcd-cp-1",
+              "status": "Running",
+              "isReady": true,
+              "restarts": 0,
+              "createdUs": 85000000,
+              "node": "cp-1",
+              "ip": "10.0.0.21",
+              "isRunning": true,
+              "owner": {"kind":"Node","name":"cp-1"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "etcd-cp-2",
+              "status": "Running",
+              "isReady": true,
+              "restarts": 0,
+              "createdUs": 3000000,
+              "node": "cp-2",
+              "ip": "10.0.0.22",
+              "isRunning": true,
+              "owner": {"kind":"Node","name":"cp-2"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "etcd-cp-3",
+              "status": "Running",
+              "isReady": true,
+              "restarts": 0,
+              "createdUs": 3000000,
+              "node": "cp-3",
+              "ip": "10.0.0.23",
+              "isRunning": true,
+              "owner": {"kind":"Node","name":"cp-3"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "kube-apiserver-cp-1",
+              "status": "Running",
+              "isReady": false,
+              "restarts": 0,
+              "createdUs": 126000000,
+              "node": "cp-1",
+              "ip": "10.0.0.21",
+              "message": "ContainersNotReady: containers with unready status: [kube-apiserver]",
+              "isRunning": true,
+              "owner": {"kind":"Node","name":"cp-1"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "kube-apiserver-cp-2",
+              "status": "Running",
+              "isReady": true,
+              "restarts": 0,
+              "createdUs": 3000000,
+              "node": "cp-2",
+              "ip": "10.0.0.22",
+              "isRunning": true,
+              "owner": {"kind":"Node","name":"cp-2"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "kube-apiserver-cp-3",
+              "status": "Running",
+              "isReady": true,
+              "restarts": 0,
+              "createdUs": 3000000,
+              "node": "cp-3",
+              "ip": "10.0.0.23",
+              "isRunning": true,
+              "owner": {"kind":"Node","name":"cp-3"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "kube-controller-manager-cp-1",
+              "status": "Running",
+              "isReady": false,
+              "restarts": 0,
+              "createdUs": 126000000,
+              "node": "cp-1",
+              "ip": "10.0.0.21",
+              "message": "ContainersNotReady: containers with unready status: [kube-controller-manager]",
+              "isRunning": true,
+              "owner": {"kind":"Node","name":"cp-1"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "kube-controller-manager-cp-2",
+              "status": "Running",
+              "isReady": true,
+              "restarts": 0,
+              "createdUs": 3000000,
+              "node": "cp-2",
+              "ip": "10.0.0.22",
+              "isRunning": true,
+              "owner": {"kind":"Node","name":"cp-2"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "kube-controller-manager-cp-3",
+              "status": "Running",
+              "isReady": true,
+              "restarts": 0,
+              "createdUs": 3000000,
+              "node": "cp-3",
+              "ip": "10.0.0.23",
+              "isRunning": true,
+              "owner": {"kind":"Node","name":"cp-3"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "kube-proxy-cp8nv",
+              "status": "Running",
+              "isReady": true,
+              "restarts": 0,
+              "createdUs": 6000000,
+              "node": "worker-2",
+              "ip": "10.0.0.32",
+              "isRunning": true,
+              "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "kube-proxy-kjd45",
+              "status": "Running",
+              "isReady": true,
+              "restarts": 0,
+              "createdUs": 6000000,
+              "node": "cp-2",
+              "ip": "10.0.0.22",
+              "isRunning": true,
+              "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "kube-proxy-p622p",
+              "status": "Running",
+              "isReady": true,
+              "restarts": 0,
+              "createdUs": 6000000,
+              "node": "cp-1",
+              "ip": "10.0.0.21",
+              "isRunning": true,
+              "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "kube-proxy-pb9nn",
+              "status": "Running",
+              "isReady": true,
+              "restarts": 0,
+              "createdUs": 6000000,
+              "node": "worker-1",
+              "ip": "10.0.0.31",
+              "isRunning": true,
+              "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "kube-proxy-twk8j",
+              "status": "Running",
+              "isReady": true,
+              "restarts": 0,
+              "createdUs": 6000000,
+              "node": "cp-3",
+              "ip": "10.0.0.23",
+              "isRunning": true,
+              "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "kube-scheduler-cp-1",
+              "status": "Running",
+              "isReady": false,
+              "restarts": 0,
+              "createdUs": 127000000,
+              "node": "cp-1",
+              "ip": "10.0.0.21",
+              "message": "ContainersNotReady: containers with unready status: [kube-scheduler]",
+              "isRunning": true,
+              "owner": {"kind":"Node","name":"cp-1"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "kube-scheduler-cp-2",
+              "status": "Running",
+              "isReady": true,
+              "restarts": 0,
+              "createdUs": 3000000,
+              "node": "cp-2",
+              "ip": "10.0.0.22",
+              "isRunning": true,
+              "owner": {"kind":"Node","name":"cp-2"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "kube-scheduler-cp-3",
+              "status": "Running",
+              "isReady": true,
+              "restarts": 0,
+              "createdUs": 3000000,
+              "node": "cp-3",
+              "ip": "10.0.0.23",
+              "isRunning": true,
+              "owner": {"kind":"Node","name":"cp-3"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "upgrade-health-check-5j8fd-nnt2m",
+              "status": "Completed",
+              "isReady": false,
+              "isFinished": true,
+              "restarts": 0,
+              "createdUs": 72000000,
+              "node": "worker-1",
+              "ip": "10.244.3.5",
+              "isRunning": false,
+              "owner": {"kind":"Job","name":"upgrade-health-check-5j8fd"}
+            },
+            {
+              "namespace": "kube-system",
+              "name": "upgrade-health-check-jj4pq-492gx",
+              "status": "Completed",
+              "isReady": false,
+              "isFinished": true,
+              "restarts": 0,
+              "createdUs": 66000000,
+              "node": "worker-1",
+              "ip": "10.244.3.4",
+              "isRunning": false,
+              "owner": {"kind":"Job","name":"upgrade-health-check-jj4pq"}
+            }
+          ],
+          "requests": {
+            "0": {"id":28,"atUs":91123365},
+            "1": {"id":29,"atUs":92124294},
+            "2": {"id":30,"atUs":93126159},
+            "3": {"id":31,"atUs":94127931},
+            "4": {"id":32,"atUs":95128812,"target":"10.244.4.3"},
+            "5": {"id":33,"atUs":96130511},
+            "6": {"id":34,"atUs":97132372},
+            "7": {"id":35,"atUs":98133218,"target":"10.244.3.3"},
+            "8": {"id":36,"atUs":99134167,"target":"10.244.4.3"},
+            "9": {"id":37,"atUs":100135992,"target":"10.244.3.3"},
+            "10": {"id":38,"atUs":101136875},
+            "11": {"id":39,"atUs":102138644},
+            "12": {"id":40,"atUs":103139578},
+            "13": {"id":41,"atUs":104141408},
+            "14": {"id":42,"atUs":105143235,"target":"10.244.3.3"},
+            "15": {"id":43,"atUs":106144186,"target":"10.244.4.3"},
+            "16": {"id":44,"atUs":107145957},
+            "17": {"id":45,"atUs":108147723},
+            "18": {"id":46,"atUs":109149732},
+            "19": {"id":47,"atUs":110150617},
+            "20": {"id":48,"atUs":111152571},
+            "21": {"id":49,"atUs":112154441},
+            "22": {"id":50,"atUs":113155363,"target":"10.244.4.3"},
+            "23": {"id":51,"atUs":114157305},
+            "24": {"id":52,"atUs":115159113,"target":"10.244.3.3"},
+            "25": {"id":53,"atUs":116160033},
+            "26": {"id":54,"atUs":117161000,"target":"10.244.4.3"},
+            "27": {"id":55,"atUs":118162774,"target":"10.244.4.3"},
+            "28": {"id":56,"atUs":119164602,"target":"10.244.3.3"},
+            "29": {"id":57,"atUs":120165533},
+            "30": {"id":58,"atUs":121166430,"target":"10.244.3.3"},
+            "31": {"id":59,"atUs":122167334},
+            "32": {"id":60,"atUs":123169021},
+            "33": {"id":61,"atUs":124169904},
+            "34": {"id":62,"atUs":125171683},
+            "35": {"id":63,"atUs":126173409},
+            "36": {"id":64,"atUs":127174318,"target":"10.244.4.3"},
+            "37": {"id":65,"atUs":128176029},
+            "38": {"id":66,"atUs":129177903},
+            "39": {"id":67,"atUs":130178805,"target":"10.244.3.3"}
+          }
+        }
+      },
+      "entries": [{"atUs":130849999,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},"events":[]}],
+      "inputs": [
+        {"atUs":130850000,"input":{"type":"type","terminal":"workstation","text":"kubectl get nodes\r"},"isAtPrompt":true},
+        {
+          "atUs": 130853071,
+          "input": {
+            "type": "type",
+            "terminal": "workstation",
+            "text": "kubectl get pods -n kube-system -l component=kube-apiserver -o custom-columns=NAME:.metadata.name,IMAGE:.spec.containers[0].image\r"
+          },
+          "isAtPrompt": true
+        }
+      ]
+    }
+  }
+control-plane:
+  {
+    "atUs": 252850000,
+    "machines": [
+      {"name":"workstation","address":"10.0.0.5","role":"workstation","isOn":true,"units":[{"name":"traffic","state":"active","isFrozen":false,"pid":338}],"pods":[]},
+      {
+        "name": "lb",
+        "address": "10.0.0.10",
+        "role": "balancer",
+        "isOn": true,
+        "units": [
+          {
+            "name": "haproxy",
+            "state": "active",
+            "isFrozen": false,
+            "pid": 369,
+            "balancer": {"servers":[{"name":"cp-1","isUp":true},{"name":"cp-2","isUp":true},{"name":"cp-3","isUp":true}]}
+          }
+        ],
+        "pods": []
+      },
+      {
+        "name": "cp-1",
+        "address": "10.0.0.21",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":327}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":378,"apiserver":{"isReady":true,"watches":49}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 374,
+            "etcd": {
+              "memberId": "6cbdd801d2c800d9",
+              "role": "leader",
+              "term": 4,
+              "commitIndex": 1448,
+              "appliedIndex": 1448,
+              "revision": 1259,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "6cbdd801d2c800d9"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":381,"manager":{"isLeader":true}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":384,"scheduler":{"isLeader":false}}
+        ]
+      },
+      {
+        "name": "cp-2",
+        "address": "10.0.0.22",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":402}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":439,"apiserver":{"isReady":true,"watches":12}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 435,
+            "etcd": {
+              "memberId": "74538ef5dc383e39",
+              "role": "follower",
+              "term": 4,
+              "commitIndex": 1448,
+              "appliedIndex": 1448,
+              "revision": 1259,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "6cbdd801d2c800d9"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":442,"manager":{"isLeader":false}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":445,"scheduler":{"isLeader":true}}
+        ]
+      },
+      {
+        "name": "cp-3",
+        "address": "10.0.0.23",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":353}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":390,"apiserver":{"isReady":true,"watches":11}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 386,
+            "etcd": {
+              "memberId": "fba3f9d21c819624",
+              "role": "follower",
+              "term": 4,
+              "commitIndex": 1448,
+              "appliedIndex": 1448,
+              "revision": 1259,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "6cbdd801d2c800d9"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":393,"manager":{"isLeader":false}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":396,"scheduler":{"isLeader":false}}
+        ]
+      },
+      {
+        "name": "worker-1",
+        "address": "10.0.0.31",
+        "role": "worker",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":345}],
+        "pods": [],
+        "application": {"isAnswering":false},
+        "userPods": [{"name":"shop","count":1}],
+        "guests": [{"name":"shop","count":1}]
+      },
+      {
+        "name": "worker-2",
+        "address": "10.0.0.32",
+        "role": "worker",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":381}],
+        "pods": [],
+        "application": {"isAnswering":false},
+        "userPods": [{"name":"shop","count":1}],
+        "guests": [{"name":"shop","count":1}]
+      }
+    ],
+    "links": [],
+    "cluster": {
+      "components": [
+        {"host":"lb","name":"haproxy","status":"running"},
+        {"host":"cp-1","name":"kube-apiserver","status":"running","version":"v1.36.3"},
+        {"host":"cp-1","name":"etcd","status":"running","role":"leader"},
+        {"host":"cp-1","name":"kube-controller-manager","status":"running","role":"leader","version":"v1.36.3"},
+        {"host":"cp-1","name":"kube-scheduler","status":"running","role":"standby","version":"v1.36.3"},
+        {"host":"cp-1","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"cp-1","name":"containerd","status":"running"},
+        {"host":"cp-1","name":"kube-proxy","status":"running","version":"v1.36.3"},
+        {"host":"cp-2","name":"kube-apiserver","status":"running","version":"v1.36.3"},
+        {"host":"cp-2","name":"etcd","status":"running","role":"follower"},
+        {"host":"cp-2","name":"kube-controller-manager","status":"running","role":"standby","version":"v1.36.3"},
+        {"host":"cp-2","name":"kube-scheduler","status":"running","role":"leader","version":"v1.36.3"},
+        {"host":"cp-2","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"cp-2","name":"containerd","status":"running"},
+        {"host":"cp-2","name":"kube-proxy","status":"running","version":"v1.36.3"},
+        {"host":"cp-3","name":"kube-apiserver","status":"running","version":"v1.36.3"},
+        {"host":"cp-3","name":"etcd","status":"running","role":"follower"},
+        {"host":"cp-3","name":"kube-controller-manager","status":"running","role":"standby","version":"v1.36.3"},
+        {"host":"cp-3","name":"kube-scheduler","status":"running","role":"standby","version":"v1.36.3"},
+        {"host":"cp-3","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"cp-3","name":"containerd","status":"running"},
+        {"host":"cp-3","name":"kube-proxy","status":"running","version":"v1.36.3"},
+        {"host":"worker-1","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"worker-1","name":"containerd","status":"running"},
+        {"host":"worker-1","name":"kube-proxy","status":"running","version":"v1.36.3"},
+        {"host":"worker-2","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"worker-2","name":"containerd","status":"running"},
+        {"host":"worker-2","name":"kube-proxy","status":"running","version":"v1.36.3"}
+      ],
+      "connections": [
+        {"from":{"host":"workstation","name":"kubectl"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-1","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-controller-manager"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-scheduler"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kubelet"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-2","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-controller-manager"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-scheduler"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kubelet"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-controller-manager"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-scheduler"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kubelet"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kubelet"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kubelet"},"to":{"host":"cp-1","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kubelet"},"to":{"host":"cp-2","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kubelet"},"to":{"host":"cp-3","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kubelet"},"to":{"host":"worker-1","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-2","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
+      ],
+      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "nodes": [
+        {
+          "name": "cp-1",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":650,"allocatable":2000},
+          "memory": {"requested":104857600,"allocatable":4019286016},
+          "podCIDR": "10.244.0.0/24"
+        },
+        {
+          "name": "cp-2",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":650,"allocatable":2000},
+          "memory": {"requested":104857600,"allocatable":4019286016},
+          "podCIDR": "10.244.1.0/24"
+        },
+        {
+          "name": "cp-3",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":650,"allocatable":2000},
+          "memory": {"requested":104857600,"allocatable":4019286016},
+          "podCIDR": "10.244.2.0/24"
+        },
+        {
+          "name": "worker-1",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": [],
+          "cpu": {"requested":100,"allocatable":2000},
+          "memory": {"requested":73400320,"allocatable":4019286016},
+          "podCIDR": "10.244.3.0/24"
+        },
+        {
+          "name": "worker-2",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": [],
+          "cpu": {"requested":100,"allocatable":2000},
+          "memory": {"requested":73400320,"allocatable":4019286016},
+          "podCIDR": "10.244.4.0/24"
+        }
+      ],
+      "workloads": [
+        {
+          "kind": "Deployment",
+          "namespace": "default",
+          "name": "shop",
+          "desired": 2,
+          "ready": 2,
+          "updated": 2,
+          "replicaSets": [{"name":"shop-856f54998d","desired":2,"current":2,"ready":2}]
+        },
+        {
+          "kind": "Deployment",
+          "namespace": "kube-system",
+          "name": "coredns",
+          "desired": 2,
+          "ready": 2,
+          "updated": 2,
+          "replicaSets": [{"name":"coredns-5f666556b4","desired":2,"current":2,"ready":2}]
+        },
+        {"kind":"DaemonSet","namespace":"kube-system","name":"kube-proxy","desired":5,"ready":5,"replicaSets":[]}
+      ],
+      "pods": [
+        {
+          "namespace": "default",
+          "name": "shop-856f54998d-bdnqg",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 26000000,
+          "node": "worker-2",
+          "ip": "10.244.4.3",
+          "replicaSet": "shop-856f54998d",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"shop"}
+        },
+        {
+          "namespace": "default",
+          "name": "shop-856f54998d-jkd9h",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 27000000,
+          "node": "worker-1",
+          "ip": "10.244.3.3",
+          "replicaSet": "shop-856f54998d",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"shop"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "coredns-5f666556b4-c4ps6",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "worker-1",
+          "ip": "10.244.3.2",
+          "replicaSet": "coredns-5f666556b4",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"coredns"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "coredns-5f666556b4-w7zqq",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "worker-2",
+          "ip": "10.244.4.2",
+          "replicaSet": "coredns-5f666556b4",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"coredns"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 85000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 148000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 204000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 126000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 189000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-3",
+          "status": "Running",
+          "isReady": false,
+          "restarts": 0,
+          "createdUs": 245000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "message": "ContainersNotReady: containers with unready status: [kube-apiserver]",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 126000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 189000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-3",
+          "status": "Running",
+          "isReady": false,
+          "restarts": 0,
+          "createdUs": 245000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "message": "ContainersNotReady: containers with unready status: [kube-controller-manager]",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-76zxh",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 248000000,
+          "node": "worker-1",
+          "ip": "10.0.0.31",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-ctbrr",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 247000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-qw29d",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 248000000,
+          "node": "worker-2",
+          "ip": "10.0.0.32",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-r7f6h",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 246000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-r7ns9",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 247000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 127000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 190000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-3",
+          "status": "Running",
+          "isReady": false,
+          "restarts": 0,
+          "createdUs": 246000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "message": "ContainersNotReady: containers with unready status: [kube-scheduler]",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        }
+      ],
+      "services": [
+        {
+          "namespace": "default",
+          "name": "kubernetes",
+          "type": "ClusterIP",
+          "clusterIP": "10.96.0.1",
+          "ports": [443],
+          "portMappings": ["443/TCP → 6443"],
+          "selector": "",
+          "endpoints": [{"ip":"10.0.0.21","isReady":true},{"ip":"10.0.0.22","isReady":true},{"ip":"10.0.0.23","isReady":true}],
+          "rules": {
+            "cp-1": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "cp-2": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "cp-3": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "worker-1": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "worker-2": ["10.0.0.21","10.0.0.22","10.0.0.23"]
+          },
+          "expectedRules": {}
+        },
+        {
+          "namespace": "default",
+          "name": "shop",
+          "type": "NodePort",
+          "clusterIP": "10.99.225.238",
+          "ports": [80],
+          "portMappings": ["80/TCP → 80, node port 30080"],
+          "selector": "app=shop",
+          "endpoints": [{"ip":"10.244.4.3","isReady":true},{"ip":"10.244.3.3","isReady":true}],
+          "rules": {
+            "cp-1": ["10.244.4.3","10.244.3.3"],
+            "cp-2": ["10.244.4.3","10.244.3.3"],
+            "cp-3": ["10.244.4.3","10.244.3.3"],
+            "worker-1": ["10.244.4.3","10.244.3.3"],
+            "worker-2": ["10.244.4.3","10.244.3.3"]
+          },
+          "expectedRules": {}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-dns",
+          "type": "ClusterIP",
+          "clusterIP": "10.96.0.10",
+          "ports": [53,9153],
+          "portMappings": ["53/UDP → 53","53/TCP → 53","9153/TCP → 9153"],
+          "selector": "k8s-app=kube-dns",
+          "endpoints": [{"ip":"10.244.3.2","isReady":true},{"ip":"10.244.4.2","isReady":true}],
+          "rules": {
+            "cp-1": ["10.244.3.2","10.244.4.2"],
+            "cp-2": ["10.244.3.2","10.244.4.2"],
+            "cp-3": ["10.244.3.2","10.244.4.2"],
+            "worker-1": ["10.244.3.2","10.244.4.2"],
+            "worker-2": ["10.244.3.2","10.244.4.2"]
+          },
+          "expectedRules": {}
+        }
+      ],
+      "storage": [],
+      "requests": [
+        {"id":150,"atUs":213305380,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":151,"atUs":214307322,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":152,"atUs":215309131,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":153,"atUs":216310033,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":154,"atUs":217310931,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":155,"atUs":218312794,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":156,"atUs":219313677,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":157,"atUs":220315544,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":158,"atUs":221316470,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":159,"atUs":222318370,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":160,"atUs":223320217,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":161,"atUs":224321116,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":162,"atUs":225322842,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":163,"atUs":226324755,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":164,"atUs":227326581,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":165,"atUs":228327533,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":166,"atUs":229329276,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":167,"atUs":230331209,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":168,"atUs":231332159,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":169,"atUs":232334003,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":170,"atUs":233335827,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":171,"atUs":234336782,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":172,"atUs":235337712,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":173,"atUs":236339541,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":174,"atUs":237341421,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":175,"atUs":238342318,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":176,"atUs":239343181,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":177,"atUs":240344073,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":178,"atUs":241345932,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":179,"atUs":242346860,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":180,"atUs":243348655,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":181,"atUs":244350613,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":182,"atUs":245351517,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":183,"atUs":246353402,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":184,"atUs":247355166,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":185,"atUs":248356048,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":186,"atUs":249356985,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":187,"atUs":250358739,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":188,"atUs":251359718,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":189,"atUs":252360605,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"}
+      ],
+      "hasPlaceholders": false,
+      "operations": [
+        {"kind":"plan","host":"cp-1","startUs":66699555,"detail":"v1.36.3","endUs":69228803},
+        {"kind":"manifest","host":"cp-1","startUs":127670584,"endUs":127670584,"detail":"kube-scheduler"},
+        {"kind":"upgrade","host":"cp-1","startUs":72239697,"endUs":127841574},
+        {"kind":"manifest","host":"cp-2","startUs":190394506,"endUs":190394506,"detail":"kube-scheduler"},
+        {"kind":"upgrade","host":"cp-2","startUs":134472679,"endUs":190560185},
+        {"kind":"manifest","host":"cp-3","startUs":246694343,"endUs":246694343,"detail":"kube-scheduler"},
+        {"kind":"upgrade","host":"cp-3","startUs":191172954,"endUs":246849737}
+      ],
+      "apiRequest": {
+        "request": "get daemonsets/kube-proxy",
+        "status": 200,
+        "statusText": "OK",
+        "isWaiting": false,
+        "stages": [
+          {"stage":"authentication","outcome":"passed","detail":"You are kubernetes-admin"},
+          {"stage":"authorization","outcome":"passed","detail":"Allowed by role cluster-admin"},
+          {"stage":"mutating-admission","outcome":"skipped","detail":"Skipped for reads"},
+          {"stage":"validation","outcome":"skipped","detail":"Skipped for reads"},
+          {"stage":"validating-admission","outcome":"skipped","detail":"Skipped for reads"},
+          {"stage":"etcd","outcome":"passed","detail":"Read /registry/daemonsets/kube-system/kube-proxy"}
+        ],
+        "credential": "client certificate",
+        "atUs": 246849968,
+        "earlier": [
+          {"request":"list pods","status":200,"statusText":"OK","isWaiting":false,"atUs":130854811,"stages":[]},
+          {"request":"list nodes","status":200,"statusText":"OK","isWaiting":false,"atUs":130851619,"stages":[]}
+        ]
+      },
+      "programs": []
+    },
+    "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+    "outputs": [
+      [
+        "ssh cp-2 'apt-mark unhold kubeadm && apt-get install -y kubeadm=1.36.3-1.1 && apt-mark hold kubeadm'",
+        "\rCanceled hold on kubeadm.\r",
+        "Reading package lists...\r",
+        "Building dependency tree...\r",
+        "Reading state information...\r",
+        "The following packages will be upgraded:\r",
+        "  kubeadm\r",
+        "1 upgraded, 0 newly installed, 0 to remove and 2 not upgraded.\r",
+        "Need to get 12.4 MB of archives.\r",
+        "After this operation, 0 B of additional disk space will be used.\r",
+        "Get:1 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  kubeadm 1.36.3-1.1 [12.4 MB]\r",
+        "Fetched 12.4 MB in 1s (12.4 MB/s)\r",
+        "(Reading database ... 28416 files and directories currently installed.)\r",
+        "Preparing to unpack .../kubeadm_1.36.3-1.1_amd64.deb ...\r",
+        "Unpacking kubeadm (1.36.3-1.1) over (1.35.7-1.1) ...\r",
+        "Setting up kubeadm (1.36.3-1.1) ...\r",
+        "kubeadm set on hold.\r",
+        ""
+      ],
+      [
+        "ssh cp-2 kubeadm upgrade node",
+        "\r[upgrade] Reading configuration from the \"kubeadm-config\" ConfigMap in namespace \"kube-system\"...\r",
+        "[upgrade] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.\r",
+        "[upgrade/preflight] Running pre-flight checks\r",
+        "[upgrade/preflight] Pulling images required for setting up a Kubernetes cluster\r",
+        "[upgrade/preflight] This might take a minute or two, depending on the speed of your internet connection\r",
+        "[upgrade/preflight] You can also perform this action beforehand using 'kubeadm config images pull'\r",
+        "\t[WARNING ContainerRuntimeVersion]: You must update your container runtime to a version that supports the CRI method RuntimeConfig. Falling back to using cgroupDriver from kubelet config will be removed in 1.37. For more information, see https://git.k8s.io/enhancements/keps/sig-node/4033-group-driver-detection-over-cri\r",
+        "[upgrade/control-plane] Upgrading your Static Pod-hosted control plane instance to version \"v1.36.3\"...\r",
+        "[upgrade/staticpods] Writing new Static Pod manifests to \"/etc/kubernetes/tmp/kubeadm-upgraded-manifests1263159309\"\r",
+        "[upgrade/staticpods] Preparing for \"etcd\" upgrade\r",
+        "[upgrade/staticpods] Renewing etcd-server certificate\r",
+        "[upgrade/staticpods] Renewing etcd-peer certificate\r",
+        "[upgrade/staticpods] Renewing etcd-healthcheck-client certificate\r",
+        "[upgrade/staticpods] Moving new manifest to \"/etc/kubernetes/manifests/etcd.yaml\" and backing up old manifest to \"/etc/kubernetes/tmp/kubeadm-backup-manifests-2026-11-02-08-02-18/etcd.yaml\"\r",
+        "[upgrade/staticpods] Waiting for the kubelet to restart the component\r",
+        "[upgrade/staticpods] This can take up to 5m0s\r",
+        "[apiclient] Found 3 Pods for label selector component=etcd\r",
+        "[upgrade/staticpods] Component \"etcd\" upgraded successfully!\r",
+        "[upgrade/etcd] Waiting for etcd to become available\r",
+        "[upgrade/staticpods] Preparing for \"kube-apiserver\" upgrade\r",
+        "[upgrade/staticpods] Renewing apiserver certificate\r",
+        "[upgrade/staticpods] Renewing apiserver-kubelet-client certificate\r",
+        "[upgrade/staticpods] Renewing front-proxy-client certificate\r",
+        "[upgrade/staticpods] Renewing apiserver-etcd-client certificate\r",
+        "[upgrade/staticpods] Moving new manifest to \"/etc/kubernetes/manifests/kube-apiserver.yaml\" and backing up old manifest to \"/etc/kubernetes/tmp/kubeadm-backup-manifests-2026-11-02-08-02-18/kube-apiserver.yaml\"\r",
+        "[upgrade/staticpods] Waiting for the kubelet to restart the component\r",
+        "[upgrade/staticpods] This can take up to 5m0s\r",
+        "[apiclient] Found 3 Pods for label selector component=kube-apiserver\r",
+        "[upgrade/staticpods] Component \"kube-apiserver\" upgraded successfully!\r",
+        "[upgrade/staticpods] Preparing for \"kube-controller-manager\" upgrade\r",
+        "[upgrade/staticpods] Renewing controller-manager.conf certificate\r",
+        "[upgrade/staticpods] Moving new manifest to \"/etc/kubernetes/manifests/kube-controller-manager.yaml\" and backing up old manifest to \"/etc/kubernetes/tmp/kubeadm-backup-manifests-2026-11-02-08-02-18/kube-controller-manager.yaml\"\r",
+        "[upgrade/staticpods] Waiting for the kubelet to restart the component\r",
+        "[upgrade/staticpods] This can take up to 5m0s\r",
+        "[apiclient] Found 3 Pods for label selector component=kube-controller-manager\r",
+        "[upgrade/staticpods] Component \"kube-controller-manager\" upgraded successfully!\r",
+        "[upgrade/staticpods] Preparing for \"kube-scheduler\" upgrade\r",
+        "[upgrade/staticpods] Renewing scheduler.conf certificate\r",
+        "[upgrade/staticpods] Moving new manifest to \"/etc/kubernetes/manifests/kube-scheduler.yaml\" and backing up old manifest to \"/etc/kubernetes/tmp/kubeadm-backup-manifests-2026-11-02-08-02-18/kube-scheduler.yaml\"\r",
+        "[upgrade/staticpods] Waiting for the kubelet to restart the component\r",
+        "[upgrade/staticpods] This can take up to 5m0s\r",
+        "[apiclient] Found 3 Pods for label selector component=kube-scheduler\r",
+        "[upgrade/staticpods] Component \"kube-scheduler\" upgraded successfully!\r",
+        "[upgrade/control-plane] The control plane instance for this node was successfully upgraded!\r",
+        "[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!\r",
+        "W1102 08:03:10.557373     431 postupgrade.go:105] Using temporary directory /etc/kubernetes/tmp/kubeadm-kubelet-config-2026-11-02-08-03-10 for kubelet config. To override it set the environment variable KUBEADM_UPGRADE_DRYRUN_DIR\r",
+        "[upgrade] Backing up kubelet config file to /etc/kubernetes/tmp/kubeadm-kubelet-config-2026-11-02-08-03-10/config.yaml\r",
+        "[patches] Applied patch of type \"application/strategic-merge-patch+json\" to target \"kubeletconfiguration\"\r",
+        "[kubelet-start] Writing kubelet configuration to file \"/var/lib/kubelet/config.yaml\"\r",
+        "[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!\r",
+        "[upgrade/addon] Skipping upgrade of addons because control plane instances [cp-3] have not been upgraded\r",
+        "[upgrade/addon] Skipping upgrade of addons because control plane instances [cp-3] have not been upgraded\r",
+        ""
+      ],
+      [
+        "ssh cp-3 'apt-mark unhold kubeadm && apt-get install -y kubeadm=1.36.3-1.1 && apt-mark hold kubeadm' && ssh cp-3 kubeadm upgrade node",
+        "\rCanceled hold on kubeadm.\r",
+        "Reading package lists...\r",
+        "Building dependency tree...\r",
+        "Reading state information...\r",
+        "The following packages will be upgraded:\r",
+        "  kubeadm\r",
+        "1 upgraded, 0 newly installed, 0 to remove and 2 not upgraded.\r",
+        "Need to get 12.4 MB of archives.\r",
+        "After this operation, 0 B of additional disk space will be used.\r",
+        "Get:1 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  kubeadm 1.36.3-1.1 [12.4 MB]\r",
+        "Fetched 12.4 MB in 1s (12.4 MB/s)\r",
+        "(Reading database ... 28416 files and directories currently installed.)\r",
+        "Preparing to unpack .../kubeadm_1.36.3-1.1_amd64.deb ...\r",
+        "Unpacking kubeadm (1.36.3-1.1) over (1.35.7-1.1) ...\r",
+        "Setting up kubeadm (1.36.3-1.1) ...\r",
+        "kubeadm set on hold.\r",
+        "[upgrade] Reading configuration from the \"kubeadm-config\" ConfigMap in namespace \"kube-system\"...\r",
+        "[upgrade] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.\r",
+        "[upgrade/preflight] Running pre-flight checks\r",
+        "[upgrade/preflight] Pulling images required for setting up a Kubernetes cluster\r",
+        "[upgrade/preflight] This might take a minute or two, depending on the speed of your internet connection\r",
+        "[upgrade/preflight] You can also perform this action beforehand using 'kubeadm config images pull'\r",
+        "\t[WARNING ContainerRuntimeVersion]: You must update your container runtime to a version that supports the CRI method RuntimeConfig. Falling back to using cgroupDriver from kubelet config will be removed in 1.37. For more information, see https://git.k8s.io/enhancements/keps/sig-node/4033-group-driver-detection-over-cri\r",
+        "[upgrade/control-plane] Upgrading your Static Pod-hosted control plane instance to version \"v1.36.3\"...\r",
+        "[upgrade/staticpods] Writing new Static Pod manifests to \"/etc/kubernetes/tmp/kubeadm-upgraded-manifests3357374076\"\r",
+        "[upgrade/staticpods] Preparing for \"etcd\" upgrade\r",
+        "[upgrade/staticpods] Renewing etcd-server certificate\r",
+        "[upgrade/staticpods] Renewing etcd-peer certificate\r",
+        "[upgrade/staticpods] Renewing etcd-healthcheck-client certificate\r",
+        "[upgrade/staticpods] Moving new manifest to \"/etc/kubernetes/manifests/etcd.yaml\" and backing up old manifest to \"/etc/kubernetes/tmp/kubeadm-backup-manifests-2026-11-02-08-03-14/etcd.yaml\"\r",
+        "[upgrade/staticpods] Waiting for the kubelet to restart the component\r",
+        "[upgrade/staticpods] This can take up to 5m0s\r",
+        "[apiclient] Found 3 Pods for label selector component=etcd\r",
+        "[upgrade/staticpods] Component \"etcd\" upgraded successfully!\r",
+        "[upgrade/etcd] Waiting for etcd to become available\r",
+        "[upgrade/staticpods] Preparing for \"kube-apiserver\" upgrade\r",
+        "[upgrade/staticpods] Renewing apiserver certificate\r",
+        "[upgrade/staticpods] Renewing apiserver-kubelet-client certificate\r",
+        "[upgrade/staticpods] Renewing front-proxy-client certificate\r",
+        "[upgrade/staticpods] Renewing apiserver-etcd-client certificate\r",
+        "[upgrade/staticpods] Moving new manifest to \"/etc/kubernetes/manifests/kube-apiserver.yaml\" and backing up old manifest to \"/etc/kubernetes/tmp/kubeadm-backup-manifests-2026-11-02-08-03-14/kube-apiserver.yaml\"\r",
+        "[upgrade/staticpods] Waiting for the kubelet to restart the component\r",
+        "[upgrade/staticpods] This can take up to 5m0s\r",
+        "[apiclient] Found 3 Pods for label selector component=kube-apiserver\r",
+        "[upgrade/staticpods] Component \"kube-apiserver\" upgraded successfully!\r",
+        "[upgrade/staticpods] Preparing for \"kube-controller-manager\" upgrade\r",
+        "[upgrade/staticpods] Renewing controller-manager.conf certificate\r",
+        "[upgrade/staticpods] Moving new manifest to \"/etc/kubernetes/manifests/kube-controller-manager.yaml\" and backing up old manifest to \"/etc/kubernetes/tmp/kubeadm-backup-manifests-2026-11-02-08-03-14/kube-controller-manager.yaml\"\r",
+        "[upgrade/staticpods] Waiting for the kubelet to restart the component\r",
+        "[upgrade/staticpods] This can take up to 5m0s\r",
+        "[apiclient] Found 3 Pods for label selector component=kube-controller-manager\r",
+        "[upgrade/staticpods] Component \"kube-controller-manager\" upgraded successfully!\r",
+        "[upgrade/staticpods] Preparing for \"kube-scheduler\" upgrade\r",
+        "[upgrade/staticpods] Renewing scheduler.conf certificate\r",
+        "[upgrade/staticpods] Moving new manifest to \"/etc/kubernetes/manifests/kube-scheduler.yaml\" and backing up old manifest to \"/etc/kubernetes/tmp/kubeadm-backup-manifests-2026-11-02-08-03-14/kube-scheduler.yaml\"\r",
+        "[upgrade/staticpods] Waiting for the kubelet to restart the component\r",
+        "[upgrade/staticpods] This can take up to 5m0s\r",
+        "[apiclient] Found 3 Pods for label selector component=kube-scheduler\r",
+        "[upgrade/staticpods] Component \"kube-scheduler\" upgraded successfully!\r",
+        "[upgrade/control-plane] The control plane instance for this node was successfully upgraded!\r",
+        "[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!\r",
+        "W1102 08:04:06.776434     382 postupgrade.go:105] Using temporary directory /etc/kubernetes/tmp/kubeadm-kubelet-config-2026-11-02-08-04-06 for kubelet config. To override it set the environment variable KUBEADM_UPGRADE_DRYRUN_DIR\r",
+        "[upgrade] Backing up kubelet config file to /etc/kubernetes/tmp/kubeadm-kubelet-config-2026-11-02-08-04-06/config.yaml\r",
+        "[patches] Applied patch of type \"application/strategic-merge-patch+json\" to target \"kubeletconfiguration\"\r",
+        "[kubelet-start] Writing kubelet configuration to file \"/var/lib/kubelet/config.yaml\"\r",
+        "[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!\r",
+        "[addons] Applied essential addon: CoreDNS\r",
+        "[addons] Applied essential addon: kube-proxy\r",
+        ""
+      ],
+      [
+        "kubectl rollout status daemonset/kube-proxy -n kube-system --timeout=2m",
+        "\rWaiting for daemon set spec update to be observed...\r",
+        "Waiting for daemon set \"kube-proxy\" rollout to finish: 0 out of 5 new pods have been updated...\r",
+        "Waiting for daemon set \"kube-proxy\" rollout to finish: 0 out of 5 new pods have been updated...\r",
+        "Waiting for daemon set \"kube-proxy\" rollout to finish: 0 out of 5 new pods have been updated...\r",
+        "Waiting for daemon set \"kube-proxy\" rollout to finish: 1 out of 5 new pods have been updated...\r",
+        "Waiting for daemon set \"kube-proxy\" rollout to finish: 1 out of 5 new pods have been updated...\r",
+        "Waiting for daemon set \"kube-proxy\" rollout to finish: 1 out of 5 new pods have been updated...\r",
+        "Waiting for daemon set \"kube-proxy\" rollout to finish: 1 out of 5 new pods have been updated...\r",
+        "Waiting for daemon set \"kube-proxy\" rollout to finish: 2 out of 5 new pods have been updated...\r",
+        "Waiting for daemon set \"kube-proxy\" rollout to finish: 2 out of 5 new pods have been updated...\r",
+        "Waiting for daemon set \"kube-proxy\" rollout to finish: 2 out of 5 new pods have been updated...\r",
+        "Waiting for daemon set \"kube-proxy\" rollout to finish: 2 out of 5 new pods have been updated...\r",
+        "Waiting for daemon set \"kube-proxy\" rollout to finish: 3 out of 5 new pods have been updated...\r",
+        "Waiting for daemon set \"kube-proxy\" rollout to finish: 3 out of 5 new pods have been updated...\r",
+        "Waiting for daemon set \"kube-proxy\" rollout to finish: 3 out of 5 new pods have been updated...\r",
+        "Waiting for daemon set \"kube-proxy\" rollout to finish: 3 out of 5 new pods have been updated...\r",
+        "Waiting for daemon set \"kube-proxy\" rollout to finish: 4 out of 5 new pods have been updated...\r",
+        "Waiting for daemon set \"kube-proxy\" rollout to finish: 4 out of 5 new pods have been updated...\r",
+        "Waiting for daemon set \"kube-proxy\" rollout to finish: 4 out of 5 new pods have been updated...\r",
+        "Waiting for daemon set \"kube-proxy\" rollout to finish: 4 out of 5 new pods have been updated...\r",
+        "Waiting for daemon set \"kube-proxy\" rollout to finish: 4 of 5 updated pods are available...\r",
+        "daemon set \"kube-proxy\" successfully rolled out\r",
+        ""
+      ]
+    ],
+    "keyMoment": {
+      "scene": {
+        "atUs": 249850000,
+        "machines": {
+          "2": {"pods":{"1":{"etcd":{"commitIndex":1441,"appliedIndex":1441,"revision":1254}}}},
+          "3": {"pods":{"1":{"etcd":{"commitIndex":1441,"appliedIndex":1441,"revision":1254}}}},
+          "4": {"pods":{"1":{"etcd":{"commitIndex":1441,"appliedIndex":1441,"revision":1254}}}}
+        },
+        "cluster": {
+          "components": {"27":{"status":"starting"}},
+          "connections": {"22":{"status":"idle"}},
+          "requests": {
+            "0": {"id":147,"atUs":210300811},
+            "1": {"id":148,"atUs":211302675},
+            "2": {"id":149,"atUs":212304450},
+            "3": {"id":150,"atUs":213305380,"target":"10.244.4.3"},
+            "4": {"id":151,"atUs":214307322},
+            "5": {"id":152,"atUs":215309131},
+            "6": {"id":153,"atUs":216310033,"target":"10.244.3.3"},
+            "7": {"id":154,"atUs":217310931,"target":"10.244.4.3"},
+            "8": {"id":155,"atUs":218312794,"target":"10.244.3.3"},
+            "9": {"id":156,"atUs":219313677},
+            "10": {"id":157,"atUs":220315544},
+            "11": {"id":158,"atUs":221316470},
+            "12": {"id":159,"atUs":222318370},
+            "13": {"id":160,"atUs":223320217,"target":"10.244.3.3"},
+            "14": {"id":161,"atUs":224321116,"target":"10.244.4.3"},
+            "15": {"id":162,"atUs":225322842},
+            "16": {"id":163,"atUs":226324755},
+            "17": {"id":164,"atUs":227326581},
+            "18": {"id":165,"atUs":228327533},
+            "19": {"id":166,"atUs":229329276},
+            "20": {"id":167,"atUs":230331209},
+            "21": {"id":168,"atUs":231332159,"target":"10.244.4.3"},
+            "22": {"id":169,"atUs":232334003},
+            "23": {"id":170,"atUs":233335827,"target":"10.244.3.3"},
+            "24": {"id":171,"atUs":234336782},
+            "25": {"id":172,"atUs":235337712,"target":"10.244.4.3"},
+            "26": {"id":173,"atUs":236339541,"target":"10.244.4.3"},
+            "27": {"id":174,"atUs":237341421,"target":"10.244.3.3"},
+            "28": {"id":175,"atUs":238342318},
+            "29": {"id":176,"atUs":239343181,"target":"10.244.3.3"},
+            "30": {"id":177,"atUs":240344073},
+            "31": {"id":178,"atUs":241345932},
+            "32": {"id":179,"atUs":242346860},
+            "33": {"id":180,"atUs":243348655},
+            "34": {"id":181,"atUs":244350613},
+            "35": {"id":182,"atUs":245351517,"target":"10.244.4.3"},
+            "36": {"id":183,"atUs":246353402},
+            "37": {"id":184,"atUs":247355166},
+            "38": {"id":185,"atUs":248356048},
+            "39": {"id":186,"atUs":249356985}
+          }
+        }
+      },
+      "entries": [
+        {"atUs":133859999,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},"events":[]},
+        {
+          "atUs": 139000000,
+          "health": {
+            "api": {"level":"partial","reason":"the etcd member on cp-2 isn’t listening on port 2379","subject":"cp-2/etcd"},
+            "app": {"name":"shop","isServed":true,"level":"up"}
+          },
+          "events": [
+            {"subject":"Job/kube-system/upgrade-health-check-5j8fd","rank":4,"text":"Job kube-system/upgrade-health-check-5j8fd is gone from the API."},
+            {
+              "subject": "pod/kube-system/upgrade-health-check-5j8fd-nnt2m",
+              "rank": 2,
+              "text": "Pod kube-system/upgrade-health-check-5j8fd-nnt2m was deleted.",
+              "pod": {"change":"deleted","count":1,"namespace":"kube-system","name":"upgrade-health-check-5j8fd-nnt2m","owner":"upgrade-health-check-5j8fd"}
+            }
+          ]
+        },
+        {
+          "atUs": 146000000,
+          "health": {
+            "api": {"level":"partial","reason":"the API server on cp-2 hasn’t reconnected to etcd","subject":"cp-2/kube-apiserver"},
+            "app": {"name":"shop","isServed":true,"level":"up"}
+          },
+          "events": []
+        },
+        {
+          "atUs": 149000000,
+          "health": {
+            "api": {"level":"partial","reason":"the load balancer still sends requests to cp-2","subject":"cp-2/kube-apiserver"},
+            "app": {"name":"shop","isServed":true,"level":"up"}
+          },
+          "events": [{"subject":"kube-apiserver on cp-2","rank":0,"text":"kube-apiserver on cp-2 is starting."}]
+        },
+        {
+          "atUs": 155000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 down: its API server is starting.","label":"cp-2 marked down"}]
+        },
+        {
+          "atUs": 161000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"kube-controller-manager on cp-2","rank":2,"text":"kube-controller-manager on cp-2 exited and is waiting to be restarted."}]
+        },
+        {
+          "atUs": 162000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"kube-controller-manager on cp-2","rank":0,"text":"kube-controller-manager on cp-2 is running, but can’t use the API."}]
+        },
+        {
+          "atUs": 168000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [
+            {
+              "subject": "leader/kube-controller-manager",
+              "rank": 2,
+              "text": "kube-controller-manager on cp-1 acquired the Lease and is now the leader.",
+              "label": "new controller leader"
+            }
+          ]
+        },
+        {
+          "atUs": 181000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"kube-apiserver on cp-2","rank":0,"text":"kube-apiserver on cp-2 is running."}]
+        },
+        {
+          "atUs": 185000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 up."}]
+        },
+        {
+          "atUs": 190000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"kube-controller-manager on cp-2","rank":0,"text":"kube-controller-manager on cp-2 is starting."}]
+        },
+        {
+          "atUs": 190560444,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [
+            {"subject":"kube-controller-manager on cp-2","rank":0,"text":"kube-controller-manager on cp-2 is running."},
+            {"subject":"kube-scheduler on cp-2","rank":0,"text":"kube-scheduler on cp-2 is starting."}
+          ]
+        },
+        {
+          "atUs": 191000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"kube-scheduler on cp-2","rank":0,"text":"kube-scheduler on cp-2 is running."}]
+        },
+        {
+          "atUs": 195000000,
+          "health": {
+            "api": {"level":"partial","reason":"the etcd member on cp-3 isn’t listening on port 2379","subject":"cp-3/etcd"},
+            "app": {"name":"shop","isServed":true,"level":"up"}
+          },
+          "events": []
+        },
+        {
+          "atUs": 202000000,
+          "health": {"api":{"level":"partial","reason":"the etcd member on cp-3 isn’t running","subject":"cp-3/etcd"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [
+            {"subject":"leader/etcd","rank":2,"text":"cp-1 was elected etcd leader for term 4.","label":"new etcd leader"},
+            {"subject":"etcd on cp-3","rank":0,"text":"etcd on cp-3 is starting."}
+          ]
+        },
+        {
+          "atUs": 203000000,
+          "health": {
+            "api": {"level":"partial","reason":"the API server on cp-3 hasn’t reconnected to etcd","subject":"cp-3/kube-apiserver"},
+            "app": {"name":"shop","isServed":true,"level":"up"}
+          },
+          "events": [{"subject":"etcd on cp-3","rank":0,"text":"etcd on cp-3 is running."}]
+        },
+        {
+          "atUs": 205000000,
+          "health": {
+            "api": {"level":"partial","reason":"the load balancer still sends requests to cp-3","subject":"cp-3/kube-apiserver"},
+            "app": {"name":"shop","isServed":true,"level":"up"}
+          },
+          "events": [{"subject":"kube-apiserver on cp-3","rank":0,"text":"kube-apiserver on cp-3 is starting."}]
+        },
+        {
+          "atUs": 210000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"backend/cp-3","rank":2,"text":"The load balancer marked cp-3 down: its API server is starting.","label":"cp-3 marked down"}]
+        },
+        {
+          "atUs": 217000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"kube-scheduler on cp-3","rank":2,"text":"kube-scheduler on cp-3 exited and is waiting to be restarted."}]
+        },
+        {
+          "atUs": 218000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"kube-scheduler on cp-3","rank":0,"text":"kube-scheduler on cp-3 is running, but can’t use the API."}]
+        },
+        {
+          "atUs": 222000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"leader/kube-scheduler","rank":2,"text":"kube-scheduler on cp-2 acquired the Lease and is now the leader.","label":"new scheduler leader"}]
+        },
+        {
+          "atUs": 236000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"kube-apiserver on cp-3","rank":0,"text":"kube-apiserver on cp-3 is running."}]
+        },
+        {
+          "atUs": 240000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"backend/cp-3","rank":2,"text":"The load balancer marked cp-3 up."}]
+        },
+        {
+          "atUs": 246000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"kube-controller-manager on cp-3","rank":0,"text":"kube-controller-manager on cp-3 is starting."}]
+        },
+        {
+          "atUs": 246849968,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [
+            {"subject":"kube-controller-manager on cp-3","rank":0,"text":"kube-controller-manager on cp-3 is running."},
+            {"subject":"kube-scheduler on cp-3","rank":0,"text":"kube-scheduler on cp-3 is starting."}
+          ]
+        },
+        {
+          "atUs": 247000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"kube-proxy on cp-1","rank":0,"text":"kube-proxy on cp-1 is starting."}]
+        },
+        {
+          "atUs": 248000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [
+            {"subject":"kube-proxy on cp-2","rank":0,"text":"kube-proxy on cp-2 is starting."},
+            {"subject":"kube-scheduler on cp-3","rank":0,"text":"kube-scheduler on cp-3 is running."},
+            {"subject":"kube-proxy on cp-3","rank":0,"text":"kube-proxy on cp-3 is starting."}
+          ]
+        },
+        {
+          "atUs": 249000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [
+            {"subject":"kube-proxy on cp-1","rank":0,"text":"kube-proxy on cp-1 is running."},
+            {"subject":"kube-proxy on cp-2","rank":0,"text":"kube-proxy on cp-2 is running."},
+            {"subject":"kube-proxy on cp-3","rank":0,"text":"kube-proxy on cp-3 is running."},
+            {"subject":"kube-proxy on worker-1","rank":0,"text":"kube-proxy on worker-1 is starting."},
+            {"subject":"kube-proxy on worker-2","rank":0,"text":"kube-proxy on worker-2 is starting."}
+          ]
+        },
+        {
+          "atUs": 249841915,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"kube-proxy on worker-1","rank":0,"text":"kube-proxy on worker-1 is running."}]
+        }
+      ],
+      "inputs": [
+        {
+          "atUs": 133860000,
+          "input": {"type":"type","terminal":"workstation","text":"ssh cp-2 'apt-mark unhold kubeadm && apt-get install -y kubeadm=1.36.3-1.1 && apt-mark hold kubeadm'\r"},
+          "isAtPrompt": true
+        },
+        {"atUs":134471460,"input":{"type":"type","terminal":"workstation","text":"ssh cp-2 kubeadm upgrade node\r"},"isAtPrompt":true},
+        {
+          "atUs": 190560444,
+          "input": {
+            "type": "type",
+            "terminal": "workstation",
+            "text": "ssh cp-3 'apt-mark unhold kubeadm && apt-get install -y kubeadm=1.36.3-1.1 && apt-mark hold kubeadm' && ssh cp-3 kubeadm upgrade node\r"
+          },
+          "isAtPrompt": true
+        },
+        {
+          "atUs": 246849968,
+          "input": {"type":"type","terminal":"workstation","text":"kubectl rollout status daemonset/kube-proxy -n kube-system --timeout=2m\r"},
+          "isAtPrompt": true
+        }
+      ]
+    }
+  }
+kubelets:
+  {
+    "atUs": 274570000,
+    "machines": [
+      {"name":"workstation","address":"10.0.0.5","role":"workstation","isOn":true,"units":[{"name":"traffic","state":"active","isFrozen":false,"pid":338}],"pods":[]},
+      {
+        "name": "lb",
+        "address": "10.0.0.10",
+        "role": "balancer",
+        "isOn": true,
+        "units": [
+          {
+            "name": "haproxy",
+            "state": "active",
+            "isFrozen": false,
+            "pid": 369,
+            "balancer": {"servers":[{"name":"cp-1","isUp":true},{"name":"cp-2","isUp":true},{"name":"cp-3","isUp":true}]}
+          }
+        ],
+        "pods": []
+      },
+      {
+        "name": "cp-1",
+        "address": "10.0.0.21",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":397}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":378,"apiserver":{"isReady":true,"watches":49}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 374,
+            "etcd": {
+              "memberId": "6cbdd801d2c800d9",
+              "role": "leader",
+              "term": 4,
+              "commitIndex": 1575,
+              "appliedIndex": 1575,
+              "revision": 1369,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "6cbdd801d2c800d9"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":381,"manager":{"isLeader":true}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":384,"scheduler":{"isLeader":false}}
+        ]
+      },
+      {
+        "name": "cp-2",
+        "address": "10.0.0.22",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":458}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":439,"apiserver":{"isReady":true,"watches":12}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 435,
+            "etcd": {
+              "memberId": "74538ef5dc383e39",
+              "role": "follower",
+              "term": 4,
+              "commitIndex": 1575,
+              "appliedIndex": 1575,
+              "revision": 1369,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "6cbdd801d2c800d9"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":442,"manager":{"isLeader":false}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":445,"scheduler":{"isLeader":true}}
+        ]
+      },
+      {
+        "name": "cp-3",
+        "address": "10.0.0.23",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":409}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":390,"apiserver":{"isReady":true,"watches":11}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 386,
+            "etcd": {
+              "memberId": "fba3f9d21c819624",
+              "role": "follower",
+              "term": 4,
+              "commitIndex": 1575,
+              "appliedIndex": 1575,
+              "revision": 1369,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "6cbdd801d2c800d9"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":393,"manager":{"isLeader":false}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":396,"scheduler":{"isLeader":false}}
+        ]
+      },
+      {
+        "name": "worker-1",
+        "address": "10.0.0.31",
+        "role": "worker",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":345}],
+        "pods": [],
+        "application": {"isAnswering":false},
+        "userPods": [{"name":"shop","count":1}],
+        "guests": [{"name":"shop","count":1}]
+      },
+      {
+        "name": "worker-2",
+        "address": "10.0.0.32",
+        "role": "worker",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":381}],
+        "pods": [],
+        "application": {"isAnswering":false},
+        "userPods": [{"name":"shop","count":1}],
+        "guests": [{"name":"shop","count":1}]
+      }
+    ],
+    "links": [],
+    "cluster": {
+      "components": [
+        {"host":"lb","name":"haproxy","status":"running"},
+        {"host":"cp-1","name":"kube-apiserver","status":"running","version":"v1.36.3"},
+        {"host":"cp-1","name":"etcd","status":"running","role":"leader"},
+        {"host":"cp-1","name":"kube-controller-manager","status":"running","role":"leader","version":"v1.36.3"},
+        {"host":"cp-1","name":"kube-scheduler","status":"running","role":"standby","version":"v1.36.3"},
+        {"host":"cp-1","name":"kubelet","status":"running","version":"v1.36.3"},
+        {"host":"cp-1","name":"containerd","status":"running"},
+        {"host":"cp-1","name":"kube-proxy","status":"running","version":"v1.36.3"},
+        {"host":"cp-2","name":"kube-apiserver","status":"running","version":"v1.36.3"},
+        {"host":"cp-2","name":"etcd","status":"running","role":"follower"},
+        {"host":"cp-2","name":"kube-controller-manager","status":"running","role":"standby","version":"v1.36.3"},
+        {"host":"cp-2","name":"kube-scheduler","status":"running","role":"leader","version":"v1.36.3"},
+        {"host":"cp-2","name":"kubelet","status":"running","version":"v1.36.3"},
+        {"host":"cp-2","name":"containerd","status":"running"},
+        {"host":"cp-2","name":"kube-proxy","status":"running","version":"v1.36.3"},
+        {"host":"cp-3","name":"kube-apiserver","status":"running","version":"v1.36.3"},
+        {"host":"cp-3","name":"etcd","status":"running","role":"follower"},
+        {"host":"cp-3","name":"kube-controller-manager","status":"running","role":"standby","version":"v1.36.3"},
+        {"host":"cp-3","name":"kube-scheduler","status":"running","role":"standby","version":"v1.36.3"},
+        {"host":"cp-3","name":"kubelet","status":"running","version":"v1.36.3"},
+        {"host":"cp-3","name":"containerd","status":"running"},
+        {"host":"cp-3","name":"kube-proxy","status":"running","version":"v1.36.3"},
+        {"host":"worker-1","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"worker-1","name":"containerd","status":"running"},
+        {"host":"worker-1","name":"kube-proxy","status":"running","version":"v1.36.3"},
+        {"host":"worker-2","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"worker-2","name":"containerd","status":"running"},
+        {"host":"worker-2","name":"kube-proxy","status":"running","version":"v1.36.3"}
+      ],
+      "connections": [
+        {"from":{"host":"workstation","name":"kubectl"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-1","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-controller-manager"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-scheduler"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kubelet"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-2","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-controller-manager"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-scheduler"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kubelet"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-controller-manager"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-scheduler"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kubelet"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kubelet"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kubelet"},"to":{"host":"cp-1","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kubelet"},"to":{"host":"cp-2","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kubelet"},"to":{"host":"cp-3","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kubelet"},"to":{"host":"worker-1","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-2","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
+      ],
+      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "nodes": [
+        {
+          "name": "cp-1",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":650,"allocatable":2000},
+          "memory": {"requested":104857600,"allocatable":4019286016},
+          "podCIDR": "10.244.0.0/24"
+        },
+        {
+          "name": "cp-2",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":650,"allocatable":2000},
+          "memory": {"requested":104857600,"allocatable":4019286016},
+          "podCIDR": "10.244.1.0/24"
+        },
+        {
+          "name": "cp-3",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":650,"allocatable":2000},
+          "memory": {"requested":104857600,"allocatable":4019286016},
+          "podCIDR": "10.244.2.0/24"
+        },
+        {
+          "name": "worker-1",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": [],
+          "cpu": {"requested":100,"allocatable":2000},
+          "memory": {"requested":73400320,"allocatable":4019286016},
+          "podCIDR": "10.244.3.0/24"
+        },
+        {
+          "name": "worker-2",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": [],
+          "cpu": {"requested":100,"allocatable":2000},
+          "memory": {"requested":73400320,"allocatable":4019286016},
+          "podCIDR": "10.244.4.0/24"
+        }
+      ],
+      "workloads": [
+        {
+          "kind": "Deployment",
+          "namespace": "default",
+          "name": "shop",
+          "desired": 2,
+          "ready": 2,
+          "updated": 2,
+          "replicaSets": [{"name":"shop-856f54998d","desired":2,"current":2,"ready":2}]
+        },
+        {
+          "kind": "Deployment",
+          "namespace": "kube-system",
+          "name": "coredns",
+          "desired": 2,
+          "ready": 2,
+          "updated": 2,
+          "replicaSets": [{"name":"coredns-5f666556b4","desired":2,"current":2,"ready":2}]
+        },
+        {"kind":"DaemonSet","namespace":"kube-system","name":"kube-proxy","desired":5,"ready":5,"replicaSets":[]}
+      ],
+      "pods": [
+        {
+          "namespace": "default",
+          "name": "shop-856f54998d-bdnqg",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 26000000,
+          "node": "worker-2",
+          "ip": "10.244.4.3",
+          "replicaSet": "shop-856f54998d",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"shop"}
+        },
+        {
+          "namespace": "default",
+          "name": "shop-856f54998d-jkd9h",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 27000000,
+          "node": "worker-1",
+          "ip": "10.244.3.3",
+          "replicaSet": "shop-856f54998d",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"shop"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "coredns-5f666556b4-c4ps6",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "worker-1",
+          "ip": "10.244.3.2",
+          "replicaSet": "coredns-5f666556b4",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"coredns"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "coredns-5f666556b4-w7zqq",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "worker-2",
+          "ip": "10.244.4.2",
+          "replicaSet": "coredns-5f666556b4",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"coredns"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 85000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 148000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 204000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 126000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 189000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 245000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 126000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 189000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 245000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-76zxh",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 248000000,
+          "node": "worker-1",
+          "ip": "10.0.0.31",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-ctbrr",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 247000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-qw29d",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 248000000,
+          "node": "worker-2",
+          "ip": "10.0.0.32",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-r7f6h",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 246000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-r7ns9",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 247000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 127000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 190000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 246000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        }
+      ],
+      "services": [
+        {
+          "namespace": "default",
+          "name": "kubernetes",
+          "type": "ClusterIP",
+          "clusterIP": "10.96.0.1",
+          "ports": [443],
+          "portMappings": ["443/TCP → 6443"],
+          "selector": "",
+          "endpoints": [{"ip":"10.0.0.21","isReady":true},{"ip":"10.0.0.22","isReady":true},{"ip":"10.0.0.23","isReady":true}],
+          "rules": {
+            "cp-1": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "cp-2": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "cp-3": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "worker-1": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "worker-2": ["10.0.0.21","10.0.0.22","10.0.0.23"]
+          },
+          "expectedRules": {}
+        },
+        {
+          "namespace": "default",
+          "name": "shop",
+          "type": "NodePort",
+          "clusterIP": "10.99.225.238",
+          "ports": [80],
+          "portMappings": ["80/TCP → 80, node port 30080"],
+          "selector": "app=shop",
+          "endpoints": [{"ip":"10.244.4.3","isReady":true},{"ip":"10.244.3.3","isReady":true}],
+          "rules": {
+            "cp-1": ["10.244.4.3","10.244.3.3"],
+            "cp-2": ["10.244.4.3","10.244.3.3"],
+            "cp-3": ["10.244.4.3","10.244.3.3"],
+            "worker-1": ["10.244.4.3","10.244.3.3"],
+            "worker-2": ["10.244.4.3","10.244.3.3"]
+          },
+          "expectedRules": {}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-dns",
+          "type": "ClusterIP",
+          "clusterIP": "10.96.0.10",
+          "ports": [53,9153],
+          "portMappings": ["53/UDP → 53","53/TCP → 53","9153/TCP → 9153"],
+          "selector": "k8s-app=kube-dns",
+          "endpoints": [{"ip":"10.244.3.2","isReady":true},{"ip":"10.244.4.2","isReady":true}],
+          "rules": {
+            "cp-1": ["10.244.3.2","10.244.4.2"],
+            "cp-2": ["10.244.3.2","10.244.4.2"],
+            "cp-3": ["10.244.3.2","10.244.4.2"],
+            "worker-1": ["10.244.3.2","10.244.4.2"],
+            "worker-2": ["10.244.3.2","10.244.4.2"]
+          },
+          "expectedRules": {}
+        }
+      ],
+      "storage": [],
+      "requests": [
+        {"id":172,"atUs":235337712,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":173,"atUs":236339541,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":174,"atUs":237341421,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":175,"atUs":238342318,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":176,"atUs":239343181,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":177,"atUs":240344073,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":178,"atUs":241345932,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":179,"atUs":242346860,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":180,"atUs":243348655,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":181,"atUs":244350613,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":182,"atUs":245351517,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":183,"atUs":246353402,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":184,"atUs":247355166,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":185,"atUs":248356048,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":186,"atUs":249356985,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":187,"atUs":250358739,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":188,"atUs":251359718,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":189,"atUs":252360605,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":190,"atUs":253362406,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":191,"atUs":254364330,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":192,"atUs":255365292,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":193,"atUs":256367185,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":194,"atUs":257368965,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":195,"atUs":258370769,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":196,"atUs":259371651,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":197,"atUs":260373448,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":198,"atUs":261375257,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":199,"atUs":262377004,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":200,"atUs":263377855,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":201,"atUs":264379658,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":202,"atUs":265380619,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":203,"atUs":266382472,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":204,"atUs":267384286,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":205,"atUs":268386109,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":206,"atUs":269387026,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":207,"atUs":270388766,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":208,"atUs":271390668,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":209,"atUs":272392500,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":210,"atUs":273393457,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":211,"atUs":274394387,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"}
+      ],
+      "hasPlaceholders": false,
+      "operations": [
+        {"kind":"plan","host":"cp-1","startUs":66699555,"detail":"v1.36.3","endUs":69228803},
+        {"kind":"manifest","host":"cp-1","startUs":127670584,"endUs":127670584,"detail":"kube-scheduler"},
+        {"kind":"upgrade","host":"cp-1","startUs":72239697,"endUs":127841574},
+        {"kind":"manifest","host":"cp-2","startUs":190394506,"endUs":190394506,"detail":"kube-scheduler"},
+        {"kind":"upgrade","host":"cp-2","startUs":134472679,"endUs":190560185},
+        {"kind":"manifest","host":"cp-3","startUs":246694343,"endUs":246694343,"detail":"kube-scheduler"},
+        {"kind":"upgrade","host":"cp-3","startUs":191172954,"endUs":246849737}
+      ],
+      "apiRequest": {
+        "request": "patch nodes/cp-3",
+        "status": 200,
+        "statusText": "OK",
+        "isWaiting": false,
+        "stages": [
+          {"stage":"authentication","outcome":"passed","detail":"You are kubernetes-admin"},
+          {"stage":"authorization","outcome":"passed","detail":"Allowed by role cluster-admin"},
+          {"stage":"mutating-admission","outcome":"passed","detail":"Nothing to change"},
+          {"stage":"validation","outcome":"passed","detail":"All fields are valid"},
+          {"stage":"validating-admission","outcome":"passed","detail":"The policies allow it"},
+          {"stage":"etcd","outcome":"passed","detail":"Updated /registry/minions/cp-3"}
+        ],
+        "credential": "client certificate",
+        "atUs": 261555869,
+        "earlier": [
+          {"request":"patch nodes/cp-3","status":200,"statusText":"OK","isWaiting":false,"atUs":260328227,"stages":[]},
+          {"request":"patch nodes/cp-2","status":200,"statusText":"OK","isWaiting":false,"atUs":260320988,"stages":[]},
+          {"request":"patch nodes/cp-2","status":200,"statusText":"OK","isWaiting":false,"atUs":259091353,"stages":[]}
+        ]
+      },
+      "actions": [
+        {"atUs":259088133,"request":"patch nodes/cp-1","status":200,"kind":"Node","namespace":"","name":"cp-1","subresource":""},
+        {"atUs":259094536,"request":"patch nodes/cp-2","status":200,"kind":"Node","namespace":"","name":"cp-2","subresource":""},
+        {"atUs":260324588,"request":"patch nodes/cp-2","status":200,"kind":"Node","namespace":"","name":"cp-2","subresource":""},
+        {"atUs":260331890,"request":"patch nodes/cp-3","status":200,"kind":"Node","namespace":"","name":"cp-3","subresource":""},
+        {"atUs":261563603,"request":"patch nodes/cp-3","status":200,"kind":"Node","namespace":"","name":"cp-3","subresource":""}
+      ],
+      "programs": []
+    },
+    "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+    "outputs": [
+      [
+        "kubectl drain cp-1 --ignore-daemonsets --timeout=2m",
+        "\rnode/cp-1 cordoned\r",
+        "Warning: ignoring DaemonSet-managed Pods: kube-system/kube-proxy-r7f6h\r",
+        "node/cp-1 drained\r",
+        ""
+      ],
+      [
+        "ssh cp-1 'apt-mark unhold kubelet kubectl && apt-get install -y kubelet=1.36.3-1.1 kubectl=1.36.3-1.1 && apt-mark hold kubelet kubectl' && ssh cp-1 'systemctl daemon-reload && systemctl restart kubelet'",
+        "\rCanceled hold on kubelet.\r",
+        "Canceled hold on kubectl.\r",
+        "Reading package lists...\r",
+        "Building dependency tree...\r",
+        "Reading state information...\r",
+        "The following packages will be upgraded:\r",
+        "  kubectl kubelet\r",
+        "2 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.\r",
+        "Need to get 24.4 MB of archives.\r",
+        "After this operation, 0 B of additional disk space will be used.\r",
+        "Get:1 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  kubectl 1.36.3-1.1 [11.5 MB]\r",
+        "Get:2 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  kubelet 1.36.3-1.1 [12.9 MB]\r",
+        "Fetched 24.4 MB in 1s (24.4 MB/s)\r",
+        "(Reading database ... 28416 files and directories currently installed.)\r",
+        "Preparing to unpack .../kubectl_1.36.3-1.1_amd64.deb ...\r",
+        "Unpacking kubectl (1.36.3-1.1) over (1.35.7-1.1) ...\r",
+        "Preparing to unpack .../kubelet_1.36.3-1.1_amd64.deb ...\r",
+        "Unpacking kubelet (1.36.3-1.1) over (1.35.7-1.1) ...\r",
+        "Setting up kubectl (1.36.3-1.1) ...\r",
+        "Setting up kubelet (1.36.3-1.1) ...\r",
+        "kubelet set on hold.\r",
+        "kubectl set on hold.\r",
+        ""
+      ],
+      ["sleep 5","\r"],
+      ["kubectl uncordon cp-1","\rnode/cp-1 uncordoned\r",""],
+      [
+        "for n in cp-2 cp-3; do kubectl drain $n --ignore-daemonsets --timeout=2m && ssh $n 'apt-mark unhold kubelet kubectl && apt-get install -y kubelet=1.36.3-1.1 kubectl=1.36.3-1.1 && apt-mark hold kubelet kubectl' && ssh $n 'systemctl daemon-reload && systemctl restart kubelet' && kubectl uncordon $n || break; done",
+        "\rnode/cp-2 cordoned\r",
+        "Warning: ignoring DaemonSet-managed Pods: kube-system/kube-proxy-ctbrr\r",
+        "node/cp-2 drained\r",
+        "Canceled hold on kubelet.\r",
+        "Canceled hold on kubectl.\r",
+        "Reading package lists...\r",
+        "Building dependency tree...\r",
+        "Reading state information...\r",
+        "The following packages will be upgraded:\r",
+        "  kubectl kubelet\r",
+        "2 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.\r",
+        "Need to get 24.4 MB of archives.\r",
+        "After this operation, 0 B of additional disk space will be used.\r",
+        "Get:1 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  kubectl 1.36.3-1.1 [11.5 MB]\r",
+        "Get:2 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  kubelet 1.36.3-1.1 [12.9 MB]\r",
+        "Fetched 24.4 MB in 1s (24.4 MB/s)\r",
+        "(Reading database ... 28416 files and directories currently installed.)\r",
+        "Preparing to unpack .../kubectl_1.36.3-1.1_amd64.deb ...\r",
+        "Unpacking kubectl (1.36.3-1.1) over (1.35.7-1.1) ...\r",
+        "Preparing to unpack .../kubelet_1.36.3-1.1_amd64.deb ...\r",
+        "Unpacking kubelet (1.36.3-1.1) over (1.35.7-1.1) ...\r",
+        "Setting up kubectl (1.36.3-1.1) ...\r",
+        "Setting up kubelet (1.36.3-1.1) ...\r",
+        "kubelet set on hold.\r",
+        "kubectl set on hold.\r",
+        "node/cp-2 uncordoned\r",
+        "node/cp-3 cordoned\r",
+        "Warning: ignoring DaemonSet-managed Pods: kube-system/kube-proxy-r7ns9\r",
+        "node/cp-3 drained\r",
+        "Canceled hold on kubelet.\r",
+        "Canceled hold on kubectl.\r",
+        "Reading package lists...\r",
+        "Building dependency tree...\r",
+        "Reading state information...\r",
+        "The following packages will be upgraded:\r",
+        "  kubectl kubelet\r",
+        "2 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.\r",
+        "Need to get 24.4 MB of archives.\r",
+        "After this operation, 0 B of additional disk space will be used.\r",
+        "Get:1 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  kubectl 1.36.3-1.1 [11.5 MB]\r",
+        "Get:2 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  kubelet 1.36.3-1.1 [12.9 MB]\r",
+        "Fetched 24.4 MB in 1s (24.4 MB/s)\r",
+        "(Reading database ... 28416 files and directories currently installed.)\r",
+        "Preparing to unpack .../kubectl_1.36.3-1.1_amd64.deb ...\r",
+        "Unpacking kubectl (1.36.3-1.1) over (1.35.7-1.1) ...\r",
+        "Preparing to unpack .../kubelet_1.36.3-1.1_amd64.deb ...\r",
+        "Unpacking kubelet (1.36.3-1.1) over (1.35.7-1.1) ...\r",
+        "Setting up kubectl (1.36.3-1.1) ...\r",
+        "Setting up kubelet (1.36.3-1.1) ...\r",
+        "kubelet set on hold.\r",
+        "kubectl set on hold.\r",
+        "node/cp-3 uncordoned\r",
+        ""
+      ],
+      ["sleep 10","\r"]
+    ],
+    "keyMoment": {
+      "scene": {
+        "atUs": 259088389,
+        "machines": {
+          "2": {"pods":{"1":{"etcd":{"commitIndex":1485,"appliedIndex":1485,"revision":1291}}}},
+          "3": {"units":{"0":{"pid":402}},"pods":{"1":{"etcd":{"commitIndex":1485,"appliedIndex":1485,"revision":1291}}}},
+          "4": {"units":{"0":{"pid":353}},"pods":{"1":{"etcd":{"commitIndex":1485,"appliedIndex":1485,"revision":1291}}}}
+        },
+        "cluster": {
+          "components": {"12":{"version":"v1.35.7"},"19":{"version":"v1.35.7"}},
+          "nodes": {"0":{"taints":["node-role.kubernetes.io/control-plane:NoSchedule","node.kubernetes.io/unschedulable:NoSchedule"]}},
+          "pods": {
+            "4": {"isReady":false,"message":"ContainersNotReady: containers with unready status: [etcd]"},
+            "12": {"isReady":false,"message":"ContainersNotReady: containers with unready status: [kube-controller-manager]"},
+            "18": {"isReady":false,"message":"ContainersNotReady: containers with unready status: [kube-scheduler]"},
+            "20": {"isReady":false,"message":"ContainersNotReady: containers with unready status: [kube-scheduler]"}
+          },
+          "requests": {
+            "0": {"id":156,"atUs":219313677},
+            "1": {"id":157,"atUs":220315544,"target":"10.244.3.3"},
+            "2": {"id":158,"atUs":221316470,"target":"10.244.4.3"},
+            "3": {"id":159,"atUs":222318370,"target":"10.244.4.3"},
+            "4": {"id":160,"atUs":223320217},
+            "5": {"id":161,"atUs":224321116},
+            "6": {"id":162,"atUs":225322842,"target":"10.244.4.3"},
+            "7": {"id":163,"atUs":226324755},
+            "8": {"id":164,"atUs":227326581,"target":"10.244.3.3"},
+            "9": {"id":165,"atUs":228327533,"target":"10.244.4.3"},
+            "10": {"id":166,"atUs":229329276},
+            "11": {"id":167,"atUs":230331209,"target":"10.244.3.3"},
+            "12": {"id":168,"atUs":231332159,"target":"10.244.4.3"},
+            "13": {"id":169,"atUs":232334003,"target":"10.244.4.3"},
+            "14": {"id":170,"atUs":233335827,"target":"10.244.3.3"},
+            "15": {"id":171,"atUs":234336782},
+            "16": {"id":172,"atUs":235337712,"target":"10.244.4.3"},
+            "17": {"id":173,"atUs":236339541},
+            "18": {"id":174,"atUs":237341421,"target":"10.244.3.3"},
+            "19": {"id":175,"atUs":238342318},
+            "20": {"id":176,"atUs":239343181,"target":"10.244.3.3"},
+            "21": {"id":177,"atUs":240344073},
+            "22": {"id":178,"atUs":241345932,"target":"10.244.3.3"},
+            "23": {"id":179,"atUs":242346860,"target":"10.244.4.3"},
+            "24": {"id":180,"atUs":243348655},
+            "25": {"id":181,"atUs":244350613,"target":"10.244.3.3"},
+            "26": {"id":182,"atUs":245351517},
+            "27": {"id":183,"atUs":246353402,"target":"10.244.4.3"},
+            "28": {"id":184,"atUs":247355166,"target":"10.244.3.3"},
+            "29": {"id":185,"atUs":248356048},
+            "30": {"id":186,"atUs":249356985},
+            "31": {"id":187,"atUs":250358739,"target":"10.244.3.3"},
+            "32": {"id":188,"atUs":251359718,"target":"10.244.3.3"},
+            "33": {"id":189,"atUs":252360605,"target":"10.244.4.3"},
+            "34": {"id":190,"atUs":253362406},
+            "35": {"id":191,"atUs":254364330,"target":"10.244.3.3"},
+            "36": {"id":192,"atUs":255365292},
+            "37": {"id":193,"atUs":256367185,"target":"10.244.4.3"},
+            "38": {"id":194,"atUs":257368965,"target":"10.244.4.3"},
+            "39": {"id":195,"atUs":258370769,"target":"10.244.3.3"}
+          },
+          "apiRequest": {
+            "request": "patch nodes/cp-1",
+            "stages": {"5":{"detail":"Updated /registry/minions/cp-1"}},
+            "atUs": 259081132,
+            "earlier": {"0":{"request":"patch nodes/cp-1","atUs":252853486},"1":{"request":"get daemonsets/kube-proxy","atUs":246851530},"2":{"request":"list pods","atUs":130854811}}
+          },
+          "actions": [
+            {"atUs":252857108,"request":"patch nodes/cp-1","status":200,"kind":"Node","namespace":"","name":"cp-1","subresource":""},
+            {"atUs":259088133,"request":"patch nodes/cp-1","status":200,"kind":"Node","namespace":"","name":"cp-1","subresource":""}
+          ]
+        }
+      },
+      "entries": [
+        {"atUs":252849999,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},"events":[]},
+        {
+          "atUs": 252862327,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"cordon/cp-1","rank":4,"text":"Node cp-1 was cordoned."}]
+        },
+        {
+          "atUs": 259088389,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"cordon/cp-1","rank":4,"text":"Node cp-1 was uncordoned."}]
+        }
+      ],
+      "inputs": [
+        {"atUs":252850000,"input":{"type":"type","terminal":"workstation","text":"kubectl drain cp-1 --ignore-daemonsets --timeout=2m\r"},"isAtPrompt":true},
+        {
+          "atUs": 252862327,
+          "input": {
+            "type": "type",
+            "terminal": "workstation",
+            "text": "ssh cp-1 'apt-mark unhold kubelet kubectl && apt-get install -y kubelet=1.36.3-1.1 kubectl=1.36.3-1.1 && apt-mark hold kubelet kubectl' && ssh cp-1 'systemctl daemon-reload && systemctl restart kubelet'\r"
+          },
+          "isAtPrompt": true
+        },
+        {"atUs":254081132,"input":{"type":"type","terminal":"workstation","text":"sleep 5\r"},"isAtPrompt":true},
+        {"atUs":259081132,"input":{"type":"type","terminal":"workstation","text":"kubectl uncordon cp-1\r"},"isAtPrompt":true}
+      ]
+    }
+  }
+worker:
+  {
+    "atUs": 300470000,
+    "machines": [
+      {"name":"workstation","address":"10.0.0.5","role":"workstation","isOn":true,"units":[{"name":"traffic","state":"active","isFrozen":false,"pid":338}],"pods":[]},
+      {
+        "name": "lb",
+        "address": "10.0.0.10",
+        "role": "balancer",
+        "isOn": true,
+        "units": [
+          {
+            "name": "haproxy",
+            "state": "active",
+            "isFrozen": false,
+            "pid": 369,
+            "balancer": {"servers":[{"name":"cp-1","isUp":true},{"name":"cp-2","isUp":true},{"name":"cp-3","isUp":true}]}
+          }
+        ],
+        "pods": []
+      },
+      {
+        "name": "cp-1",
+        "address": "10.0.0.21",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":397}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":378,"apiserver":{"isReady":true,"watches":43}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 374,
+            "etcd": {
+              "memberId": "6cbdd801d2c800d9",
+              "role": "leader",
+              "term": 4,
+              "commitIndex": 1717,
+              "appliedIndex": 1717,
+              "revision": 1495,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "6cbdd801d2c800d9"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":381,"manager":{"isLeader":true}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":384,"scheduler":{"isLeader":false}}
+        ]
+      },
+      {
+        "name": "cp-2",
+        "address": "10.0.0.22",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":458}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":439,"apiserver":{"isReady":true,"watches":15}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 435,
+            "etcd": {
+              "memberId": "74538ef5dc383e39",
+              "role": "follower",
+              "term": 4,
+              "commitIndex": 1717,
+              "appliedIndex": 1717,
+              "revision": 1495,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "6cbdd801d2c800d9"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":442,"manager":{"isLeader":false}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":445,"scheduler":{"isLeader":true}}
+        ]
+      },
+      {
+        "name": "cp-3",
+        "address": "10.0.0.23",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":409}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":390,"apiserver":{"isReady":true,"watches":13}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 386,
+            "etcd": {
+              "memberId": "fba3f9d21c819624",
+              "role": "follower",
+              "term": 4,
+              "commitIndex": 1717,
+              "appliedIndex": 1717,
+              "revision": 1495,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "6cbdd801d2c800d9"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":393,"manager":{"isLeader":false}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":396,"scheduler":{"isLeader":false}}
+        ]
+      },
+      {
+        "name": "worker-1",
+        "address": "10.0.0.31",
+        "role": "worker",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":388}],
+        "pods": [],
+        "application": {"isAnswering":false}
+      },
+      {
+        "name": "worker-2",
+        "address": "10.0.0.32",
+        "role": "worker",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":381}],
+        "pods": [],
+        "application": {"isAnswering":false},
+        "userPods": [{"name":"shop","count":2}],
+        "guests": [{"name":"shop","count":2}]
+      }
+    ],
+    "links": [],
+    "cluster": {
+      "components": [
+        {"host":"lb","name":"haproxy","status":"running"},
+        {"host":"cp-1","name":"kube-apiserver","status":"running","version":"v1.36.3"},
+        {"host":"cp-1","name":"etcd","status":"running","role":"leader"},
+        {"host":"cp-1","name":"kube-controller-manager","status":"running","role":"leader","version":"v1.36.3"},
+        {"host":"cp-1","name":"kube-scheduler","status":"running","role":"standby","version":"v1.36.3"},
+        {"host":"cp-1","name":"kubelet","status":"running","version":"v1.36.3"},
+        {"host":"cp-1","name":"containerd","status":"running"},
+        {"host":"cp-1","name":"kube-proxy","status":"running","version":"v1.36.3"},
+        {"host":"cp-2","name":"kube-apiserver","status":"running","version":"v1.36.3"},
+        {"host":"cp-2","name":"etcd","status":"running","role":"follower"},
+        {"host":"cp-2","name":"kube-controller-manager","status":"running","role":"standby","version":"v1.36.3"},
+        {"host":"cp-2","name":"kube-scheduler","status":"running","role":"leader","version":"v1.36.3"},
+        {"host":"cp-2","name":"kubelet","status":"running","version":"v1.36.3"},
+        {"host":"cp-2","name":"containerd","status":"running"},
+        {"host":"cp-2","name":"kube-proxy","status":"running","version":"v1.36.3"},
+        {"host":"cp-3","name":"kube-apiserver","status":"running","version":"v1.36.3"},
+        {"host":"cp-3","name":"etcd","status":"running","role":"follower"},
+        {"host":"cp-3","name":"kube-controller-manager","status":"running","role":"standby","version":"v1.36.3"},
+        {"host":"cp-3","name":"kube-scheduler","status":"running","role":"standby","version":"v1.36.3"},
+        {"host":"cp-3","name":"kubelet","status":"running","version":"v1.36.3"},
+        {"host":"cp-3","name":"containerd","status":"running"},
+        {"host":"cp-3","name":"kube-proxy","status":"running","version":"v1.36.3"},
+        {"host":"worker-1","name":"kubelet","status":"running","version":"v1.36.3"},
+        {"host":"worker-1","name":"containerd","status":"running"},
+        {"host":"worker-1","name":"kube-proxy","status":"running","version":"v1.36.3"},
+        {"host":"worker-2","name":"kubelet","status":"running","version":"v1.35.7"},
+        {"host":"worker-2","name":"containerd","status":"running"},
+        {"host":"worker-2","name":"kube-proxy","status":"running","version":"v1.36.3"}
+      ],
+      "connections": [
+        {"from":{"host":"workstation","name":"kubectl"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-1","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-controller-manager"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-scheduler"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kubelet"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-2","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-controller-manager"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-scheduler"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kubelet"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-controller-manager"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-scheduler"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kubelet"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kubelet"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kubelet"},"to":{"host":"cp-1","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kubelet"},"to":{"host":"cp-2","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kubelet"},"to":{"host":"cp-3","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kubelet"},"to":{"host":"worker-1","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-2","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
+      ],
+      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "nodes": [
+        {
+          "name": "cp-1",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":650,"allocatable":2000},
+          "memory": {"requested":104857600,"allocatable":4019286016},
+          "podCIDR": "10.244.0.0/24"
+        },
+        {
+          "name": "cp-2",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":650,"allocatable":2000},
+          "memory": {"requested":104857600,"allocatable":4019286016},
+          "podCIDR": "10.244.1.0/24"
+        },
+        {
+          "name": "cp-3",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":750,"allocatable":2000},
+          "memory": {"requested":178257920,"allocatable":4019286016},
+          "podCIDR": "10.244.2.0/24"
+        },
+        {
+          "name": "worker-1",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": [],
+          "cpu": {"requested":0,"allocatable":2000},
+          "memory": {"requested":0,"allocatable":4019286016},
+          "podCIDR": "10.244.3.0/24"
+        },
+        {
+          "name": "worker-2",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": [],
+          "cpu": {"requested":100,"allocatable":2000},
+          "memory": {"requested":73400320,"allocatable":4019286016},
+          "podCIDR": "10.244.4.0/24"
+        }
+      ],
+      "workloads": [
+        {
+          "kind": "Deployment",
+          "namespace": "default",
+          "name": "shop",
+          "desired": 2,
+          "ready": 2,
+          "updated": 2,
+          "replicaSets": [{"name":"shop-856f54998d","desired":2,"current":2,"ready":2}]
+        },
+        {
+          "kind": "Deployment",
+          "namespace": "kube-system",
+          "name": "coredns",
+          "desired": 2,
+          "ready": 2,
+          "updated": 2,
+          "replicaSets": [{"name":"coredns-5f666556b4","desired":2,"current":2,"ready":2}]
+        },
+        {"kind":"DaemonSet","namespace":"kube-system","name":"kube-proxy","desired":5,"ready":5,"replicaSets":[]}
+      ],
+      "pods": [
+        {
+          "namespace": "default",
+          "name": "shop-856f54998d-bdnqg",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 26000000,
+          "node": "worker-2",
+          "ip": "10.244.4.3",
+          "replicaSet": "shop-856f54998d",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"shop"}
+        },
+        {
+          "namespace": "default",
+          "name": "shop-856f54998d-rscdr",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 275000000,
+          "node": "worker-2",
+          "ip": "10.244.4.4",
+          "replicaSet": "shop-856f54998d",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"shop"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "coredns-5f666556b4-t7hfn",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 275000000,
+          "node": "cp-3",
+          "ip": "10.244.2.2",
+          "replicaSet": "coredns-5f666556b4",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"coredns"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "coredns-5f666556b4-w7zqq",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 6000000,
+          "node": "worker-2",
+          "ip": "10.244.4.2",
+          "replicaSet": "coredns-5f666556b4",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"coredns"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 85000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 148000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 204000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 126000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 189000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 245000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 126000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 189000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 245000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-76zxh",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 248000000,
+          "node": "worker-1",
+          "ip": "10.0.0.31",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-ctbrr",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 247000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-qw29d",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 248000000,
+          "node": "worker-2",
+          "ip": "10.0.0.32",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-r7f6h",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 246000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-r7ns9",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 247000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 127000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 190000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 246000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        }
+      ],
+      "services": [
+        {
+          "namespace": "default",
+          "name": "kubernetes",
+          "type": "ClusterIP",
+          "clusterIP": "10.96.0.1",
+          "ports": [443],
+          "portMappings": ["443/TCP → 6443"],
+          "selector": "",
+          "endpoints": [{"ip":"10.0.0.21","isReady":true},{"ip":"10.0.0.22","isReady":true},{"ip":"10.0.0.23","isReady":true}],
+          "rules": {
+            "cp-1": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "cp-2": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "cp-3": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "worker-1": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "worker-2": ["10.0.0.21","10.0.0.22","10.0.0.23"]
+          },
+          "expectedRules": {}
+        },
+        {
+          "namespace": "default",
+          "name": "shop",
+          "type": "NodePort",
+          "clusterIP": "10.99.225.238",
+          "ports": [80],
+          "portMappings": ["80/TCP → 80, node port 30080"],
+          "selector": "app=shop",
+          "endpoints": [{"ip":"10.244.4.3","isReady":true},{"ip":"10.244.4.4","isReady":true}],
+          "rules": {
+            "cp-1": ["10.244.4.3","10.244.4.4"],
+            "cp-2": ["10.244.4.3","10.244.4.4"],
+            "cp-3": ["10.244.4.3","10.244.4.4"],
+            "worker-1": ["10.244.4.3","10.244.4.4"],
+            "worker-2": ["10.244.4.3","10.244.4.4"]
+          },
+          "expectedRules": {}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-dns",
+          "type": "ClusterIP",
+          "clusterIP": "10.96.0.10",
+          "ports": [53,9153],
+          "portMappings": ["53/UDP → 53","53/TCP → 53","9153/TCP → 9153"],
+          "selector": "k8s-app=kube-dns",
+          "endpoints": [{"ip":"10.244.2.2","isReady":true},{"ip":"10.244.4.2","isReady":true}],
+          "rules": {
+            "cp-1": ["10.244.2.2","10.244.4.2"],
+            "cp-2": ["10.244.2.2","10.244.4.2"],
+            "cp-3": ["10.244.2.2","10.244.4.2"],
+            "worker-1": ["10.244.2.2","10.244.4.2"],
+            "worker-2": ["10.244.2.2","10.244.4.2"]
+          },
+          "expectedRules": {}
+        }
+      ],
+      "storage": [],
+      "requests": [
+        {"id":198,"atUs":261375257,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":199,"atUs":262377004,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":200,"atUs":263377855,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":201,"atUs":264379658,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":202,"atUs":265380619,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":203,"atUs":266382472,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":204,"atUs":267384286,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":205,"atUs":268386109,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":206,"atUs":269387026,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":207,"atUs":270388766,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":208,"atUs":271390668,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":209,"atUs":272392500,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":210,"atUs":273393457,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
+        {"id":211,"atUs":274394387,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":212,"atUs":275396184,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":213,"atUs":276398010,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":214,"atUs":277399790,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":215,"atUs":278401605,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":216,"atUs":279403481,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":217,"atUs":280405344,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":218,"atUs":281407228,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":219,"atUs":282409073,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":220,"atUs":283411018,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":221,"atUs":284412812,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":222,"atUs":285414603,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":223,"atUs":286416473,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":224,"atUs":287418364,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.4"},
+        {"id":225,"atUs":288420175,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.4"},
+        {"id":226,"atUs":289422036,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":227,"atUs":290423837,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":228,"atUs":291425745,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.4"},
+        {"id":229,"atUs":292427534,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":230,"atUs":293429334,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":231,"atUs":294431250,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":232,"atUs":295433003,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.4"},
+        {"id":233,"atUs":296434935,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":234,"atUs":297436787,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":235,"atUs":298438548,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":236,"atUs":299440390,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.4"},
+        {"id":237,"atUs":300442297,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"}
+      ],
+      "hasPlaceholders": false,
+      "operations": [
+        {"kind":"plan","host":"cp-1","startUs":66699555,"detail":"v1.36.3","endUs":69228803},
+        {"kind":"manifest","host":"cp-1","startUs":127670584,"endUs":127670584,"detail":"kube-scheduler"},
+        {"kind":"upgrade","host":"cp-1","startUs":72239697,"endUs":127841574},
+        {"kind":"manifest","host":"cp-2","startUs":190394506,"endUs":190394506,"detail":"kube-scheduler"},
+        {"kind":"upgrade","host":"cp-2","startUs":134472679,"endUs":190560185},
+        {"kind":"manifest","host":"cp-3","startUs":246694343,"endUs":246694343,"detail":"kube-scheduler"},
+        {"kind":"upgrade","host":"cp-3","startUs":191172954,"endUs":246849737},
+        {"kind":"upgrade","host":"worker-1","startUs":275182502,"endUs":275191574}
+      ],
+      "apiRequest": {
+        "request": "patch nodes/worker-1",
+        "status": 200,
+        "statusText": "OK",
+        "isWaiting": false,
+        "stages": [
+          {"stage":"authentication","outcome":"passed","detail":"You are kubernetes-admin"},
+          {"stage":"authorization","outcome":"passed","detail":"Allowed by role cluster-admin"},
+          {"stage":"mutating-admission","outcome":"passed","detail":"Nothing to change"},
+          {"stage":"validation","outcome":"passed","detail":"All fields are valid"},
+          {"stage":"validating-admission","outcome":"passed","detail":"The policies allow it"},
+          {"stage":"etcd","outcome":"passed","detail":"Updated /registry/minions/worker-1"}
+        ],
+        "credential": "client certificate",
+        "atUs": 297460006,
+        "earlier": [
+          {"request":"patch nodes/worker-1","status":200,"statusText":"OK","isWaiting":false,"atUs":275195227,"stages":[]},
+          {"request":"patch nodes/cp-3","status":200,"statusText":"OK","isWaiting":false,"atUs":261558911,"stages":[]},
+          {"request":"patch nodes/cp-3","status":200,"statusText":"OK","isWaiting":false,"atUs":260328227,"stages":[]}
+        ]
+      },
+      "actions": [
+        {"atUs":260324588,"request":"patch nodes/cp-2","status":200,"kind":"Node","namespace":"","name":"cp-2","subresource":""},
+        {"atUs":260331890,"request":"patch nodes/cp-3","status":200,"kind":"Node","namespace":"","name":"cp-3","subresource":""},
+        {"atUs":261563603,"request":"patch nodes/cp-3","status":200,"kind":"Node","namespace":"","name":"cp-3","subresource":""},
+        {
+          "atUs": 275219656,
+          "request": "create pods/coredns-5f666556b4-c4ps6/eviction",
+          "status": 201,
+          "kind": "Pod",
+          "namespace": "kube-system",
+          "name": "coredns-5f666556b4-c4ps6",
+          "subresource": "eviction",
+          "drain": {"evicted":2,"delayed":0,"held":0}
+        },
+        {"atUs":297467053,"request":"patch nodes/worker-1","status":200,"kind":"Node","namespace":"","name":"worker-1","subresource":""}
+      ],
+      "programs": []
+    },
+    "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+    "outputs": [
+      [
+        "ssh worker-1 'apt-mark unhold kubeadm && apt-get install -y kubeadm=1.36.3-1.1 && apt-mark hold kubeadm' && ssh worker-1 kubeadm upgrade node",
+        "\rCanceled hold on kubeadm.\r",
+        "Reading package lists...\r",
+        "Building dependency tree...\r",
+        "Reading state information...\r",
+        "The following packages will be upgraded:\r",
+        "  kubeadm\r",
+        "1 upgraded, 0 newly installed, 0 to remove and 2 not upgraded.\r",
+        "Need to get 12.4 MB of archives.\r",
+        "After this operation, 0 B of additional disk space will be used.\r",
+        "Get:1 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  kubeadm 1.36.3-1.1 [12.4 MB]\r",
+        "Fetched 12.4 MB in 1s (12.4 MB/s)\r",
+        "(Reading database ... 28416 files and directories currently installed.)\r",
+        "Preparing to unpack .../kubeadm_1.36.3-1.1_amd64.deb ...\r",
+        "Unpacking kubeadm (1.36.3-1.1) over (1.35.7-1.1) ...\r",
+        "Setting up kubeadm (1.36.3-1.1) ...\r",
+        "kubeadm set on hold.\r",
+        "[upgrade] Reading configuration from the \"kubeadm-config\" ConfigMap in namespace \"kube-system\"...\r",
+        "[upgrade] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.\r",
+        "[upgrade/preflight] Running pre-flight checks\r",
+        "[upgrade/preflight] Skipping prepull. Not a control plane node.\r",
+        "[upgrade/control-plane] Skipping phase. Not a control plane node.\r",
+        "[upgrade/kubeconfig] Skipping phase. Not a control plane node.\r",
+        "\t[WARNING ContainerRuntimeVersion]: You must update your container runtime to a version that supports the CRI method RuntimeConfig. Falling back to using cgroupDriver from kubelet config will be removed in 1.37. For more information, see https://git.k8s.io/enhancements/keps/sig-node/4033-group-driver-detection-over-cri\r",
+        "W1102 08:04:35.191574     378 postupgrade.go:105] Using temporary directory /etc/kubernetes/tmp/kubeadm-kubelet-config-2026-11-02-08-04-35 for kubelet config. To override it set the environment variable KUBEADM_UPGRADE_DRYRUN_DIR\r",
+        "[upgrade] Backing up kubelet config file to /etc/kubernetes/tmp/kubeadm-kubelet-config-2026-11-02-08-04-35/config.yaml\r",
+        "[patches] Applied patch of type \"application/strategic-merge-patch+json\" to target \"kubeletconfiguration\"\r",
+        "[kubelet-start] Writing kubelet configuration to file \"/var/lib/kubelet/config.yaml\"\r",
+        "[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!\r",
+        "[upgrade/addon] Skipping the addon/coredns phase. Not a control plane node.\r",
+        "[upgrade/addon] Skipping the addon/kube-proxy phase. Not a control plane node.\r",
+        ""
+      ],
+      [
+        "kubectl drain worker-1 --ignore-daemonsets --timeout=2m",
+        "\rnode/worker-1 cordoned\r",
+        "Warning: ignoring DaemonSet-managed Pods: kube-system/kube-proxy-76zxh\r",
+        "evicting pod default/shop-856f54998d-jkd9h\r",
+        "evicting pod kube-system/coredns-5f666556b4-c4ps6\r",
+        "pod/shop-856f54998d-jkd9h evicted\r",
+        "pod/coredns-5f666556b4-c4ps6 evicted\r",
+        "node/worker-1 drained\r",
+        ""
+      ],
+      [
+        "ssh worker-1 'apt-mark unhold kubelet kubectl && apt-get install -y kubelet=1.36.3-1.1 kubectl=1.36.3-1.1 && apt-mark hold kubelet kubectl' && ssh worker-1 'systemctl daemon-reload && systemctl restart kubelet'",
+        "\rCanceled hold on kubelet.\r",
+        "Canceled hold on kubectl.\r",
+        "Reading package lists...\r",
+        "Building dependency tree...\r",
+        "Reading state information...\r",
+        "The following packages will be upgraded:\r",
+        "  kubectl kubelet\r",
+        "2 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.\r",
+        "Need to get 24.4 MB of archives.\r",
+        "After this operation, 0 B of additional disk space will be used.\r",
+        "Get:1 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  kubectl 1.36.3-1.1 [11.5 MB]\r",
+        "Get:2 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  kubelet 1.36.3-1.1 [12.9 MB]\r",
+        "Fetched 24.4 MB in 1s (24.4 MB/s)\r",
+        "(Reading database ... 28416 files and directories currently installed.)\r",
+        "Preparing to unpack .../kubectl_1.36.3-1.1_amd64.deb ...\r",
+        "Unpacking kubectl (1.36.3-1.1) over (1.35.7-1.1) ...\r",
+        "Preparing to unpack .../kubelet_1.36.3-1.1_amd64.deb ...\r",
+        "Unpacking kubelet (1.36.3-1.1) over (1.35.7-1.1) ...\r",
+        "Setting up kubectl (1.36.3-1.1) ...\r",
+        "Setting up kubelet (1.36.3-1.1) ...\r",
+        "kubelet set on hold.\r",
+        "kubectl set on hold.\r",
+        ""
+      ],
+      ["sleep 15","\r"],
+      ["kubectl uncordon worker-1","\rnode/worker-1 uncordoned\r",""]
+    ],
+    "keyMoment": {
+      "scene": {
+        "atUs": 297470000,
+        "machines": {
+          "2": {"pods":{"1":{"etcd":{"commitIndex":1711,"appliedIndex":1711,"revision":1490}}}},
+          "3": {"pods":{"1":{"etcd":{"commitIndex":1711,"appliedIndex":1711,"revision":1490}}}},
+          "4": {"pods":{"1":{"etcd":{"commitIndex":1711,"appliedIndex":1711,"revision":1490}}}}
+        },
+        "cluster": {
+          "requests": {
+            "0": {"id":195,"atUs":258370769,"target":"10.244.3.3"},
+            "1": {"id":196,"atUs":259371651,"target":"10.244.4.3"},
+            "2": {"id":197,"atUs":260373448},
+            "3": {"id":198,"atUs":261375257,"target":"10.244.4.3"},
+            "4": {"id":199,"atUs":262377004,"target":"10.244.3.3"},
+            "5": {"id":200,"atUs":263377855},
+            "6": {"id":201,"atUs":264379658,"target":"10.244.3.3"},
+            "7": {"id":202,"atUs":265380619,"target":"10.244.4.3"},
+            "8": {"id":203,"atUs":266382472},
+            "9": {"id":204,"atUs":267384286},
+            "10": {"id":205,"atUs":268386109,"target":"10.244.3.3"},
+            "11": {"id":206,"atUs":269387026,"target":"10.244.4.3"},
+            "12": {"id":207,"atUs":270388766,"target":"10.244.4.3"},
+            "13": {"id":208,"atUs":271390668},
+            "14": {"id":209,"atUs":272392500,"target":"10.244.3.3"},
+            "15": {"id":210,"atUs":273393457,"target":"10.244.3.3"},
+            "16": {"id":211,"atUs":274394387},
+            "17": {"id":212,"atUs":275396184},
+            "18": {"id":213,"atUs":276398010},
+            "19": {"id":214,"atUs":277399790},
+            "20": {"id":215,"atUs":278401605},
+            "21": {"id":216,"atUs":279403481},
+            "22": {"id":217,"atUs":280405344},
+            "23": {"id":218,"atUs":281407228},
+            "24": {"id":219,"atUs":282409073},
+            "25": {"id":220,"atUs":283411018},
+            "26": {"id":221,"atUs":284412812,"target":"10.244.4.3"},
+            "27": {"id":222,"atUs":285414603,"target":"10.244.4.3"},
+            "28": {"id":223,"atUs":286416473},
+            "29": {"id":224,"atUs":287418364,"target":"10.244.4.4"},
+            "30": {"id":225,"atUs":288420175},
+            "31": {"id":226,"atUs":289422036},
+            "32": {"id":227,"atUs":290423837},
+            "33": {"id":228,"atUs":291425745,"target":"10.244.4.4"},
+            "34": {"id":229,"atUs":292427534,"target":"10.244.4.3"},
+            "35": {"id":230,"atUs":293429334},
+            "36": {"id":231,"atUs":294431250},
+            "37": {"id":232,"atUs":295433003,"target":"10.244.4.4"},
+            "38": {"id":233,"atUs":296434935,"target":"10.244.4.3"},
+            "39": {"id":234,"atUs":297436787}
+          }
+        }
+      },
+      "entries": [
+        {"atUs":274569999,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},"events":[]},
+        {
+          "atUs": 276000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [
+            {"subject":"cordon/worker-1","rank":4,"text":"Node worker-1 was cordoned."},
+            {
+              "subject": "pod/default/shop-856f54998d-jkd9h",
+              "rank": 2,
+              "text": "Pod shop-856f54998d-jkd9h was deleted.",
+              "pod": {"change":"deleted","count":1,"namespace":"default","name":"shop-856f54998d-jkd9h","owner":"shop","replicaSet":"shop-856f54998d"}
+            },
+            {
+              "subject": "pod/kube-system/coredns-5f666556b4-c4ps6",
+              "rank": 2,
+              "text": "Pod kube-system/coredns-5f666556b4-c4ps6 was deleted.",
+              "pod": {"change":"deleted","count":1,"namespace":"kube-system","name":"coredns-5f666556b4-c4ps6","owner":"coredns","replicaSet":"coredns-5f666556b4"}
+            },
+            {
+              "subject": "pod/default/shop-856f54998d-rscdr",
+              "rank": 1,
+              "text": "Pod shop-856f54998d-rscdr was created and assigned to worker-2.",
+              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-856f54998d-rscdr","owner":"shop","replicaSet":"shop-856f54998d"}
+            },
+            {
+              "subject": "pod/kube-system/coredns-5f666556b4-t7hfn",
+              "rank": 1,
+              "text": "Pod kube-system/coredns-5f666556b4-t7hfn was created and assigned to cp-3.",
+              "pod": {"change":"created","count":1,"namespace":"kube-system","name":"coredns-5f666556b4-t7hfn","owner":"coredns","replicaSet":"coredns-5f666556b4"}
+            },
+            {"subject":"ready/Deployment/default/shop","rank":0,"text":"Deployment shop has 1 of 2 pods ready."},
+            {"subject":"ready/Deployment/kube-system/coredns","rank":0,"text":"Deployment kube-system/coredns has 1 of 2 pods ready."},
+            {"subject":"service/default/shop","rank":0,"text":"Service shop has 1 ready endpoint."},
+            {"subject":"service/kube-system/kube-dns","rank":0,"text":"Service kube-system/kube-dns has 1 ready endpoint."}
+          ]
+        },
+        {
+          "atUs": 286000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [
+            {"subject":"ready/Deployment/kube-system/coredns","rank":1,"text":"Deployment kube-system/coredns has 2 of 2 pods ready."},
+            {"subject":"service/kube-system/kube-dns","rank":0,"text":"Service kube-system/kube-dns has 2 ready endpoints."}
+          ]
+        },
+        {
+          "atUs": 287000000,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [
+            {"subject":"ready/Deployment/default/shop","rank":1,"text":"Deployment shop has 2 of 2 pods ready."},
+            {"subject":"service/default/shop","rank":0,"text":"Service shop has 2 ready endpoints."}
+          ]
+        },
+        {
+          "atUs": 297467299,
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"cordon/worker-1","rank":4,"text":"Node worker-1 was uncordoned."}]
+        }
+      ],
+      "inputs": [
+        {
+          "atUs": 274570000,
+          "input": {
+            "type": "type",
+            "terminal": "workstation",
+            "text": "ssh worker-1 'apt-mark unhold kubeadm && apt-get install -y kubeadm=1.36.3-1.1 && apt-mark hold kubeadm' && ssh worker-1 kubeadm upgrade node\r"
+          },
+          "isAtPrompt": true
+        },
+        {"atUs":275191831,"input":{"type":"type","terminal":"workstation","text":"kubectl drain worker-1 --ignore-daemonsets --timeout=2m\r"},"isAtPrompt":true},
+        {
+          "atUs": 281243234,
+          "input": {
+            "type": "type",
+            "terminal": "workstation",
+            "text": "ssh worker-1 'apt-mark unhold kubelet kubectl && apt-get install -y kubelet=1.36.3-1.1 kubectl=1.36.3-1.1 && apt-mark hold kubelet kubectl' && ssh worker-1 'systemctl daemon-reload && systemctl restart kubelet'\r"
+          },
+          "isAtPrompt": true
+        },
+        {"atUs":282460006,"input":{"type":"type","terminal":"workstation","text":"sleep 15\r"},"isAtPrompt":true},
+        {"atUs":297460006,"input":{"type":"type","terminal":"workstation","text":"kubectl uncordon worker-1\r"},"isAtPrompt":true}
+      ]
+    }
+  }
+your-turn:
+  {
+    "atUs": 339400000,
+    "machines": [
+      {"name":"workstation","address":"10.0.0.5","role":"workstation","isOn":true,"units":[{"name":"traffic","state":"active","isFrozen":false,"pid":338}],"pods":[]},
+      {
+        "name": "lb",
+        "address": "10.0.0.10",
+        "role": "balancer",
+        "isOn": true,
+        "units": [
+          {
+            "name": "haproxy",
+            "state": "active",
+            "isFrozen": false,
+            "pid": 369,
+            "balancer": {"servers":[{"name":"cp-1","isUp":true},{"name":"cp-2","isUp":true},{"name":"cp-3","isUp":true}]}
+          }
+        ],
+        "pods": []
+      },
+      {
+        "name": "cp-1",
+        "address": "10.0.0.21",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":397}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":378,"apiserver":{"isReady":true,"watches":37}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 374,
+            "etcd": {
+              "memberId": "6cbdd801d2c800d9",
+              "role": "leader",
+              "term": 4,
+              "commitIndex": 1944,
+              "appliedIndex": 1944,
+              "revision": 1694,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "6cbdd801d2c800d9"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":381,"manager":{"isLeader":true}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":384,"scheduler":{"isLeader":false}}
+        ]
+      },
+      {
+        "name": "cp-2",
+        "address": "10.0.0.22",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":458}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":439,"apiserver":{"isReady":true,"watches":15}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 435,
+            "etcd": {
+              "memberId": "74538ef5dc383e39",
+              "role": "follower",
+              "term": 4,
+              "commitIndex": 1944,
+              "appliedIndex": 1944,
+              "revision": 1694,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "6cbdd801d2c800d9"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":442,"manager":{"isLeader":false}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":445,"scheduler":{"isLeader":true}}
+        ]
+      },
+      {
+        "name": "cp-3",
+        "address": "10.0.0.23",
+        "role": "control-plane",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":409}],
+        "pods": [
+          {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":390,"apiserver":{"isReady":true,"watches":19}},
+          {
+            "name": "etcd",
+            "state": "running",
+            "hasManifest": true,
+            "isFrozen": false,
+            "pid": 386,
+            "etcd": {
+              "memberId": "fba3f9d21c819624",
+              "role": "follower",
+              "term": 4,
+              "commitIndex": 1944,
+              "appliedIndex": 1944,
+              "revision": 1694,
+              "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
+              "leaderId": "6cbdd801d2c800d9"
+            }
+          },
+          {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":393,"manager":{"isLeader":false}},
+          {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":396,"scheduler":{"isLeader":false}}
+        ]
+      },
+      {
+        "name": "worker-1",
+        "address": "10.0.0.31",
+        "role": "worker",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":388}],
+        "pods": [],
+        "application": {"isAnswering":false},
+        "userPods": [{"name":"shop","count":2}],
+        "guests": [{"name":"shop","count":2}]
+      },
+      {
+        "name": "worker-2",
+        "address": "10.0.0.32",
+        "role": "worker",
+        "isOn": true,
+        "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":421}],
+        "pods": [],
+        "application": {"isAnswering":false}
+      }
+    ],
+    "links": [],
+    "cluster": {
+      "components": [
+        {"host":"lb","name":"haproxy","status":"running"},
+        {"host":"cp-1","name":"kube-apiserver","status":"running"},
+        {"host":"cp-1","name":"etcd","status":"running","role":"leader"},
+        {"host":"cp-1","name":"kube-controller-manager","status":"running","role":"leader"},
+        {"host":"cp-1","name":"kube-scheduler","status":"running","role":"standby"},
+        {"host":"cp-1","name":"kubelet","status":"running"},
+        {"host":"cp-1","name":"containerd","status":"running"},
+        {"host":"cp-1","name":"kube-proxy","status":"running"},
+        {"host":"cp-2","name":"kube-apiserver","status":"running"},
+        {"host":"cp-2","name":"etcd","status":"running","role":"follower"},
+        {"host":"cp-2","name":"kube-controller-manager","status":"running","role":"standby"},
+        {"host":"cp-2","name":"kube-scheduler","status":"running","role":"leader"},
+        {"host":"cp-2","name":"kubelet","status":"running"},
+        {"host":"cp-2","name":"containerd","status":"running"},
+        {"host":"cp-2","name":"kube-proxy","status":"running"},
+        {"host":"cp-3","name":"kube-apiserver","status":"running"},
+        {"host":"cp-3","name":"etcd","status":"running","role":"follower"},
+        {"host":"cp-3","name":"kube-controller-manager","status":"running","role":"standby"},
+        {"host":"cp-3","name":"kube-scheduler","status":"running","role":"standby"},
+        {"host":"cp-3","name":"kubelet","status":"running"},
+        {"host":"cp-3","name":"containerd","status":"running"},
+        {"host":"cp-3","name":"kube-proxy","status":"running"},
+        {"host":"worker-1","name":"kubelet","status":"running"},
+        {"host":"worker-1","name":"containerd","status":"running"},
+        {"host":"worker-1","name":"kube-proxy","status":"running"},
+        {"host":"worker-2","name":"kubelet","status":"running"},
+        {"host":"worker-2","name":"containerd","status":"running"},
+        {"host":"worker-2","name":"kube-proxy","status":"running"}
+      ],
+      "connections": [
+        {"from":{"host":"workstation","name":"kubectl"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-1","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-controller-manager"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-scheduler"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kubelet"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-2","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-controller-manager"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-scheduler"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kubelet"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-controller-manager"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-scheduler"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kubelet"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kubelet"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kubelet"},"to":{"host":"cp-1","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kubelet"},"to":{"host":"cp-2","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kubelet"},"to":{"host":"cp-3","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"worker-1","name":"kubelet"},"to":{"host":"worker-1","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-2","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
+        {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
+      ],
+      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "nodes": [
+        {
+          "name": "cp-1",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":650,"allocatable":2000},
+          "memory": {"requested":104857600,"allocatable":4019286016},
+          "podCIDR": "10.244.0.0/24"
+        },
+        {
+          "name": "cp-2",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":650,"allocatable":2000},
+          "memory": {"requested":104857600,"allocatable":4019286016},
+          "podCIDR": "10.244.1.0/24"
+        },
+        {
+          "name": "cp-3",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
+          "cpu": {"requested":750,"allocatable":2000},
+          "memory": {"requested":178257920,"allocatable":4019286016},
+          "podCIDR": "10.244.2.0/24"
+        },
+        {
+          "name": "worker-1",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": [],
+          "cpu": {"requested":100,"allocatable":2000},
+          "memory": {"requested":73400320,"allocatable":4019286016},
+          "podCIDR": "10.244.3.0/24"
+        },
+        {
+          "name": "worker-2",
+          "isReady": true,
+          "conditions": [],
+          "isCordoned": false,
+          "taints": [],
+          "cpu": {"requested":0,"allocatable":2000},
+          "memory": {"requested":0,"allocatable":4019286016},
+          "podCIDR": "10.244.4.0/24"
+        }
+      ],
+      "workloads": [
+        {
+          "kind": "Deployment",
+          "namespace": "default",
+          "name": "shop",
+          "desired": 2,
+          "ready": 2,
+          "budget": {"name":"shop","needed":1,"allowed":1},
+          "updated": 2,
+          "replicaSets": [{"name":"shop-856f54998d","desired":2,"current":2,"ready":2}]
+        },
+        {
+          "kind": "Deployment",
+          "namespace": "kube-system",
+          "name": "coredns",
+          "desired": 2,
+          "ready": 2,
+          "updated": 2,
+          "replicaSets": [{"name":"coredns-5f666556b4","desired":2,"current":2,"ready":2}]
+        },
+        {"kind":"DaemonSet","namespace":"kube-system","name":"kube-proxy","desired":5,"ready":5,"replicaSets":[]}
+      ],
+      "pods": [
+        {
+          "namespace": "default",
+          "name": "shop-856f54998d-hmkl2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 301000000,
+          "node": "worker-1",
+          "ip": "10.244.3.7",
+          "replicaSet": "shop-856f54998d",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"shop"}
+        },
+        {
+          "namespace": "default",
+          "name": "shop-856f54998d-jzzfq",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 316000000,
+          "node": "worker-1",
+          "ip": "10.244.3.8",
+          "replicaSet": "shop-856f54998d",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"shop"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "coredns-5f666556b4-k7lmt",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 301000000,
+          "node": "worker-1",
+          "ip": "10.244.3.6",
+          "replicaSet": "coredns-5f666556b4",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"coredns"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "coredns-5f666556b4-t7hfn",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 275000000,
+          "node": "cp-3",
+          "ip": "10.244.2.2",
+          "replicaSet": "coredns-5f666556b4",
+          "isRunning": true,
+          "owner": {"kind":"Deployment","name":"coredns"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 85000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 148000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "etcd-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 204000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 126000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 189000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-apiserver-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 245000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 126000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 189000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-controller-manager-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 245000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-76zxh",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 248000000,
+          "node": "worker-1",
+          "ip": "10.0.0.31",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-ctbrr",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 247000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-qw29d",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 248000000,
+          "node": "worker-2",
+          "ip": "10.0.0.32",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-r7f6h",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 246000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-proxy-r7ns9",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 247000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"DaemonSet","name":"kube-proxy"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-1",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 127000000,
+          "node": "cp-1",
+          "ip": "10.0.0.21",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-1"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-2",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 190000000,
+          "node": "cp-2",
+          "ip": "10.0.0.22",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-2"}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-scheduler-cp-3",
+          "status": "Running",
+          "isReady": true,
+          "restarts": 0,
+          "createdUs": 246000000,
+          "node": "cp-3",
+          "ip": "10.0.0.23",
+          "isRunning": true,
+          "owner": {"kind":"Node","name":"cp-3"}
+        }
+      ],
+      "services": [
+        {
+          "namespace": "default",
+          "name": "kubernetes",
+          "type": "ClusterIP",
+          "clusterIP": "10.96.0.1",
+          "ports": [443],
+          "portMappings": ["443/TCP → 6443"],
+          "selector": "",
+          "endpoints": [{"ip":"10.0.0.21","isReady":true},{"ip":"10.0.0.22","isReady":true},{"ip":"10.0.0.23","isReady":true}],
+          "rules": {
+            "cp-1": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "cp-2": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "cp-3": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "worker-1": ["10.0.0.21","10.0.0.22","10.0.0.23"],
+            "worker-2": ["10.0.0.21","10.0.0.22","10.0.0.23"]
+          },
+          "expectedRules": {}
+        },
+        {
+          "namespace": "default",
+          "name": "shop",
+          "type": "NodePort",
+          "clusterIP": "10.99.225.238",
+          "ports": [80],
+          "portMappings": ["80/TCP → 80, node port 30080"],
+          "selector": "app=shop",
+          "endpoints": [{"ip":"10.244.3.7","isReady":true},{"ip":"10.244.3.8","isReady":true}],
+          "rules": {
+            "cp-1": ["10.244.3.7","10.244.3.8"],
+            "cp-2": ["10.244.3.7","10.244.3.8"],
+            "cp-3": ["10.244.3.7","10.244.3.8"],
+            "worker-1": ["10.244.3.7","10.244.3.8"],
+            "worker-2": ["10.244.3.7","10.244.3.8"]
+          },
+          "expectedRules": {}
+        },
+        {
+          "namespace": "kube-system",
+          "name": "kube-dns",
+          "type": "ClusterIP",
+          "clusterIP": "10.96.0.10",
+          "ports": [53,9153],
+          "portMappings": ["53/UDP → 53","53/TCP → 53","9153/TCP → 9153"],
+          "selector": "k8s-app=kube-dns",
+          "endpoints": [{"ip":"10.244.3.6","isReady":true},{"ip":"10.244.2.2","isReady":true}],
+          "rules": {
+            "cp-1": ["10.244.3.6","10.244.2.2"],
+            "cp-2": ["10.244.3.6","10.244.2.2"],
+            "cp-3": ["10.244.3.6","10.244.2.2"],
+            "worker-1": ["10.244.3.6","10.244.2.2"],
+            "worker-2": ["10.244.3.6","10.244.2.2"]
+          },
+          "expectedRules": {}
+        }
+      ],
+      "storage": [],
+      "requests": [
+        {"id":236,"atUs":299440390,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.4"},
+        {"id":237,"atUs":300442297,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
+        {"id":238,"atUs":301444135,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.4"},
+        {"id":239,"atUs":302445986,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.4"},
+        {"id":240,"atUs":303447869,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.4"},
+        {"id":241,"atUs":304449827,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.4"},
+        {"id":242,"atUs":305451691,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.4"},
+        {"id":243,"atUs":306453579,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.4"},
+        {"id":244,"atUs":307455283,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.4"},
+        {"id":245,"atUs":308457182,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.4"},
+        {"id":246,"atUs":309459014,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.4"},
+        {"id":247,"atUs":310460906,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.4"},
+        {"id":248,"atUs":311462661,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.4"},
+        {"id":249,"atUs":312464416,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"},
+        {"id":250,"atUs":313465316,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.4"},
+        {"id":251,"atUs":314467226,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.4"},
+        {"id":252,"atUs":315469075,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"},
+        {"id":253,"atUs":316469938,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"},
+        {"id":254,"atUs":317470922,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"},
+        {"id":255,"atUs":318471789,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"},
+        {"id":256,"atUs":319472682,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"},
+        {"id":257,"atUs":320473591,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"},
+        {"id":258,"atUs":321474521,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"},
+        {"id":259,"atUs":322475434,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"},
+        {"id":260,"atUs":323476394,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"},
+        {"id":261,"atUs":324477315,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"},
+        {"id":262,"atUs":325478240,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"},
+        {"id":263,"atUs":326479221,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"},
+        {"id":264,"atUs":327480154,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.8"},
+        {"id":265,"atUs":328481069,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.8"},
+        {"id":266,"atUs":329481973,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"},
+        {"id":267,"atUs":330482898,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"},
+        {"id":268,"atUs":331483741,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.8"},
+        {"id":269,"atUs":332484662,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"},
+        {"id":270,"atUs":333485565,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"},
+        {"id":271,"atUs":334486494,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"},
+        {"id":272,"atUs":335487388,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.8"},
+        {"id":273,"atUs":336488365,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"},
+        {"id":274,"atUs":337489342,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"},
+        {"id":275,"atUs":338490238,"kind":"request","host":"workstation","program":"curl","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.7"}
+      ],
+      "hasPlaceholders": false,
+      "operations": [
+        {"kind":"plan","host":"cp-1","startUs":66699555,"detail":"v1.36.3","endUs":69228803},
+        {"kind":"manifest","host":"cp-1","startUs":127670584,"endUs":127670584,"detail":"kube-scheduler"},
+        {"kind":"upgrade","host":"cp-1","startUs":72239697,"endUs":127841574},
+        {"kind":"manifest","host":"cp-2","startUs":190394506,"endUs":190394506,"detail":"kube-scheduler"},
+        {"kind":"upgrade","host":"cp-2","startUs":134472679,"endUs":190560185},
+        {"kind":"manifest","host":"cp-3","startUs":246694343,"endUs":246694343,"detail":"kube-scheduler"},
+        {"kind":"upgrade","host":"cp-3","startUs":191172954,"endUs":246849737},
+        {"kind":"upgrade","host":"worker-1","startUs":275182502,"endUs":275191574},
+        {"kind":"upgrade","host":"worker-2","startUs":301087434,"endUs":301096480}
+      ],
+      "apiRequest": {
+        "request": "list nodes",
+        "status": 200,
+        "statusText": "OK",
+        "isWaiting": false,
+        "stages": [
+          {"stage":"authentication","outcome":"passed","detail":"You are kubernetes-admin"},
+          {"stage":"authorization","outcome":"passed","detail":"Allowed by role cluster-admin"},
+          {"stage":"mutating-admission","outcome":"skipped","detail":"Skipped for reads"},
+          {"stage":"validation","outcome":"skipped","detail":"Skipped for reads"},
+          {"stage":"validating-admission","outcome":"skipped","detail":"Skipped for reads"},
+          {"stage":"etcd","outcome":"passed","detail":"Watch cache, in sync with etcd"}
+        ],
+        "credential": "client certificate",
+        "atUs": 336388721,
+        "earlier": [
+          {"request":"patch nodes/worker-2","status":200,"statusText":"OK","isWaiting":false,"atUs":321385248,"stages":[]},
+          {"request":"create pods/shop-856f54998d-rscdr/eviction","status":429,"statusText":"Too Many Requests","isWaiting":false,"atUs":301110075,"stages":[]},
+          {"request":"create poddisruptionbudgets/shop","status":201,"statusText":"Created","isWaiting":false,"atUs":300471645,"stages":[]}
+        ]
+      },
+      "actions": [
+        {
+          "atUs": 275219656,
+          "request": "create pods/coredns-5f666556b4-c4ps6/eviction",
+          "status": 201,
+          "kind": "Pod",
+          "namespace": "kube-system",
+          "name": "coredns-5f666556b4-c4ps6",
+          "subresource": "eviction",
+          "drain": {"evicted":2,"delayed":0,"held":0}
+        },
+        {"atUs":297467053,"request":"patch nodes/worker-1","status":200,"kind":"Node","namespace":"","name":"worker-1","subresource":""},
+        {"atUs":300474716,"request":"create poddisruptionbudgets/shop","status":201,"kind":"PodDisruptionBudget","namespace":"default","name":"shop","subresource":""},
+        {
+          "atUs": 316149810,
+          "request": "create pods/shop-856f54998d-rscdr/eviction",
+          "status": 201,
+          "kind": "Pod",
+          "namespace": "default",
+          "name": "shop-856f54998d-rscdr",
+          "subresource": "eviction",
+          "drain": {"evicted":3,"delayed":1,"held":0}
+        },
+        {"atUs":321388478,"request":"patch nodes/worker-2","status":200,"kind":"Node","namespace":"","name":"worker-2","subresource":""}
+      ],
+      "programs": []
+    },
+    "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
+    "outputs": [
+      ["kubectl create pdb shop --selector=app=shop --min-available=1","\rpoddisruptionbudget.policy/shop created\r",""],
+      [
+        "ssh worker-2 'apt-mark unhold kubeadm && apt-get install -y kubeadm=1.36.3-1.1 && apt-mark hold kubeadm'",
+        "\rCanceled hold on kubeadm.\r",
+        "Reading package lists...\r",
+        "Building dependency tree...\r",
+        "Reading state information...\r",
+        "The following packages will be upgraded:\r",
+        "  kubeadm\r",
+        "1 upgraded, 0 newly installed, 0 to remove and 2 not upgraded.\r",
+        "Need to get 12.4 MB of archives.\r",
+        "After this operation, 0 B of additional disk space will be used.\r",
+        "Get:1 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  kubeadm 1.36.3-1.1 [12.4 MB]\r",
+        "Fetched 12.4 MB in 1s (12.4 MB/s)\r",
+        "(Reading database ... 28416 files and directories currently installed.)\r",
+        "Preparing to unpack .../kubeadm_1.36.3-1.1_amd64.deb ...\r",
+        "Unpacking kubeadm (1.36.3-1.1) over (1.35.7-1.1) ...\r",
+        "Setting up kubeadm (1.36.3-1.1) ...\r",
+        "kubeadm set on hold.\r",
+        ""
+      ],
+      [
+        "ssh worker-2 kubeadm upgrade node",
+        "\r[upgrade] Reading configuration from the \"kubeadm-config\" ConfigMap in namespace \"kube-system\"...\r",
+        "[upgrade] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.\r",
+        "[upgrade/preflight] Running pre-flight checks\r",
+        "[upgrade/preflight] Skipping prepull. Not a control plane node.\r",
+        "[upgrade/control-plane] Skipping phase. Not a control plane node.\r",
+        "[upgrade/kubeconfig] Skipping phase. Not a control plane node.\r",
+        "\t[WARNING ContainerRuntimeVersion]: You must update your container runtime to a version that supports the CRI method RuntimeConfig. Falling back to using cgroupDriver from kubelet config will be removed in 1.37. For more information, see https://git.k8s.io/enhancements/keps/sig-node/4033-group-driver-detection-over-cri\r",
+        "W1102 08:05:01.096480     411 postupgrade.go:105] Using temporary directory /etc/kubernetes/tmp/kubeadm-kubelet-config-2026-11-02-08-05-01 for kubelet config. To override it set the environment variable KUBEADM_UPGRADE_DRYRUN_DIR\r",
+        "[upgrade] Backing up kubelet config file to /etc/kubernetes/tmp/kubeadm-kubelet-config-2026-11-02-08-05-01/config.yaml\r",
+        "[patches] Applied patch of type \"application/strategic-merge-patch+json\" to target \"kubeletconfiguration\"\r",
+        "[kubelet-start] Writing kubelet configuration to file \"/var/lib/kubelet/config.yaml\"\r",
+        "[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!\r",
+        "[upgrade/addon] Skipping the addon/coredns phase. Not a control plane node.\r",
+        "[upgrade/addon] Skipping the addon/kube-proxy phase. Not a control plane node.\r",
+        ""
+      ],
+      [
+        "kubectl drain worker-2 --ignore-daemonsets --timeout=2m",
+        "\rnode/worker-2 cordoned\r",
+        "Warning: ignoring DaemonSet-managed Pods: kube-system/kube-proxy-qw29d\r",
+        "evicting pod default/shop-856f54998d-bdnqg\r",
+        "evicting pod default/shop-856f54998d-rscdr\r",
+        "evicting pod kube-system/coredns-5f666556b4-w7zqq\r",
+        "error when evicting pods/\"shop-856f54998d-rscdr\" -n \"default\" (will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.\r",
+        "pod/shop-856f54998d-bdnqg evicted\r",
+        "evicting pod default/shop-856f54998d-rscdr\r",
+        "error when evicting pods/\"shop-856f54998d-rscdr\" -n \"default\" (will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.\r",
+        "pod/coredns-5f666556b4-w7zqq evicted\r",
+        "evicting pod default/shop-856f54998d-rscdr\r",
+        "error when evicting pods/\"shop-856f54998d-rscdr\" -n \"default\" (will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.\r",
+        "evicting pod default/shop-856f54998d-rscdr\r",
+        "pod/shop-856f54998d-rscdr evicted\r",
+        "node/worker-2 drained\r",
+        ""
+      ],
+      [
+        "ssh worker-2 'apt-mark unhold kubelet kubectl && apt-get install -y kubelet=1.36.3-1.1 kubectl=1.36.3-1.1 && apt-mark hold kubelet kubectl'",
+        "\rCanceled hold on kubelet.\r",
+        "Canceled hold on kubectl.\r",
+        "Reading package lists...\r",
+        "Building dependency tree...\r",
+        "Reading state information...\r",
+        "The following packages will be upgraded:\r",
+        "  kubectl kubelet\r",
+        "2 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.\r",
+        "Need to get 24.4 MB of archives.\r",
+        "After this operation, 0 B of additional disk space will be used.\r",
+        "Get:1 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  kubectl 1.36.3-1.1 [11.5 MB]\r",
+        "Get:2 https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:/v1.36/deb  kubelet 1.36.3-1.1 [12.9 MB]\r",
+        "Fetched 24.4 MB in 1s (24.4 MB/s)\r",
+        "(Reading database ... 28416 files and directories currently installed.)\r",
+        "Preparing to unpack .../kubectl_1.36.3-1.1_amd64.deb ...\r",
+        "Unpacking kubectl (1.36.3-1.1) over (1.35.7-1.1) ...\r",
+        "Preparing to unpack .../kubelet_1.36.3-1.1_amd64.deb ...\r",
+        "Unpacking kubelet (1.36.3-1.1) over (1.35.7-1.1) ...\r",
+        "Setting up kubectl (1.36.3-1.1) ...\r",
+        "Setting up kubelet (1.36.3-1.1) ...\r",
+        "kubelet set on hold.\r",
+        "kubectl set on hold.\r",
+        ""
+      ],
+      ["ssh worker-2 'systemctl daemon-reload && systemctl restart kubelet'","\r"],
+      ["kubectl uncordon worker-2","\rnode/worker-2 uncordoned\r",""],
+      [
+        "sleep 15; kubectl get nodes",
+        "\rNAME       STATUS   ROLES           AGE     VERSION\r",
+        "cp-1       Ready    control-plane   5m34s   v1.36.3\r",
+        "cp-2       Ready    control-plane   5m33s   v1.36.3\r",
+        "cp-3       Ready    control-plane   5m34s   v1.36.3\r",
+        "worker-1   Ready    <none>          5m34s   v1.36.3\r",
+        "worker-2   Ready    <none>          5m34s   v1.36.3\r",
+        ""
+      ]
+    ]
+  }
