@@ -170,7 +170,10 @@ export interface Incident {
   readonly assumes?: readonly string[];
   /** Default: one control plane node and two workers. CoreDNS and the shop are always added. */
   readonly topology?: TopologySpec;
-  /** 1 has etcd 3.5, and 2 has etcd 3.6. Default: 1 for a team's incident, or else the latest */
+  /**
+   * Fixes the cluster's versions, add-ons and behavior: see labs/cluster/kernel/generations.ts.
+   * Default: 1 for a team's incident, or else the latest
+   */
   readonly clusterGeneration?: number;
   /**
    * If the incident names Kubernetes versions: the latest one that it assumes, such as `v1.36.3`.

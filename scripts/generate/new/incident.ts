@@ -15,7 +15,7 @@ export const incident: Incident = {
   assumes: ['rollouts', 'lifecycle'],
   // One control plane node and two workers. CoreDNS and the shop are always added.
   topology: stackedTopology(1, 2),
-  // The cluster has etcd 3.6. Without this line, a team's incident has 3.5.
+  // Keeps the cluster's versions and behavior when you upgrade. Without it, you get generation 1.
   clusterGeneration: 7,
   // The healthy system before the incident. Each line runs on the workstation.
   setup: [

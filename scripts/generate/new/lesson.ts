@@ -9,7 +9,7 @@ export const lesson: Lesson = {
   seed: '%NAME%',
   // One control plane node and two workers.
   topology: stackedTopology(1, 2),
-  // The cluster has etcd 3.6. Without this line, it has 3.5.
+  // Keeps the cluster's versions and behavior when you upgrade. Without it, you get generation 1.
   clusterGeneration: 7,
   checks: { silent: checkSilent, back: checkBack },
   // Each step starts from a healthy cluster, apart from the faults listed here.
