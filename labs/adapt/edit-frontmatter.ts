@@ -14,14 +14,15 @@ const STRAY = /^(?:\s|<!--(?:(?!-->)[^])*-->)*^(---|\+\+\+) *\n(?=[\w#])([^]*?)^
 export function copyStraySettings(text: string): string {
   const found = STRAY.exec(text);
   const [, fence, source = ''] = found?.index === 0 ? found : [];
-  const keys = '^(?:title|type|cluster|setup|quorate)';
+  const keys = '^(?:title|type|cluster|clusterGeneration|setup|quorate)';
   if (fence === '---') {
     return source.match(new RegExp(`${keys}:.*\n(?:(?:[ -].*)?\n)*`, 'gm'))?.join('') ?? '';
   }
   // TOML's strings and arrays are also YAML.
   const value = String.raw` *= *(?:"(?!"").*|'(?!'').*|\[[^]*?\] *)\n`;
   const [top = '', ...tables] = source.split(/^(?=\[)/m);
-  const copied = top.match(new RegExp(keys + value, 'gm')) ?? [];
+  const pin = String.raw`^clusterGeneration *= *\d+.*\n`;
+  const copied = top.match(new RegExp(`${keys}${value}|${pin}`, 'gm')) ?? [];
   const cluster = tables.find((table) => table.startsWith('[cluster]'))?.match(/^\w+ *=.*\n/gm);
   return [...copied, ...(cluster ? ['cluster:\n', ...cluster.map((line) => `  ${line}`)] : [])]
     .map((entry) => entry.replace(/ *= */, ': ').replaceAll(/\n(?!$)/g, '\n  '))

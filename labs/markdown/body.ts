@@ -5,6 +5,7 @@ import type { Frontmatter } from './frontmatter.ts';
 import type { Warning } from './markdown-lab.ts';
 import { findCommandsInProse } from './missed-commands.ts';
 import { Mistakes } from './mistakes.ts';
+import { PIN_KEY } from './pinned-generation.ts';
 
 export interface Body {
   /** The whole file as plain Markdown, with its frontmatter emptied. */
@@ -76,7 +77,7 @@ function findStrayFrontmatter(body: readonly string[]): StrayFrontmatter | undef
 function warnAboutStray(stray: StrayFrontmatter, { keys, lineCount }: Frontmatter): Warning[] {
   const line = lineCount + stray.line;
   if (lineCount > 0) {
-    return ['cluster', 'setup']
+    return ['cluster', PIN_KEY, 'setup']
       .filter((key) => stray.keys.includes(key) && !keys.includes(key))
       .map((key) => ({
         line,

@@ -12,6 +12,7 @@ import {
 } from '../topology/spec.ts';
 import { collectMistakes } from './mistakes.ts';
 import { suggest } from './near-miss.ts';
+import { looksLikePin, PIN_KEY } from './pinned-generation.ts';
 import type { Field } from './yaml-fields.ts';
 
 export const CLUSTER_KEYS = [
@@ -41,6 +42,10 @@ export function readCluster(cluster: Field | undefined): TopologySpec {
 function refuseBadSettings(fields: ReadonlyMap<string, Field>): void {
   const keys = [...CLUSTER_KEYS, ...LATER_KEYS];
   const check = (key: string, field: Field): unknown => {
+    if (key === PIN_KEY || looksLikePin(field))
+      field.fail(
+        `Write \`${PIN_KEY}\` on a line of its own outside \`cluster\`, without indentation.`,
+      );
     if (!keys.includes(key))
       field.fail(`\`cluster\` has no setting \`${key}\`. ${suggest(key, keys)}`);
     if (key === 'etcd') return field.oneOf(['stacked', 'external']);

@@ -4,6 +4,7 @@ import { refuseLogins, splitCommands } from './commands.ts';
 import { LabFileError, type Command, type Warning } from './markdown-lab.ts';
 import { collectMistakes, type Mistakes } from './mistakes.ts';
 import { findNearMiss } from './near-miss.ts';
+import { findIgnoredPins, PIN_KEY } from './pinned-generation.ts';
 import { readSettings, SETTINGS_KEYS, type RunbookSettings } from './settings/index.ts';
 import { Field } from './yaml-fields.ts';
 
@@ -14,6 +15,8 @@ export interface Frontmatter {
   readonly isIncident: boolean;
   /** Undefined if `cluster` has a mistake. */
   readonly topology: TopologySpec | undefined;
+  /** `clusterGeneration`, unread because a link or a saved lab overrides it. */
+  readonly pin: Field | undefined;
   readonly settings: RunbookSettings | undefined;
   readonly keys: readonly string[];
   readonly warnings: readonly Warning[];
@@ -56,10 +59,11 @@ export function readValidFields(lines: readonly string[], mistakes: Mistakes): F
     title: mistakes.attempt(() => fields.get('title')?.text().trim()) || undefined,
     isIncident: mistakes.attempt(() => isIncident(fields.get('type'))) ?? false,
     topology,
+    pin: fields.get(PIN_KEY),
     setup: setup.flatMap((item) => mistakes.attempt(() => readSetup(item)) ?? []),
     settings: quorate && readSettings(quorate, topology, mistakes),
     keys: [...fields.keys()],
-    warnings: findIgnoredSettings(fields),
+    warnings: [...findIgnoredSettings(fields), ...findIgnoredPins(fields)],
     lineCount,
   };
 }

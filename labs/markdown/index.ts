@@ -12,7 +12,7 @@ import { readValidFields, type Frontmatter } from './frontmatter.ts';
 import { LabFileError, type MarkdownLab, type MarkdownStep } from './markdown-lab.ts';
 import { findInlineCommands, withoutAdaptAdvice } from './missed-commands.ts';
 import { collectMistakes, type Mistakes } from './mistakes.ts';
-import { withSavedCluster, type SavedCluster } from './saved-cluster.ts';
+import { chooseGeneration, withSavedCluster, type SavedCluster } from './saved-cluster.ts';
 import { readSections, type Section } from './sections.ts';
 import { annotateCommands, listValues } from './settings/annotate.ts';
 import { decodeLabFile, normalizeText, straightenShell } from './text.ts';
@@ -44,12 +44,12 @@ export function readLabFile(
   saved: SavedCluster = {},
 ): MarkdownLab {
   const text = normalizeText(decodeLabFile(bytes));
-  const { body, files, frontmatter, sections } = collectMistakes((mistakes) =>
-    parse(text, mistakes),
+  const { body, files, frontmatter, generation, sections } = collectMistakes((mistakes) =>
+    parse(text, saved, mistakes),
   );
   const { elements, lines } = body;
   const { isIncident, lineCount, settings, setup } = frontmatter;
-  const topology = withSavedCluster(frontmatter.topology!, saved);
+  const topology = withSavedCluster(frontmatter.topology!, generation!, saved.version);
   const heading = elements.find((element) => element.kind === 'heading');
   const titleHeading = heading?.depth === 1 ? [heading] : [];
   const title = frontmatter.title ?? titleHeading[0]?.text ?? name;
@@ -91,9 +91,10 @@ export function readLabFile(
       line < (outline.debriefLine ?? Infinity) && !hidden.some((one) => one.line === line),
   );
   const values = listValues(seen.flatMap(({ commands }) => commands));
-  const { generation, version } = topology;
+  const { version } = topology;
   const id = `markdown/${sha256Hex(new TextEncoder().encode(version + text)).slice(0, 16)}`;
-  const cluster = { topology, version, generation, files, setup };
+  const isPinned = frontmatter.pin !== undefined;
+  const cluster = { topology, version, generation: topology.generation, isPinned, files, setup };
   const skippedLines = sections.flatMap((section) => section.skippedLines);
   const inlineCommands = findInlineCommands(lines.slice(0, outline.debriefLine), elements);
   const isAdapted = settings !== undefined;
@@ -103,24 +104,27 @@ export function readLabFile(
 
 interface Parsed {
   readonly frontmatter: Frontmatter;
+  /** Undefined if `clusterGeneration` has a mistake. */
+  readonly generation: number | undefined;
   readonly body: Body;
   readonly sections: readonly Section[];
   readonly files: MarkdownLab['files'];
 }
 
-function parse(text: string, mistakes: Mistakes): Parsed {
+function parse(text: string, saved: SavedCluster, mistakes: Mistakes): Parsed {
   const lines = text.split('\n');
   if (lines.length > LINES_MAX) {
     throw new LabFileError(1, `The file has over ${LINES_MAX} lines. Split it into labs.`);
   }
   const frontmatter = readValidFields(lines, mistakes);
+  const generation = mistakes.attempt(() => chooseGeneration(frontmatter, saved));
   let body = readBody(lines, frontmatter, mistakes);
   let sections = readSections(body.elements, frontmatter, mistakes);
   if (frontmatter.isIncident) {
     body = { ...body, elements: withDebriefSection(body, sections) };
     sections = readSections(body.elements, frontmatter, mistakes);
   }
-  return { frontmatter, body, sections, files: collectFiles(sections, mistakes) };
+  return { frontmatter, generation, body, sections, files: collectFiles(sections, mistakes) };
 }
 
 /**

@@ -97,6 +97,8 @@ export interface MarkdownLab {
   readonly version: string;
   /** The cluster's generation. It isn't part of `id`, because a record stores its own. */
   readonly generation: number;
+  /** Whether the frontmatter has `clusterGeneration`. */
+  readonly isPinned: boolean;
   /** The contents of each file for the workstation, by absolute path. */
   readonly files: Readonly<Record<string, string>>;
   readonly setup: readonly Command[];

@@ -7,7 +7,9 @@ import {
   versionOf,
 } from '../topology/generations.ts';
 import type { TopologySpec } from '../topology/spec.ts';
+import type { Frontmatter } from './frontmatter.ts';
 import { LabFileError } from './markdown-lab.ts';
+import { readPin } from './pinned-generation.ts';
 
 /** Empty for a file that is read for the first time. */
 export interface SavedCluster {
@@ -22,12 +24,22 @@ export class NewerReleaseError extends LabFileError {
   }
 }
 
+/**
+ * What was saved comes before the file's pin. They differ only if a release that ignored
+ * `clusterGeneration` saved it, and then readers' runs are on the saved generation.
+ */
+export function chooseGeneration({ pin, topology }: Frontmatter, saved: SavedCluster): number {
+  if (saved.generation !== undefined) return saved.generation;
+  // A file that was saved before there were generations has only a version.
+  if (saved.version !== undefined) return FIRST_GENERATION;
+  return pin ? readPin(pin, topology) : LATEST_GENERATION;
+}
+
 export function withSavedCluster(
   topology: TopologySpec,
-  { generation: saved, version: savedVersion }: SavedCluster,
+  generation: number,
+  savedVersion: string | undefined,
 ): TopologySpec & Required<SavedCluster> {
-  // A file that was saved before there were generations has only a version.
-  const generation = saved ?? (savedVersion === undefined ? LATEST_GENERATION : FIRST_GENERATION);
   if (!isGeneration(generation)) throw new NewerReleaseError('a cluster');
   const cluster = { ...topology, generation };
   const version = savedVersion ?? versionOf(cluster);

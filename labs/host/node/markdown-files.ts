@@ -6,6 +6,7 @@ import { normalizeText } from '../../markdown/text.ts';
 import { compileLab } from '../markdown/index.ts';
 import { testLab, type TestReporter } from '../markdown/test-lab.ts';
 import { openSession } from '../open-session.ts';
+import type { TestSummary } from '../protocol/lab-file.ts';
 import type { Lab } from '../session.ts';
 import { fromCaller } from './caller-path.ts';
 import { formatError, readLabBytes } from './read-markdown.ts';
@@ -47,13 +48,15 @@ export async function testMarkdownFiles(paths: readonly string[]): Promise<boole
       fail: (failure) => stdout.write(`${formatError(path, failure)}\n`),
     };
     try {
-      const summary = await testLab(readFile(path), reporter, openSession);
+      const file = readFile(path);
+      const summary = await testLab(file, reporter, openSession);
       const { canAdapt, caveat, counts, hasPassed } = summary;
       if (!hasPassed) failed++;
       else if (caveat) unproven.push(path);
       stdout.write(`  ${counts}\n`);
       if (caveat) stdout.write(`  ${caveat}\n`);
       if (canAdapt) stdout.write(`  For settings that may fix this, run: ${adapt} ${path}\n`);
+      if (mayNeedPin(file, summary)) stdout.write(`  ${formatPinAdvice(file)}\n`);
     } catch (error) {
       failed++;
       const others = error instanceof LabFileError ? error.others : [];
@@ -65,6 +68,16 @@ export async function testMarkdownFiles(paths: readonly string[]): Promise<boole
     stdout.write(`\nNo errors, but not shown to work: ${unproven.join(', ')}`);
   stdout.write(`\n${paths.length - failed} passed, ${failed} failed\n`);
   return failed === 0;
+}
+
+/** A file with nothing to run fails on every generation. */
+function mayNeedPin({ isPinned, setup, steps }: MarkdownLab, summary: TestSummary): boolean {
+  const hasRun = setup.length + steps.length + summary.commands.total > 0;
+  return !summary.hasPassed && !isPinned && hasRun;
+}
+
+function formatPinAdvice({ generation }: MarkdownLab): string {
+  return `This ran on cluster generation ${generation}. If it passed on an earlier release, add \`clusterGeneration: ${generation - 1}\` (or lower) to its frontmatter.`;
 }
 
 function readFile(path: string): MarkdownLab {
