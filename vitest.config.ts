@@ -16,7 +16,7 @@ export default defineConfig({
   resolve: { alias: teamAlias },
   test: {
     environment: 'node',
-    setupFiles: ['tests/setup.ts', 'tests/costs/count-each-test.ts'],
+    setupFiles: ['tests/setup.ts'],
     include: [
       'tests/**/*.test.ts',
       'labs/**/*.test.ts',

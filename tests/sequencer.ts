@@ -1,6 +1,6 @@
 import { relative } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { createSecondsLookup } from '../scripts/test/costs/cost.ts';
+import { createSecondsLookup } from '../scripts/test/runner/durations.ts';
 import { parseShard } from '../scripts/test/runner/shards.ts';
 
 /** Starts the files that took the longest first, so that the cores finish together. */

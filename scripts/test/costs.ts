@@ -1,14 +1,14 @@
-// `npm run costs` records what each file cost in the last `npm test` and `npm run test:full`.
-// The recorded costs order and shard later runs, and show what grew. They don't change the budget.
-import { existsSync, renameSync } from 'node:fs';
-import { lastRunFileOf, recordedFileOf } from './costs/cost.ts';
+// `npm run costs` records how long each file took in the last `npm test` and `npm run test:full`.
+import { existsSync, rmSync } from 'node:fs';
+import { lastRunFileOf, readDurations, RECORDED_FILE, writeDurations } from './runner/durations.ts';
 
-const measured = (['quick', 'full'] as const).filter((set) => existsSync(lastRunFileOf(set)));
-for (const set of measured) {
-  renameSync(lastRunFileOf(set), recordedFileOf(set));
-  console.log(`Recorded tests/costs/${set}.json.`);
-}
-if (measured.length === 0) {
-  console.error('There are no new costs to record. Run `npm test` or `npm run test:full` first.');
+const lastRuns = [lastRunFileOf('quick'), lastRunFileOf('full')].filter((file) => existsSync(file));
+if (lastRuns.length === 0) {
+  console.error('There are no new times to record. Run `npm test` or `npm run test:full` first.');
   process.exitCode = 1;
+} else {
+  const measured = lastRuns.map((file) => readDurations(file));
+  writeDurations(RECORDED_FILE, Object.assign({}, readDurations(), ...measured));
+  for (const file of lastRuns) rmSync(file);
+  console.log('Recorded tests/durations.json.');
 }

@@ -34,8 +34,12 @@ if (process.argv.slice(2).some(isMarkdownPath)) {
   process.exitCode = 2;
 } else if (name.startsWith('incident/')) {
   console.log(`Testing ${name}. This takes about 10 seconds for each cause and host.\n`);
-  const env = { QUORATE_INCIDENT: name.slice('incident/'.length) };
-  run(['tests/incidents/causes.test.ts'], env);
+  const env = { QUORATE_INCIDENT: name.slice('incident/'.length), QUORATE_SUBJECTS: name };
+  const files = ['causes', 'causes.full', 'variants.full'];
+  run(
+    files.map((file) => `tests/incidents/${file}.test.ts`),
+    env,
+  );
 } else if (findFault(findLesson(name)) !== '') {
   console.error(`✗ The lab ${name} is invalid. ${findFault(findLesson(name))}`);
   process.exitCode = 1;
@@ -52,12 +56,14 @@ if (process.argv.slice(2).some(isMarkdownPath)) {
   );
   const time = own.length > 0 ? 'two minutes' : 'a minute';
   console.log(`Testing ${name} and its page. This takes about ${time}.\n`);
-  run([...files, ...own], { QUORATE_LAB: name, QUORATE_THOROUGH: name });
+  run([...files, ...own], { QUORATE_LAB: name, QUORATE_SUBJECTS: name });
 }
 
 /** @param {string[]} files @param {Record<string, string>} variables */
 function run(files, variables) {
-  const args = ['node_modules/vitest/vitest.mjs', 'run', `--reporter=${report}`, ...files];
+  // A file that loops over the labs may have no test for this one.
+  const options = [`--reporter=${report}`, '--passWithNoTests'];
+  const args = ['node_modules/vitest/vitest.mjs', 'run', ...options, ...files];
   const env = { ...process.env, ...variables };
   process.exitCode = spawnSync(process.execPath, args, { env, stdio: 'inherit' }).status ?? 1;
 }

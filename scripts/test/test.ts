@@ -2,12 +2,12 @@
 // docs/testing.md describes the test sets and the flags.
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { applyBudget } from './costs/apply-budget.ts';
+import { lastRunFileOf, writeDurations } from './runner/durations.ts';
 import { formatFailures, formatSlowest } from './runner/file-results.ts';
 import { root, UsageError } from './runner/project-files.ts';
 import { runTests, type Outcome } from './runner/run-tests.ts';
 import { splitFiles } from './runner/shards.ts';
-import { deepTags, listNodeTests, listQuickSpecs, quickSpecPattern } from './runner/test-sets.mjs';
+import { listNodeTests, listQuickSpecs, quickSpecPattern } from './runner/test-sets.mjs';
 
 const flag = { type: 'boolean' } as const;
 const options = {
@@ -74,13 +74,16 @@ async function run(): Promise<Outcome | undefined> {
   const outcome = await runTests({
     ...common,
     nodeTests: splitFiles(listNodeTests(set)),
+    env: { QUORATE_WHOLE_SET: '1' },
     browsers: flags.full ? ['chromium', 'firefox', 'webkit'] : ['chromium'],
     playwrightArgs: flags.full
-      ? ['--grep-invert', `${quickSpecPattern}|${deepTags}`]
+      ? ['--grep-invert', quickSpecPattern]
       : ['--grep', quickSpecPattern, ...listQuickSpecs()],
   });
   const wasCutShort = common.shouldBail && outcome.counts.some(({ failed }) => failed > 0);
-  return wasCutShort ? outcome : applyBudget(set, outcome);
+  const durations = outcome.files.map(({ file, seconds }) => [file, seconds]);
+  if (!wasCutShort) writeDurations(lastRunFileOf(set), Object.fromEntries(durations));
+  return outcome;
 }
 
 function report({ counts, files, notices, phases }: Outcome): void {

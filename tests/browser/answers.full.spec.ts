@@ -1,5 +1,6 @@
 // The quick answers' demos in a browser. tests/demos/ checks what they show.
 import type { Locator, Page } from '@playwright/test';
+import { sampled } from '../sampling.ts';
 import { dragHandle } from './drag-handle.ts';
 import { expect, test } from './fixtures.ts';
 import { expectZoomedText } from './zoom.ts';
@@ -70,17 +71,20 @@ test('an early click is answered at once, and the playground continues the run',
   await expect(page.locator('[data-target^="pod/default/shop-"]')).toHaveCount(2);
 });
 
-test('the link to the playground waits for a click that’s still queued @deep', async ({ page }) => {
-  const { promise: released, resolve: release } = Promise.withResolvers<void>();
-  await page.route('**/live-demos*.js', (route) => released.then(() => route.continue()));
-  const demo = await openDemo(page, 'two-control-plane-nodes', 'two-nodes');
-  await demo.getByRole('switch', { name: 'Power of cp-2' }).click();
-  await demo.getByRole('link', { name: 'Open with a terminal' }).click();
-  release();
-  await expect(page.getByRole('list', { name: 'Actions to replay' })).toContainText('cp-2', {
-    timeout: 60_000,
-  });
-});
+sampled(test)(
+  'the link to the playground waits for a click that’s still queued',
+  async ({ page }) => {
+    const { promise: released, resolve: release } = Promise.withResolvers<void>();
+    await page.route('**/live-demos*.js', (route) => released.then(() => route.continue()));
+    const demo = await openDemo(page, 'two-control-plane-nodes', 'two-nodes');
+    await demo.getByRole('switch', { name: 'Power of cp-2' }).click();
+    await demo.getByRole('link', { name: 'Open with a terminal' }).click();
+    release();
+    await expect(page.getByRole('list', { name: 'Actions to replay' })).toContainText('cp-2', {
+      timeout: 60_000,
+    });
+  },
+);
 
 test('the engine loads only near a demo, and a demo runs only in view', async ({ page }) => {
   const scripts: string[] = [];
@@ -119,21 +123,25 @@ test('the engine loads only near a demo, and a demo runs only in view', async ({
   await expectZoomedText(page);
 });
 
-test('a demo with steps plays, steps back and resets @firefox-deep', async ({ page }) => {
-  const demo = await openDemo(page, 'etcd-split-brain', 'raft-write');
-  await demo.getByRole('button', { name: 'Write a value' }).click();
-  await expect(demo.locator('.q-demo-clock')).toHaveText(/Step [2-9] of/, { timeout: 60_000 });
-  await demo.getByRole('button', { name: 'Previous step' }).click();
-  await expect(demo.getByRole('button', { name: 'Play' })).toBeVisible();
-  const next = demo.getByRole('button', { name: 'Next step' });
-  while ((await next.getAttribute('aria-disabled')) === 'false') await next.click();
-  await expect(textOf(demo)).toContainText('committed once 2 of 3 members had it on disk');
-  await expect(demo.locator('.q-demo-live')).toContainText('(yours: committed)');
-  await expect(demo.getByRole('img', { name: 'Done' })).toBeVisible();
-  await demo.getByRole('button', { name: 'Reset' }).click();
-  await expect(textOf(demo)).toContainText('Each row is one member’s log');
-  await expect(demo.getByRole('img', { name: 'Goal' })).toBeVisible();
-});
+test(
+  'a demo with steps plays, steps back and resets',
+  { tag: sampled(['@firefox']) },
+  async ({ page }) => {
+    const demo = await openDemo(page, 'etcd-split-brain', 'raft-write');
+    await demo.getByRole('button', { name: 'Write a value' }).click();
+    await expect(demo.locator('.q-demo-clock')).toHaveText(/Step [2-9] of/, { timeout: 60_000 });
+    await demo.getByRole('button', { name: 'Previous step' }).click();
+    await expect(demo.getByRole('button', { name: 'Play' })).toBeVisible();
+    const next = demo.getByRole('button', { name: 'Next step' });
+    while ((await next.getAttribute('aria-disabled')) === 'false') await next.click();
+    await expect(textOf(demo)).toContainText('committed once 2 of 3 members had it on disk');
+    await expect(demo.locator('.q-demo-live')).toContainText('(yours: committed)');
+    await expect(demo.getByRole('img', { name: 'Done' })).toBeVisible();
+    await demo.getByRole('button', { name: 'Reset' }).click();
+    await expect(textOf(demo)).toContainText('Each row is one member’s log');
+    await expect(demo.getByRole('img', { name: 'Goal' })).toBeVisible();
+  },
+);
 
 test('an embed shows one demo, and its frame follows its height', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -184,7 +192,7 @@ test('print, a reader without JavaScript and a failed download all get the outco
   await expect(unopened.getByRole('button')).toHaveCount(0);
 });
 
-test('a distribution can be picked and linked @deep', async ({ page }) => {
+test('a distribution can be picked and linked', async ({ page }) => {
   const heading = page.locator('.distributions h2:visible');
   await page.goto('/answers/where-is-my-control-plane/');
   await expect(heading).toHaveText('EKS');

@@ -1,5 +1,6 @@
 // An in-depth chapter in steps: its predictions and hints, and the same chapter as an article.
 import type { Locator, Page } from '@playwright/test';
+import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
@@ -53,7 +54,7 @@ test('a prediction waits for its step, and help goes from a nudge to the command
   expect(await findViolations(page, 'main')).toEqual([]);
 });
 
-test('a phone turns to the timeline, and then to the explanation @deep', async ({ page }) => {
+sampled(test)('a phone turns to the timeline, and then to the explanation', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 700 });
   const lab = new LabPage(page);
   await page.goto('/kubelet/');
@@ -98,26 +99,31 @@ test('the article has the commands and their output, but keeps Your turn’s sol
   await expect(page.locator('.q-key-output .is-table').first()).toHaveCSS('white-space', 'pre');
 });
 
-test('the next task and its hint come into view, with the cluster IP @deep', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 480 });
-  const lab = new LabPage(page);
-  await lab.open('/proxy/');
-  await lab.terminal('workstation').focus();
-  await lab.run('k create deploy shop --image nginx --replicas 3; k expose deploy shop --port 80');
-  await lab.run('sleep 5; k get svc');
-  const task = shown(page).locator('li[aria-current=step]', { hasText: 'from worker-1' });
-  const hint = task.locator('.q-task-hint');
-  const bottomOf = async (one: Locator): Promise<number> => {
-    const { height, y } = (await one.boundingBox())!;
-    return y + height;
-  };
-  const footTop = (await lab.foot.boundingBox())!.y;
-  await expect.poll(() => bottomOf(task)).toBeLessThanOrEqual(footTop + 1);
-  await task.getByRole('button', { name: 'Hint', exact: true }).click();
-  await expect.poll(() => bottomOf(hint)).toBeLessThanOrEqual(footTop);
-  await hint.getByRole('button', { name: 'Run', exact: true }).click();
-  await lab.expectDone(1);
-});
+sampled(test)(
+  'the next task and its hint come into view, with the cluster IP',
+  async ({ page }) => {
+    await page.setViewportSize({ width: 1366, height: 480 });
+    const lab = new LabPage(page);
+    await lab.open('/proxy/');
+    await lab.terminal('workstation').focus();
+    await lab.run(
+      'k create deploy shop --image nginx --replicas 3; k expose deploy shop --port 80',
+    );
+    await lab.run('sleep 5; k get svc');
+    const task = shown(page).locator('li[aria-current=step]', { hasText: 'from worker-1' });
+    const hint = task.locator('.q-task-hint');
+    const bottomOf = async (one: Locator): Promise<number> => {
+      const { height, y } = (await one.boundingBox())!;
+      return y + height;
+    };
+    const footTop = (await lab.foot.boundingBox())!.y;
+    await expect.poll(() => bottomOf(task)).toBeLessThanOrEqual(footTop + 1);
+    await task.getByRole('button', { name: 'Hint', exact: true }).click();
+    await expect.poll(() => bottomOf(hint)).toBeLessThanOrEqual(footTop);
+    await hint.getByRole('button', { name: 'Run', exact: true }).click();
+    await lab.expectDone(1);
+  },
+);
 
 test('the lab gives away neither the culprit of Your turn nor a prediction', async ({ page }) => {
   const lab = new LabPage(page);

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { decodeLabFileLink } from '../../labs/host/protocol/lab-file-link.ts';
+import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
@@ -79,31 +80,30 @@ test('pastes, tests, runs and shares a runbook, and keeps every draft', async ({
   await openOtherFiles(page);
 });
 
-test('makes a draft from a playground, and points at a failing setup command @deep', async ({
-  page,
-}) => {
-  const lab = new LabPage(page);
-  const { click, editor, results } = locate(page);
-  await lab.open('/playground/?topology=stacked-1-2');
-  await lab.terminal('workstation').focus();
-  await lab.run('kubectl cordon worker-2');
-  await expect(lab.screen).toContainText('cordoned');
-  await lab.openMore();
-  await lab.lab.getByRole('button', { name: 'Make a lab from this cluster' }).click();
-  await expect(editor).toContainText('cluster: stacked-1-2');
-  await expect(editor).toContainText('- kubectl cordon worker-2');
-  await expect(page).toHaveURL(/\/create\/$/);
+sampled(test)(
+  'makes a draft from a playground, and points at a failing setup command',
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    const { click, editor, results } = locate(page);
+    await lab.open('/playground/?topology=stacked-1-2');
+    await lab.terminal('workstation').focus();
+    await lab.run('kubectl cordon worker-2');
+    await expect(lab.screen).toContainText('cordoned');
+    await lab.openMore();
+    await lab.lab.getByRole('button', { name: 'Make a lab from this cluster' }).click();
+    await expect(editor).toContainText('cluster: stacked-1-2');
+    await expect(editor).toContainText('- kubectl cordon worker-2');
+    await expect(page).toHaveURL(/\/create\/$/);
 
-  // Run reloads the page only if a lab is already running.
-  await lab.expectPrompt();
-  await editor.fill('---\ncluster: stacked-1-2\nsetup:\n- ls missing\n---\n');
-  await Promise.all([page.waitForEvent('load'), click('Run')]);
-  await expect(results).toContainText('Line 4: Setup failed.', { timeout: 60_000 });
-});
+    // Run reloads the page only if a lab is already running.
+    await lab.expectPrompt();
+    await editor.fill('---\ncluster: stacked-1-2\nsetup:\n- ls missing\n---\n');
+    await Promise.all([page.waitForEvent('load'), click('Run')]);
+    await expect(results).toContainText('Line 4: Setup failed.', { timeout: 60_000 });
+  },
+);
 
-test('adapts a runbook, and shows its reader the value and the manual step @deep', async ({
-  page,
-}) => {
+test('adapts a runbook, and shows its reader the value and the manual step', async ({ page }) => {
   test.slow();
   const lab = new LabPage(page);
   const { click, editor, results, text } = locate(page);

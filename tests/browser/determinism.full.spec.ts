@@ -15,7 +15,7 @@ import type { Fault, LabReply, ProfileName } from '../../labs/host/protocol/prot
 import type { LessonText } from '../../labs/lessons/kit/definition/steps.ts';
 import { labsOf } from '../../src/curriculum/chapters.ts';
 import { parts } from '../../src/curriculum/parts.ts';
-import { isDeep, sample } from '../depth.ts';
+import { sampled } from '../sampling.ts';
 import { scriptLesson } from '../simulation/determinism-script.ts';
 import { expect, test } from './fixtures.ts';
 import type { PlayedRun, Run } from './play-in-node.ts';
@@ -40,9 +40,9 @@ const kinds = new Map(lessons.toReversed().map((lesson) => [lesson.profile, less
 
 const isFirstOfKind = (lesson: LessonText): boolean => kinds.get(lesson.profile) === lesson;
 
-for (const lesson of sample('replays in a browser', lessons, isFirstOfKind)) {
-  const where = isFirstOfKind(lesson) ? inFirefoxToo : {};
+for (const lesson of sampled(lessons, { ci: isFirstOfKind, deep: 3 })) {
   const { id } = lesson;
+  const where = { tag: sampled(['@firefox'], { ci: () => id === 'quorum' }) };
   test(`${id}: the browser replays the solution identically`, where, async ({ page }) => {
     await expectSameTrace(page, { lesson: id, play: 'solution' });
   });
@@ -59,7 +59,7 @@ const losses: readonly (readonly [lab: string, lost: Fault, back: Fault])[] = [
 ];
 
 // The long script below has faults too, so CI leaves these to the deep set.
-for (const [lab, ...faults] of isDeep ? losses : []) {
+for (const [lab, ...faults] of sampled(losses)) {
   test(`${lab}: the browser replays a fault identically`, async ({ page }) => {
     await expectSameTrace(page, { lesson: `playground/${lab}`, play: faults });
   });

@@ -1,6 +1,6 @@
 // The exporter applies the stylesheets itself, so this compares its results with the browser's.
 import { readPages } from '../../scripts/build/built-site.mjs';
-import { divide } from '../depth.ts';
+import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 
 /** Runs in the page. Returns the paint styles of each visible shape. */
@@ -37,15 +37,13 @@ function isAlike(one: string, other = ''): boolean {
 
 test.use({ colorScheme: 'light', viewport: { width: 390, height: 844 } });
 
-test('downloaded figures are painted like the ones on the page @deep', async ({
-  page,
-  context,
-}) => {
-  test.slow();
-  const file = await context.newPage();
-  const pages = readPages().filter(({ html }) => html.includes('href="/diagrams/'));
-  expect(pages.length).toBeGreaterThan(10);
-  for (const { address } of divide(pages, (_, at) => at % 4 === 0)) {
+const withFigures = readPages()
+  .filter(({ html }) => html.includes('href="/diagrams/'))
+  .map(({ address }) => address);
+
+for (const address of sampled(withFigures, { ci: ['/reference/kube-apiserver/'] })) {
+  test(`the downloads of ${address} are painted like its figures`, async ({ page, context }) => {
+    const file = await context.newPage();
     await page.goto(address);
     for (const figure of await page.locator('figure.figure').all()) {
       const shown = await figure.locator('svg').first().evaluate(readPaint);
@@ -60,5 +58,5 @@ test('downloaded figures are painted like the ones on the page @deep', async ({
         shown,
       );
     }
-  }
-});
+  });
+}

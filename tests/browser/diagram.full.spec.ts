@@ -1,10 +1,11 @@
+import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
 test(
   'the three views follow the cluster and work by keyboard',
-  { tag: '@firefox-deep' },
+  { tag: sampled(['@firefox']) },
   async ({ browserName, page }) => {
     const lab = new LabPage(page);
     await page.setViewportSize({ width: 1366, height: 768 });
@@ -62,19 +63,22 @@ function findOverflowingText(pane: Element): string[] {
   });
 }
 
-test('a diagram ignores the team accent, and prints in light colours @deep', async ({ page }) => {
-  const fill = (): Promise<string> =>
-    page
-      .locator('.is-component.is-normal > .q-tile')
-      .first()
-      .evaluate((frame) => getComputedStyle(frame).fill);
-  await page.emulateMedia({ colorScheme: 'light' });
-  await page.goto('/start/');
-  const light = await fill();
-  await page.addStyleTag({ content: ':root:root:root { --q-accent: red; }' });
-  expect(await fill()).toBe(light);
-  await page.emulateMedia({ colorScheme: 'dark' });
-  await expect.poll(fill).not.toBe(light);
-  await page.emulateMedia({ colorScheme: 'dark', media: 'print' });
-  expect(await fill()).toBe(light);
-});
+sampled(test)(
+  'a diagram ignores the team accent, and prints in light colours',
+  async ({ page }) => {
+    const fill = (): Promise<string> =>
+      page
+        .locator('.is-component.is-normal > .q-tile')
+        .first()
+        .evaluate((frame) => getComputedStyle(frame).fill);
+    await page.emulateMedia({ colorScheme: 'light' });
+    await page.goto('/start/');
+    const light = await fill();
+    await page.addStyleTag({ content: ':root:root:root { --q-accent: red; }' });
+    expect(await fill()).toBe(light);
+    await page.emulateMedia({ colorScheme: 'dark' });
+    await expect.poll(fill).not.toBe(light);
+    await page.emulateMedia({ colorScheme: 'dark', media: 'print' });
+    expect(await fill()).toBe(light);
+  },
+);

@@ -1,5 +1,6 @@
 // What /start/ adds to the demos of answers.full.spec.ts. tests/demos/claims/ checks its figures.
 import type { Locator } from '@playwright/test';
+import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 
 const BOOT = { timeout: 60_000 };
@@ -35,7 +36,7 @@ test('a figure of the pair can be embedded by itself', async ({ page }) => {
   await expect(page.locator('#demo-stacked-loses-two')).not.toHaveAttribute('data-used');
 });
 
-test('the essay is presented from a figure, without its questions @deep', async ({ page }) => {
+sampled(test)('the essay is presented from a figure, without its questions', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto('/start/?present#demo-scheduler-off');
   const room = page.locator('.q-present');

@@ -1,6 +1,7 @@
 // Goes through Essentials like a reader: types commands, injects faults and turns the pages.
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
+import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
@@ -47,7 +48,7 @@ async function openLab(page: Page, address: string): Promise<LabPage> {
 
 test(
   'tasks get ticked off, the diagram grows, and a reload keeps the page',
-  { tag: '@firefox-deep' },
+  { tag: sampled(['@firefox']) },
   async ({ page }) => {
     const lab = await openLab(page, CONTROL_PLANE);
     await expect(lab.stage.locator('[data-target^="component/cp-1"]')).toHaveCount(0);
@@ -111,7 +112,7 @@ test(
   },
 );
 
-test('steps can be skipped, and the last step hides the diagram @deep', async ({ page }) => {
+sampled(test)('steps can be skipped, and the last step hides the diagram', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   const lab = await openLab(page, `${CONTROL_PLANE}#the-scheduler-picks-a-node`);
   // The task is to select the scheduler, so long output leaves the diagram its room.
@@ -204,32 +205,33 @@ test('the HA chapter switches to the cluster that each page needs', async ({ pag
   await expect(lab.machine('etcd-3')).toBeVisible();
 });
 
-test('the reader’s own design is the one that runs, and a wrong one leads on @deep', async ({
-  page,
-}) => {
-  await page.goto(`${HA}#your-turn-choose-a-topology`);
-  await page.getByRole('radio', { name: 'Four stacked nodes' }).check();
-  await expect(page.locator('#step-your-turn')).toContainText('this design: Five stacked nodes.');
-  // The first click records the answer, which the next step grades.
-  await button(page, 'Next').click();
-  await expect(shown(page).locator('.verdict')).toContainText('The next step builds');
-  await expect(shown(page).locator('.score')).toBeHidden();
-  await button(page, 'Next').click();
-  const lab = new LabPage(page);
-  await expect(lab.machine('cp-4')).toBeVisible({ timeout: 60_000 });
-  await expect(lab.machine('cp-5')).toHaveCount(0);
-  await expect(shown(page)).toContainText('your design: Four stacked nodes');
-  await expect((await lab.openStepMenu()).nth(7)).toHaveAccessibleName(/done/);
-  await page.keyboard.press('Escape');
-  await run(lab, 'for n in 3 4; do ssh cp-$n poweroff; done; sleep 30');
-  await expectTicks(page, 1);
-  await run(lab, 'kubectl scale deployment shop --replicas=3');
-  await expect(shown(page)).toContainText('This design failed.', { timeout: 60_000 });
-  await shown(page).getByRole('link', { name: 'Try five stacked nodes' }).click();
-  await expect(lab.machine('cp-5')).toBeVisible({ timeout: 60_000 });
-});
+sampled(test)(
+  'the reader’s own design is the one that runs, and a wrong one leads on',
+  async ({ page }) => {
+    await page.goto(`${HA}#your-turn-choose-a-topology`);
+    await page.getByRole('radio', { name: 'Four stacked nodes' }).check();
+    await expect(page.locator('#step-your-turn')).toContainText('this design: Five stacked nodes.');
+    // The first click records the answer, which the next step grades.
+    await button(page, 'Next').click();
+    await expect(shown(page).locator('.verdict')).toContainText('The next step builds');
+    await expect(shown(page).locator('.score')).toBeHidden();
+    await button(page, 'Next').click();
+    const lab = new LabPage(page);
+    await expect(lab.machine('cp-4')).toBeVisible({ timeout: 60_000 });
+    await expect(lab.machine('cp-5')).toHaveCount(0);
+    await expect(shown(page)).toContainText('your design: Four stacked nodes');
+    await expect((await lab.openStepMenu()).nth(7)).toHaveAccessibleName(/done/);
+    await page.keyboard.press('Escape');
+    await run(lab, 'for n in 3 4; do ssh cp-$n poweroff; done; sleep 30');
+    await expectTicks(page, 1);
+    await run(lab, 'kubectl scale deployment shop --replicas=3');
+    await expect(shown(page)).toContainText('This design failed.', { timeout: 60_000 });
+    await shown(page).getByRole('link', { name: 'Try five stacked nodes' }).click();
+    await expect(lab.machine('cp-5')).toBeVisible({ timeout: 60_000 });
+  },
+);
 
-test('a phone and an embed show the current task in the lab @deep', async ({ page }) => {
+sampled(test)('a phone and an embed show the current task in the lab', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(CONTROL_PLANE);
   await expect(picture(page).getByRole('img', { name: /cp-1/ })).toBeInViewport();
@@ -366,7 +368,7 @@ test('a chapter prints whole, and the summary prints on one page', async ({ page
   }
 });
 
-test('a step that’s skipped to is set up, even across a reload @deep', async ({ page }) => {
+sampled(test)('a step that’s skipped to is set up, even across a reload', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open('/controllers/');
   await lab.expectPrompt();
@@ -383,7 +385,7 @@ test('a step that’s skipped to is set up, even across a reload @deep', async (
   await expectTicks(page, 0);
 });
 
-test('a reader comes back from the article to their own lab @deep', async ({ page }) => {
+sampled(test)('a reader comes back from the article to their own lab', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open('/quorum/');
   await lab.terminal('workstation').focus();
@@ -398,53 +400,58 @@ test('a reader comes back from the article to their own lab @deep', async ({ pag
 });
 
 // A phone opens no lab until it's asked to, so this boots none.
-test('a reader who did an experiment in Essentials can skip its repeat @deep', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  const note = shown(page).locator('.q-repeat');
-  const open = async (address: string, passed: readonly string[]): Promise<void> => {
+sampled(test)(
+  'a reader who did an experiment in Essentials can skip its repeat',
+  async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    const note = shown(page).locator('.q-repeat');
+    const open = async (address: string, passed: readonly string[]): Promise<void> => {
+      await page.goto('/essentials/');
+      await page.evaluate((ids) => {
+        localStorage.setItem('quorate:progress:1:essentials-control-plane', JSON.stringify(ids));
+      }, passed);
+      await page.goto(address);
+      await expect(page.locator('.q-frame-count')).toContainText('2 of');
+    };
+    const step = '/wish/#stop-the-scheduler';
+    await open(step, ['nodes']);
+    await expect(note).toBeHidden();
+
+    await open(step, ['scheduler']);
+    await expect(note).toContainText('New here: static pod manifests');
+    await expect(note.getByText('The next step builds on this one')).toBeVisible();
+    await expect(button(page, 'Skip repeat'), 'it would end among the outages').toBeHidden();
+
+    const all = ['scheduler', 'controllers', 'outage'];
+    await open(step, all);
+    expect(await findViolations(page, 'main')).toEqual([]);
+    await button(page, 'Skip 4 repeats').click();
+    await expect(heading(page)).toHaveText('Edit and apply a YAML manifest');
+    await expect(heading(page)).toBeFocused();
+    await expect(new LabPage(page).progress).toHaveAccessibleName(/^4 of/);
+
+    for (const address of ['/wish/?embed=chapter#stop-the-scheduler', '/wish/#step-no-node']) {
+      await open(address, all);
+      await expect(page.locator('.q-repeat:not([hidden])'), address).toHaveCount(0);
+    }
+
+    await page.evaluate(() => localStorage.setItem('quorate:progress:1:wish', '["no-node"]'));
+    await open(step, all);
+    await expect(note, 'once the step is passed').toBeHidden();
+
+    await page.evaluate(() => localStorage.setItem('quorate:progress:1:wish', '["wish"]'));
+    await page.goto('/wish/');
+    await expect(heading(page), 'on return').toHaveText('Edit and apply a YAML manifest');
+    const tick = page.locator('a[data-chapter-lab=wish] .finished');
     await page.goto('/essentials/');
-    await page.evaluate((ids) => {
-      localStorage.setItem('quorate:progress:1:essentials-control-plane', JSON.stringify(ids));
-    }, passed);
-    await page.goto(address);
-    await expect(page.locator('.q-frame-count')).toContainText('2 of');
-  };
-  const step = '/wish/#stop-the-scheduler';
-  await open(step, ['nodes']);
-  await expect(note).toBeHidden();
-
-  await open(step, ['scheduler']);
-  await expect(note).toContainText('New here: static pod manifests');
-  await expect(note.getByText('The next step builds on this one')).toBeVisible();
-  await expect(button(page, 'Skip repeat'), 'it would end among the outages').toBeHidden();
-
-  const all = ['scheduler', 'controllers', 'outage'];
-  await open(step, all);
-  expect(await findViolations(page, 'main')).toEqual([]);
-  await button(page, 'Skip 4 repeats').click();
-  await expect(heading(page)).toHaveText('Edit and apply a YAML manifest');
-  await expect(heading(page)).toBeFocused();
-  await expect(new LabPage(page).progress).toHaveAccessibleName(/^4 of/);
-
-  for (const address of ['/wish/?embed=chapter#stop-the-scheduler', '/wish/#step-no-node']) {
-    await open(address, all);
-    await expect(page.locator('.q-repeat:not([hidden])'), address).toHaveCount(0);
-  }
-
-  await page.evaluate(() => localStorage.setItem('quorate:progress:1:wish', '["no-node"]'));
-  await open(step, all);
-  await expect(note, 'once the step is passed').toBeHidden();
-
-  await page.evaluate(() => localStorage.setItem('quorate:progress:1:wish', '["wish"]'));
-  await page.goto('/wish/');
-  await expect(heading(page), 'on return').toHaveText('Edit and apply a YAML manifest');
-  const tick = page.locator('a[data-chapter-lab=wish] .finished');
-  await page.goto('/essentials/');
-  await expect(tick).toHaveCount(0);
-  await page.evaluate(() => localStorage.setItem('quorate:progress:1:wish', '["wish","manifest"]'));
-  await page.reload();
-  await expect(tick).toHaveCount(1);
-});
+    await expect(tick).toHaveCount(0);
+    await page.evaluate(() =>
+      localStorage.setItem('quorate:progress:1:wish', '["wish","manifest"]'),
+    );
+    await page.reload();
+    await expect(tick).toHaveCount(1);
+  },
+);
 
 test('a link shows a step’s explanation, unless it answers an open prediction', async ({
   page,

@@ -1,6 +1,7 @@
 // Uses every control of a Kubernetes lab in one visit, so that each runs against the state the
 // others left behind. A new control fails this test until one of the steps below uses it.
 import type { Locator } from '@playwright/test';
+import { sampled } from '../sampling.ts';
 import { trackControls, type ControlScope } from './control-tracker.ts';
 import { expect } from './fixtures.ts';
 import { useTeamPage } from './team-pages/use-team-page.ts';
@@ -35,7 +36,7 @@ const scope: ControlScope = {
   },
 };
 
-test('every control of a Kubernetes lab works @deep', async ({ double, page }) => {
+sampled(test)('every control of a Kubernetes lab works', async ({ double, page }) => {
   await useTeamPage(page, 'leases');
   // It has over a hundred steps, and each has its own timeout.
   test.setTimeout(600_000);

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { problems } from '../../content/practice/troubleshooting/index.ts';
+import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { chapter, LabPage } from './lab-page.ts';
@@ -58,13 +59,13 @@ async function expectNearInOtherWindows(live: Page, address: string): Promise<vo
   await context.close();
 }
 
-for (const [address, width, height, tags] of [
-  ['/stacked/', 1366, 768, []],
-  ['/playground/', 1920, 1080, ['@deep']],
+for (const [address, width, height] of [
+  ['/stacked/', 1366, 768],
+  ...sampled([['/playground/', 1920, 1080] as const]),
 ] as const) {
   test(
     `${address} is drawn with the page, and takes keys and clicks`,
-    { tag: ['@firefox', ...tags] },
+    { tag: sampled(['@firefox']) },
     async ({ page }) => {
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ reducedMotion: 'no-preference' });
@@ -116,29 +117,30 @@ for (const [address, width, height, tags] of [
   );
 }
 
-test('a first frame never shows another cluster, or a view that is held back @deep', async ({
-  page,
-}) => {
-  for (const address of [
-    '/stacked/#step-look',
-    '/stacked/#lab=abc',
-    '/playground/?topology=etcd-5',
-    `/playground/?problem=${problems[0]!.id}`,
-    '/essentials/high-availability/?lab=essentials-five-nodes/stacked-4',
-  ]) {
-    await openBare(page, address);
-    await expect(page.locator('.q-first-stage'), address).toBeVisible();
-    await expect(drawing(page), address).toHaveCount(0);
-  }
-  await openBare(page, '/essentials/control-plane/');
-  await expect(drawing(page)).toContainText('Decides what runs where');
-  await expect(drawing(page)).not.toContainText('etcd');
-  await openBare(page, '/essentials/high-availability/');
-  await expect(drawing(page)).not.toContainText('cp-2');
-  await openBare(page, '/essentials/high-availability/?lab=essentials-external');
-  await expect(drawing(page)).toContainText('etcd-3');
-  expect(await findViolations(page, '#lab')).toEqual([]);
-});
+sampled(test)(
+  'a first frame never shows another cluster, or a view that is held back',
+  async ({ page }) => {
+    for (const address of [
+      '/stacked/#step-look',
+      '/stacked/#lab=abc',
+      '/playground/?topology=etcd-5',
+      `/playground/?problem=${problems[0]!.id}`,
+      '/essentials/high-availability/?lab=essentials-five-nodes/stacked-4',
+    ]) {
+      await openBare(page, address);
+      await expect(page.locator('.q-first-stage'), address).toBeVisible();
+      await expect(drawing(page), address).toHaveCount(0);
+    }
+    await openBare(page, '/essentials/control-plane/');
+    await expect(drawing(page)).toContainText('Decides what runs where');
+    await expect(drawing(page)).not.toContainText('etcd');
+    await openBare(page, '/essentials/high-availability/');
+    await expect(drawing(page)).not.toContainText('cp-2');
+    await openBare(page, '/essentials/high-availability/?lab=essentials-external');
+    await expect(drawing(page)).toContainText('etcd-3');
+    expect(await findViolations(page, '#lab')).toEqual([]);
+  },
+);
 
 test('a phone’s sheet opens on the first frame', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -151,7 +153,7 @@ test('a phone’s sheet opens on the first frame', async ({ page }) => {
 
 test(
   'a reopened lab shows its last screen until it has caught up',
-  { tag: '@firefox-deep' },
+  { tag: sampled(['@firefox']) },
   async ({ page }) => {
     const lab = new LabPage(page);
     await lab.open();
@@ -202,39 +204,40 @@ test(
   },
 );
 
-test('a returning reader gets their step, ticks and time while the lab catches up @deep', async ({
-  page,
-}) => {
-  const lab = new LabPage(page);
-  const ticks = page.locator('[data-shown] .q-checklist .is-done');
-  await lab.open('/stacked/');
-  await lab.terminal('workstation').focus();
-  await lab.run('kubectl get nodes');
-  await expect(ticks).toHaveCount(1);
-  await page.waitForFunction(() =>
-    localStorage['quorate:last-screen:1:stacked']?.includes('"tasksDone":1'),
-  );
-  // Stored progress outlasts an Undo, so it can have a step that this lab hasn't passed.
-  const step = await page.locator('[data-shown]').getAttribute('data-page-step');
-  await page.evaluate((ids) => {
-    localStorage['quorate:progress:1:stacked'] = ids;
-    localStorage['quorate:reopened-steps:1:stacked'] = ids;
-  }, `["${step}"]`);
-  await hold(page, WORKER);
-  await page.reload();
-  await expect(ticks).toHaveCount(1);
-  await expect(lab.progress).toHaveAccessibleName(/^0 of/);
-  await expect(lab.lab.locator('.q-clock')).not.toHaveText('00:00');
+sampled(test)(
+  'a returning reader gets their step, ticks and time while the lab catches up',
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    const ticks = page.locator('[data-shown] .q-checklist .is-done');
+    await lab.open('/stacked/');
+    await lab.terminal('workstation').focus();
+    await lab.run('kubectl get nodes');
+    await expect(ticks).toHaveCount(1);
+    await page.waitForFunction(() =>
+      localStorage['quorate:last-screen:1:stacked']?.includes('"tasksDone":1'),
+    );
+    // Stored progress outlasts an Undo, so it can have a step that this lab hasn't passed.
+    const step = await page.locator('[data-shown]').getAttribute('data-page-step');
+    await page.evaluate((ids) => {
+      localStorage['quorate:progress:1:stacked'] = ids;
+      localStorage['quorate:reopened-steps:1:stacked'] = ids;
+    }, `["${step}"]`);
+    await hold(page, WORKER);
+    await page.reload();
+    await expect(ticks).toHaveCount(1);
+    await expect(lab.progress).toHaveAccessibleName(/^0 of/);
+    await expect(lab.lab.locator('.q-clock')).not.toHaveText('00:00');
 
-  await openBare(page, '/stacked/');
-  await expect(page.locator('.q-page:visible')).toHaveCount(1);
-  await expect(page.locator('.q-page').first()).toBeVisible();
-  await page.evaluate(() => (localStorage['quorate:reopened-steps:1:stacked'] = '[]'));
-  await page.reload();
-  await expect(page.locator('.q-page').nth(1)).toBeVisible();
-});
+    await openBare(page, '/stacked/');
+    await expect(page.locator('.q-page:visible')).toHaveCount(1);
+    await expect(page.locator('.q-page').first()).toBeVisible();
+    await page.evaluate(() => (localStorage['quorate:reopened-steps:1:stacked'] = '[]'));
+    await page.reload();
+    await expect(page.locator('.q-page').nth(1)).toBeVisible();
+  },
+);
 
-test('a reopened incident shows its last screen too @deep', async ({ page }) => {
+sampled(test)('a reopened incident shows its last screen too', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open('/incidents/node-not-ready/');
   await lab.openTerminal('cp-1');

@@ -1,13 +1,8 @@
 // The `test` that every Chromium and Firefox spec imports. It fails on any uncaught exception or
 // unhandled rejection, because a lab can look fine to a test's assertions after a component threw.
-// It also counts the labs that a test opens, for the budget.
-import { expect, test as base, type BrowserContext, type Page } from '@playwright/test';
-import { LAB_OPENED } from '../../scripts/test/runner/file-results.ts';
+import { expect, test as base, type BrowserContext } from '@playwright/test';
 
 export { expect };
-
-/** The workers of labs/host/worker/. */
-const LAB_WORKER = /-worker[^/]*\.js$/;
 
 interface Fixtures {
   /** The errors so far. A test that provokes one removes it with `splice` and asserts on it. */
@@ -28,16 +23,10 @@ export const test = base.extend<Fixtures>({
   hasSpareLabs: [false, { option: true }],
   canPrefetch: [false, { option: true }],
   pageErrors: [
-    async ({ browser, canPrefetch, context, hasSpareLabs }, use, { annotations }) => {
+    async ({ browser, canPrefetch, context, hasSpareLabs }, use) => {
       const errors: string[] = [];
       const extraContexts: BrowserContext[] = [];
-      const countLabs = (page: Page): void => {
-        page.on('worker', (worker) => {
-          if (LAB_WORKER.test(worker.url())) annotations.push({ type: LAB_OPENED });
-        });
-      };
       const watch = (watched: BrowserContext): void => {
-        watched.on('page', countLabs);
         watched.on('weberror', (event) => {
           const { message, stack } = event.error();
           errors.push(stack?.includes(message) ? stack : message);

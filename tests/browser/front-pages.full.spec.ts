@@ -1,5 +1,6 @@
 // The diagrams outside the labs: the front page, the essay and the comparison.
 import { words as kubelet } from '../../labs/lessons/kubelet/steps.ts';
+import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import type { Course } from '../../src/progress/course.ts';
 import { expect, test } from './fixtures.ts';
@@ -30,21 +31,24 @@ test('the front page queues a click, and starts its lab without a layout shift',
   expect(await findViolations(page, '[data-live]')).toEqual([]);
 });
 
-test('the front page fast-forwards to an eviction, restores and resets @deep', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('/');
-  const live = page.locator('[data-live]');
-  const explanation = live.locator('.q-explanation');
-  await live.getByRole('button', { name: 'Lose a worker' }).click();
-  await expect(live.locator('.q-live-stage')).toBeInViewport({ ratio: 0.99 });
-  await expect(explanation).toBeInViewport({ ratio: 1 });
-  await expect(explanation).toContainText('Replacements run on worker-2', { timeout: 45_000 });
-  await expect(live.locator('.q-live-clock')).toContainText('Live');
-  await live.getByRole('button', { name: 'Restore power' }).click();
-  await expect(explanation).toContainText('worker-1 is back', { timeout: 15_000 });
-  await live.getByRole('button', { name: 'Reset' }).click();
-  await expect(explanation).toContainText('The cluster is healthy', { timeout: 30_000 });
-});
+sampled(test)(
+  'the front page fast-forwards to an eviction, restores and resets',
+  async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto('/');
+    const live = page.locator('[data-live]');
+    const explanation = live.locator('.q-explanation');
+    await live.getByRole('button', { name: 'Lose a worker' }).click();
+    await expect(live.locator('.q-live-stage')).toBeInViewport({ ratio: 0.99 });
+    await expect(explanation).toBeInViewport({ ratio: 1 });
+    await expect(explanation).toContainText('Replacements run on worker-2', { timeout: 45_000 });
+    await expect(live.locator('.q-live-clock')).toContainText('Live');
+    await live.getByRole('button', { name: 'Restore power' }).click();
+    await expect(explanation).toContainText('worker-1 is back', { timeout: 15_000 });
+    await live.getByRole('button', { name: 'Reset' }).click();
+    await expect(explanation).toContainText('The cluster is healthy', { timeout: 30_000 });
+  },
+);
 
 test('a phone’s first screen names the three subjects, and offers both ways in', async ({
   page,
@@ -122,9 +126,7 @@ test('the essay ends with a diagram that links to the chapters', async ({ page }
   await expect(page).toHaveURL(/\/scheduler\/$/);
 });
 
-test('the comparison draws each result, and clears it when a setting changes @deep', async ({
-  page,
-}) => {
+test('the comparison draws each result, and clears it when a setting changes', async ({ page }) => {
   test.slow();
   // On a phone, the chapter's own lab stays closed.
   await page.setViewportSize({ width: 390, height: 844 });

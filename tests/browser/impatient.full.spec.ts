@@ -1,5 +1,6 @@
 // A reader who acts before the page is ready, or presses twice.
 import type { Locator, Page } from '@playwright/test';
+import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 import { chapter, LabPage } from './lab-page.ts';
 
@@ -66,26 +67,27 @@ test.describe('before the scripts load', () => {
     await expectQueued(page, (await command.textContent())!);
   });
 
-  test('an incident keeps typing @deep', async ({ page }) => {
+  sampled(test)('an incident keeps typing', async ({ page }) => {
     const release = await openEarly(page, '/incidents/node-not-ready/');
     await page.getByRole('textbox', { name: 'loading' }).pressSequentially('echo one');
     release();
     await expectQueued(page, 'echo one');
   });
 
-  test('a turn to another cluster carries later keys, and reports earlier ones @deep', async ({
-    page,
-  }) => {
-    const release = await openEarly(page, HA);
-    await page.getByRole('textbox', { name: 'loading' }).pressSequentially('echo old');
-    await new LabPage(page).turn('Next');
-    await page.keyboard.type('echo new');
-    release();
-    await expectQueued(page, 'echo new');
-    await page.keyboard.type(' too');
-    await expectQueued(page, 'echo new too');
-    await expect(page.locator('#lab')).toContainText(/Not run.*echo old/);
-  });
+  sampled(test)(
+    'a turn to another cluster carries later keys, and reports earlier ones',
+    async ({ page }) => {
+      const release = await openEarly(page, HA);
+      await page.getByRole('textbox', { name: 'loading' }).pressSequentially('echo old');
+      await new LabPage(page).turn('Next');
+      await page.keyboard.type('echo new');
+      release();
+      await expectQueued(page, 'echo new');
+      await page.keyboard.type(' too');
+      await expectQueued(page, 'echo new too');
+      await expect(page.locator('#lab')).toContainText(/Not run.*echo old/);
+    },
+  );
 });
 
 test('a Markdown lab keeps Next and typing until its file has been read', async ({ page }) => {
@@ -98,27 +100,30 @@ test('a Markdown lab keeps Next and typing until its file has been read', async 
   await expect(lab.foot).toContainText('2 of');
 });
 
-test('an incident runs the command in its text, unless Ctrl-C cancels it @deep', async ({
-  page,
-}) => {
-  const download = Promise.withResolvers<void>();
-  await page.route('**/*-worker-*.js', (route) => download.promise.then(() => route.continue()));
-  await page.goto('/incidents/kubectl-down/', { waitUntil: 'commit' });
-  const run = page.getByRole('button', { name: /^Run curl/ });
-  await run.click();
-  await expect(page.locator('.q-input-note')).toContainText('will run when the lab is ready');
-  await page.locator('h1').evaluate((title) => getSelection()!.selectAllChildren(title));
-  await page.keyboard.press('Control+c');
-  await expect(run, 'copying a selection').toBeFocused();
-  await page.evaluate(() => getSelection()!.empty());
-  await page.keyboard.press('Control+c');
-  await expect(page.locator('q-run', { has: run })).toContainText('Not run: you pressed Ctrl-C');
-  download.resolve();
-  await run.click();
-  await expect(new LabPage(page).screen).toContainText('curl worker-1:30080', { timeout: 90_000 });
-});
+sampled(test)(
+  'an incident runs the command in its text, unless Ctrl-C cancels it',
+  async ({ page }) => {
+    const download = Promise.withResolvers<void>();
+    await page.route('**/*-worker-*.js', (route) => download.promise.then(() => route.continue()));
+    await page.goto('/incidents/kubectl-down/', { waitUntil: 'commit' });
+    const run = page.getByRole('button', { name: /^Run curl/ });
+    await run.click();
+    await expect(page.locator('.q-input-note')).toContainText('will run when the lab is ready');
+    await page.locator('h1').evaluate((title) => getSelection()!.selectAllChildren(title));
+    await page.keyboard.press('Control+c');
+    await expect(run, 'copying a selection').toBeFocused();
+    await page.evaluate(() => getSelection()!.empty());
+    await page.keyboard.press('Control+c');
+    await expect(page.locator('q-run', { has: run })).toContainText('Not run: you pressed Ctrl-C');
+    download.resolve();
+    await run.click();
+    await expect(new LabPage(page).screen).toContainText('curl worker-1:30080', {
+      timeout: 90_000,
+    });
+  },
+);
 
-test('Ctrl-C cancels Run all while the lab starts @deep', async ({ page }) => {
+sampled(test)('Ctrl-C cancels Run all while the lab starts', async ({ page }) => {
   await page.route('**/kubernetes-worker-*.js', () => undefined);
   await page.goto('/rehearse/check-etcd-health/', { waitUntil: 'commit' });
   await page.getByRole('button', { name: 'Run all' }).first().click();
@@ -127,7 +132,7 @@ test('Ctrl-C cancels Run all while the lab starts @deep', async ({ page }) => {
   await expect(page.locator('.q-md-block').getByRole('alert')).toContainText('you pressed Ctrl-C');
 });
 
-test('a presentation keeps a key that was pressed before it loaded @deep', async ({ page }) => {
+sampled(test)('a presentation keeps a key that was pressed before it loaded', async ({ page }) => {
   await stallLabs(page);
   const address = '/answers/dead-node/?present';
   const caption = page.locator('.q-present > [aria-live]');
@@ -202,23 +207,24 @@ test.describe('on a phone', () => {
     await expect(ticks).toHaveCount(0);
   });
 
-  test('a closed lab’s checklist loses the ticks that another tab reopens @deep', async ({
-    page,
-  }) => {
-    const store = (kind: string): Promise<void> =>
-      page.evaluate((key) => {
-        const { pageStep } = document.querySelector<HTMLElement>('.q-page')!.dataset;
-        localStorage[key] = JSON.stringify([pageStep]);
-        dispatchEvent(new StorageEvent('storage', { key }));
-      }, `quorate:${kind}:1:quorum`);
-    const ticks = page.locator('.q-checklist .is-done, .q-frame-bar [data-done]');
-    await page.goto(chapter);
-    await store('progress');
-    await expect(ticks).not.toHaveCount(0);
-    await store('reopened-steps');
-    await expect(ticks).toHaveCount(0);
-    await page.goto(chapter);
-    await expect(new LabPage(page).foot).toContainText('1 of 12');
-    await expect(ticks).toHaveCount(0);
-  });
+  sampled(test)(
+    'a closed lab’s checklist loses the ticks that another tab reopens',
+    async ({ page }) => {
+      const store = (kind: string): Promise<void> =>
+        page.evaluate((key) => {
+          const { pageStep } = document.querySelector<HTMLElement>('.q-page')!.dataset;
+          localStorage[key] = JSON.stringify([pageStep]);
+          dispatchEvent(new StorageEvent('storage', { key }));
+        }, `quorate:${kind}:1:quorum`);
+      const ticks = page.locator('.q-checklist .is-done, .q-frame-bar [data-done]');
+      await page.goto(chapter);
+      await store('progress');
+      await expect(ticks).not.toHaveCount(0);
+      await store('reopened-steps');
+      await expect(ticks).toHaveCount(0);
+      await page.goto(chapter);
+      await expect(new LabPage(page).foot).toContainText('1 of 12');
+      await expect(ticks).toHaveCount(0);
+    },
+  );
 });

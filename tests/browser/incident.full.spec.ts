@@ -2,6 +2,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
 import { hostIndexOf } from '../../labs/host/protocol/attempt.ts';
+import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import { dragHandle } from './drag-handle.ts';
 import { expect, test } from './fixtures.ts';
@@ -141,28 +142,29 @@ test('an embedded incident is playable at phone width and reports its result', a
   ]);
 });
 
-test('the Page me button respects the filters, and a bad link offers a new attempt @deep', async ({
-  page,
-}) => {
-  // At this width no lab boots until it's opened.
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('/');
-  await page.getByRole('link', { name: 'Try an incident' }).click();
-  await expect(page.locator('[data-id=node-not-ready]')).not.toContainText('container runtime');
-  await page.getByRole('combobox', { name: 'Component' }).selectOption('container runtime');
-  await expect(page.locator('.filters')).toContainText(/\d+ of \d+ incidents/);
-  const rows = page.locator('[data-incident-list] li:visible');
-  await expect(rows.and(page.locator(':not([data-tags*="container runtime"])'))).toHaveCount(0);
-  const titles = await rows.getByRole('link').allTextContents();
-  await page.getByRole('button', { name: 'Page me' }).click();
-  await expect(page).toHaveURL(/\?attempt=\w{6}$/);
-  expect(titles).toContain(await page.locator('h1').textContent());
+sampled(test)(
+  'the Page me button respects the filters, and a bad link offers a new attempt',
+  async ({ page }) => {
+    // At this width no lab boots until it's opened.
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto('/');
+    await page.getByRole('link', { name: 'Try an incident' }).click();
+    await expect(page.locator('[data-id=node-not-ready]')).not.toContainText('container runtime');
+    await page.getByRole('combobox', { name: 'Component' }).selectOption('container runtime');
+    await expect(page.locator('.filters')).toContainText(/\d+ of \d+ incidents/);
+    const rows = page.locator('[data-incident-list] li:visible');
+    await expect(rows.and(page.locator(':not([data-tags*="container runtime"])'))).toHaveCount(0);
+    const titles = await rows.getByRole('link').allTextContents();
+    await page.getByRole('button', { name: 'Page me' }).click();
+    await expect(page).toHaveURL(/\?attempt=\w{6}$/);
+    expect(titles).toContain(await page.locator('h1').textContent());
 
-  await page.goto('/incidents/node-not-ready/?attempt=1aa');
-  await expect(page.getByRole('alert')).toContainText('attempt code isn’t valid');
-  await page.getByRole('button', { name: 'Start a new attempt' }).click();
-  await expect(page).toHaveURL(/\?attempt=\w{6}$/);
-});
+    await page.goto('/incidents/node-not-ready/?attempt=1aa');
+    await expect(page.getByRole('alert')).toContainText('attempt code isn’t valid');
+    await page.getByRole('button', { name: 'Start a new attempt' }).click();
+    await expect(page).toHaveURL(/\?attempt=\w{6}$/);
+  },
+);
 
 /** Opens a page of another origin that embeds `address` and collects its messages. */
 async function embed(page: Page, address: string) {

@@ -1,5 +1,6 @@
 // The Inside tab: reaching it, stepping through a story, and its figures on the reference pages.
 import type { Locator } from '@playwright/test';
+import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
@@ -52,38 +53,39 @@ test('a trace goes into each component and out again, down to the container', as
   await expect(sentenceOf(lab)).toContainText('The container started');
 });
 
-test('etcd’s view opens after the write, survives an undo, and fits a phone @deep', async ({
-  page,
-}) => {
-  const lab = new LabPage(page);
-  const openTab = (): Promise<void> => lab.lab.getByRole('tab', { name: 'Inside' }).click();
-  await lab.open('/playground/?topology=etcd-5');
-  await lab.terminal('workstation').focus();
-  await lab.run('etcdctl put color blue');
-  await lab.run('etcdctl put color red');
-  await openTab();
-  await expect(lab.stage.getByRole('cell', { name: /color=red.*committed/ })).toHaveCount(5);
-  await button(lab, 'Replay slowly').click();
-  await expect(sentenceOf(lab)).toContainText('Your write reaches');
-  await button(lab, 'Stop').click();
-  await button(lab, 'Previous moment').press('Enter');
-  await expect(sentenceOf(lab)).toContainText('just before your action');
+sampled(test)(
+  'etcd’s view opens after the write, survives an undo, and fits a phone',
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    const openTab = (): Promise<void> => lab.lab.getByRole('tab', { name: 'Inside' }).click();
+    await lab.open('/playground/?topology=etcd-5');
+    await lab.terminal('workstation').focus();
+    await lab.run('etcdctl put color blue');
+    await lab.run('etcdctl put color red');
+    await openTab();
+    await expect(lab.stage.getByRole('cell', { name: /color=red.*committed/ })).toHaveCount(5);
+    await button(lab, 'Replay slowly').click();
+    await expect(sentenceOf(lab)).toContainText('Your write reaches');
+    await button(lab, 'Stop').click();
+    await button(lab, 'Previous moment').press('Enter');
+    await expect(sentenceOf(lab)).toContainText('just before your action');
 
-  await lab.lab.getByRole('button', { name: /^Undo/ }).click();
-  await expect(lab.stage).toContainText('After etcdctl put color blue');
-  await expect(sentenceOf(lab)).toContainText('committed once 3 of 5 members');
+    await lab.lab.getByRole('button', { name: /^Undo/ }).click();
+    await expect(lab.stage).toContainText('After etcdctl put color blue');
+    await expect(sentenceOf(lab)).toContainText('committed once 3 of 5 members');
 
-  await page.setViewportSize({ width: 390, height: 844 });
-  await button(lab, 'Open the lab').dispatchEvent('click');
-  await lab.show('Diagram');
-  await expect(lab.stage.getByRole('cell', { name: /color=blue/ }).last()).toBeInViewport({
-    ratio: 0.9,
-  });
-  await expect(button(lab, 'Replay slowly')).toBeInViewport({ ratio: 1 });
-  expect(await findViolations(page, '.q-inside')).toEqual([]);
-});
+    await page.setViewportSize({ width: 390, height: 844 });
+    await button(lab, 'Open the lab').dispatchEvent('click');
+    await lab.show('Diagram');
+    await expect(lab.stage.getByRole('cell', { name: /color=blue/ }).last()).toBeInViewport({
+      ratio: 0.9,
+    });
+    await expect(button(lab, 'Replay slowly')).toBeInViewport({ ratio: 1 });
+    expect(await findViolations(page, '.q-inside')).toEqual([]);
+  },
+);
 
-test('Essentials offers a view only once its step has passed @deep', async ({ page }) => {
+sampled(test)('Essentials offers a view only once its step has passed', async ({ page }) => {
   const lab = new LabPage(page);
   const offer = page.getByRole('button', { name: 'Look inside the kubelet' });
   await lab.open('/essentials/worker-nodes/');

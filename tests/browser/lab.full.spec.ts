@@ -1,5 +1,6 @@
 // Using a chapter's lab: without a mouse, on a phone, from the text's Run buttons, and after the
 // lab crashes.
+import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
@@ -166,7 +167,7 @@ test('the diagram, the terminal and the clock respond to input', async ({ page }
   });
 });
 
-test('a solved step stays done until Start over @deep', async ({ page }) => {
+sampled(test)('a solved step stays done until Start over', async ({ page }) => {
   await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);
   await lab.open();
@@ -301,7 +302,7 @@ test('opens on request on a phone, with buttons for the keys that a phone lacks'
   await expect(page.getByRole('link', { name: 'Open the lab' })).toBeFocused();
 });
 
-test('detects an unresponsive worker @deep', async ({ page }) => {
+sampled(test)('detects an unresponsive worker', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   await page.workers()[0]?.evaluate(() => {
@@ -342,7 +343,7 @@ test('distinguishes a network failure from a site update, and retries', async ({
   await lab.expectPrompt();
 });
 
-test('passes axe with the lab open @deep', async ({ page }) => {
+sampled(test)('passes axe with the lab open', async ({ page }) => {
   await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);
   await lab.open();

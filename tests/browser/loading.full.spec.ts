@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { dist } from '../../scripts/build/built-site.mjs';
 import { firstAnswerScripts, laterScripts } from '../../scripts/build/page-scripts.ts';
+import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 import { chapter, LabPage } from './lab-page.ts';
 import { previewServer } from './servers.ts';
@@ -107,45 +108,47 @@ test('keys typed after clicking Run during boot aren’t lost', async ({ page })
   await lab.expectLastLine(/etcdctl[^]*# echo is\$\(\(6$/);
 });
 
-test('keys typed before a replay ends, or right after Start over, are kept @deep', async ({
-  page,
-}) => {
-  const lab = new LabPage(page);
-  await lab.open();
-  await lab.terminal('workstation').focus();
-  await lab.run('x=6');
-  const release = await hold(page, WORKER);
-  await page.reload({ waitUntil: 'commit' });
-  await lab.terminalPanel.click();
-  await page.keyboard.type('echo is$((');
-  release();
-  await page.keyboard.type('x*7))\n');
-  await expect(lab.screen).toContainText('is42');
+sampled(test)(
+  'keys typed before a replay ends, or right after Start over, are kept',
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    await lab.open();
+    await lab.terminal('workstation').focus();
+    await lab.run('x=6');
+    const release = await hold(page, WORKER);
+    await page.reload({ waitUntil: 'commit' });
+    await lab.terminalPanel.click();
+    await page.keyboard.type('echo is$((');
+    release();
+    await page.keyboard.type('x*7))\n');
+    await expect(lab.screen).toContainText('is42');
 
-  await lab.openMore();
-  await lab.lab.getByRole('button', { name: 'Start over' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Start over' }).click();
-  await page.keyboard.type('echo new$((x+1))\n');
-  await expect(lab.screen).toContainText('new1');
-});
+    await lab.openMore();
+    await lab.lab.getByRole('button', { name: 'Start over' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Start over' }).click();
+    await page.keyboard.type('echo new$((x+1))\n');
+    await expect(lab.screen).toContainText('new1');
+  },
+);
 
-test('a failed module download is explained, and loses no earlier command @deep', async ({
-  page,
-}) => {
-  const lab = new LabPage(page);
-  await page.context().route(AWK, (route) => route.abort());
-  await lab.open();
-  await lab.terminal('workstation').focus();
-  await lab.run('x=42');
-  await lab.type(`awk "BEGIN{print $x*$x}"`);
-  const alert = lab.lab.getByRole('alert');
-  await expect(alert).toContainText('interrupted or blocked');
-  await page.context().unroute(AWK);
-  await alert.getByRole('button').click();
-  await lab.expectPrompt();
-  await lab.terminal('workstation').press('Enter');
-  await expect(lab.screen).toContainText('1764');
-});
+sampled(test)(
+  'a failed module download is explained, and loses no earlier command',
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    await page.context().route(AWK, (route) => route.abort());
+    await lab.open();
+    await lab.terminal('workstation').focus();
+    await lab.run('x=42');
+    await lab.type(`awk "BEGIN{print $x*$x}"`);
+    const alert = lab.lab.getByRole('alert');
+    await expect(alert).toContainText('interrupted or blocked');
+    await page.context().unroute(AWK);
+    await alert.getByRole('button').click();
+    await lab.expectPrompt();
+    await lab.terminal('workstation').press('Enter');
+    await expect(lab.screen).toContainText('1764');
+  },
+);
 
 const noticeOf = (page: Page): Locator => page.locator('.q-load-notice');
 

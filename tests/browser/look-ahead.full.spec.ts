@@ -1,5 +1,6 @@
 // What a chapter downloads and boots before the reader asks for it.
 import type { Page, Worker } from '@playwright/test';
+import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
@@ -74,9 +75,9 @@ test('Essentials loads its worker’s files in two rounds, then the next chapter
   expect([count('engine'), count('commands')], 'files that both chapters need').toEqual([1, 1]);
 });
 
-test(
-  'the next cluster boots during the step before, and opens without a reload @deep',
-  { tag: '@firefox-deep' },
+sampled(test)(
+  'the next cluster boots during the step before, and opens without a reload',
+  { tag: sampled(['@firefox']) },
   async ({ page }) => {
     await claim(page, { deviceMemory: 8 });
     // The standby for Undo would add workers of its own.

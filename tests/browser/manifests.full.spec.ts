@@ -80,7 +80,7 @@ test('applies dropped files, runs placeholders and shows what a zone takes down'
   await expect(button('Power on all of zone-a')).toBeVisible();
 });
 
-test('keeps 8 MiB across a reload, shares it as a file and frees it @deep', async ({ page }) => {
+test('keeps 8 MiB across a reload, shares it as a file and frees it', async ({ page }) => {
   test.slow();
   const lab = new LabPage(page);
   const button = (name: string | RegExp) => lab.lab.getByRole('button', { name });

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { encodeLabFile } from '../../labs/host/protocol/lab-file-link.ts';
 import { fence, frontmatter } from '../markdown/lab-files.ts';
+import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import { expect } from './fixtures.ts';
 import { ContainerPage, test } from './webcontainer/container-page.ts';
@@ -121,20 +122,20 @@ test('a link opens a lab that can be done, undone, reloaded, shared and reopened
   expect(foreign).toEqual([]);
 });
 
-test('a step’s link solves the earlier steps, and the lab moves to a WebContainer @deep', async ({
-  double,
-  page,
-}) => {
-  test.slow();
-  const lab = new ContainerPage(page);
-  await lab.open(`${await linkOf(runbook)}&step-read-it`);
-  await lab.expectDone(1);
-  await lab.ask();
-  await lab.expectInside();
-  expect(double.running).toContain('node');
-  await lab.runHere('cp note b');
-  await lab.expectDone(2);
-});
+sampled(test)(
+  'a step’s link solves the earlier steps, and the lab moves to a WebContainer',
+  async ({ double, page }) => {
+    test.slow();
+    const lab = new ContainerPage(page);
+    await lab.open(`${await linkOf(runbook)}&step-read-it`);
+    await lab.expectDone(1);
+    await lab.ask();
+    await lab.expectInside();
+    expect(double.running).toContain('node');
+    await lab.runHere('cp note b');
+    await lab.expectDone(2);
+  },
+);
 
 test('an incident hides its status and debrief until it’s fixed, and reports progress', async ({
   baseURL,

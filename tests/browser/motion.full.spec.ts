@@ -1,4 +1,5 @@
 // The other tests ask for reduced motion, because the diagram's animated dots are costly to draw.
+import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
@@ -13,7 +14,7 @@ test.use({
 
 test(
   'makes no third-party requests and logs no errors while it animates',
-  { tag: '@firefox' },
+  { tag: sampled(['@firefox']) },
   async ({ page, baseURL }) => {
     const foreignRequests: string[] = [];
     const errors: string[] = [];

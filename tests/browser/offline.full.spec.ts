@@ -57,7 +57,7 @@ test.describe('after a deploy', () => {
   test.beforeEach(async () => void (site = await startDeployedSite()));
   test.afterEach(() => site.close());
 
-  test('an interrupted update leaves the old copy whole, and resumes @deep', async ({ page }) => {
+  test('an interrupted update leaves the old copy whole, and resumes', async ({ page }) => {
     test.slow();
     const status = page.locator('q-offline').getByRole('status');
     const expectBuild = (name: string): Promise<void> =>

@@ -1,13 +1,16 @@
 // Listens to a real screen reader, in the deep set only. by-ear.full.spec.ts needs none.
 import { chromiumArgs } from '../../scripts/test/browsers/chromium.mjs';
-import { isDeep } from '../depth.ts';
+import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 import { findOnPath, HOW_TO_INSTALL, isOrcaInstalled, Orca } from './orca.ts';
 
-if (isDeep && !isOrcaInstalled()) console.log(`To listen to Orca too, run: ${HOW_TO_INSTALL}`);
+for (const screenReader of sampled(['Orca'])) {
+  if (!isOrcaInstalled()) {
+    console.warn(`To listen to ${screenReader} too, run: ${HOW_TO_INSTALL}`);
+    continue;
+  }
 
-if (isDeep && isOrcaInstalled()) {
   test('Orca speaks the help, the output and the task', async ({ baseURL, playwright }) => {
     test.slow();
     const orca = new Orca();

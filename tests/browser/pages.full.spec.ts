@@ -2,7 +2,7 @@
 // log no errors, fit a phone, have legible figures, and pass axe in both themes.
 import type { Page } from '@playwright/test';
 import { readPages } from '../../scripts/build/built-site.mjs';
-import { askedFor, divide, isDeep, isExhaustive, sample } from '../depth.ts';
+import { sampled } from '../sampling.ts';
 import { findMarkupViolations, findViolations } from './accessibility.ts';
 import { findFigureFlaws } from './figure-flaws.ts';
 import { expect, test } from './fixtures.ts';
@@ -12,18 +12,8 @@ import { LabPage } from './lab-page.ts';
 const isSkippedIncident = (address: string): boolean =>
   /^\/incidents\/./.test(address) && address !== '/incidents/node-not-ready/';
 
-/** Rehearsals share one too. */
-const isRehearsal = (address: string): boolean => /^\/rehearse\/./.test(address);
-
-/** Checkpoints differ only in their text, and so do articles and runbooks. */
-const runbookInCi = '/reference/runbooks/roll-back/stacked/';
-const isOtherRunbook = (address: string): boolean =>
-  /runbooks\/./.test(address) && address !== runbookInCi;
-const isOtherCheckpoint = (address: string): boolean =>
-  /^\/checkpoints\/(?!essentials)/.test(address);
-const isRepeatedTemplate = (address: string): boolean =>
-  [isRehearsal, isOtherCheckpoint, isOtherRunbook].some((isOther) => isOther(address)) ||
-  address.endsWith('/read/');
+/** Rehearsals, checkpoints, runbooks and articles each differ only in their text. */
+const REPEATED_TEMPLATE = /^\/(?:rehearse|checkpoints)\/.|runbooks\/.|\/read\/$/;
 
 /** `npm run test:changed` names the pages to check. */
 const only = process.env['QUORATE_PAGES']?.split(',');
@@ -37,32 +27,39 @@ const pages = readPages().filter(
     (only?.includes(address) ?? !isSkippedIncident(address)),
 );
 
+const addresses = pages.map(({ address }) => address);
+
 /** All labs share one layout, so only the labs on these pages are opened, except with `--all`. */
 const opened = ['/', '/quorum/', '/wish/', '/balancer/', '/names/', '/playground/'];
-const isOpened = (address: string): boolean => isExhaustive || opened.includes(address);
+const isOpened = (address: string): boolean =>
+  [...opened, ...sampled(addresses, { deep: 0 })].includes(address);
 
-/**
- * Pages share their frame and colors, which take most of a scan's time. So one page of each kind is
- * scanned whole, in CI or else in each deep run. Of the others, CI scans the markup of a third, and
- * the deep set that of the rest. They get the whole scan when they change, or when a deep run
- * draws them.
- */
-const scannedInCi = [
-  ...['/', '/quorum/', '/wish/', '/playground/', '/start/', '/essentials/high-availability/'],
-  ...['/incidents/', '/incidents/node-not-ready/', '/rehearse/restore-etcd/', '/learn/'],
-  ...['/reference/kube-apiserver/', '/glossary/', '/stacked/read/', runbookInCi],
+/** Pages share their frame and colors, which take most of a scan's time. */
+const oneOfEachKind = [
+  '/',
+  '/answers/control-plane-down/',
+  '/checkpoints/essentials/',
+  '/create/',
+  '/designer/',
+  '/essentials/high-availability/',
+  '/glossary/',
+  '/incidents/',
+  '/incidents/node-not-ready/',
+  '/lab/',
+  '/learn/',
+  '/paths/on-call/',
+  '/playground/',
+  '/progress/',
+  '/quorum/',
+  '/reference/kube-apiserver/',
+  '/reference/runbooks/roll-back/stacked/',
+  '/reference/troubleshooting/',
+  '/rehearse/restore-etcd/',
+  '/stacked/read/',
+  '/start/',
+  '/your-manifests/',
 ];
-const scannedInEachDeepRun = [
-  ...['/balancer/', '/names/', '/external/', '/essentials/', '/paths/on-call/', '/cka/'],
-  ...['/rehearse/', '/rehearse/rotate-ca/', '/reference/troubleshooting/', '/hosting/'],
-  ...['/designer/', '/create/', '/lab/', '/your-manifests/', '/progress/'],
-];
-const addresses = pages.map(({ address }) => address);
-const isWholeInCi = (address: string): boolean =>
-  only !== undefined || [...askedFor, ...scannedInCi].includes(address);
-const scannedWhole = isDeep
-  ? [...new Set([...scannedInEachDeepRun, ...sample('pages in a browser', addresses)])]
-  : addresses.filter(isWholeInCi);
+const scannedWhole = only ? addresses : sampled(addresses, { ci: oneOfEachKind, deep: 20 });
 const isScannedWhole = (address: string): boolean => scannedWhole.includes(address);
 
 /** This page repeats the other pages' text, and axe would take a minute to scan it. */
@@ -74,9 +71,11 @@ const check = expect.soft;
 /** A new tab has to download and compile the site's scripts again, so pages share one. */
 const PAGES_PER_TAB = 6;
 
-const scannedInPart = divide(
-  addresses.filter((address) => !isWholeInCi(address) && !isRepeatedTemplate(address)),
-  (_, at) => at % 3 === 0,
+/** The other pages get a cheaper scan, of their markup alone. */
+const scannedInPart = sampled(
+  addresses.filter(
+    (address) => !oneOfEachKind.includes(address) && !REPEATED_TEMPLATE.test(address),
+  ),
 ).filter((address) => !isScannedWhole(address));
 const batches = [
   ...scannedWhole.map((address) => [address]),
@@ -120,11 +119,6 @@ async function checkPage(page: Page, address: string): Promise<void> {
   // The next page should find what a new reader's browser has.
   await page.evaluate(() => [localStorage, sessionStorage].map((store) => store.clear()));
 }
-
-test('the pages that are scanned whole exist', () => {
-  const listed = [...scannedInCi, ...scannedInEachDeepRun];
-  expect(readPages().map(({ address }) => address)).toEqual(expect.arrayContaining(listed));
-});
 
 test('the theme follows the system’s', async ({ page }) => {
   await page.goto('/start/');

@@ -1,3 +1,4 @@
+import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
@@ -44,7 +45,7 @@ test('opens the topology in the URL, and switches to another by a link', async (
   await expect(page.locator('main')).toBeVisible();
 });
 
-test('lists the requests that a command caused, with their bodies @deep', async ({ page }) => {
+test('lists the requests that a command caused, with their bodies', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open(`${address}?topology=stacked-1-2`);
   await lab.lab.getByRole('tab', { name: 'Requests' }).click();
@@ -88,13 +89,14 @@ test('reports an unknown topology, then opens and saves one of any size', async 
   await expect(form.getByRole('link')).toHaveText('Open external-1-1-0-vip');
 });
 
-test('the diagram shows which of two load balancers holds the virtual IP @deep', async ({
-  page,
-}) => {
-  const lab = new LabPage(page);
-  await lab.open(`${address}?topology=stacked-3-2-vip`);
-  await expect(lab.picture).toContainText('virtual IP on lb-1');
-  await lab.terminal('workstation').focus();
-  await lab.run('ssh lb-1 systemctl stop keepalived');
-  await expect(lab.picture).toContainText('virtual IP on lb-2');
-});
+sampled(test)(
+  'the diagram shows which of two load balancers holds the virtual IP',
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    await lab.open(`${address}?topology=stacked-3-2-vip`);
+    await expect(lab.picture).toContainText('virtual IP on lb-1');
+    await lab.terminal('workstation').focus();
+    await lab.run('ssh lb-1 systemctl stop keepalived');
+    await expect(lab.picture).toContainText('virtual IP on lb-2');
+  },
+);

@@ -1,5 +1,6 @@
 // Presents with a clicker's two keys, on a projector's screen.
 import type { Locator, Page } from '@playwright/test';
+import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });
@@ -134,81 +135,85 @@ test('two keys present a step, and the presenter’s storage stays as it was', a
   expect(await readStorage(page)).toBe(before);
 });
 
-test('the room sees a command run, and a picture that agrees with the text @deep', async ({
-  page,
-}) => {
-  await page.goto('/essentials/control-plane/?present#the-api-server-handles-every-api-request');
-  await expect(forward(page)).toContainText('kubectl run hello', { timeout: 60_000 });
-  await press(page, 'PageDown', 4);
-  await expect(caption(page).locator('.is-point')).toContainText('checks every change');
-  await expect(page.locator('.q-api-dock')).toBeVisible();
-  await press(page, 'PageDown');
-  await expect(caption(page)).toContainText('none of the guest’s allows deleting pods');
-  await expect(page.locator('.q-api-dock')).toBeHidden();
-
-  await page.evaluate(() => (location.hash = 'when-the-control-plane-goes-down'));
-  await expect(forward(page)).toHaveText('Ask the room');
-  await press(page, 'PageDown', 2);
-  await expect(caption(page)).toContainText('✓ Stopped kube-apiserver on cp-1');
-  await expect(diagram(page)).not.toContainText('shutting down');
-  await expectOutage(page);
-  expect(await page.evaluate(pressAgainWhileRunning)).toContain('$ kubectl get pods');
-  await expectIdle(page);
-  await expect(caption(page).locator('.is-error')).toContainText('EOF');
-  await expectOutage(page);
-  await expect(request(page)).toHaveCount(0);
-
-  await press(page, 'PageDown');
-  await expect(caption(page)).toContainText('Hello from shop-');
-  await press(page, 'PageDown');
-  await expect(caption(page)).toContainText('is right');
-  await expectOutage(page);
-  await expect(request(page)).toHaveCount(1);
-  await expect(forward(page)).toHaveText('Start kube-apiserver on cp-1');
-  await press(page, 'PageDown');
-  await expect(diagram(page)).not.toContainText(/no API|stopped/, { timeout: 60_000 });
-  await expect(request(page)).toHaveCount(0);
-
-  let shown = '';
-  while ((await forward(page).textContent()) !== 'Next step') {
+sampled(test)(
+  'the room sees a command run, and a picture that agrees with the text',
+  async ({ page }) => {
+    await page.goto('/essentials/control-plane/?present#the-api-server-handles-every-api-request');
+    await expect(forward(page)).toContainText('kubectl run hello', { timeout: 60_000 });
+    await press(page, 'PageDown', 4);
+    await expect(caption(page).locator('.is-point')).toContainText('checks every change');
+    await expect(page.locator('.q-api-dock')).toBeVisible();
     await press(page, 'PageDown');
-    shown += await caption(page).innerText();
+    await expect(caption(page)).toContainText('none of the guest’s allows deleting pods');
+    await expect(page.locator('.q-api-dock')).toBeHidden();
+
+    await page.evaluate(() => (location.hash = 'when-the-control-plane-goes-down'));
+    await expect(forward(page)).toHaveText('Ask the room');
+    await press(page, 'PageDown', 2);
+    await expect(caption(page)).toContainText('✓ Stopped kube-apiserver on cp-1');
+    await expect(diagram(page)).not.toContainText('shutting down');
+    await expectOutage(page);
+    expect(await page.evaluate(pressAgainWhileRunning)).toContain('$ kubectl get pods');
+    await expectIdle(page);
+    await expect(caption(page).locator('.is-error')).toContainText('EOF');
+    await expectOutage(page);
+    await expect(request(page)).toHaveCount(0);
+
+    await press(page, 'PageDown');
+    await expect(caption(page)).toContainText('Hello from shop-');
+    await press(page, 'PageDown');
+    await expect(caption(page)).toContainText('is right');
     await expectOutage(page);
     await expect(request(page)).toHaveCount(1);
-  }
-  expect(shown).toMatch(/^While the API server is down[^]*can’t work without[^]*still urgent/);
-  await expect(diagram(page).locator('[data-target="host/worker-2"]')).toBeInViewport({ ratio: 1 });
-  await press(page, 'PageDown');
-  await expect(page.locator('[data-looking-back]')).toHaveCount(0);
-  await press(page, 'PageUp');
-  await expectOutage(page);
-});
+    await expect(forward(page)).toHaveText('Start kube-apiserver on cp-1');
+    await press(page, 'PageDown');
+    await expect(diagram(page)).not.toContainText(/no API|stopped/, { timeout: 60_000 });
+    await expect(request(page)).toHaveCount(0);
 
-test('output takes the room that it needs, and a chapter says when it ends @deep', async ({
-  page,
-}) => {
-  await page.goto('/stacked/?present');
-  await expect(forward(page)).toHaveText('Start', { timeout: 60_000 });
-  await expect(caption(page).getByRole('heading')).toHaveText('HA with stacked etcd');
-  await press(page, 'PageDown');
-  await expect(forward(page)).toContainText('kubectl get nodes');
-  await press(page, 'PageDown');
-  await expect(caption(page).getByText('worker-2')).toBeVisible();
-  await expect(diagram(page)).toBeVisible();
-  await press(page, 'PageDown');
-  await expect(caption(page).getByText('kube-scheduler-cp-3')).toBeVisible();
-  await page.setViewportSize({ width: 1280, height: 550 });
-  await expect(forward(page)).toHaveText('More');
-  await press(page, 'PageDown');
-  await expect(caption(page).locator('.is-heading')).toBeVisible();
-  expect(await caption(page).locator('.is-row:visible').count()).toBeGreaterThan(2);
+    let shown = '';
+    while ((await forward(page).textContent()) !== 'Next step') {
+      await press(page, 'PageDown');
+      shown += await caption(page).innerText();
+      await expectOutage(page);
+      await expect(request(page)).toHaveCount(1);
+    }
+    expect(shown).toMatch(/^While the API server is down[^]*can’t work without[^]*still urgent/);
+    await expect(diagram(page).locator('[data-target="host/worker-2"]')).toBeInViewport({
+      ratio: 1,
+    });
+    await press(page, 'PageDown');
+    await expect(page.locator('[data-looking-back]')).toHaveCount(0);
+    await press(page, 'PageUp');
+    await expectOutage(page);
+  },
+);
 
-  await page.evaluate(() => (location.hash = 'summary'));
-  await expect(caption(page).getByRole('heading')).toHaveText('Summary');
-  await expect(caption(page)).not.toContainText('Further reading');
-  while ((await forward(page).count()) > 0) await press(page, 'PageDown');
-  await expect(caption(page).getByRole('heading')).toHaveText('The end');
-});
+sampled(test)(
+  'output takes the room that it needs, and a chapter says when it ends',
+  async ({ page }) => {
+    await page.goto('/stacked/?present');
+    await expect(forward(page)).toHaveText('Start', { timeout: 60_000 });
+    await expect(caption(page).getByRole('heading')).toHaveText('HA with stacked etcd');
+    await press(page, 'PageDown');
+    await expect(forward(page)).toContainText('kubectl get nodes');
+    await press(page, 'PageDown');
+    await expect(caption(page).getByText('worker-2')).toBeVisible();
+    await expect(diagram(page)).toBeVisible();
+    await press(page, 'PageDown');
+    await expect(caption(page).getByText('kube-scheduler-cp-3')).toBeVisible();
+    await page.setViewportSize({ width: 1280, height: 550 });
+    await expect(forward(page)).toHaveText('More');
+    await press(page, 'PageDown');
+    await expect(caption(page).locator('.is-heading')).toBeVisible();
+    expect(await caption(page).locator('.is-row:visible').count()).toBeGreaterThan(2);
+
+    await page.evaluate(() => (location.hash = 'summary'));
+    await expect(caption(page).getByRole('heading')).toHaveText('Summary');
+    await expect(caption(page)).not.toContainText('Further reading');
+    while ((await forward(page).count()) > 0) await press(page, 'PageDown');
+    await expect(caption(page).getByRole('heading')).toHaveText('The end');
+  },
+);
 
 test('a quick answer runs its demo, and an embed ignores ?present', async ({ page }) => {
   await page.goto('/answers/control-plane-down/');

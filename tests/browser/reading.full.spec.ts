@@ -2,6 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { words as leases } from '../../labs/lessons/leases/steps.ts';
 import { words } from '../../labs/lessons/quorum/steps.ts';
+import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
@@ -128,21 +129,22 @@ test('a prediction with nothing to run is checked at once', async ({ page }) => 
   await expect(question.locator('[aria-live=polite]')).toHaveText('You predicted it.');
 });
 
-test('Next brings the text along for a reader who has typed ahead of it @deep', async ({
-  page,
-}) => {
-  await useTeamPage(page, 'quorum');
-  const lab = new LabPage(page);
-  await lab.open();
-  await lab.terminal('workstation').focus();
-  await lab.run('etcdctl endpoint status --cluster');
-  await lab.expectDone(1);
-  await lab.run('etcdctl put course started');
-  await lab.expectDone(2);
-  await lab.turn('Next');
-  await expect(lab.foot).toContainText('3 of 8');
-  await expect(page.locator('.predict').first()).toBeInViewport();
-});
+sampled(test)(
+  'Next brings the text along for a reader who has typed ahead of it',
+  async ({ page }) => {
+    await useTeamPage(page, 'quorum');
+    const lab = new LabPage(page);
+    await lab.open();
+    await lab.terminal('workstation').focus();
+    await lab.run('etcdctl endpoint status --cluster');
+    await lab.expectDone(1);
+    await lab.run('etcdctl put course started');
+    await lab.expectDone(2);
+    await lab.turn('Next');
+    await expect(lab.foot).toContainText('3 of 8');
+    await expect(page.locator('.predict').first()).toBeInViewport();
+  },
+);
 
 test('the chapter text, the frame and the step card stay in sync', async ({ page }) => {
   // This page's closing sections are so short that one click on Next would reach both.
@@ -214,26 +216,27 @@ test('the chapter text, the frame and the step card stay in sync', async ({ page
   await expect(nextPage).toHaveAttribute('href', '/balancer/');
 });
 
-test('the sidebar ticks a chapter as soon as its last guided step passes @deep', async ({
-  page,
-}) => {
-  const ids = words.steps.filter((step) => !step.isUnguided).map(({ id }) => id);
-  await page.addInitScript(
-    (text) => localStorage.setItem('quorate:progress:1:quorum', text),
-    JSON.stringify(ids.slice(0, -1)),
-  );
-  // Store the lab's edition. Otherwise the reader counts as having finished an older edition, which
-  // lacked the last step.
-  await page.addInitScript(() => localStorage.setItem('quorate:lab-edition:1:quorum', '3'));
-  const lab = new LabPage(page);
-  await lab.open(`/quorum/#step-${ids.at(-1)}`);
-  const ticks = page.locator('#starlight__sidebar [role=img]');
-  await expect(ticks).toHaveCount(0);
-  await lab.solve();
-  await expect(ticks).toHaveCount(1, { timeout: 30_000 });
-  await page.locator('.sl-menu-button').click();
-  await expect(page.getByRole('link', { name: /Quorum.* Finished/ })).toBeVisible();
-});
+sampled(test)(
+  'the sidebar ticks a chapter as soon as its last guided step passes',
+  async ({ page }) => {
+    const ids = words.steps.filter((step) => !step.isUnguided).map(({ id }) => id);
+    await page.addInitScript(
+      (text) => localStorage.setItem('quorate:progress:1:quorum', text),
+      JSON.stringify(ids.slice(0, -1)),
+    );
+    // Store the lab's edition. Otherwise the reader counts as having finished an older edition, which
+    // lacked the last step.
+    await page.addInitScript(() => localStorage.setItem('quorate:lab-edition:1:quorum', '3'));
+    const lab = new LabPage(page);
+    await lab.open(`/quorum/#step-${ids.at(-1)}`);
+    const ticks = page.locator('#starlight__sidebar [role=img]');
+    await expect(ticks).toHaveCount(0);
+    await lab.solve();
+    await expect(ticks).toHaveCount(1, { timeout: 30_000 });
+    await page.locator('.sl-menu-button').click();
+    await expect(page.getByRole('link', { name: /Quorum.* Finished/ })).toBeVisible();
+  },
+);
 
 test('an answer revealed without a guess survives a reload', async ({ page }) => {
   await useTeamPage(page, 'quorum');
@@ -250,70 +253,73 @@ test('an answer revealed without a guess survives a reload', async ({ page }) =>
   await expect(results.nth(1)).toHaveClass(/is-revealed/);
 });
 
-test('a typed command is traced, and the next action replaces the trace @deep', async ({
-  page,
-}) => {
-  const lab = new LabPage(page);
-  await lab.showEverything();
-  await lab.open('/wish/');
-  const bar = lab.lab.getByRole('region', { name: 'Trace' });
-  await lab.terminal('workstation').focus();
-  await lab.type('kubectl create deployment shop --image=nginx --replicas=3; cat');
-  await expect(bar).toContainText(/\d of 8/);
-  await lab.pause();
-  await expect(lab.lab.getByText('Time is paused:')).toBeVisible();
-  await expect(bar).toBeHidden();
-  await lab.lab.getByRole('button', { name: /^Resume/ }).click();
-  await expect(bar).toBeVisible();
-  await lab.perform(lab.machine('worker-2'), 'Power off');
-  await expect(bar).toBeHidden();
-  await expect(lab.lab.getByRole('tab', { name: 'Workloads', selected: true })).toBeVisible();
-});
+sampled(test)(
+  'a typed command is traced, and the next action replaces the trace',
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    await lab.showEverything();
+    await lab.open('/wish/');
+    const bar = lab.lab.getByRole('region', { name: 'Trace' });
+    await lab.terminal('workstation').focus();
+    await lab.type('kubectl create deployment shop --image=nginx --replicas=3; cat');
+    await expect(bar).toContainText(/\d of 8/);
+    await lab.pause();
+    await expect(lab.lab.getByText('Time is paused:')).toBeVisible();
+    await expect(bar).toBeHidden();
+    await lab.lab.getByRole('button', { name: /^Resume/ }).click();
+    await expect(bar).toBeVisible();
+    await lab.perform(lab.machine('worker-2'), 'Power off');
+    await expect(bar).toBeHidden();
+    await expect(lab.lab.getByRole('tab', { name: 'Workloads', selected: true })).toBeVisible();
+  },
+);
 
-test('the step card stays quiet until the reader acts, and after a restart @deep', async ({
-  page,
-}) => {
-  const heard = await recordAnnouncements(page);
-  await useTeamPage(page, 'leases');
-  const lab = new LabPage(page);
-  await lab.open('/leases/');
-  await lab.steps.getByRole('button', { name: 'Hint', exact: true }).click();
-  const status = lab.steps.getByText(leases.steps[0]!.tasks![0]!.text.replaceAll('`', ''), {
-    exact: true,
-  });
-  await expect(status).toBeHidden();
-  await lab.terminal('workstation').focus();
-  await lab.run('true');
-  await expect(status).toBeVisible();
-  await lab.solve();
-  const countNews = (): number => heard.filter((one) => one.startsWith('Step 1 is done')).length;
-  await expect.poll(countNews).toBe(1);
-  await lab.openMore();
-  await lab.lab.getByRole('button', { name: /^Start over/ }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Start over' }).click();
-  await lab.expectPrompt();
-  expect(countNews()).toBe(1);
-});
+sampled(test)(
+  'the step card stays quiet until the reader acts, and after a restart',
+  async ({ page }) => {
+    const heard = await recordAnnouncements(page);
+    await useTeamPage(page, 'leases');
+    const lab = new LabPage(page);
+    await lab.open('/leases/');
+    await lab.steps.getByRole('button', { name: 'Hint', exact: true }).click();
+    const status = lab.steps.getByText(leases.steps[0]!.tasks![0]!.text.replaceAll('`', ''), {
+      exact: true,
+    });
+    await expect(status).toBeHidden();
+    await lab.terminal('workstation').focus();
+    await lab.run('true');
+    await expect(status).toBeVisible();
+    await lab.solve();
+    const countNews = (): number => heard.filter((one) => one.startsWith('Step 1 is done')).length;
+    await expect.poll(countNews).toBe(1);
+    await lab.openMore();
+    await lab.lab.getByRole('button', { name: /^Start over/ }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Start over' }).click();
+    await lab.expectPrompt();
+    expect(countNews()).toBe(1);
+  },
+);
 
-test('inline output shows a scroll hint, and offers to resume a paused lab @deep', async ({
-  page,
-}) => {
-  await useTeamPage(page, 'write-operator');
-  await page.setViewportSize({ width: 390, height: 844 });
-  const lab = new LabPage(page);
-  await page.goto('/write-operator/');
-  const run = page.locator('q-run').first();
-  const command = 'kubectl get pods -A -o wide; sleep 9999';
-  await run.evaluate((one, text) => one.setAttribute('data-command', text), command);
-  await run.getByRole('button', { name: /^Run/ }).click();
-  await expect(run).toContainText('Scroll for more →', { timeout: 60_000 });
-  await run.getByRole('button', { name: 'Open the terminal' }).click();
-  await expect(lab.screen).toContainText('kube-scheduler');
-  await expect(lab.lab.locator('.q-members li')).toHaveCount(0);
-  await lab.show('Diagram');
-  await lab.pause();
-  await page.goBack();
-  await run.getByRole('button', { name: 'Resume' }).click();
-  await run.getByRole('button', { name: 'Stop' }).click();
-  await expect(run).toContainText('Stopped');
-});
+sampled(test)(
+  'inline output shows a scroll hint, and offers to resume a paused lab',
+  async ({ page }) => {
+    await useTeamPage(page, 'write-operator');
+    await page.setViewportSize({ width: 390, height: 844 });
+    const lab = new LabPage(page);
+    await page.goto('/write-operator/');
+    const run = page.locator('q-run').first();
+    const command = 'kubectl get pods -A -o wide; sleep 9999';
+    await run.evaluate((one, text) => one.setAttribute('data-command', text), command);
+    await run.getByRole('button', { name: /^Run/ }).click();
+    await expect(run).toContainText('Scroll for more →', { timeout: 60_000 });
+    await run.getByRole('button', { name: 'Open the terminal' }).click();
+    await expect(lab.screen).toContainText('kube-scheduler');
+    await expect(lab.lab.locator('.q-members li')).toHaveCount(0);
+    await lab.show('Diagram');
+    await lab.pause();
+    await page.goBack();
+    await run.getByRole('button', { name: 'Resume' }).click();
+    await run.getByRole('button', { name: 'Stop' }).click();
+    await expect(run).toContainText('Stopped');
+  },
+);

@@ -1,6 +1,7 @@
 // Restoring a lab and a reader's answers after a reload.
 import { readFileSync } from 'node:fs';
 import { formatProgressFile } from '../../src/progress/file/progress-file.ts';
+import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 import { useTeamPage } from './team-pages/use-team-page.ts';
@@ -76,7 +77,7 @@ test('answers and predictions survive a reload', async ({ page }) => {
   await expect(quiz.locator('.score')).toHaveText(score);
 });
 
-test('a long replay shows its progress, and offers to start over @deep', async ({ page }) => {
+sampled(test)('a long replay shows its progress, and offers to start over', async ({ page }) => {
   await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);
   await lab.open();

@@ -1,5 +1,6 @@
 // On narrow screens the lab fills the window, and closing it restores the reading position.
 import type { CDPSession } from '@playwright/test';
+import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { chapter, LabPage } from './lab-page.ts';
@@ -68,32 +69,35 @@ test('Run shows its output inline, and Back returns from the terminal to the tex
   await expect(page.locator('.q-page[data-shown]')).toContainText('Failover with keepalived');
 });
 
-test('a command can be stopped from the text, and a fault opens the diagram @deep', async ({
-  page,
-}) => {
-  await useTeamPage(page, 'quorum');
-  await page.setViewportSize(phone);
-  const lab = new LabPage(page);
-  await page.goto(chapter);
-  const run = page.locator('q-run').first();
-  await run.evaluate((one) => one.setAttribute('data-command', 'echo up; etcdctl watch key'));
-  await run.getByRole('button', { name: /^Run/ }).click();
-  await expect(run.getByRole('region')).toHaveText('up', { timeout: 30_000 });
-  expect(await findViolations(page)).toEqual([]);
-  await run.getByRole('button', { name: 'Stop' }).click();
-  await expect(run).toContainText('Stopped');
+sampled(test)(
+  'a command can be stopped from the text, and a fault opens the diagram',
+  async ({ page }) => {
+    await useTeamPage(page, 'quorum');
+    await page.setViewportSize(phone);
+    const lab = new LabPage(page);
+    await page.goto(chapter);
+    const run = page.locator('q-run').first();
+    await run.evaluate((one) => one.setAttribute('data-command', 'echo up; etcdctl watch key'));
+    await run.getByRole('button', { name: /^Run/ }).click();
+    await expect(run.getByRole('region')).toHaveText('up', { timeout: 30_000 });
+    expect(await findViolations(page)).toEqual([]);
+    await run.getByRole('button', { name: 'Stop' }).click();
+    await expect(run).toContainText('Stopped');
 
-  const fault = page.locator('q-run.fault').first();
-  await fault.getByRole('button', { name: /^Do it/ }).click();
-  await expect(fault).toContainText('Done');
-  await expect(fault.getByRole('img', { name: /etcd-1/ })).toBeVisible();
-  await fault.getByRole('button', { name: 'Open the diagram' }).click();
-  await expect(lab.picture).toBeInViewport();
+    const fault = page.locator('q-run.fault').first();
+    await fault.getByRole('button', { name: /^Do it/ }).click();
+    await expect(fault).toContainText('Done');
+    await expect(fault.getByRole('img', { name: /etcd-1/ })).toBeVisible();
+    await fault.getByRole('button', { name: 'Open the diagram' }).click();
+    await expect(lab.picture).toBeInViewport();
 
-  await lab.steps.getByRole('button', { name: 'Previous step' }).click();
-  await page.goBack();
-  await expect(page.getByRole('heading', { name: 'Restore quorum', exact: true })).toBeInViewport();
-});
+    await lab.steps.getByRole('button', { name: 'Previous step' }).click();
+    await page.goBack();
+    await expect(
+      page.getByRole('heading', { name: 'Restore quorum', exact: true }),
+    ).toBeInViewport();
+  },
+);
 
 test('shows the task above one pane, and the etcd members above the terminal', async ({ page }) => {
   await useTeamPage(page, 'quorum');
@@ -212,7 +216,7 @@ test.describe('on a touch screen', () => {
   });
 });
 
-test('shows all panes on a tablet, and reopens after a reload @deep', async ({ page }) => {
+sampled(test)('shows all panes on a tablet, and reopens after a reload', async ({ page }) => {
   await page.setViewportSize({ width: 820, height: 1_100 });
   const lab = new LabPage(page);
   await page.goto('/stacked/');
@@ -227,7 +231,7 @@ test('shows all panes on a tablet, and reopens after a reload @deep', async ({ p
   await expect(page.locator('main')).toBeHidden();
 });
 
-test('passes axe in each pane @deep', async ({ page }) => {
+sampled(test)('passes axe in each pane', async ({ page }) => {
   await page.setViewportSize(phone);
   const lab = new LabPage(page);
   await page.goto('/stacked/');

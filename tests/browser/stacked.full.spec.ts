@@ -1,4 +1,5 @@
 // Breaking a stacked cluster through the inspector, on a laptop and on a phone.
+import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
@@ -49,7 +50,7 @@ test('the inspector is accessible, and injects faults', async ({ page }) => {
   });
 });
 
-test('fits a phone, with a terminal for each machine @deep', async ({ page }) => {
+sampled(test)('fits a phone, with a terminal for each machine', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const lab = new LabPage(page);
   await lab.showEverything();

@@ -1,5 +1,6 @@
 // What's in view when a step passes: its point, its whole diagram and its marked output.
 import type { Locator, Page } from '@playwright/test';
+import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
@@ -8,9 +9,7 @@ test.use({ viewport: { width: 1366, height: 768 } });
 const shownStep = (page: Page): Locator => page.locator('.q-page[data-shown]');
 const shownMarks = (page: Page): Locator => page.locator('.q-output-mark:visible');
 
-test('a mark scrolls into view, belongs to its step and survives a reload @deep', async ({
-  page,
-}) => {
+test('a mark scrolls into view, belongs to its step and survives a reload', async ({ page }) => {
   const lab = new LabPage(page);
   const marks = shownMarks(page);
   await lab.open('/quorum/');
@@ -32,22 +31,25 @@ test('a mark scrolls into view, belongs to its step and survives a reload @deep'
   await expect(marks.last(), 'the table’s, and not the echo’s').not.toBeInViewport();
 });
 
-test('long output gives the diagram its room back, and shows its mark @deep', async ({ page }) => {
-  const lab = new LabPage(page);
-  await lab.open('/proxy/');
-  for (const name of ['Hint', 'Solve this step'])
-    await shownStep(page).getByRole('button', { name, exact: true }).click();
-  const back = page.getByRole('button', { name: 'Back to the prompt' });
-  await back.waitFor();
-  await expect(page.locator('.q-workspace')).not.toHaveAttribute('data-terminal');
-  await expect(shownMarks(page).first()).toBeInViewport();
-  await lab.terminal('workstation').focus();
-  await lab.type('seq 30');
-  await expect(back).toBeHidden();
-  await expect(page.locator('.q-workspace')).toHaveAttribute('data-terminal', 'grown');
-});
+sampled(test)(
+  'long output gives the diagram its room back, and shows its mark',
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    await lab.open('/proxy/');
+    for (const name of ['Hint', 'Solve this step'])
+      await shownStep(page).getByRole('button', { name, exact: true }).click();
+    const back = page.getByRole('button', { name: 'Back to the prompt' });
+    await back.waitFor();
+    await expect(page.locator('.q-workspace')).not.toHaveAttribute('data-terminal');
+    await expect(shownMarks(page).first()).toBeInViewport();
+    await lab.terminal('workstation').focus();
+    await lab.type('seq 30');
+    await expect(back).toBeHidden();
+    await expect(page.locator('.q-workspace')).toHaveAttribute('data-terminal', 'grown');
+  },
+);
 
-test('the pane scrolls to a point that starts below it @deep', async ({ page }) => {
+sampled(test)('the pane scrolls to a point that starts below it', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open('/quorum/');
   // As if the step had a long prediction.
@@ -66,7 +68,7 @@ test('the pane scrolls to a point that starts below it @deep', async ({ page }) 
   await expect.poll(() => point.evaluate(isUncovered)).toBe(true);
 });
 
-test('a task’s period stays with the code before it, at any width @deep', async ({ page }) => {
+sampled(test)('a task’s period stays with the code before it, at any width', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/essentials/worker-nodes/');
   const code = shownStep(page).locator('.q-checklist li').first().locator('code').last();

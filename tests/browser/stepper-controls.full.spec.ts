@@ -1,13 +1,14 @@
 // Uses every control of the course's stepper in one visit, as every-control.full.spec.ts does for
 // the lab and a team's page. A new control fails this test until one of the steps below uses it.
 import type { Locator } from '@playwright/test';
+import { sampled } from '../sampling.ts';
 import { trackControls } from './control-tracker.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
 test.use({ actionTimeout: 30_000 });
 
-test('every control of a chapter’s stepper works @deep', async ({ page }) => {
+sampled(test)('every control of a chapter’s stepper works', async ({ page }) => {
   test.slow();
   const { rendered, used } = await trackControls(page, {
     within: '.q-stepper, .q-frame-head, .q-frame-foot, .q-task-card',

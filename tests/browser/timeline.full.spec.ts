@@ -84,9 +84,7 @@ test('saving a new file during a rewind completes after the rewind', async ({ pa
   await expect(toggle).toHaveText('Files');
 });
 
-test('an outage can be dragged through, and its key moment survives a reload @deep', async ({
-  page,
-}) => {
+test('an outage can be dragged through, and its key moment survives a reload', async ({ page }) => {
   const heard = await recordAnnouncements(page);
   const lab = new LabPage(page);
   await page.setViewportSize({ width: 1366, height: 768 });

@@ -1,3 +1,4 @@
+import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
@@ -39,27 +40,28 @@ test("a chapter's command plays as a trace that the reader can step through", as
   await expect(lab.lab.getByRole('button', { name: 'Trace', exact: true })).toBeFocused();
 });
 
-test('the API server’s view lists the first webhook, and shows its failed call @deep', async ({
-  page,
-}) => {
-  const lab = new LabPage(page);
-  await lab.open('/playground/?topology=stacked-1-2');
-  const calls = lab.stage.getByRole('list', { name: 'Webhooks and aggregated APIs' });
-  await lab.lab.getByRole('tab', { name: 'Inside' }).click();
-  await expect(lab.stage).toContainText('No request yet');
-  await expect(calls).toHaveCount(0);
-  const webhook =
-    '{name: a.example.com, sideEffects: None, admissionReviewVersions: [v1], ' +
-    'clientConfig: {service: {namespace: default, name: gone}}, ' +
-    'rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}';
-  const manifest =
-    '{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, ' +
-    `metadata: {name: a}, webhooks: [${webhook}]}`;
-  await lab.terminal('workstation').focus();
-  await page.keyboard.insertText(
-    `printf '%s\\n' --- '${manifest}' | kubectl apply -f -; kubectl run a --image=nginx`,
-  );
-  await page.keyboard.press('Enter');
-  await expect(calls).toContainText('Failed, request rejected: no such Service');
-  expect(await findViolations(page, '.q-apiserver')).toEqual([]);
-});
+sampled(test)(
+  'the API server’s view lists the first webhook, and shows its failed call',
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    await lab.open('/playground/?topology=stacked-1-2');
+    const calls = lab.stage.getByRole('list', { name: 'Webhooks and aggregated APIs' });
+    await lab.lab.getByRole('tab', { name: 'Inside' }).click();
+    await expect(lab.stage).toContainText('No request yet');
+    await expect(calls).toHaveCount(0);
+    const webhook =
+      '{name: a.example.com, sideEffects: None, admissionReviewVersions: [v1], ' +
+      'clientConfig: {service: {namespace: default, name: gone}}, ' +
+      'rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}';
+    const manifest =
+      '{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, ' +
+      `metadata: {name: a}, webhooks: [${webhook}]}`;
+    await lab.terminal('workstation').focus();
+    await page.keyboard.insertText(
+      `printf '%s\\n' --- '${manifest}' | kubectl apply -f -; kubectl run a --image=nginx`,
+    );
+    await page.keyboard.press('Enter');
+    await expect(calls).toContainText('Failed, request rejected: no such Service');
+    expect(await findViolations(page, '.q-apiserver')).toEqual([]);
+  },
+);

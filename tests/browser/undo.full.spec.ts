@@ -1,5 +1,6 @@
 // The standby worker that makes Undo instant. tests/site/lab/timeline/ compares it with a replay.
 import type { Page } from '@playwright/test';
+import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
@@ -27,7 +28,7 @@ async function countWorkers(page: Page): Promise<() => Promise<number[]>> {
 
 test(
   'Undo switches to a worker that has already replayed',
-  { tag: '@firefox-deep' },
+  { tag: sampled(['@firefox']) },
   async ({ page }) => {
     const workers = await countWorkers(page);
     const lab = new LabPage(page);

@@ -1,5 +1,6 @@
 // The step, diagram and terminal must all be visible at once on a typical laptop, even with the
 // browser's toolbars taking space. Tests one lab of each layout.
+import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 import { useTeamPage } from './team-pages/use-team-page.ts';
@@ -32,9 +33,8 @@ const windows = [
   [2560, 1440, 18, 18, 600, 18],
 ] as const;
 
-for (const address of [...addresses, ...playgrounds]) {
-  const tag = playgrounds.includes(address) ? ['@deep'] : [];
-  test(`${address} fits in the viewport`, { tag }, async ({ page }) => {
+for (const address of [...addresses, ...sampled(playgrounds)]) {
+  test(`${address} fits in the viewport`, async ({ page }) => {
     const lab = new LabPage(page);
     await page.setViewportSize({ width: 1366, height: 768 });
     if (address === '/quorum/') await useTeamPage(page, 'quorum');
@@ -128,7 +128,7 @@ function findSmallText(lab: Element, least: number): string[] {
   });
 }
 
-test('pane dividers move by pointer and keyboard, and survive a reload @deep', async ({ page }) => {
+test('pane dividers move by pointer and keyboard, and survive a reload', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   const text = lab.lab.getByRole('separator', { name: 'Text width' });

@@ -1,6 +1,7 @@
 // Why? in each of its places. incident.full.spec.ts covers the debrief, and tests/site/lab/why/
 // what is offered when.
 import type { Locator, Page } from '@playwright/test';
+import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { useTeamPage } from './team-pages/use-team-page.ts';
@@ -187,7 +188,7 @@ test('the front page answers below its diagram, without a terminal’s buttons',
   await expect(answer.getByRole('button', { name: /^(Run|Rewind)/ })).toHaveCount(0);
 });
 
-test('a failed command is remembered after Undo and a reload @deep', async ({ page }) => {
+sampled(test)('a failed command is remembered after Undo and a reload', async ({ page }) => {
   const lab = new LabPage(page);
   const why = button(lab.lab, 'Why?');
   await lab.open('/playground/?topology=etcd-3');

@@ -1,4 +1,5 @@
 // The lab's layouts: beside the text, below it, and at full width.
+import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 import { chapter, LabPage } from './lab-page.ts';
 import { useTeamPage } from './team-pages/use-team-page.ts';
@@ -46,54 +47,55 @@ test('in a narrow window, the lab sits between the text and the footer', async (
   await expect(page.locator('footer')).toHaveCount(1);
 });
 
-test('every terminal tab of the largest cluster is reachable on a laptop @deep', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 1366, height: 768 });
-  const lab = new LabPage(page);
-  await lab.open('/external/');
-  await expect(lab.lab.getByRole('tab', { name: 'Workloads' })).toHaveCount(0);
-  await lab.lab.getByRole('checkbox', { name: 'Show everything' }).check();
-  const hosts = [
-    'lb',
-    'cp-1',
-    'cp-2',
-    'cp-3',
-    'worker-1',
-    'worker-2',
-    'etcd-1',
-    'etcd-2',
-    'etcd-3',
-  ];
-  for (const host of hosts) await lab.openTerminal(host);
-  const tabs = lab.lab.getByRole('tablist', { name: 'Terminals' });
-  await expect(tabs.getByRole('tab', { name: 'etcd-3' })).toBeInViewport({ ratio: 0.95 });
-  await tabs.getByRole('tab', { name: 'etcd-1' }).click();
-  await lab.expectPrompt('etcd-1');
+sampled(test)(
+  'every terminal tab of the largest cluster is reachable on a laptop',
+  async ({ page }) => {
+    await page.setViewportSize({ width: 1366, height: 768 });
+    const lab = new LabPage(page);
+    await lab.open('/external/');
+    await expect(lab.lab.getByRole('tab', { name: 'Workloads' })).toHaveCount(0);
+    await lab.lab.getByRole('checkbox', { name: 'Show everything' }).check();
+    const hosts = [
+      'lb',
+      'cp-1',
+      'cp-2',
+      'cp-3',
+      'worker-1',
+      'worker-2',
+      'etcd-1',
+      'etcd-2',
+      'etcd-3',
+    ];
+    for (const host of hosts) await lab.openTerminal(host);
+    const tabs = lab.lab.getByRole('tablist', { name: 'Terminals' });
+    await expect(tabs.getByRole('tab', { name: 'etcd-3' })).toBeInViewport({ ratio: 0.95 });
+    await tabs.getByRole('tab', { name: 'etcd-1' }).click();
+    await lab.expectPrompt('etcd-1');
 
-  // The diagram has more room than usual, and keeps it through commands and changes of view.
-  const diagramHeight = async (): Promise<number> => (await lab.stage.boundingBox())!.height;
-  const height = await diagramHeight();
-  expect(height).toBeGreaterThanOrEqual(400);
-  await lab.terminal('etcd-1').focus();
-  await lab.run('true');
-  expect(await diagramHeight()).toBe(height);
-  await lab.run('seq 12');
-  await expect.poll(diagramHeight).toBeLessThan(height);
-  const shrunk = await diagramHeight();
-  for (const name of ['Workloads', 'Inside', 'Requests', 'Architecture']) {
-    await lab.lab.getByRole('tab', { name }).click();
-    expect(await diagramHeight(), name).toBe(shrunk);
-  }
-  // After very long output, a view would have no room.
-  await lab.terminal('etcd-1').focus();
-  await lab.run('seq 100');
-  await expect.poll(diagramHeight).toBeLessThan(200);
-  await lab.lab.getByRole('tab', { name: 'Workloads' }).click();
-  await expect.poll(diagramHeight).toBe(height);
-});
+    // The diagram has more room than usual, and keeps it through commands and changes of view.
+    const diagramHeight = async (): Promise<number> => (await lab.stage.boundingBox())!.height;
+    const height = await diagramHeight();
+    expect(height).toBeGreaterThanOrEqual(400);
+    await lab.terminal('etcd-1').focus();
+    await lab.run('true');
+    expect(await diagramHeight()).toBe(height);
+    await lab.run('seq 12');
+    await expect.poll(diagramHeight).toBeLessThan(height);
+    const shrunk = await diagramHeight();
+    for (const name of ['Workloads', 'Inside', 'Requests', 'Architecture']) {
+      await lab.lab.getByRole('tab', { name }).click();
+      expect(await diagramHeight(), name).toBe(shrunk);
+    }
+    // After very long output, a view would have no room.
+    await lab.terminal('etcd-1').focus();
+    await lab.run('seq 100');
+    await expect.poll(diagramHeight).toBeLessThan(200);
+    await lab.lab.getByRole('tab', { name: 'Workloads' }).click();
+    await expect.poll(diagramHeight).toBe(height);
+  },
+);
 
-test('typing in a resized terminal doesn’t scroll the chapter text @deep', async ({ page }) => {
+sampled(test)('typing in a resized terminal doesn’t scroll the chapter text', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   const lab = new LabPage(page);
   await lab.open('/leases/');

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { sampled } from '../sampling.ts';
 import { collectErrors } from './content-policy.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
@@ -56,12 +57,16 @@ test('a scheduler saved in the editor passes, and survives a reload and a rewind
   expect(errors).toEqual([]);
 });
 
-test('node runs TypeScript that calls the API @firefox-deep', async ({ page }) => {
-  const lab = new LabPage(page);
-  // A link to a heading selects that heading's step.
-  await lab.open('/write-scheduler/#your-turn');
-  await expect(page.locator('#step-your-turn')).toBeVisible();
-  await lab.terminal('workstation').focus();
-  await lab.type('kubectl apply -f scheduler-tests/bind.yaml; node --watch scheduler.ts &');
-  await expect(lab.screen).toContainText('needs one of 4 nodes', { timeout: 60_000 });
-});
+test(
+  'node runs TypeScript that calls the API',
+  { tag: sampled(['@firefox']) },
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    // A link to a heading selects that heading's step.
+    await lab.open('/write-scheduler/#your-turn');
+    await expect(page.locator('#step-your-turn')).toBeVisible();
+    await lab.terminal('workstation').focus();
+    await lab.type('kubectl apply -f scheduler-tests/bind.yaml; node --watch scheduler.ts &');
+    await expect(lab.screen).toContainText('needs one of 4 nodes', { timeout: 60_000 });
+  },
+);

@@ -7,7 +7,7 @@ import { DrillCluster } from '../../labs/drill/drill-cluster.ts';
 import { runFailureInNode } from '../../labs/drill/run-in-node.ts';
 import { ApiClient } from '../../labs/host/probe/api-client.ts';
 import { profile } from '../../labs/topology/profiles/kubernetes-profile.ts';
-import { sample as sampleCases } from '../depth.ts';
+import { sampled } from '../sampling.ts';
 import { recordingsOf } from '../fidelity/drills/recorded.ts';
 import { layouts, sizesUpTo, survives } from './oracle.ts';
 
@@ -24,7 +24,7 @@ const cases = Object.entries(layouts).flatMap(([layout, place]) =>
 );
 
 /** Each way to survive or not, with the reason that the reader is given. */
-const sample: Readonly<Record<string, RegExp>> = {
+const reasons: Readonly<Record<string, RegExp>> = {
   'stacked 2+2, three zones with a VIP: host/control-plane': /only 1 of the 2 etcd members is left/,
   'stacked 3+3, three zones with a VIP: partition/zone-a':
     /keeps its quorum with 2 of 3.*lb-2 takes over/,
@@ -39,11 +39,7 @@ const sample: Readonly<Record<string, RegExp>> = {
 };
 
 describe('verdicts agree with quorum and reachability', () => {
-  const chosen = sampleCases('designer verdicts', cases, ({ name }) => name in sample);
-
-  test('the sample names real cases', () => {
-    expect(cases.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(sample)));
-  });
+  const chosen = sampled(cases, { ci: Object.keys(reasons), deep: 56, name: ({ name }) => name });
 
   test.for(chosen)('$name', async ({ design, failure, name }) => {
     const { reads, why, writes } = await runFailureInNode({ design, failure });
@@ -51,7 +47,7 @@ describe('verdicts agree with quorum and reachability', () => {
     expect([name, reads.verdict !== 'down', writes.verdict !== 'down']).toEqual([name, isUp, isUp]);
     expect(Math.max(reads.seconds, writes.seconds)).toBeLessThan(45);
     expect(why).toMatch(
-      sample[name] ?? (isUp ? /quorum|virtual IP|steer|workers/ : /fail|can’t reach/),
+      reasons[name] ?? (isUp ? /quorum|virtual IP|steer|workers/ : /fail|can’t reach/),
     );
   });
 });

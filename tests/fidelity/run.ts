@@ -1,6 +1,6 @@
 /*
  * Replays recordings of the real programs in the lab's shell, in order, on the topology that they
- * were recorded on. See `USAGE`, and docs/testing.md for the method.
+ * were recorded on. See `USAGE`, and README.md for the method.
  *
  * Prints the cases that differ and how many match. Exits with 1 if a case differs but isn't listed
  * in known-differences.ts, or is listed but matches.

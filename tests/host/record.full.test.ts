@@ -9,8 +9,7 @@ import { playRecord } from '../../labs/host/replay.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { findLesson, lessons } from '../../labs/lessons/index.ts';
-import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
-import { askedFor, sample } from '../depth.ts';
+import { sampled } from '../sampling.ts';
 import { isSelected } from '../lessons/selected-lessons.ts';
 
 const ALL = Number.MAX_SAFE_INTEGER;
@@ -114,9 +113,12 @@ describe('a record', () => {
 });
 
 describe('in another build with twice the network latency', () => {
-  const isInCi = (one: Lesson): boolean =>
-    askedFor.includes(one.words.id) || lessons.indexOf(one) % 6 === 0;
-  for (const lesson of sample('lessons with another latency', lessons, isInCi)) {
+  const chosen = sampled(lessons, {
+    ci: (_, at) => at % 6 === 0,
+    deep: 6,
+    name: ({ words }) => words.id,
+  });
+  for (const lesson of chosen) {
     if (!isSelected(lesson.words.id)) continue;
     it(`the steps of ${lesson.words.id} still pass`, async () => {
       const session = await openSession({ lesson });

@@ -9,7 +9,6 @@ import { readReleased } from '../../scripts/release/released/files.ts';
 import { parts } from '../../src/curriculum/parts.ts';
 import { beginnerCommands, chooseCommands } from '../../src/incidents/useful-commands.ts';
 import { codeFor } from './attempt.ts';
-import { allCauses, THOROUGH_IN_CI, THOROUGH_IN_EACH_DEEP_RUN } from './causes.ts';
 
 const incidents = allIncidents().filter(({ id }) => !id.startsWith('team/'));
 const causes = incidents.flatMap((incident) => incident.causes);
@@ -108,18 +107,6 @@ test('every shortcut is exercised by exactly one wrong fix', () => {
       reason,
     ).toHaveLength(1);
   }
-});
-
-test('the causes that CI tests thoroughly exist, and have every kind of fix', () => {
-  const chosen = allCauses.filter(({ name }) => THOROUGH_IN_CI.includes(name));
-  expect(chosen.map(({ name }) => name).sort()).toEqual(THOROUGH_IN_CI.toSorted());
-  expect(allCauses.map(({ name }) => name)).toEqual(
-    expect.arrayContaining(THOROUGH_IN_EACH_DEEP_RUN),
-  );
-  const all = chosen.map(({ incident, index }) => incident.causes[index]!);
-  const verdicts = all.flatMap(({ wrongFixes }) => wrongFixes.map(({ verdict }) => verdict));
-  expect(new Set(verdicts)).toEqual(new Set(['failed', 'refused', 'relapsed']));
-  expect(all.flatMap(({ otherFixes = [] }) => otherFixes)).not.toEqual([]);
 });
 
 test('only the course’s incidents refuse leftover credentials', () => {

@@ -1,4 +1,8 @@
+// Every cause, with its evidence and its reference fix. variants.full.test.ts has the other fixes.
 import { inShard } from '../shard.ts';
-import { fullSetCauses, prove } from './causes.ts';
+import { allCauses, isSelectedCause, QUICK_CAUSE } from './causes.ts';
+import { testCause } from './prove.ts';
 
-for (const cause of inShard(fullSetCauses)) prove(cause);
+const causes = allCauses.filter((cause) => cause.name !== QUICK_CAUSE && isSelectedCause(cause));
+
+inShard(causes).forEach(testCause);

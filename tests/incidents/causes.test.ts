@@ -1,3 +1,6 @@
-import { proveSample } from './causes.ts';
+import { allCauses, isSelectedCause, QUICK_CAUSE } from './causes.ts';
+import { testCause } from './prove.ts';
 
-proveSample();
+allCauses
+  .filter((cause) => cause.name === QUICK_CAUSE && isSelectedCause(cause))
+  .forEach(testCause);

@@ -2,63 +2,22 @@
 import { describe, expect, test } from 'vitest';
 import type { Sample } from '../../labs/host/protocol/incident.ts';
 import { findDistraction } from '../../labs/incidents/distractions.ts';
-import type { Impact, NamedIncident } from '../../labs/incidents/incident.ts';
+import type { Impact } from '../../labs/incidents/incident.ts';
 import { observeCluster } from '../../labs/observers/state/index.ts';
 import { drawView } from '../../src/diagram/index.ts';
 import { isHighlighted } from '../../src/diagram/subjects.ts';
 import { expectCauses } from '../observers/why/expected-causes.ts';
 import { explainSymptom, hostOf, isAskedByCommand } from '../observers/why/symptoms.ts';
 import { Attempt, codeFor } from './attempt.ts';
+import type { IncidentCause } from './causes.ts';
 import { proveUsefulCommands } from './useful-commands.ts';
 
-/** How long the fault must last without a fix. The check's own two-minute wait makes it ten. */
-const UNATTENDED_SECONDS = 8 * 60;
-
-export interface Thoroughness {
-  /** Whether the fault is left alone for ten minutes, and the wrong and alternative fixes run. */
-  readonly isThorough: boolean;
-  /** Whether to stop after the symptom and its evidence. Each check simulates several minutes. */
-  readonly skipsChecks?: boolean;
-  /** The reference fix runs on one of a cause's hosts and the other fixes on the next ones. */
-  readonly startingHost: number | 'each';
-}
-
-export function proveCause(
-  incident: NamedIncident,
-  index: number,
-  { isThorough, skipsChecks, startingHost }: Thoroughness,
-): void {
-  const { hosts = [''], id, otherFixes = [], wrongFixes } = incident.causes[index]!;
-  const open = (host: number) => Attempt.open(incident, codeFor(incident, index, host));
-  for (const host of startingHost === 'each' ? hosts.keys() : [startingHost % hosts.length]) {
-    describe(`${incident.id}: ${id} ${hosts[host]}`.trim(), () => {
-      if (skipsChecks) {
-        test('shows its symptom and evidence', async () => proveSymptom(await open(host)));
-        return;
-      }
-      test('shows its symptom and evidence, stays broken, and the fix passes', async () =>
-        proveReferenceFix(await open(host), isThorough ? UNATTENDED_SECONDS : 0));
-      if (!isThorough) return;
-      for (const [at, { verdict, clusterGeneration }] of wrongFixes.entries()) {
-        test(`wrong fix number ${at + 1} is ${verdict}`, async () => {
-          const tested = clusterGeneration ? { ...incident, clusterGeneration } : incident;
-          const attempt = await Attempt.open(tested, codeFor(incident, index, host + 1));
-          const { run, says = '' } = attempt.run.scenario.cause.wrongFixes[at]!;
-          attempt.apply(run);
-          const result = attempt.check();
-          expect(result).toMatch(new RegExp(`^${verdict}: `));
-          expect(result).toContain(says);
-        });
-      }
-      for (const at of otherFixes.keys()) {
-        test(`alternative fix number ${at + 1} passes the check`, async () => {
-          const attempt = await open(host + 1 + at);
-          attempt.apply(attempt.run.scenario.cause.otherFixes![at]!);
-          expect(attempt.check()).toMatch(/^passed: /);
-        });
-      }
+export function testCause({ incident, index, name }: IncidentCause): void {
+  describe(`incident/${name}`, () => {
+    test('shows its symptom and evidence, stays broken, and the fix passes', async () => {
+      proveReferenceFix(await Attempt.open(incident, codeFor(incident, index)), 0);
     });
-  }
+  });
 }
 
 function proveSymptom(attempt: Attempt): void {
@@ -74,7 +33,7 @@ function proveSymptom(attempt: Attempt): void {
   }
 }
 
-function proveReferenceFix(attempt: Attempt, unattendedSeconds: number): void {
+export function proveReferenceFix(attempt: Attempt, unattendedSeconds: number): void {
   const { run } = attempt;
   proveSymptom(attempt);
   attempt.wait(unattendedSeconds);

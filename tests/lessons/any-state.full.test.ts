@@ -5,23 +5,18 @@ import { playStep } from '../../labs/host/steps/play-step.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { usesKubeadm } from '../../labs/host/repair/baseline.ts';
 import { viewMember } from '../../labs/host/repair/members.ts';
-import { findLesson } from '../../labs/lessons/index.ts';
+import { lessons } from '../../labs/lessons/index.ts';
 import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
+import { teamLessons } from '../../labs/lessons/kit/teams/team.ts';
 import { objectAt } from '../../labs/observers/objects.ts';
-import { askedFor, isDeep, isExhaustive, sample, seededNumber } from '../depth.ts';
+import { sampled } from '../sampling.ts';
 import { inShard } from '../shard.ts';
-import { selectedLessons, explainUnpassedStep } from './selected-lessons.ts';
+import { isSelected, explainUnpassedStep } from './selected-lessons.ts';
 import { applyAction, pickDisturbances } from './disturbances.ts';
 import { essentialActions, leaveOut } from './essential-action.ts';
 import { attempt } from './your-turn.ts';
 
-const SEEDS_WITH_ALL = 24;
-
-/**
- * The labs that CI runs: one of each kind of cluster. The others run in the deep set,
- * and whenever `test:changed` or `test:lab` names them.
- */
-const IN_CI = ['quorum', 'wish', 'stacked', 'build-stacked', 'essentials-worker-nodes'];
+const SEEDS_PER_LAB = 24;
 
 /** How long a fault gets to take effect before the step is solved. */
 const SETTLE_US = 12 * SECOND;
@@ -33,25 +28,24 @@ const WRITEBACK_US = 30 * SECOND;
  * *Solve this step* must work whatever the reader did before, both in a fresh cluster (as after a
  * reload) and in a broken one. It must also keep the reader's own objects.
  */
-const withSteps = sample(
-  'lessons in any state',
-  selectedLessons.filter(
-    ({ words: { id, steps } }) =>
-      steps.length > 0 &&
-      (isDeep || [...askedFor, ...IN_CI].includes(id) || id.startsWith('team/')),
-  ),
-);
-
-test('the labs chosen for CI exist', () => {
-  expect(IN_CI.filter((id) => findLesson(id) === undefined)).toEqual([]);
-});
+const withSteps = sampled(
+  [...lessons, ...teamLessons].filter(({ words }) => words.steps.length > 0),
+  {
+    // One of each kind of cluster.
+    ci: ['quorum', 'wish', 'stacked', 'build-stacked', 'essentials-worker-nodes'],
+    deep: 8,
+    name: ({ words }) => words.id,
+  },
+).filter(({ words }) => isSelected(words.id));
 
 describe.each(inShard(withSteps))('the lab $words.id', (lesson) => {
   const ids = lesson.words.steps.map(({ id }) => id);
 
   // lessons.test.ts covers the last step, as opened from its link.
-  const opensEveryStep = isDeep || askedFor.includes(lesson.words.id);
-  const chosen = ids.slice(0, -1).filter((_, at) => opensEveryStep || at % 4 === 1);
+  const chosen = sampled(ids.slice(0, -1), {
+    ci: (_, at) => at % 4 === 1,
+    name: () => lesson.words.id,
+  });
 
   test.each(chosen)('can solve step %s in a new cluster', async (id) => {
     const passed = lesson.needs?.[id] ?? ids.slice(0, ids.indexOf(id));
@@ -120,8 +114,7 @@ async function expectActionsNeeded(
 }
 
 function seedsOf(lesson: string): string[] {
-  if (isExhaustive) return Array.from({ length: SEEDS_WITH_ALL }, (_, at) => `${lesson}-${at}`);
-  return [`${lesson}-${isDeep ? seededNumber(lesson) % SEEDS_WITH_ALL : 0}`];
+  return sampled(SEEDS_PER_LAB, { ci: 1, deep: 1 }).map((seed) => `${lesson}-${seed - 1}`);
 }
 
 function hash(text: string): number {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { findLesson } from '../../labs/lessons/index.ts';
 import { labsOf } from '../../src/curriculum/chapters.ts';
-import { askedFor, divide, isThorough, sample } from '../depth.ts';
+import { sampled } from '../sampling.ts';
 import { inShard } from '../shard.ts';
 import { readChapters } from './chapter-text.ts';
 import { expectTasksInTurn } from './checklist-reader.ts';
@@ -15,23 +15,22 @@ test('the rewritten chapters are found', () => {
   expect(chapters.map(({ name }) => name)).toEqual(expect.arrayContaining(['kubelet', 'stacked']));
 });
 
-/** The labs that CI plays with pauses. lessons.test.ts plays every solution back to back. */
-const IN_CI = ['quorum', 'kubelet', 'controllers', 'proxy', 'stacked', 'external', 'build-stacked'];
-
 const selected = chapters.filter(({ lab }) => isSelected(lab));
-const withEveryPace = sample('lessons with a fast or slow reader', selected).filter(({ lab }) =>
-  isThorough(lab),
-);
-const withOnePace = divide(
-  selected,
-  ({ lab }) => [...IN_CI, ...askedFor].includes(lab) || lab.startsWith('team/'),
-);
 
-describe.each(inShard([...new Set([...withEveryPace, ...withOnePace])]))('$name', (chapter) => {
-  test.each(withEveryPace.includes(chapter) ? [0, 20, 180] : [20])(
-    'ticks off each task when it is done and not before, with pauses of %i s',
-    (pauseS) => expectTasksInTurn(findLesson(chapter.lab)!, pauseS),
-  );
+// lessons.test.ts plays every solution back to back.
+const atOnePace = sampled(chapters, {
+  ci: ['quorum', 'kubelet', 'controllers', 'proxy', 'stacked', 'external', 'build-stacked'],
+  name: ({ lab }) => lab,
+});
+const atOtherPaces = sampled(chapters, { deep: 7, name: ({ lab }) => lab });
+const plays = [
+  ...atOnePace.map((chapter) => ({ ...chapter, pauseS: 20 })),
+  ...atOtherPaces.flatMap((chapter) => [0, 180].map((pauseS) => ({ ...chapter, pauseS }))),
+];
+
+describe.each(inShard(plays.filter(({ lab }) => isSelected(lab))))('$name', ({ lab, pauseS }) => {
+  test(`ticks off each task when it is done and not before, with pauses of ${pauseS} s`, () =>
+    expectTasksInTurn(findLesson(lab)!, pauseS));
 });
 
 describe.each(inShard(selected).filter(({ name }) => pageFiles.has(name)))('$name', ({ name }) => {

@@ -6,7 +6,7 @@ import { readDocument } from '../../labs/host/markdown/read-document.ts';
 import { decodeLabFileLink, encodeLabFile } from '../../labs/host/protocol/lab-file-link.ts';
 import type { LabDocument, TextNode } from '../../labs/host/protocol/lab-file.ts';
 import { findPublishedUrl, isExternalLink } from '../../src/document/markdown/lab-urls.ts';
-import { sampleSize } from '../depth.ts';
+import { sampled } from '../sampling.ts';
 import { examples, fence, frontmatter } from './lab-files.ts';
 
 function documentOf(...lines: string[]): LabDocument {
@@ -237,7 +237,7 @@ describe('a link', () => {
         typeof decoded === 'string' ? expect.stringMatching(/^This link/) : same,
       );
     });
-    await fc.assert(property, { numRuns: sampleSize('Markdown files', { ci: 300, all: 20_000 }) });
+    await fc.assert(property, { numRuns: sampled(20_000, { ci: 300, deep: 1_500 }).length });
   });
 });
 
@@ -278,5 +278,5 @@ test('a mutated file gives a mistake, or a page with a button for each visible c
     const finished = commands.flatMap((command) => (command.isUnfinished ? [] : command.text));
     expect(commandsOf(reply.lab.body)).toEqual(finished);
   });
-  fc.assert(property, { numRuns: sampleSize('Markdown files', { ci: 150, all: 20_000 }) });
+  fc.assert(property, { numRuns: sampled(20_000, { ci: 150, deep: 1_500 }).length });
 });

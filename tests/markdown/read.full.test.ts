@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readLabFile } from '../../labs/markdown/index.ts';
 import { HOME } from '../../src/lab/files/paths.ts';
-import { sampleSize } from '../depth.ts';
+import { sampled } from '../sampling.ts';
 import { describeError, examples, fence, frontmatter, read, readPath } from './lab-files.ts';
 
 function commandsOf(...lines: string[]): string[] {
@@ -283,7 +283,7 @@ test('a mutated file is either read, or refused with a line that it has', () => 
     expect(line).toBeGreaterThanOrEqual(1);
     expect(line).toBeLessThanOrEqual(text.split(/\r\n?|\n/).length);
   });
-  fc.assert(property, { numRuns: sampleSize('Markdown files', { ci: 400, all: 20_000 }) });
+  fc.assert(property, { numRuns: sampled(20_000, { ci: 400, deep: 1_500 }).length });
 }, 300_000);
 
 test('a group that starts with a comment is one command', () => {

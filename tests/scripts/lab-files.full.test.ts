@@ -5,14 +5,13 @@ import { parts } from '../../labs/host/parts.ts';
 import type { LabReply } from '../../labs/host/protocol/protocol.ts';
 import { LabServer } from '../../labs/host/server/lab-server.ts';
 import { setupModulesOf } from '../../scripts/build/lab-files.ts';
-import { sample } from '../depth.ts';
+import { sampled } from '../sampling.ts';
 
 const lessons = parts.labs
   .filter(({ topology, words }) => topology.profile !== 'etcd' && !words.id.includes('/'))
   .map(({ words }) => words.id);
-const isInCi = (id: string): boolean => id === 'essentials-control-plane';
 
-test.each(sample('lessons’ setup modules', lessons, isInCi))(
+test.each(sampled(lessons, { ci: ['essentials-control-plane'], deep: 4 }))(
   'scripts/build/lab-files.ts lists the modules that %s needs to boot',
   async (lesson) => {
     const preloaded = new Map(loadedModules);

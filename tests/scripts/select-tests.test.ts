@@ -7,7 +7,7 @@ import { readImportGraph } from '../../scripts/test/changed/import-graph.ts';
 import { specName } from '../../scripts/test/changed/select-browser-tests.ts';
 import { selectChecks } from '../../scripts/test/changed/select-checks.ts';
 import { selectTests } from '../../scripts/test/changed/select-tests.ts';
-import { deepBrowserTests, listDeepTests, listTaggedSpecs } from '../../scripts/test/deep/index.ts';
+import { listDeepTests } from '../../scripts/test/deep/index.ts';
 import { hashProjectFiles } from '../../scripts/test/runner/project-files.ts';
 
 /** A small project with the real one's shape: each file's text, then what it imports. */
@@ -38,7 +38,7 @@ const sources: Record<string, [text: string, ...imports: string[]]> = {
   'src/lab/timeline/rewind.ts': [''],
   'src/ui/Menu.tsx': [''],
   'tests/browser/designer.full.spec.ts': [''],
-  'tests/browser/pages.full.spec.ts': ['', 'tests/depth.ts'],
+  'tests/browser/pages.full.spec.ts': ['', 'tests/sampling.ts'],
   'tests/browser/reload.full.spec.ts': ["goto('/glossary/#pod')"],
   'tests/browser/sheet.full.spec.ts': ['', 'labs/lessons/wish/lesson.ts'],
   'tests/browser/timeline.full.spec.ts': [''],
@@ -48,7 +48,7 @@ const sources: Record<string, [text: string, ...imports: string[]]> = {
   'tests/cli.test.ts': [
     "spawn('labs/host/node/node.ts'); read('docs/cli.md', 'tests/lessons.test.ts')",
   ],
-  'tests/depth.ts': ["process.env['DEEP']"],
+  'tests/sampling.ts': ["process.env['DEEP']"],
   'tests/fixtures/known.json': [''],
   'tests/lessons.test.ts': [
     'import { selectedLessons }',
@@ -123,14 +123,14 @@ describe('a change to', () => {
     expect(select(...changed).labs).toEqual(['leases']);
   });
 
-  test('a lab and the simulator still tests that lab thoroughly', () => {
+  test('a lab and the simulator still tests that lab subjectsly', () => {
     const labs = [
       'content/course/3-high-availability/2-leases.mdx',
       'labs/incidents/catalogue/no-room.ts',
     ];
     expect(select(...labs, 'labs/cluster/raft.ts')).toMatchObject({
       labs: undefined,
-      thorough: ['leases', 'incident/no-room', '/leases/'],
+      subjects: ['leases', 'incident/no-room', '/leases/'],
     });
   });
 
@@ -190,7 +190,7 @@ describe('a change to', () => {
   });
 
   test('code that the page checks import runs them on every page', () => {
-    expect(select('tests/depth.ts')).toMatchObject({ specs: ['pages'], pages: undefined });
+    expect(select('tests/sampling.ts')).toMatchObject({ specs: ['pages'], pages: undefined });
   });
 
   test.each([
@@ -207,7 +207,7 @@ describe('a change to', () => {
       specs: everySpec,
       pages: undefined,
       needsAllBrowsers: true,
-      thorough: [],
+      subjects: [],
       untraced,
     });
   });
@@ -232,20 +232,8 @@ test('the tests nearest to a change come first', () => {
   expect(selectTests(['labs/cluster/raft.ts'], project).nodeTests[0]).toBe('tests/raft.test.ts');
 });
 
-test('the deep set has the files that read the depth or use random seeds', () => {
+test('the deep set has the files that take a sample or use random seeds', () => {
   expect(listDeepTests(project).map(shortName).sort()).toEqual(['pages', 'raft']);
-});
-
-test('the deep set has a tagged browser test, but not the rest of its spec', () => {
-  const read = (file: string): string => (file === 'b.spec.ts' ? 'fast' : 'slow @deep');
-  expect(listTaggedSpecs({ files: ['a.spec.ts', 'b.spec.ts', 'c.md'], read })).toEqual([
-    'a.spec.ts',
-  ]);
-  const pattern = new RegExp(deepBrowserTests(['tests/browser/pages.spec.ts']));
-  const titles = ['a.spec.ts slow @deep', 'pages.spec.ts any', 'a.spec.ts', 'front-pages.spec.ts'];
-  expect(titles.filter((title) => pattern.test(`chromium ${title}`))).toEqual(titles.slice(0, 2));
-  const runsIn = (browser: string): boolean => pattern.test(`${browser} a.spec.ts @firefox-deep`);
-  expect(['chromium', 'firefox'].filter(runsIn)).toEqual(['firefox']);
 });
 
 test('the feature table names every spec, and only folders and specs that exist', () => {

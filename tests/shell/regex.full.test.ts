@@ -7,7 +7,7 @@ import { RegexProgram } from '../../labs/shell/regex/program.ts';
 import { compileLinear } from '../../labs/shell/regex/re2.ts';
 import { Regex } from '../../labs/shell/regex/regex.ts';
 import { parseRegex } from '../../labs/shell/regex/syntax.ts';
-import { sampleSize } from '../depth.ts';
+import { sampled } from '../sampling.ts';
 import { makeMachine, runBash, Sink } from './run.ts';
 
 const ATOMS =
@@ -64,7 +64,7 @@ describe('the regex engine', () => {
           expectSameMatches(source, flags, text);
         },
       ),
-      { numRuns: sampleSize('regular expressions', { ci: 500, all: 10_000 }) },
+      { numRuns: sampled(10_000, { ci: 500, deep: 2_500 }).length },
     );
   });
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { sampleSeeds } from '../depth.ts';
+import { sampled } from '../sampling.ts';
 import { inShard } from '../shard.ts';
 import { formatFailure } from './failure.ts';
 import { simulate } from './simulation.ts';
 
 // Odd seeds have five members, even ones three: see simulation.ts.
-const seeds = sampleSeeds('etcd simulations', { ci: 50, all: 4_000 });
+const seeds = sampled(4_000, { ci: 50, deep: 250 });
 const SEEDS_PER_TEST = 10;
 const batches = Map.groupBy(seeds, (_, at) => Math.floor(at / SEEDS_PER_TEST)).values();
 

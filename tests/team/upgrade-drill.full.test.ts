@@ -4,7 +4,6 @@ import { dirname } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { divide } from '../depth.ts';
 
 const pathOf = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
 const drill = [process.execPath, pathOf('../../labs/host/node/node.ts'), '--drill'];
@@ -41,9 +40,8 @@ const releases: [string, string[]][] = [
     ],
   ],
 ];
-const chosen = divide(releases, (release) => release === releases.at(-1));
 
-test.for(chosen)('a CI script written for %s reaches the same result', ([release, lines]) => {
+test.for(releases)('a CI script written for %s reaches the same result', ([release, lines]) => {
   const script = pathOf(`kept/${release}/drill/ci.mjs`);
   const { status, stderr, stdout } = spawnSync(process.execPath, [script, ...drill], {
     encoding: 'utf8',

@@ -3,7 +3,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import { askedFor, divide } from '../depth.ts';
 import { followText } from '../lessons/chapter-reader.ts';
 import { readChapter, readChapters, readParts, type Chapter } from '../lessons/chapter-text.ts';
 import { findPageFaults } from '../lessons/follow-page.ts';
@@ -36,12 +35,7 @@ const pages = RELEASES.flatMap((release) =>
 const todays = new Set(readChapters().map(({ actions, lab }) => JSON.stringify([lab, actions])));
 const differs = ({ actions, lab }: Chapter): boolean => !todays.has(JSON.stringify([lab, actions]));
 
-const chosen = divide(
-  pages.filter(differs),
-  ({ lab }, at) => at % 4 === 0 || askedFor.includes(lab),
-);
-
-for (const page of inShard(chosen)) {
+for (const page of inShard(pages.filter(differs))) {
   test(`${page.file} passes on the lab ${page.lab}`, async () => {
     expect(page.markedSteps).not.toEqual([]);
     expect(await findPageFaults(page, 0)).toEqual([]);

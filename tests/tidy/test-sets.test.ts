@@ -1,7 +1,6 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { lessons } from '../../labs/lessons/index.ts';
-import { readCosts, recordedFileOf } from '../../scripts/test/costs/cost.ts';
 import { listNodeTests, quickSpecPattern, setOf } from '../../scripts/test/runner/test-sets.mjs';
 
 const quick = listNodeTests('quick');
@@ -20,19 +19,6 @@ test('every Node test file is in exactly one set', () => {
   expect([...quick, ...listNodeTests('full')].sort()).toEqual(all.sort());
 });
 
-test.each(['quick', 'full'] as const)(
-  'the costs of the %s set name only files that exist',
-  (set) => {
-    const files = Object.keys(readCosts(recordedFileOf(set)));
-    expect(files).not.toEqual([]);
-    const advice = `Rename or remove these in tests/costs/${set}.json`;
-    expect(
-      files.filter((file) => !existsSync(file)),
-      advice,
-    ).toEqual([]);
-  },
-);
-
 test('a new test file is in the quick set unless its name says otherwise', () => {
   expect(setOf('tests/host/new.test.ts')).toBe('quick');
   expect(setOf('tests/host/new.full.test.ts')).toBe('full');
@@ -48,6 +34,34 @@ test.each([
   ['firefox new.spec.ts title @smoke @firefox', false],
 ])('the browser test "%s" is in the quick set: %s', (title, isQuick) => {
   expect(new RegExp(quickSpecPattern).test(title)).toBe(isQuick);
+});
+
+describe('sampling', () => {
+  const tests = globSync(['tests/**/*.ts', 'labs/**/*.test.ts']).map((file) => ({
+    file: file.replaceAll('\\', '/'),
+    code: readFileSync(file, 'utf8'),
+  }));
+
+  test('only `sampled` decides what CI leaves out', () => {
+    const deciding = tests.filter(({ code }) => /env\[['"](?:DEEP|QUORATE_WHOLE_SET)/.test(code));
+    expect(deciding.map(({ file }) => file).sort(), 'Use tests/sampling.ts').toEqual([
+      'tests/sampling.ts',
+      'tests/scripts/select-tests.test.ts',
+    ]);
+  });
+
+  test.for([
+    ['saved labs', /^tests\/host\/records\/(?:samples\.|sample-sets|replay-sample)/],
+    ['releases’ team files', /\/upgrade-[\w-]+\.(?:full\.)?(?:test|spec)\.ts$/],
+    ['the offline copy', /^tests\/(?:browser|site)\/offline/],
+    ['lessons’ solutions', /^tests\/lessons\/lessons\.test/],
+    ['incidents’ causes', /^tests\/incidents\/(?:causes|prove)\./],
+  ] as const)('CI leaves out no test of %s', ([, path]) => {
+    const own = tests.filter(({ file }) => path.test(file));
+    expect(own).not.toEqual([]);
+    const sampling = own.filter(({ code }) => code.includes('/sampling.ts'));
+    expect(sampling.map(({ file }) => file)).toEqual([]);
+  });
 });
 
 describe('the quick set', () => {

@@ -5,6 +5,7 @@ import { shell } from '../../../tests/observers/observed-lab.ts';
 import { SECOND } from '../../cluster/kernel/index.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
+import { sampled } from '../../../tests/sampling.ts';
 import { lesson } from './lesson.ts';
 import { COLLECT, COUNT } from './steps.ts';
 
@@ -58,19 +59,20 @@ test('the containment needs time to settle, and so do its metrics', async () => 
   expect(advice()).toContain('too soon');
 });
 
-const floodMinutes = process.env['DEEP'] === '1' ? 10 : 2;
-
-test(`the lab can be finished after ${floodMinutes} minutes of flood`, async () => {
-  const session = await openSession({ lesson });
-  playStep(session, 'flood');
-  expect(attempt(session, 'your-turn', [])).toContain('Install the add-on');
-  session.advance(session.nowUs + floodMinutes * 60 * SECOND, Number.MAX_SAFE_INTEGER);
-  for (const id of ['crash', 'audit', 'contain', 'fix']) {
-    playStep(session, id);
-    expect(attempt(session, id, []), id).toBeUndefined();
-  }
-  // The agent's old entries must not hide the client in the last task.
-  shell(session, 'cd; sleep 20; kubectl apply -f addons.yaml; sleep 45');
-  const [top] = shell(session, `cd; ${COLLECT}; ${COUNT}`);
-  expect(top).toContain('kube-system:pod-reporter');
-});
+test.each(sampled([2, 10], { ci: 1 }))(
+  'it can be finished after %i minutes of flood',
+  async (floodMinutes) => {
+    const session = await openSession({ lesson });
+    playStep(session, 'flood');
+    expect(attempt(session, 'your-turn', [])).toContain('Install the add-on');
+    session.advance(session.nowUs + floodMinutes * 60 * SECOND, Number.MAX_SAFE_INTEGER);
+    for (const id of ['crash', 'audit', 'contain', 'fix']) {
+      playStep(session, id);
+      expect(attempt(session, id, []), id).toBeUndefined();
+    }
+    // The agent's old entries must not hide the client in the last task.
+    shell(session, 'cd; sleep 20; kubectl apply -f addons.yaml; sleep 45');
+    const [top] = shell(session, `cd; ${COLLECT}; ${COUNT}`);
+    expect(top).toContain('kube-system:pod-reporter');
+  },
+);

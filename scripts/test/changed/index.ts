@@ -58,12 +58,12 @@ function findFiles(path: string, all: readonly string[]): string[] {
 }
 
 function narrowingOf(selection: Selection): Record<string, string> {
-  const { incidents, labs, nodeTests, pages, thorough } = selection;
+  const { incidents, labs, nodeTests, pages, subjects } = selection;
   return {
     ...(labs && { QUORATE_LAB: labs.join() }),
     ...(incidents && { QUORATE_INCIDENT: incidents.join() }),
     ...(pages && { QUORATE_PAGES: pages.join() }),
-    QUORATE_THOROUGH: thorough.join(),
+    QUORATE_SUBJECTS: subjects.join(),
     QUORATE_FIRST: nodeTests.slice(0, 20).join(),
   };
 }

@@ -16,8 +16,8 @@ export interface Selection extends BrowserTests {
   /** The labs that per-lab tests are limited to. Undefined means no limit. */
   readonly labs: readonly string[] | undefined;
   readonly incidents: readonly string[] | undefined;
-  /** The changed labs, incidents and pages. They get the checks that CI only samples. */
-  readonly thorough: readonly string[];
+  /** The changed labs, incidents and pages. They get the cases that CI leaves out. */
+  readonly subjects: readonly string[];
   /** A changed file whose effect can't be traced, which therefore selected every test. */
   readonly untraced?: string;
 }
@@ -25,7 +25,7 @@ export interface Selection extends BrowserTests {
 const TRACEABLE =
   /^(?:command|content|deploy|docs|labs|public|scripts|src|tests)\/|^[A-Z]+(-[\d.]+)?(\.md)?$/;
 const TEST_TOOLING = /^scripts\/(?:test\/(?:(?!browsers)\w+\/|test\.ts)|install\/|run\.mjs)/;
-const TEST_ORDER = /^tests\/(?:sequencer\.ts|costs\/.*\.ts)/;
+const TEST_ORDER = /^tests\/sequencer\.ts/;
 const OUTSIDE_SITE = /^(?:tests|docs)\/|\.test\.ts$|(?:README|CONTRIBUTING)\.md$|\/samples\//;
 const SETUP = 'tests/setup.ts';
 
@@ -68,7 +68,7 @@ export function selectTests(changed: readonly string[], project: Project): Selec
   // A changed page is tested on its lab, even if the lesson's code is the same.
   const labs = [...new Set([...lessons, ...slugs.flatMap(labsOf).filter(isLesson)])];
   const incidents = namesIn(dependents.of(inLabs), 'incident');
-  const thorough = [
+  const subjects = [
     ...labs,
     ...incidents.map((name) => `incident/${name}`),
     ...slugs.map(urlOfSlug),
@@ -77,7 +77,7 @@ export function selectTests(changed: readonly string[], project: Project): Selec
   const untraced = changed.find((file) => !isTraceable(file, dependents));
   if (untraced !== undefined) {
     const everything = { nodeTests: allTests, labs: undefined, incidents: undefined };
-    return { ...everything, ...allBrowserTests(project), thorough, untraced };
+    return { ...everything, ...allBrowserTests(project), subjects, untraced };
   }
 
   const imported = dependents.of(changed);
@@ -111,7 +111,7 @@ export function selectTests(changed: readonly string[], project: Project): Selec
     ),
     labs: affectsEveryLab(LESSONS) ? undefined : labs,
     incidents: affectsEveryLab(INCIDENTS) ? undefined : incidents,
-    thorough,
+    subjects,
     ...selectBrowserTests({ changed, inSite, lessons, incidents, slugs }, dependents, project),
   };
 }

@@ -1,5 +1,6 @@
-// `npm run test:deep`: runs the test files that try more seeds and cases when DEEP=1. It saves each
-// file that passes, so an interrupted or failed run continues with the rest.
+// `npm run test:deep`: runs a fresh sample of what CI leaves out: see tests/sampling.ts. It saves
+// each file that passes, so an interrupted or failed run continues with the rest.
+import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { Dependents, type Project } from '../changed/dependents.ts';
 import { readProject } from '../changed/read-project.ts';
@@ -7,7 +8,8 @@ import { selectTests } from '../changed/select-tests.ts';
 import { hashProjectFiles, root } from '../runner/project-files.ts';
 import { runTests, type Outcome, type TestRun } from '../runner/run-tests.ts';
 import { parseShard, splitFiles } from '../runner/shards.ts';
-import { deepTags, needsSite } from '../runner/test-sets.mjs';
+import { needsSite } from '../runner/test-sets.mjs';
+import { listLeftOut, specOf } from './browser-tests.ts';
 import { Progress } from './progress.ts';
 
 interface Options extends Pick<TestRun, 'shouldBail' | 'shouldBuild'> {
@@ -17,6 +19,7 @@ interface Options extends Pick<TestRun, 'shouldBail' | 'shouldBuild'> {
 }
 
 const REPORTER = fileURLToPath(new URL('progress-reporter.ts', import.meta.url));
+const BROWSER_TESTS_FILE = `${root}node_modules/.cache/quorate/deep-browser-tests.txt`;
 
 export async function testDeep(options: Options): Promise<Outcome> {
   const { isExhaustive, shouldBail, shouldBuild, shouldRestart } = options;
@@ -29,27 +32,33 @@ export async function testDeep(options: Options): Promise<Outcome> {
     const { nodeTests, specs } = selectTests(changed, project);
     return splitFiles([...nodeTests, ...specs]);
   });
-  const whole = listDeepTests(project);
-  const all = splitFiles([...new Set([...whole, ...listTaggedSpecs(project)])]);
+  const env = {
+    DEEP: '1',
+    FUZZ_SEED: progress.seed,
+    QUORATE_PROGRESS_FILE: progressFile,
+    ...(isExhaustive && { DEEP_ALL: '1' }),
+  };
+  const files = listDeepTests(project);
+  const browserTests = await listLeftOut(files.filter(isSpec), env);
+  writeFileSync(BROWSER_TESTS_FILE, browserTests.join('\n'));
+  const all = splitFiles([
+    ...files.filter((file) => !isSpec(file)),
+    ...new Set(browserTests.map(specOf)),
+  ]);
   const left = all.filter((file) => !done.has(file));
   if (left.length < all.length) {
     const count = `${all.length - left.length} of ${all.length} files`;
     console.log(`Resuming: ${count} have passed. To run them again, add \`-- --restart\`.`);
   }
   console.log(`FUZZ_SEED=${progress.seed}`);
-  const specs = left.filter((file) => file.endsWith('.spec.ts'));
+  const specs = left.filter(isSpec);
   const nodeTests = left.filter((file) => !specs.includes(file));
   const outcome = await runTests({
     nodeTests,
-    env: {
-      DEEP: '1',
-      FUZZ_SEED: progress.seed,
-      QUORATE_PROGRESS_FILE: progressFile,
-      ...(isExhaustive && { DEEP_ALL: '1' }),
-    },
+    env,
     vitestArgs: [`--reporter=${REPORTER}`],
     browsers: specs.length > 0 ? ['chromium', 'firefox', 'webkit'] : [],
-    playwrightArgs: ['--grep', deepBrowserTests(whole), ...specs],
+    playwrightArgs: ['--test-list', BROWSER_TESTS_FILE, ...specs],
     shouldBail,
     shouldBuild:
       shouldBuild &&
@@ -63,19 +72,11 @@ export async function testDeep(options: Options): Promise<Outcome> {
   return { ...outcome, counts: [...outcome.counts, ...earlier] };
 }
 
-export function listTaggedSpecs(project: Pick<Project, 'files' | 'read'>): string[] {
-  return project.files.filter(
-    (file) => file.endsWith('.spec.ts') && /@(?:firefox-)?deep/.test(project.read(file)),
-  );
+function isSpec(file: string): boolean {
+  return file.endsWith('.spec.ts');
 }
 
-/** Matches Playwright's "project file title tags" for a tagged test, or any test in `files`. */
-export function deepBrowserTests(files: readonly string[]): string {
-  const specs = files.filter((file) => file.endsWith('.spec.ts'));
-  return [deepTags, ...specs.map((file) => file.replace('tests/browser/', ' '))].join('|');
-}
-
-/** The files that depend on the depth, or on fast-check's seed. Others would only repeat CI. */
+/** The files that take a sample, or depend on fast-check's seed. Others would only repeat CI. */
 export function listDeepTests(project: Project): string[] {
   const deepCode = project.files.filter(
     (file) =>

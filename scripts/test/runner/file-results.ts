@@ -1,14 +1,10 @@
 // Reads each test file's result from the runners' JSON reports, and summarizes them.
 import { posix } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { sumCosts, type Cost, type Counts } from '../costs/cost.ts';
 import { root } from './project-files.ts';
 import { parseShard } from './shards.ts';
 
-/** The type of the annotation that a browser test gets for each lab that it opens. */
-export const LAB_OPENED = 'lab opened';
-
-export interface FileResult extends Cost {
+export interface FileResult {
   /** Relative to the project root. */
   readonly file: string;
   /** The time spent in its tests, added up over browsers and workers. */
@@ -33,7 +29,6 @@ interface VitestReport {
       readonly status: string;
       readonly title?: string;
       readonly failureMessages?: readonly string[];
-      readonly meta?: { readonly cost?: Partial<Counts> };
     }[];
   }[];
 }
@@ -41,7 +36,6 @@ interface VitestReport {
 interface PlaywrightTest {
   readonly status: string;
   readonly title?: string | undefined;
-  readonly annotations?: readonly { readonly type: string }[];
   readonly results: readonly { readonly duration: number; readonly error?: { stack?: string } }[];
 }
 
@@ -58,7 +52,6 @@ const ERROR_MAX_CHARS = 600;
 export function readVitestFiles({ testResults }: VitestReport): FileResult[] {
   const shards = testResults.map(
     ({ assertionResults, endTime, message, name, startTime, status }) => ({
-      ...sumCosts(assertionResults.map(({ meta }) => meta?.cost ?? {})),
       file: parseShard(posix.relative(root, name)).file,
       seconds: (endTime - startTime) / 1_000,
       passed: assertionResults.filter((test) => test.status === 'passed').length,
@@ -70,8 +63,8 @@ export function readVitestFiles({ testResults }: VitestReport): FileResult[] {
     }),
   );
   return [...Map.groupBy(shards, ({ file }) => file)].map(([file, parts]) => ({
-    ...sumCosts(parts),
     file,
+    seconds: parts.reduce((sum, { seconds }) => sum + seconds, 0),
     passed: parts.reduce((sum, { passed }) => sum + passed, 0),
     hasPassed: parts.every(({ hasPassed }) => hasPassed),
     failures: parts.flatMap(({ failures }) => failures),
@@ -83,11 +76,7 @@ export function readPlaywrightFiles(report: { suites: readonly PlaywrightSuite[]
     const tests = testsOf(suite);
     const runs = tests.flatMap(({ results }) => results);
     const passed = tests.filter(({ status }) => status === 'expected').length;
-    const notes = tests.flatMap(({ annotations = [] }) => annotations);
     return {
-      boots: 0,
-      steps: 0,
-      labs: notes.filter(({ type }) => type === LAB_OPENED).length,
       file: `tests/browser/${suite.file}`,
       seconds: runs.reduce((sum, { duration }) => sum + duration, 0) / 1_000,
       passed,

@@ -4,7 +4,7 @@
 // imports the real one, whose `inShard` then picks its cases: see tests/shard.ts.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { createSecondsLookup } from '../costs/cost.ts';
+import { createSecondsLookup } from './durations.ts';
 import { root } from './project-files.ts';
 
 /** Short enough to fill the cores evenly, and to lose little when a deep run is interrupted. */

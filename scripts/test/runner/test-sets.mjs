@@ -11,9 +11,6 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 /** Matches Playwright's "project file title tags" for a quick test. The full set inverts it. */
 export const quickSpecPattern = String.raw`^\s*chromium (?:.*@smoke|(?!\S+\.full\.spec\.ts))`;
 
-/** Matches the tests that CI leaves to `test:deep`: in every browser, or only in Firefox. */
-export const deepTags = String.raw`@deep|^\s*firefox .*@firefox-deep`;
-
 /** @param {string} file  relative to the project root @returns {TestSet} */
 export function setOf(file) {
   return file.endsWith('.full.test.ts') ? 'full' : 'quick';

@@ -2,7 +2,7 @@
 import type { Figure } from '../figure.ts';
 import { median } from '../measures/median.ts';
 
-/** How much slower than the other build a time may be. docs/performance.md has the calibration. */
+/** How much slower than the other build a time may be. ../README.md has the calibration. */
 export const SLOWDOWN_MAX = 1.25;
 
 export interface Verdict {

@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import { readPolicy } from '../content-policy.ts';
 import { LabPage } from '../lab-page.ts';
+import { sampled } from '../../sampling.ts';
 import { ContainerPage, test } from './container-page.ts';
 
 /** Expects the lab to be back in the page with its state intact. */
@@ -82,21 +83,21 @@ async function askUnderPolicy(lab: ContainerPage, edit: (policy: string) => stri
   await lab.ask();
 }
 
-test('the reader can wait out a slow boot under nginx.conf’s security policy @deep', async ({
-  double,
-  page,
-}) => {
-  const { promise, resolve: finishBoot } = Promise.withResolvers<void>();
-  double.bootDelay = promise;
-  const lab = new ContainerPage(page);
-  await askUnderPolicy(lab, (policy) => policy.replace('https://stackblitz.com', double.origin));
-  await expectWaitThenTimeout(lab, /^The WebContainer is booting\./);
-  // The policy blocks the connectivity check, so the page can't report the service as unreachable.
-  await expectLabIntact(lab, /hasn’t started yet\. You can keep using the lab/);
-  await expect(lab.state).toContainText(siteCauses);
-  finishBoot();
-  await lab.expectInside();
-});
+sampled(test)(
+  'the reader can wait out a slow boot under nginx.conf’s security policy',
+  async ({ double, page }) => {
+    const { promise, resolve: finishBoot } = Promise.withResolvers<void>();
+    double.bootDelay = promise;
+    const lab = new ContainerPage(page);
+    await askUnderPolicy(lab, (policy) => policy.replace('https://stackblitz.com', double.origin));
+    await expectWaitThenTimeout(lab, /^The WebContainer is booting\./);
+    // The policy blocks the connectivity check, so the page can't report the service as unreachable.
+    await expectLabIntact(lab, /hasn’t started yet\. You can keep using the lab/);
+    await expect(lab.state).toContainText(siteCauses);
+    finishBoot();
+    await lab.expectInside();
+  },
+);
 
 test('a policy that blocks the frame is reported immediately', async ({ double, page }) => {
   const lab = new ContainerPage(page);
@@ -108,7 +109,7 @@ test('a policy that blocks the frame is reported immediately', async ({ double, 
   expect(double.running).toEqual([]);
 });
 
-test('a program that exits before its handshake is reported @deep', async ({ double, page }) => {
+sampled(test)('a program that exits before its handshake is reported', async ({ double, page }) => {
   double.instead = { command: 'node', args: ['-e', 'console.error("no memory"); process.exit(7)'] };
   const lab = new ContainerPage(page);
   await openAndAsk(lab);
@@ -124,7 +125,7 @@ test('a program that exits before its handshake is reported @deep', async ({ dou
   await lab.expectInside();
 });
 
-test('a program that never sends its handshake times out @deep', async ({ double, page }) => {
+sampled(test)('a program that never sends its handshake times out', async ({ double, page }) => {
   double.instead = { command: 'node', args: ['-e', 'setInterval(() => {}, 1000)'] };
   const lab = new ContainerPage(page);
   await openAndAsk(lab);
@@ -133,37 +134,40 @@ test('a program that never sends its handshake times out @deep', async ({ double
   await expect.poll(() => double.running).toEqual([]);
 });
 
-test('the lab is restored in the page when its container dies @deep', async ({ double, page }) => {
-  const lab = new ContainerPage(page);
-  await openAndAsk(lab);
-  await lab.expectInside();
-  await lab.runHere('inside=too; etcdctl put course inside; echo $((4000 + 242))');
-  // Wait for the command to finish, because solving a step would interrupt it.
-  await expect(lab.screen).toContainText('4242');
-  await lab.solve();
-  await lab.expectDone(1);
-  double.killLab();
-  await lab.expectInPage(/The WebContainer stopped/);
-  await lab.expectDone(1);
-  await lab.runHere('echo $marker $inside; etcdctl get course');
-  await expect(lab.screen).toContainText(/kept too.*course.*inside/s);
-  await expect(lab.lab.getByRole('tab', { name: 'WebContainer' })).toHaveCount(0);
-  await expect.poll(() => double.running).toEqual([]);
-});
+sampled(test)(
+  'the lab is restored in the page when its container dies',
+  async ({ double, page }) => {
+    const lab = new ContainerPage(page);
+    await openAndAsk(lab);
+    await lab.expectInside();
+    await lab.runHere('inside=too; etcdctl put course inside; echo $((4000 + 242))');
+    // Wait for the command to finish, because solving a step would interrupt it.
+    await expect(lab.screen).toContainText('4242');
+    await lab.solve();
+    await lab.expectDone(1);
+    double.killLab();
+    await lab.expectInPage(/The WebContainer stopped/);
+    await lab.expectDone(1);
+    await lab.runHere('echo $marker $inside; etcdctl get course');
+    await expect(lab.screen).toContainText(/kept too.*course.*inside/s);
+    await expect(lab.lab.getByRole('tab', { name: 'WebContainer' })).toHaveCount(0);
+    await expect.poll(() => double.running).toEqual([]);
+  },
+);
 
-test('a reload stops the container, and starts the lab in the page again @deep', async ({
-  double,
-  page,
-}) => {
-  const lab = new ContainerPage(page);
-  await openAndAsk(lab);
-  await lab.expectInside();
-  await page.reload();
-  await lab.expectPrompt();
-  await lab.openMore();
-  await expect(lab.switch).toHaveAttribute('aria-pressed', 'false');
-  await expect.poll(() => double.running).toEqual([]);
-});
+sampled(test)(
+  'a reload stops the container, and starts the lab in the page again',
+  async ({ double, page }) => {
+    const lab = new ContainerPage(page);
+    await openAndAsk(lab);
+    await lab.expectInside();
+    await page.reload();
+    await lab.expectPrompt();
+    await lab.openMore();
+    await expect(lab.switch).toHaveAttribute('aria-pressed', 'false');
+    await expect.poll(() => double.running).toEqual([]);
+  },
+);
 
 test('a page that isn’t cross-origin isolated offers no WebContainer', async ({ page }) => {
   await page.route('**/quorum/', async (route) => {

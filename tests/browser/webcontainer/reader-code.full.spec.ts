@@ -25,7 +25,7 @@ async function saveScheduler({ lab, page }: ContainerPage, source: string): Prom
   await expect(pane.getByRole('status')).toContainText('Saved');
 }
 
-test('the reader’s file runs in the shell, and no edit is lost @deep', async ({ double, page }) => {
+test('the reader’s file runs in the shell, and no edit is lost', async ({ double, page }) => {
   test.slow();
   const lab = new ContainerPage(page);
   await lab.open(OFFER);

@@ -1,6 +1,5 @@
 // The `test` that WebKit specs import. Like ../fixtures.ts, it fails on any page error.
 import { expect, test as base } from '@playwright/test';
-import { LAB_OPENED } from '../../../scripts/test/runner/file-results.ts';
 import { openGate, type Gate } from './gate.ts';
 import { startDriver, Window, type Driver } from './web-driver.ts';
 
@@ -28,8 +27,6 @@ export const test = base.extend<Fixtures>({
   },
   window: async ({ baseURL, driver }, use, testInfo) => {
     const window = await Window.open(driver, baseURL ?? '');
-    // WebDriver doesn't report workers, and each of these tests opens a lab.
-    testInfo.annotations.push({ type: LAB_OPENED });
     await use(window);
     if (testInfo.status !== 'passed') {
       const body = await window.picture();

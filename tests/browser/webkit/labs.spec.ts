@@ -2,7 +2,7 @@
 // browser engines.
 import { words as quorum } from '../../../labs/lessons/quorum/steps.ts';
 import { words as stacked } from '../../../labs/lessons/stacked/steps.ts';
-import { LAB_OPENED } from '../../../scripts/test/runner/file-results.ts';
+import { sampled } from '../../sampling.ts';
 import { expect, test } from './fixtures.ts';
 import type { Gate } from './gate.ts';
 import type { Window } from './web-driver.ts';
@@ -69,7 +69,7 @@ async function openLab(window: Window, address: string): Promise<void> {
   await window.click(TERMINAL);
 }
 
-test('the quorum lab can be completed by typing @deep', async ({ window }) => {
+sampled(test)('the quorum lab can be completed by typing', async ({ window }) => {
   await openLab(window, '/quorum/');
   await setSpeed(window, 10);
   await window.click(TERMINAL);
@@ -83,17 +83,18 @@ test('the quorum lab can be completed by typing @deep', async ({ window }) => {
   }
 });
 
-test('the stacked lab can be completed with the Solve this step button @deep', async ({
-  window,
-}) => {
-  const { steps } = stacked;
-  await openLab(window, '/stacked/');
-  await setSpeed(window, 60);
-  for (const { id } of process.env['DEEP'] === '1' ? steps : steps.slice(0, 2)) {
-    await solve(window, id);
-    await expectDone(window, id);
-  }
-});
+sampled(test)(
+  'the stacked lab can be completed with the Solve this step button',
+  async ({ window }) => {
+    const { steps } = stacked;
+    await openLab(window, '/stacked/');
+    await setSpeed(window, 60);
+    for (const { id } of steps) {
+      await solve(window, id);
+      await expectDone(window, id);
+    }
+  },
+);
 
 test.describe('with animations', () => {
   test.use({ isAnimated: true });
@@ -120,7 +121,7 @@ test.describe('with animations', () => {
   });
 });
 
-test('node runs TypeScript that calls the API @deep', async ({ window }) => {
+sampled(test)('node runs TypeScript that calls the API', async ({ window }) => {
   await openLab(window, '/write-scheduler/');
   await run(window, 'kubectl apply -f scheduler-tests/hello.yaml');
   await type(window, 'node scheduler.ts');
@@ -263,17 +264,16 @@ async function reopen(window: Window, gate: Gate): Promise<void> {
   await expectHostAt(window, edges, 2);
 }
 
-test('a stand-in covers a new lab, the next cluster and a reopened lab @deep', async ({
-  gate,
-  window,
-}, { annotations }) => {
-  annotations.push({ type: LAB_OPENED }, { type: LAB_OPENED });
-  await test.step('the first frame', () => useFirstFrame(window, gate));
-  await test.step('the next cluster', () => switchCluster(window));
-  await test.step('the last screen', () => reopen(window, gate));
-});
+sampled(test)(
+  'a stand-in covers a new lab, the next cluster and a reopened lab',
+  async ({ gate, window }) => {
+    await test.step('the first frame', () => useFirstFrame(window, gate));
+    await test.step('the next cluster', () => switchCluster(window));
+    await test.step('the last screen', () => reopen(window, gate));
+  },
+);
 
-test('a demo runs, and charts its failure @deep', async ({ window }) => {
+sampled(test)('a demo runs, and charts its failure', async ({ window }) => {
   await window.visit('/answers/control-plane-down/');
   await window.click('//*[@id="demo-control-plane-off"]//button[@role="switch"]');
   await expect

@@ -2,9 +2,9 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseDocuments, parseOneYaml } from '../../../labs/cluster/encoding/yaml/yaml.ts';
 import { formatYaml } from '../../../labs/shell/kubectl/printers/yaml.ts';
-import { sampleSize } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 
-const INPUTS = sampleSize('YAML documents', { ci: 1_000, all: 200_000 });
+const INPUTS = sampled(200_000, { ci: 1_000, deep: 30_000 }).length;
 
 const manifest = `apiVersion: v1
 kind: Pod

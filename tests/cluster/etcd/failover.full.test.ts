@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Random } from '../../../labs/cluster/kernel/index.ts';
-import { isExhaustive, sampleSize } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 import { TestCluster } from './harness.ts';
-
-const hasFreshTrials = isExhaustive;
 
 interface Row {
   readonly what: string;
@@ -38,8 +36,6 @@ const kills: readonly Row[] = [
 /** How many medians to simulate. The accepted interval excludes `OUTSIDE_PERCENT` of them. */
 const MEDIANS = 1_000;
 const OUTSIDE_PERCENT = 5;
-/** Without fresh trials, medians are resampled from a pool of this many trials, to save time. */
-const POOL = sampleSize('etcd elections', { ci: 240, all: 2_400 });
 
 /** Returns the seconds from signalling the leader until there is a new one. */
 function electionTime({ signal, heartbeatMs, electionMs }: Omit<Row, 'recorded'>, seed: number) {
@@ -66,9 +62,9 @@ function median(times: readonly number[]): number {
  */
 function simulatedMedians(row: Row): number[] {
   const size = row.recorded.length;
-  const trials = Array.from({ length: hasFreshTrials ? MEDIANS * size : POOL }, (_, seed) =>
-    electionTime(row, seed + 1),
-  );
+  const { length } = sampled(MEDIANS * size, { ci: 240, deep: 750 });
+  const hasFreshTrials = length === MEDIANS * size;
+  const trials = Array.from({ length }, (_, seed) => electionTime(row, seed + 1));
   const random = new Random(row.what);
   return Array.from({ length: MEDIANS }, (_, at) =>
     median(
@@ -93,7 +89,7 @@ describe('failover after a leader is killed takes as long as in real etcd', () =
 
 it('a leader hands over within 50 ms of SIGTERM', () => {
   const row = { what: '', signal: 'SIGTERM', heartbeatMs: 100, electionMs: 1_000 } as const;
-  for (let seed = sampleSize('etcd elections', { ci: 20, all: 1_000 }); seed > 0; seed--) {
+  for (const seed of sampled(1_000, { ci: 20, deep: 750 })) {
     expect(electionTime(row, seed)).toBeLessThan(0.05);
   }
 });

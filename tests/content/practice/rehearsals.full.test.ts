@@ -4,7 +4,7 @@ import { openSession } from '../../../labs/host/open-session.ts';
 import { readChangeRehearsals, readRehearsals } from '../../../src/runbooks/compose-rehearsal.ts';
 import { readRunbook } from '../../../src/runbooks/runbooks.ts';
 import { listProcedures } from '../../../src/tested/catalogue.ts';
-import { sample } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 import { describeError, fence, read } from '../../markdown/lab-files.ts';
 import { inShard } from '../../shard.ts';
 import { readBlocks } from '../reference/blocks.ts';
@@ -37,13 +37,10 @@ const otherStates = listProcedures()
   .filter(({ text }) => !text.includes('PATCHES=/'));
 
 const published = [...readRehearsals(), ...readChangeRehearsals()];
-const rehearsals = sample<{ name: string; text: string }>(
-  'rehearsals',
-  [...published, ...otherStates],
-  (one) => !otherStates.includes(one),
-);
+const rehearsals = [...published, ...otherStates];
+const chosen = sampled(rehearsals, { ci: published.length, deep: 11 });
 
-test.each(inShard(rehearsals))(
+test.each(inShard(chosen))(
   'the rehearsal $name passes',
   async ({ name, text }) => {
     const onControlPlane = (lines: string[] = []): string => fence('sh on=cp-1', ...lines);

@@ -4,15 +4,13 @@ import { compileLab } from '../../../labs/host/markdown/index.ts';
 import { parts } from '../../../src/curriculum/parts.ts';
 import { formatLab, type Cause, type Symptom } from '../../../content/practice/symptoms/symptom.ts';
 import { symptoms } from '../../../content/practice/symptoms/index.ts';
-import { isDeep, sample } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 import { read } from '../../markdown/lab-files.ts';
 import { explainReport } from '../../observers/why/diagnosis-symptoms.ts';
 import { expectCauses } from '../../observers/why/expected-causes.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 import { readPageSource } from '../../../src/curriculum/page-files.ts';
 
-/** CI boots these, besides the first symptom's causes. */
-const SAMPLE = ['write-admission', 'service-readiness', 'custom-scheduler-rbac'];
 /** The reader waits in real time. kubectl retries for 10 seconds when the API is down. */
 const COMMAND_SECONDS_MAX = 12;
 
@@ -55,18 +53,12 @@ function expectOnlyCause(lab: LabDriver, symptom: Symptom, cause: Cause, when: s
   ).toEqual([cause.id]);
 }
 
-test('ids are unique, and include the sampled ones', () => {
+test('ids are unique', () => {
   const ids = cases.map(({ id }) => id);
   expect(ids).toEqual([...new Set(ids)]);
-  expect(ids).toEqual(expect.arrayContaining(SAMPLE));
 });
 
-const booted = sample(
-  'diagnoses',
-  cases.filter(({ id, symptom }) => isDeep || symptom === symptoms[0] || SAMPLE.includes(id)),
-);
-
-describe.each(cases)('$id', ({ id, symptom, cause }) => {
+describe.each(cases)('$id', ({ symptom, cause }) => {
   test('has a lab that parses, and offers the commands for its clues', () => {
     const setup = read(formatLab(symptom, cause)).setup.map(({ text }) => text);
     expect(setup).toEqual([...symptom.before, ...cause.inject, ...symptom.after]);
@@ -78,25 +70,38 @@ describe.each(cases)('$id', ({ id, symptom, cause }) => {
     const part = parts.find(({ pages }) => pages.includes(chapterOf(cause)));
     expect(part?.pages).toEqual(expect.arrayContaining(symptom.causes.map(chapterOf)));
   });
+});
 
-  if (!booted.some((one) => one.id === id)) return;
+const ofFirstSymptom = symptoms[0]!.causes.map(({ id }) => id);
+const booted = sampled(cases, {
+  ci: [...ofFirstSymptom, 'write-admission', 'service-readiness', 'custom-scheduler-rbac'],
+  deep: 14,
+  name: ({ id }) => id,
+});
 
-  test('is the only cause whose clues all show', () => {
-    const lab = new LabDriver();
-    lab.openLesson(compileLab(read(formatLab(symptom, cause))));
-    expectOnlyCause(lab, symptom, cause, 'on arrival');
-    if (!isDeep) return expectCauses(id, explainReport(lab, symptom));
+function openDiagnosis(symptom: Symptom, cause: Cause): LabDriver {
+  const lab = new LabDriver();
+  lab.openLesson(compileLab(read(formatLab(symptom, cause))));
+  return lab;
+}
+
+test.for(booted)('$id is the only cause whose clues all show, and Why? finds it', (diagnosis) => {
+  const { cause, id, symptom } = diagnosis;
+  const lab = openDiagnosis(symptom, cause);
+  expectOnlyCause(lab, symptom, cause, 'on arrival');
+  expectCauses(id, explainReport(lab, symptom));
+});
+
+describe.each(sampled(cases, { deep: 14 }))('$id', ({ cause, id, symptom }) => {
+  test('stays the only cause whose clues all show', () => {
+    const lab = openDiagnosis(symptom, cause);
     for (const minutes of [5, 10, 15]) {
       lab.run('! wait 300s');
       expectOnlyCause(lab, symptom, cause, `after ${minutes} minutes`);
     }
   });
 
-  if (!isDeep) return;
-
-  test('is where the chain from its report leads', () => {
-    const lab = new LabDriver();
-    lab.openLesson(compileLab(read(formatLab(symptom, cause))));
-    expectCauses(id, explainReport(lab, symptom));
+  test('is where the chain from its report leads, before any command', () => {
+    expectCauses(id, explainReport(openDiagnosis(symptom, cause), symptom));
   });
 });

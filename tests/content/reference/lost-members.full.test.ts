@@ -1,6 +1,6 @@
 /* The runbooks for hosts that are gone, and for members that restarted without their data. */
 import { expect, test } from 'vitest';
-import { divide } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 import {
   backUpAndDiverge,
   destroyData,
@@ -13,7 +13,6 @@ import {
 import { type Layout, RunbookCluster } from './runbook.ts';
 
 const layouts: readonly Layout[] = ['stacked', 'external systemd', 'external static pods'];
-const withInCi = (inCi?: Layout): Layout[] => divide(layouts, (layout) => layout === inCi);
 
 /** Leaves the host as a new one would be once its reader had prepared it. */
 function loseHost(cluster: RunbookCluster, host: string): void {
@@ -46,37 +45,43 @@ function rebuild(cluster: RunbookCluster, name: string, lost: readonly string[])
   for (const host of lost) addHost(cluster, `${name}#replace-the-lost-hosts`, host);
 }
 
-test.each(withInCi('stacked'))('%s: the only host left is enough to rebuild from', (layout) => {
-  const cluster = new RunbookCluster(layout);
-  const lost = cluster.members.slice(1);
-  writeSecretAfterBackup(cluster, 'newest');
-  for (const host of lost) loseHost(cluster, host);
-  expectNoQuorum(cluster);
+test.each(sampled(layouts, { ci: ['stacked'] }))(
+  '%s: the only host left is enough to rebuild from',
+  (layout) => {
+    const cluster = new RunbookCluster(layout);
+    const lost = cluster.members.slice(1);
+    writeSecretAfterBackup(cluster, 'newest');
+    for (const host of lost) loseHost(cluster, host);
+    expectNoQuorum(cluster);
 
-  rebuild(cluster, 'recover-quorum-lost-hosts', lost);
-  expectSecret(cluster, 'newest');
-  expectHealthy(cluster);
-});
+    rebuild(cluster, 'recover-quorum-lost-hosts', lost);
+    expectSecret(cluster, 'newest');
+    expectHealthy(cluster);
+  },
+);
 
-test.each(withInCi())('%s: starting over repairs a restore that named lost hosts', (layout) => {
-  const cluster = new RunbookCluster(layout);
-  const name = 'recover-quorum-lost-hosts';
-  const [survivor, ...lost] = cluster.members as [string, ...string[]];
-  const values = { PEERS: cluster.peersOf(cluster.members) };
-  writeSecretAfterBackup(cluster, 'newest');
-  for (const host of lost) loseHost(cluster, host);
-  expectNoQuorum(cluster);
-  cluster.follow(`${name}#set-up..start-etcd`, { values });
-  cluster.apply('wait 60s');
-  expect(cluster.attempt('etcdctl endpoint health', survivor).code).not.toBe(0);
+test.each(sampled(layouts, { ci: ['external static pods'] }))(
+  '%s: starting over repairs a restore that named lost hosts',
+  (layout) => {
+    const cluster = new RunbookCluster(layout);
+    const name = 'recover-quorum-lost-hosts';
+    const [survivor, ...lost] = cluster.members as [string, ...string[]];
+    const values = { PEERS: cluster.peersOf(cluster.members) };
+    writeSecretAfterBackup(cluster, 'newest');
+    for (const host of lost) loseHost(cluster, host);
+    expectNoQuorum(cluster);
+    cluster.follow(`${name}#set-up..start-etcd`, { values });
+    cluster.apply('wait 60s');
+    expect(cluster.attempt('etcdctl endpoint health', survivor).code).not.toBe(0);
 
-  cluster.follow(`${name}#set-up..check-the-snapshot-on-every-host`);
-  const restore = `${name}#restore-into-a-new-directory`;
-  expect(() => cluster.follow(restore)).toThrow(/from an earlier restore$/);
-  cluster.run('mv $DATA-old $DATA-first', survivor);
-  cluster.follow(`${restore}..start-the-control-plane`, { values: { SKIP_HASH_CHECK: 'true' } });
-  expectSecret(cluster, 'newest');
-});
+    cluster.follow(`${name}#set-up..check-the-snapshot-on-every-host`);
+    const restore = `${name}#restore-into-a-new-directory`;
+    expect(() => cluster.follow(restore)).toThrow(/from an earlier restore$/);
+    cluster.run('mv $DATA-old $DATA-first', survivor);
+    cluster.follow(`${restore}..start-the-control-plane`, { values: { SKIP_HASH_CHECK: 'true' } });
+    expectSecret(cluster, 'newest');
+  },
+);
 
 test('an empty cluster is recognized, and a skipped swap can’t bring it back', () => {
   const cluster = new RunbookCluster('external systemd');
@@ -99,41 +104,50 @@ test('an empty cluster is recognized, and a skipped swap can’t bring it back',
   expect(() => cluster.follow(check, { on: others[0]! })).toThrow(/still has its old data$/);
 });
 
-test.each(withInCi())('%s: a backup is restored after every member lost its data', (layout) => {
-  const cluster = new RunbookCluster(layout);
-  backUpAndDiverge(cluster);
-  for (const host of cluster.members) destroyData(cluster, host);
-  cluster.follow('restore');
-  expectRestored(cluster);
-});
+test.each(sampled(layouts, { ci: ['external systemd'] }))(
+  '%s: a backup is restored after every member lost its data',
+  (layout) => {
+    const cluster = new RunbookCluster(layout);
+    backUpAndDiverge(cluster);
+    for (const host of cluster.members) destroyData(cluster, host);
+    cluster.follow('restore');
+    expectRestored(cluster);
+  },
+);
 
-test.each(withInCi())('%s: a backup is restored on the hosts that are left', (layout) => {
-  const cluster = new RunbookCluster(layout);
-  const lost = cluster.members.slice(2);
-  backUpAndDiverge(cluster);
-  for (const host of lost) loseHost(cluster, host);
-  for (const host of cluster.members) destroyData(cluster, host);
-  rebuild(cluster, 'restore-lost-hosts', lost);
-  expectRestored(cluster);
-});
+test.each(sampled(layouts, { ci: ['stacked'] }))(
+  '%s: a backup is restored on the hosts that are left',
+  (layout) => {
+    const cluster = new RunbookCluster(layout);
+    const lost = cluster.members.slice(2);
+    backUpAndDiverge(cluster);
+    for (const host of lost) loseHost(cluster, host);
+    for (const host of cluster.members) destroyData(cluster, host);
+    rebuild(cluster, 'restore-lost-hosts', lost);
+    expectRestored(cluster);
+  },
+);
 
-test.each(withInCi('stacked'))('%s: a new host joins in place of a lost one', (layout) => {
-  const cluster = new RunbookCluster(layout);
-  const [first, , node] = cluster.members as [string, string, string];
-  const values = { PEERS: cluster.peersOf(cluster.members) };
-  cluster.follow('replace-host#set-up');
-  // A member without a name isn't among the endpoints of `--cluster`.
-  cluster.run('sleep 10; etcdctl member add new --learner --peer-urls=https://new:2380', first);
-  for (const place of ['check-health', 'restore#verify-the-restore']) {
-    expect(() => cluster.follow(place)).toThrow(/unstarted.*has never joined$/s);
-  }
-  cluster.follow('replace-member#how-to-go-back');
+test.each(sampled(layouts, { ci: ['stacked'] }))(
+  '%s: a new host joins in place of a lost one',
+  (layout) => {
+    const cluster = new RunbookCluster(layout);
+    const [first, , node] = cluster.members as [string, string, string];
+    const values = { PEERS: cluster.peersOf(cluster.members) };
+    cluster.follow('replace-host#set-up');
+    // A member without a name isn't among the endpoints of `--cluster`.
+    cluster.run('sleep 10; etcdctl member add new --learner --peer-urls=https://new:2380', first);
+    for (const place of ['check-health', 'restore#verify-the-restore']) {
+      expect(() => cluster.follow(place)).toThrow(/unstarted.*has never joined$/s);
+    }
+    cluster.follow('replace-member#how-to-go-back');
 
-  loseHost(cluster, node);
-  cluster.follow('replace-host#set-up..take-the-member-out', { node, values });
-  addHost(cluster, 'replace-host#add-the-new-host', node);
-  expectHealthy(cluster);
-});
+    loseHost(cluster, node);
+    cluster.follow('replace-host#set-up..take-the-member-out', { node, values });
+    addHost(cluster, 'replace-host#add-the-new-host', node);
+    expectHealthy(cluster);
+  },
+);
 
 /** Makes two members start as a new cluster of three, as their original configuration says to. */
 function restartEmpty(cluster: RunbookCluster): void {
@@ -150,24 +164,27 @@ function restartEmpty(cluster: RunbookCluster): void {
   cluster.apply('wait 60s');
 }
 
-test.each(withInCi('external systemd'))('%s: diverged members are found and repaired', (layout) => {
-  const cluster = new RunbookCluster(layout);
-  const [node, on] = cluster.members as [string, string];
-  writeSecretAfterBackup(cluster, 'kept');
-  restartEmpty(cluster);
-  // A real kubeadm cluster's ID comes from its first member, so only external members can rejoin.
-  if (cluster.isSystemd) {
-    const removal = 'replace-member#remove-the-member';
-    for (const place of ['check-health', 'back-up', removal, 'restore#verify-the-restore']) {
-      expect(() => cluster.follow(place, { node, on })).toThrow(/has never joined$/);
+test.each(sampled(layouts, { ci: ['external systemd'] }))(
+  '%s: diverged members are found and repaired',
+  (layout) => {
+    const cluster = new RunbookCluster(layout);
+    const [node, on] = cluster.members as [string, string];
+    writeSecretAfterBackup(cluster, 'kept');
+    restartEmpty(cluster);
+    // A real kubeadm cluster's ID comes from its first member, so only external members can rejoin.
+    if (cluster.isSystemd) {
+      const removal = 'replace-member#remove-the-member';
+      for (const place of ['check-health', 'back-up', removal, 'restore#verify-the-restore']) {
+        expect(() => cluster.follow(place, { node, on })).toThrow(/has never joined$/);
+      }
+      cluster.follow('roll-back#back-start-etcd', { on: node });
+      cluster.apply('wait 20s');
+      expect(() => cluster.follow('check-health')).toThrow('future revision');
+      expect(() => cluster.follow('back-up', { on })).toThrow('future revision');
     }
-    cluster.follow('roll-back#back-start-etcd', { on: node });
-    cluster.apply('wait 20s');
-    expect(() => cluster.follow('check-health')).toThrow('future revision');
-    expect(() => cluster.follow('back-up', { on })).toThrow('future revision');
-  }
 
-  cluster.follow('recover-diverged', { values: { SKIP_HASH_CHECK: String(!cluster.isSystemd) } });
-  expectSecret(cluster, 'kept');
-  expectHealthy(cluster);
-});
+    cluster.follow('recover-diverged', { values: { SKIP_HASH_CHECK: String(!cluster.isSystemd) } });
+    expectSecret(cluster, 'kept');
+    expectHealthy(cluster);
+  },
+);

@@ -6,7 +6,7 @@ import { unjudgedOf } from '../../../labs/designer/report/text.ts';
 import type { Drill } from '../../../labs/designer/results.ts';
 import { explorationOf, verdictsOf } from '../../../labs/designer/survival.ts';
 import { formatWorkload } from '../../../labs/designer/workloads.ts';
-import { sample } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 import { parseDesign } from '../../real/placements/case.ts';
 import { explore } from './explore.ts';
 
@@ -21,7 +21,6 @@ interface Install {
 const folder = new URL('cases/', import.meta.url);
 const read = (file: string): string => readFileSync(new URL(file, folder), 'utf8');
 const all = readdirSync(folder).flatMap((file) => /^(.*)\.yaml$/.exec(file)?.[1] ?? []);
-const IN_CI = ['preemption', 'shared-selector'];
 
 /** Everything that went wrong in an install, worked out without the drill's code. */
 function listRealProblems(design: Design, { after, pods }: Install): string[] {
@@ -65,7 +64,7 @@ function listPredictions(drill: Drill): string[] {
   ];
 }
 
-const chosen = sample('real placements', all, (name) => IN_CI.includes(name));
+const chosen = sampled(all, { ci: ['preemption', 'shared-selector'], deep: 18 });
 
 test.for(chosen)('%s gets no false all-clear', (name) => {
   const text = read(`${name}.yaml`);

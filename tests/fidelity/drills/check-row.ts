@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../labs/cluster/kernel/index.ts';
-import { isDeep, sample } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 import { compare, compareKinds } from './comparison.ts';
 import { drill } from './drill.ts';
 import { measures, summarize, type SummariesByProbe } from './measures.ts';
@@ -28,7 +28,7 @@ export interface DrillFacts {
 
 /** A few seeds check the invariants. Comparing distributions takes this many. */
 const DISTRIBUTION_SEEDS = 200;
-const comparedRows = sample('failover distributions', findRows(undefined), () => false);
+const comparedRows = sampled(findRows(undefined), { deep: 1 });
 /** A cluster counts as working if no request fails in this period before the repair. */
 const QUIET_S = 5;
 /** The most that the probes' own delay adds to a failed request's duration. */
@@ -38,7 +38,6 @@ export function testDrillRow(name: string, facts: DrillFacts): void {
   const row = findRows(name)[0]!;
   const recordings = recordingsOf(row);
   const isCompared = comparedRows.includes(row);
-  if (isDeep && !isCompared) return;
   const seeds = isCompared ? DISTRIBUTION_SEEDS : 2;
   test(`the drill "${row.name}" behaves as recorded, over ${seeds} seeds`, () => {
     const drills = drillAll(row, recordings[0]!.windowUs, seeds);

@@ -1,12 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { askedFor, divide } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 import { knownDifferences } from './known-differences.ts';
 import { RECORDINGS, type Recording } from './recording.ts';
 import { replay } from './replay.ts';
 
 const names = readdirSync(RECORDINGS).map((file) => file.replace(/\.json$/, ''));
-const chosen = divide(names, (name, at) => at % 2 === 0 || askedFor.includes(name));
+const chosen = sampled(names, { ci: (_, at) => at % 2 === 0 });
 
 test.each(chosen)('%s has a real cluster’s outcomes, errors and durations', (name) => {
   const recording = JSON.parse(readFileSync(`${RECORDINGS}/${name}.json`, 'utf8')) as Recording;

@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { defaultSettings, generations } from '../../../labs/cluster/kernel/index.ts';
 import { startingCluster } from '../../../labs/host/records/index.ts';
 import { generationOf } from '../../../labs/topology/generations.ts';
-import { sample } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 import { DATA, flagSamples, STEP_FLAGS, type Flag } from './flag-samples.ts';
 import { observeOutcome } from './outcome.ts';
 import { readJson, type Sample } from './sample-files.ts';
@@ -25,7 +25,7 @@ it('every flag names its sample', () => {
 });
 
 const flags = Object.keys(flagSamples) as Flag[];
-const replayed = sample('saved labs without their flag', flags, () => false);
+const replayed = sampled(flags);
 
 describe.each(flags)('the sample for %s', (flag) => {
   it('has its command, on a generation with the old behaviour', async () => {

@@ -1,17 +1,14 @@
 import { existsSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { Session } from '../../../labs/host/session.ts';
-import { isDeep } from '../../depth.ts';
 import { isSelected } from '../../lessons/selected-lessons.ts';
-import { onDisturbedEngine } from './disturbed-engine.ts';
 import { observeOutcome, type Outcome } from './outcome.ts';
 import { companionOf, readJson, type Sample } from './sample-files.ts';
-import { disturbedSamples, frozenSamples, sampleFiles } from './sample-sets.ts';
+import { sampleFiles } from './sample-sets.ts';
 import {
   needsMigration,
   readSavedLab,
   replaySavedLab,
-  runMigration,
   withMigration,
   type MigrationOutput,
   type SavedLab,
@@ -36,11 +33,12 @@ interface Expected extends Sample {
   readonly race: string | undefined;
 }
 
-/**
- * Declares a test for each sample, or with `QUORATE_LAB`, for those of the named labs.
- * @param drawn the samples that get every check in the deep set
- */
-export function testSamples(names: readonly string[], drawn = names): void {
+export function labOfSample(name: string): string {
+  return readJson<Sample>(sampleFiles.get(name)!).lesson;
+}
+
+/** Declares a test for each sample, or with `QUORATE_LAB`, for those of the named labs. */
+export function testSamples(names: readonly string[]): void {
   it('each of these samples has an outcome', () => {
     const outcomes = names.map((name) => companionOf(sampleFiles.get(name)!, 'outcomes'));
     const missing = outcomes.filter((file) => !existsSync(file));
@@ -48,14 +46,13 @@ export function testSamples(names: readonly string[], drawn = names): void {
   });
 
   for (const name of names) {
-    if (!isSelected(readJson<Sample>(sampleFiles.get(name)!).lesson)) continue;
-    it(`the saved lab ${name} is fully restored`, () =>
-      expectSampleOpens(name, isDeep && drawn.includes(name)));
+    if (!isSelected(labOfSample(name))) continue;
+    it(`the saved lab ${name} is fully restored`, () => expectSampleOpens(name));
   }
 }
 
-/** Opens a sample on the current simulator, and then with changed timing. */
-async function expectSampleOpens(name: string, isThorough: boolean): Promise<void> {
+/** Uses the frozen build's stored output, which other-engines.full.test.ts checks. */
+export async function expectSampleOpens(name: string): Promise<void> {
   const file = sampleFiles.get(name)!;
   const outcome = readJson<Outcome>(companionOf(file, 'outcomes'));
   const expected = { ...readJson<Sample>(file), outcome, race: RACES[name] };
@@ -63,22 +60,12 @@ async function expectSampleOpens(name: string, isThorough: boolean): Promise<voi
   const steps = saved.lab.words.steps.map(({ id }) => id);
   expect(steps, 'The reader’s passed steps').toEqual(expect.arrayContaining([...saved.passed]));
   if (needsMigration(saved)) {
-    const stored = readJson<MigrationOutput>(companionOf(file, 'migrations'));
-    if (isThorough || frozenSamples.includes(name)) {
-      expect(await runMigration(saved), 'The frozen build’s output').toEqual(stored);
-    }
-    saved = withMigration(saved, stored);
+    saved = withMigration(saved, readJson<MigrationOutput>(companionOf(file, 'migrations')));
   }
-  await expectRestored(expected, saved, 'today’s engine');
-  const variants = isThorough ? ['a', 'b', 'c'] : (disturbedSamples[name] ?? []);
-  for (const variant of variants) {
-    await onDisturbedEngine(variant, () =>
-      expectRestored(expected, saved, `disturbed engine ${variant}`),
-    );
-  }
+  await expectRestored(expected, saved);
 }
 
-async function expectRestored(sample: Expected, saved: SavedLab, engine: string): Promise<void> {
+async function expectRestored(sample: Expected, saved: SavedLab): Promise<void> {
   const { report, session } = await replaySavedLab(saved);
   const outcome = observeOutcome(session);
   const answers = sample.answers.map(({ ask }) => ({ ask, answer: askLab(session, ask) }));
@@ -90,12 +77,12 @@ async function expectRestored(sample: Expected, saved: SavedLab, engine: string)
     ({ line, code }, at) => line === sample.race && code !== sample.commands[at]!.code,
   );
   const expected = sample.commands.map((one) => (one.line === raced?.line ? raced : one));
-  expect(commands, engine).toEqual(expected);
-  expect(outcome, engine).toEqual(sample.outcome);
-  expect(answers, engine).toEqual(sample.answers);
-  expect(report.divergence?.saved.line, engine).toBe(raced?.line);
-  expect(report.isUnmigrated, engine).toBeUndefined();
-  expect(session.cluster.kernel.panics, engine).toEqual([]);
+  expect(commands).toEqual(expected);
+  expect(outcome).toEqual(sample.outcome);
+  expect(answers).toEqual(sample.answers);
+  expect(report.divergence?.saved.line).toBe(raced?.line);
+  expect(report.isUnmigrated).toBeUndefined();
+  expect(session.cluster.kernel.panics).toEqual([]);
 }
 
 /**

@@ -14,8 +14,6 @@ it('has a sample of every lesson and scenario', () => {
   expect(missing, 'Run `npm run record`').toEqual([]);
 });
 
-it('has every sample in a set, and lists only samples that exist', () => {
+it('has every sample in a set', () => {
   expect([...sets.quickSamples, ...sets.fullSetSamples].sort()).toEqual(samples.toSorted());
-  const listed = [...sets.frozenSamples, ...Object.keys(sets.disturbedSamples)];
-  expect(samples).toEqual(expect.arrayContaining(listed));
 });

@@ -5,6 +5,7 @@ import { openSession } from '../../../labs/host/open-session.ts';
 import { playStep } from '../../../labs/host/steps/play-step.ts';
 import { lessons } from '../../../labs/lessons/index.ts';
 import { HOME } from '../../../src/lab/files/paths.ts';
+import { sampled } from '../../sampling.ts';
 import { ContainerProgram } from './container-program.ts';
 
 async function start({ echoesAlways = false } = {}): Promise<ContainerProgram> {
@@ -13,13 +14,14 @@ async function start({ echoesAlways = false } = {}): Promise<ContainerProgram> {
   return program;
 }
 
-/** One lab per profile, since labs with the same profile run the same code. */
-const onePerProfile = [
-  ...new Map(lessons.map((lesson) => [lesson.topology.profile, lesson])).values(),
-];
+/** Labs with the same profile run the same code, so CI replays the first of each. */
+const replayed = sampled(lessons, {
+  ci: (lesson) => lessons.find(({ words }) => words.profile === lesson.words.profile) === lesson,
+  deep: 3,
+});
 
 describe("the WebContainer host's program", () => {
-  for (const lesson of onePerProfile) {
+  for (const lesson of replayed) {
     it(`replays the solution of ${lesson.words.id} to the same trace`, async () => {
       const session = await openSession({ lesson });
       for (const { id } of lesson.words.steps) playStep(session, id);

@@ -2,7 +2,7 @@
 // cases whose name ends in `(CI)`, one for each kind of mistake.
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { askedFor, sample } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 import { inShard } from '../../shard.ts';
 import { isSelected } from '../selected-lessons.ts';
 import { checkResult, parseCases, playCase } from './task-cases.ts';
@@ -12,11 +12,11 @@ const FOLDER = 'tests/lessons/tasks/cases';
 const cases = readdirSync(FOLDER)
   .flatMap((file) => parseCases(readFileSync(`${FOLDER}/${file}`, 'utf8')))
   .filter(({ lab }) => isSelected(lab));
-const selected = sample(
-  'cases for tasks',
-  cases,
-  ({ lab, name }) => name.endsWith('(CI)') || askedFor.includes(lab),
-);
+const selected = sampled(cases, {
+  ci: ({ name }) => name.endsWith('(CI)'),
+  deep: 37,
+  name: ({ lab }) => lab,
+});
 
 test.each(inShard(selected))('$lab: $name', async (one) => {
   const result = await playCase(one);

@@ -1,11 +1,9 @@
 /*
  * Compares the strips with real requests, in three-second windows of the minute after a fault.
- * CI has six runs. The deep set runs each kind of fault on every cluster and generation, and
- * `DEEP_ALL=1` also runs every variant there.
  */
 import { expect, test } from 'vitest';
 import type { HealthLevel } from '../../../labs/observers/health/health-shape.ts';
-import { isDeep, isExhaustive, sample, seededNumber } from '../../depth.ts';
+import { freshSeed, sampled } from '../../sampling.ts';
 import { etcdLabFaults, faults, hostsOf } from './faults.ts';
 import { DEPLOY_SHOP, openHealthLab } from './health-lab.ts';
 import { apiClient, etcdClient, shopClient, type Result } from './real-requests.ts';
@@ -33,14 +31,13 @@ const GENERATIONS = [7, 6];
 const setups = GENERATIONS.flatMap((generation) =>
   ['stacked-3-2', 'external-3-3-2', 'stacked-3-2-vip'].map((cluster) => ({ cluster, generation })),
 );
-const firstSeed = isDeep ? seededNumber('strips') % 1_000 : 0;
+const firstSeed = freshSeed('strips') % 1_000;
 
 const kubernetesRuns = Object.entries(faults).flatMap(([kind, variants], row) =>
   setups.flatMap((setup, column) =>
-    variants.flatMap((fault, variant) => {
+    variants.map((fault, variant) => {
       const turn = firstSeed + column + Math.floor(column / 3);
-      if (!isExhaustive && variant !== turn % variants.length) return [];
-      const isInCi = column === CI_SETUPS[kind];
+      const isInCi = column === CI_SETUPS[kind] && variant === turn % variants.length;
       return {
         ...setup,
         name: `${kind} ${variant}`,
@@ -61,9 +58,7 @@ const etcdRuns = GENERATIONS.flatMap((generation, column) =>
     isInCi: column === 0 && at % 2 === 0,
   })),
 );
-const runs = sample('strips and real requests', [...kubernetesRuns, ...etcdRuns]).filter(
-  ({ isInCi }) => isDeep || isInCi,
-);
+const runs = sampled([...kubernetesRuns, ...etcdRuns], { ci: ({ isInCi }) => isInCi, deep: 50 });
 
 async function record({
   cluster,
@@ -130,7 +125,6 @@ test('both strips agree with real requests, and never say up when all of them fa
     const report = [`${strip}: ${wrong.length} of ${own.length} windows disagree`, ...wrong].join(
       '\n',
     );
-    if (isDeep) process.stdout.write(`${report}\n`);
     expect.soft(1 - wrong.length / own.length, report).toBeGreaterThanOrEqual(AGREEMENT_MIN);
     expect.soft(outages.length).toBeGreaterThan(0);
     expect

@@ -1,7 +1,7 @@
 /* A failed request is explained from what its client noted, and “healthy” needs evidence. */
 import { expect, test } from 'vitest';
 import { formatWhy, parseWhyQuery } from '../../../labs/host/reporter/why-text.ts';
-import { divide } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 
 /** A line to run, or a subject with what its chain says and every cause that it names. */
@@ -142,7 +142,7 @@ const stories = [
   { name: 'one external etcd member', lab: 'external-3-3-2', steps: ONE_EXTERNAL_MEMBER },
 ];
 
-test.each(divide(stories, ({ lab }) => !lab.startsWith('external')))('$name', (story) => {
+test.each(sampled(stories, { ci: ({ lab }) => !lab.startsWith('external') }))('$name', (story) => {
   const lab = new LabDriver();
   lab.run(`! open playground/${story.lab}`);
   for (const step of story.steps) {

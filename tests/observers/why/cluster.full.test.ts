@@ -4,7 +4,7 @@ import { formatWhy } from '../../../labs/host/reporter/why-text.ts';
 import { observeHealth } from '../../../labs/observers/health/index.ts';
 import { observeCluster } from '../../../labs/observers/state/index.ts';
 import type { WhyAnswer } from '../../../labs/observers/why/why-shape.ts';
-import { divide } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 import { say } from '../../site/lab/narration/say.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 import { DEPLOY_SHOP } from '../health/health-lab.ts';
@@ -92,7 +92,7 @@ const STORIES: Record<string, readonly Step[]> = {
   ],
 };
 
-test.each(divide(Object.keys(STORIES), (_, at) => at < 3))('the summary agrees in %s', (name) => {
+test.each(sampled(Object.keys(STORIES), { ci: 3 }))('the summary agrees in %s', (name) => {
   const lab = new LabDriver();
   lab.run(`! open playground/${name}`);
   const read = name.startsWith('etcd') ? undefined : observeCluster(lab.cluster);

@@ -10,7 +10,7 @@ import { formatWhy } from '../../../labs/host/reporter/why-text.ts';
 import type { ComponentState } from '../../../labs/observers/state/state-shape.ts';
 import { findOutage } from '../../../labs/observers/trace/blocked.ts';
 import { isFailure } from '../../../labs/observers/why/index.ts';
-import { sample } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 import { inShard } from '../../shard.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 import { listDecoys, listScenarios, SETUP } from './random-faults.ts';
@@ -69,14 +69,12 @@ test('nothing is wrong with a new cluster, until a command in an ssh session bre
 /** The seeds above this one have repairs, deletions or another namespace. */
 const PLAIN_SEEDS = 3 * SCENARIOS;
 const HISTORIES = listHistories(new Random('')).length;
-/** With 29, a silent crash follows a decoy's rollout, and no working revision is left. */
-const CI_SEEDS = [1, 2, 29, ...[1, 2, 3].map((at) => PLAIN_SEEDS + at)];
 
-const seeds = sample(
-  'causes among decoys',
-  Array.from({ length: PLAIN_SEEDS + 2 * HISTORIES }, (_, at) => at + 1),
-  (seed) => CI_SEEDS.includes(seed),
-);
+const seeds = sampled(PLAIN_SEEDS + 2 * HISTORIES, {
+  // With 29, a silent crash follows a decoy's rollout, and no working revision is left.
+  ci: (seed) => [1, 2, 29, PLAIN_SEEDS + 1, PLAIN_SEEDS + 2, PLAIN_SEEDS + 3].includes(seed),
+  deep: 28,
+});
 
 test.each(inShard(seeds))(
   'the chain blames the faults and no decoy, with seed %i',

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { symptoms } from '../../../content/practice/symptoms/index.ts';
-import { sample } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 import { Attempt, codeFor } from '../../incidents/attempt.ts';
 import { allCauses } from '../../incidents/causes.ts';
 import { expectCauses, expectedCauses } from './expected-causes.ts';
@@ -20,10 +20,12 @@ test('every cause is listed, and at least 85% of them are found', () => {
   expect(found.length / names.length).toBeGreaterThanOrEqual(0.85);
 });
 
-const commands = sample(
-  'incident commands',
+const commands = sampled(
   causes.filter(({ incident }) => isAskedByCommand(incident.id)),
-  ({ name }) => name === 'logs-and-exec-fail/kubelet-port-blocked',
+  {
+    ci: ['incident/logs-and-exec-fail/kubelet-port-blocked'],
+    name: ({ name }) => `incident/${name}`,
+  },
 );
 
 test.each(commands)(

@@ -1,7 +1,7 @@
 /* Most faults here are repaired before the question, so that only the past can explain them. */
 import { expect, test } from 'vitest';
 import { formatWhy, parseWhyQuery } from '../../../labs/host/reporter/why-text.ts';
-import { divide } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 
 class Story extends LabDriver {
@@ -139,7 +139,7 @@ const stories = [
   ['a failure that the strip has yet to show', 'stacked-1-2', shutdown],
 ] as const;
 
-test.each(divide(stories, (_, at) => at < 2))('%s is traced to its cause', (_, cluster, tell) => {
+test.each(sampled(stories, { ci: 2 }))('%s is traced to its cause', (_, cluster, tell) => {
   const lab = new Story();
   lab.run(`! open playground/${cluster}`);
   tell(lab);

@@ -6,7 +6,7 @@ import { formatWhy } from '../../../labs/host/reporter/why-text.ts';
 import { formatTime } from '../../../labs/observers/why/finding.ts';
 import type { Rerun, Timeline } from '../../../labs/observers/why/past/timeline.ts';
 import type { WhyAnswer } from '../../../labs/observers/why/why-shape.ts';
-import { divide } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 import { recoveries } from './recoveries.ts';
 
@@ -46,7 +46,7 @@ function findFlaw({ links, outcome, summary }: WhyAnswer, faultInputs: number): 
   return texts.some((text) => WAIT.test(text)) ? undefined : 'no wait';
 }
 
-test.each(divide(recoveries, (_, at) => at === 0))('$name', ({ fault, lab: id, repair }) => {
+test.each(sampled(recoveries, { ci: 1 }))('$name', ({ fault, lab: id, repair }) => {
   const lab = new LabDriver();
   for (const line of [`! open playground/${id}`, ...fault, '! wait 70s']) lab.run(line);
   const faultInputs = lab.session.record.length;

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { formatWhy } from '../../../labs/host/reporter/why-text.ts';
 import type { WhyAnswer } from '../../../labs/observers/why/why-shape.ts';
-import { divide } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 
 const stories = readFileSync(new URL('repairs.txt', import.meta.url), 'utf8')
@@ -29,7 +29,7 @@ function check(answer: WhyAnswer, mark: string, pattern: string): void {
   expect.soft(text, formatWhy(answer).join('\n')).toMatch(expected);
 }
 
-test.each(divide(stories, ({ name }) => name.endsWith('(CI)')))('$name', ({ lines }) => {
+test.each(sampled(stories, { ci: ({ name }) => name.endsWith('(CI)') }))('$name', ({ lines }) => {
   const lab = new LabDriver();
   let answer: WhyAnswer | undefined;
   for (const line of lines) {

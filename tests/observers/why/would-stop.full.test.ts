@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { formatWhy } from '../../../labs/host/reporter/why-text.ts';
 import { playRecord } from '../../../labs/host/replay.ts';
-import { divide, isDeep, seededNumber } from '../../depth.ts';
+import { freshSeed, sampled } from '../../sampling.ts';
 import { inShard } from '../../shard.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 import { hostsOf } from '../health/faults.ts';
@@ -86,16 +86,24 @@ function followForecast(lab: LabDriver): 'stopped' | 'resumed' | 'neither' {
   return 'neither';
 }
 
-test.each(inShard(divide(SCENARIOS, (_, at) => at === 0)))(
+/** Seconds before the question, and after a host's loss. The longer let the node controller act. */
+const BRIEF_WAITS = { beforeS: 15, afterS: 12 };
+const FULL_WAITS = { beforeS: 45, afterS: 60 };
+const runs = [
+  [...SCENARIOS[0]!, BRIEF_WAITS] as const,
+  ...SCENARIOS.map((scenario) => [...scenario, FULL_WAITS] as const),
+];
+
+test.each(inShard(sampled(runs, { ci: 1 })))(
   'only the named hosts stop %s with %s',
-  async (cluster, state, listLines) => {
-    const seed = isDeep ? seededNumber(`${cluster} ${state}`) : 0;
+  async (cluster, state, listLines, { afterS, beforeS }) => {
+    const seed = freshSeed(`${cluster} ${state}`);
     const lab = open(cluster, seed);
     const { topology } = lab.cluster;
     const isEtcd = topology.profile === 'etcd';
     lab.run(isEtcd ? '! wait 5s' : `$ ${DEPLOY_SHOP}`);
     for (const line of listLines(hostsOf(topology, seed))) lab.run(line);
-    lab.run(isDeep ? '! wait 45s' : '! wait 15s');
+    lab.run(`! wait ${beforeS}s`);
     const recording = structuredClone(lab.session.recording(0));
     const answers = (isEtcd ? ['etcd'] : ['api', 'etcd', SHOP]).map((subject) =>
       lab.why({ subject }),
@@ -118,8 +126,7 @@ test.each(inShard(divide(SCENARIOS, (_, at) => at === 0)))(
       const replay = open(cluster, seed);
       await playRecord(replay.session, recording);
       replay.run(off(name));
-      // The longer wait also lets the node controller act.
-      replay.run(isDeep ? '! wait 60s' : '! wait 12s');
+      replay.run(`! wait ${afterS}s`);
       for (const { query, wouldStop } of lasting) {
         const isStopped = !works(replay, query.subject);
         expect(wouldStop!.hosts.includes(name), `${query.subject} without ${name}\n${story}`).toBe(
@@ -131,7 +138,7 @@ test.each(inShard(divide(SCENARIOS, (_, at) => at === 0)))(
   },
 );
 
-test.each(inShard(divide(['kubelets'], () => false)))('an app won’t outlast its %s', () => {
+test.each(inShard(sampled(['kubelets'])))('an app won’t outlast its %s', () => {
   const lab = open('stacked-1-2', 0);
   for (const line of [`$ ${DEPLOY_SHOP}`, '! stop worker-1 kubelet']) lab.run(line);
   expect(lab.why({ subject: SHOP }).wouldStop!.text).not.toContain(ENDING);
@@ -144,7 +151,7 @@ test.each(inShard(divide(['kubelets'], () => false)))('an app won’t outlast it
 });
 
 // With this seed, cp-2 gets worker-1's heartbeats, and only the other requests of worker-2.
-test.each(inShard(divide([3388747666], () => true)))(
+test.each(inShard([3388747666]))(
   'heartbeats have their own connection, with the seed %i',
   (seed) => {
     const lab = open('stacked-3-2', seed);
@@ -163,7 +170,7 @@ test.each(inShard(divide([3388747666], () => true)))(
 );
 
 // With this seed, cp-2 gets both workers' heartbeats, but not worker-1's other requests.
-test.each(inShard(divide([2415176661], () => true)))(
+test.each(inShard([2415176661]))(
   'a kubelet without heartbeats can keep its pods ready, with the seed %i',
   (seed) => {
     const lab = open('stacked-3-2', seed);
@@ -175,19 +182,16 @@ test.each(inShard(divide([2415176661], () => true)))(
   },
 );
 
-test.each(inShard(divide(['cp-1'], () => true)))(
-  'stale rules on %s outlast a lost node',
-  (host) => {
-    const lab = open('stacked-1-2', 0);
-    const forecast = (): string => lab.why({ subject: SHOP }).wouldStop!.text;
-    lab.run(`$ ${DEPLOY_SHOP}`);
-    expect(forecast()).toContain('until it’s marked NotReady');
-    lab.run(`$ ssh ${host} pkill -STOP -x kube-proxy`);
-    expect(forecast()).toContain('some requests would keep failing');
-  },
-);
+test.each(inShard(['cp-1']))('stale rules on %s outlast a lost node', (host) => {
+  const lab = open('stacked-1-2', 0);
+  const forecast = (): string => lab.why({ subject: SHOP }).wouldStop!.text;
+  lab.run(`$ ${DEPLOY_SHOP}`);
+  expect(forecast()).toContain('until it’s marked NotReady');
+  lab.run(`$ ssh ${host} pkill -STOP -x kube-proxy`);
+  expect(forecast()).toContain('some requests would keep failing');
+});
 
-test.each(inShard(divide(['publishNotReadyAddresses'], () => false)))(
+test.each(inShard(sampled(['publishNotReadyAddresses'])))(
   'a silent node keeps serving with %s',
   (field) => {
     const lab = open('stacked-1-2', 0);
@@ -205,7 +209,7 @@ const RECOVERIES = [
   ['none can take its pods', '$ kubectl cordon worker-1 worker-2'],
 ] as const;
 
-test.each(inShard(divide(RECOVERIES, () => false)))('a lone replica: %s', (forecast, line) => {
+test.each(inShard(sampled(RECOVERIES)))('a lone replica: %s', (forecast, line) => {
   const lab = open('stacked-1-2', 0);
   for (const one of [`$ ${DEPLOY_SHOP}`, ONE_REPLICA, line, '! wait 30s']) lab.run(one);
   const { hosts, text } = lab.why({ subject: SHOP }).wouldStop!;

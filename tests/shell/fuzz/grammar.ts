@@ -1,7 +1,7 @@
 import { runInNewContext } from 'node:vm';
 import { expect } from 'vitest';
 import { Random } from '../../../labs/cluster/kernel/index.ts';
-import { isDeep, sampleSize } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 
 /**
  * Each rule's alternatives, by rule name. `‹name›` refers to another rule. A rule's first
@@ -9,8 +9,8 @@ import { isDeep, sampleSize } from '../../depth.ts';
  */
 export type Grammar = Readonly<Record<string, readonly string[]>>;
 
-export const SEED = process.env['FUZZ_SEED'] ?? (isDeep ? String(Date.now()) : 'quick');
-const ROUNDS = sampleSize('rounds of the shell fuzzers', { ci: 1, all: 20 });
+export const SEED = process.env['FUZZ_SEED'] ?? 'quick';
+const ROUNDS = sampled(20, { ci: 1, deep: 9 }).length;
 const DEPTH = 6;
 const BATCH = 50;
 /** Vitest can't interrupt a synchronous loop, so a hang would never be reported without this. */

@@ -8,7 +8,7 @@ import { findLesson } from '../../../labs/lessons/index.ts';
 import { actionsOf } from '../../../src/lab/session/records/actions.ts';
 import { readLink } from '../../../src/lab/session/records/lab-link.ts';
 import { previewActions } from '../../../src/lab/session/records/record-actions.ts';
-import { sampleSize } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 
 const terminal = 'workstation';
 const results = [{ machine: terminal, line: 'ls', code: 0 }];
@@ -81,6 +81,6 @@ it('a link with any one value corrupted is either refused or replays safely', as
       expect(session.cluster.kernel.panics).toEqual([]);
     },
   );
-  await fc.assert(property, { numRuns: sampleSize('record formats', { ci: 300, all: 5_000 }) });
+  await fc.assert(property, { numRuns: sampled(5_000, { ci: 300, deep: 2_000 }).length });
   expect(outcomes).toEqual(new Set(['string', 'object']));
 });

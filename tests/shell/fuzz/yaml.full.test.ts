@@ -8,9 +8,9 @@ import { formatYaml } from '../../../labs/shell/kubectl/printers/yaml.ts';
 import { SEED } from './grammar.ts';
 import { generateFile } from './yaml-files.ts';
 import { generateValue } from './yaml-values.ts';
-import { sampleSize } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 
-const CASES = sampleSize('YAML mutations', { ci: 1_000, all: 20_000 });
+const CASES = sampled(20_000, { ci: 1_000, deep: 5_000 }).length;
 
 /** Kubernetes reads YAML 1.1. Empty documents are dropped, as kubectl drops them. */
 function parseWithPackage(text: string): Json[] {

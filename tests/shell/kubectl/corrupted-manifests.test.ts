@@ -4,9 +4,9 @@ import { ApiLab } from '../../cluster/apiserver/harness.ts';
 import { corruptedJson } from '../../cluster/apiserver/malformed-input.ts';
 import { validObjects } from '../../cluster/apiserver/valid-objects.ts';
 import { Workstation } from './workstation.ts';
-import { sampleSize } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 
-const INPUTS = sampleSize('corrupted manifests', { ci: 100, all: 2_000 });
+const INPUTS = sampled(2_000, { ci: 100, deep: 1_500 }).length;
 
 let workstation: Workstation;
 

@@ -1,17 +1,16 @@
 import { expect, test } from 'vitest';
-import { deepKinds } from '../../deep-kinds.ts';
-import { sampleSeeds } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 import { formatFailure } from '../failure.ts';
 import { simulate, type Outcome } from './simulation.ts';
 
 /**
  * Only one seed in ten makes a node Unknown, so the test expects that only after this many runs.
  */
-const MANY = deepKinds['control plane simulations'].minimum;
+const MANY = 50;
 
 const outcomes: Outcome[] = [];
 
-test.each(sampleSeeds('control plane simulations', { ci: 6, all: 180 }))(
+test.each(sampled(180, { ci: 4, deep: MANY }))(
   'an HA cluster holds its invariants under faults, with the seed %i',
   (seed) => {
     const outcome = simulate({ seed: String(seed) });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sampleSeeds } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 import { formatFailure, formatRerunCommand } from '../failure.ts';
 import { runAsPrinted } from '../run-as-printed.ts';
 import { simulate } from './simulation.ts';
@@ -7,7 +7,7 @@ import { simulate } from './simulation.ts';
 /** How many writes an idle cluster makes in the length of a run. */
 const QUIET_WRITES = 400;
 
-const seeds = sampleSeeds('workload simulations', { ci: 3, all: 500 });
+const seeds = sampled(500, { ci: 3, deep: 28 });
 
 test.each(seeds)('workloads reach their desired state, with the seed %i', (seed) => {
   const outcome = simulate(String(seed));

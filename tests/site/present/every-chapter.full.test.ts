@@ -15,7 +15,7 @@ import { readStep } from '../../../src/present/chapter-step.ts';
 import { LabDriver } from '../../../src/present/lab-driver.ts';
 import { offerOf } from '../../../src/present/offer.ts';
 import { Presentation, type Display } from '../../../src/present/presentation.ts';
-import { divide } from '../../depth.ts';
+import { sampled } from '../../sampling.ts';
 import { ServerHost } from '../../host/server-host.ts';
 import { closeBrowser, useNewBrowser } from '../lab/session/model/tab.ts';
 
@@ -115,7 +115,7 @@ async function present(labId: string, pages: readonly Parsed[]): Promise<void> {
   expect(headlines).toEqual(points);
 }
 
-test.each(divide(chapters, (slug) => slug === 'quorum'))(
+test.each(sampled(chapters, { ci: ['quorum'] }))(
   '/%s/ shows each point at its key moment, and never gets stuck',
   async (slug) => {
     const html = parse(readFileSync(`${dist}${slug}/index.html`, 'utf8'));

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { EPOCH_SECONDS, SECOND } from '../../../../labs/cluster/kernel/index.ts';
 import type { Session } from '../../../../labs/host/session.ts';
-import { sample } from '../../../depth.ts';
+import { sampled } from '../../../sampling.ts';
 import { shell } from '../../../observers/observed-lab.ts';
 import { run } from '../../../topology/playground-lab.ts';
 import { apiServers, apiServerViews, apply, openFloodLab, secondsOf } from './flood-lab.ts';
 
-const seeds = sample('API floods', [...'abcdef'], (seed) => seed === 'a');
+const seeds = sampled([...'abcdef'], { ci: 1, deep: 2 });
 
 /** Each lease's holder, and how many seconds ago it was renewed. */
 function readLeases(session: Session): { holders: string[]; oldestSeconds: number } {

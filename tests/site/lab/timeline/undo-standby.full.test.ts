@@ -6,7 +6,7 @@ import { words as quorum } from '../../../../labs/lessons/quorum/steps.ts';
 import { words as stacked } from '../../../../labs/lessons/stacked/steps.ts';
 import { fileClientOf } from '../../../../src/lab/files/file-client.ts';
 import { startOver } from '../../../../src/lab/timeline/start-over.ts';
-import { sampleSeeds } from '../../../depth.ts';
+import { sampled } from '../../../sampling.ts';
 import { Reader, until } from './standby-reader.ts';
 import { Storage } from './storage.ts';
 
@@ -110,10 +110,8 @@ const undos: Record<string, () => Promise<unknown>> = {
 };
 
 const cases = [
-  ...sampleSeeds('Undo with etcd', { ci: 2, all: 200 }).map((seed) => [quorum, seed] as const),
-  ...sampleSeeds('Undo with Kubernetes', { ci: 1, all: 40 }).map(
-    (seed) => [stacked, seed] as const,
-  ),
+  ...sampled(200, { ci: 1, deep: 4 }).map((seed) => [quorum, seed] as const),
+  ...sampled(40, { ci: 1, deep: 1 }).map((seed) => [stacked, seed] as const),
 ].map(([words, seed]) => ({ words, seed }));
 
 it.each(cases)(

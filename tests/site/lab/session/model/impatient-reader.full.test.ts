@@ -9,7 +9,7 @@ import { startOver } from '../../../../../src/lab/timeline/start-over.ts';
 import { readProgress } from '../../../../../src/progress/passed-steps.ts';
 import { readTicks } from '../../../../../src/progress/ticks.ts';
 import { readStoredText } from '../../../../../src/storage/stored.ts';
-import { sampleSize } from '../../../../depth.ts';
+import { sampled } from '../../../../sampling.ts';
 import {
   closeBrowser,
   importSteps,
@@ -159,5 +159,5 @@ it('ends every action once, keeps every stored run, and agrees on the ticks', as
     checkNothingVanished(reader);
     checkEachEndedOnce(reader);
   });
-  await fc.assert(property, { numRuns: sampleSize('impatient readers', { ci: 25, all: 2_000 }) });
+  await fc.assert(property, { numRuns: sampled(2_000, { ci: 25, deep: 280 }).length });
 });
