@@ -2,11 +2,14 @@ import type { findChoice } from '../../labs/lessons/playground/steps.ts';
 import {
   withProfile,
   type LessonText,
+  type Repeat,
   type TeamLessonText,
 } from '../../labs/lessons/kit/definition/steps.ts';
 
 interface StepsFile {
   readonly words: LessonText;
+  /** Only the build has this. A browser gets just the text. */
+  readonly lab?: { readonly declared?: readonly { id: string; repeats?: Repeat }[] };
   /** For a lab that offers several topologies. */
   readonly findChoice?: typeof findChoice;
   /** For a lab that has other versions, each with its own steps. */
@@ -30,6 +33,13 @@ export async function loadLessonText(lab: string): Promise<LessonText> {
   if (choice === undefined) return designs?.find(({ id }) => id === lab) ?? words;
   const { profile, takesManifests, title } = choice;
   return { ...words, id: lab, title, profile, ...(takesManifests && { takesManifests }) };
+}
+
+/** For the build: the steps of a lab that repeat one from Essentials, by id. */
+export async function loadRepeats(lab: string): Promise<Map<string, Repeat>> {
+  const file = await files[`../../labs/lessons/${lab}/steps.ts`]?.();
+  const steps = file?.lab?.declared ?? [];
+  return new Map(steps.flatMap(({ id, repeats }) => (repeats ? [[id, repeats]] : [])));
 }
 
 async function loadTeam(name = ''): Promise<TeamLessonText> {

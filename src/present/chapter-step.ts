@@ -3,7 +3,6 @@ import type { Step } from './deck.ts';
 import { canLookBack } from './key-picture.ts';
 import type { LabDriver } from './lab-driver.ts';
 import { LabStage } from './lab-stage.ts';
-import { EXTRAS } from './room-extras.ts';
 import { dropInstructions, wordForRoom } from './room-wording.ts';
 import { linesOf, nameAction } from './screens.ts';
 
@@ -17,7 +16,7 @@ const FIGURES = '.figure, .inside-figure';
 
 /** @param stepId Undefined unless the page has a step in the lab that's open. */
 export function readStep(page: HTMLElement, stepId: string | undefined, lab: LabDriver): Step {
-  const { id, steps } = lab.session.words;
+  const { steps } = lab.session.words;
   const step = steps.find((one) => one.id === stepId);
   for (const tangent of page.querySelectorAll('.q-tangent')) tangent.remove();
   // Nobody in a room can point at a name, and its markup would get in the way of rewording.
@@ -57,7 +56,7 @@ export function readStep(page: HTMLElement, stepId: string | undefined, lab: Lab
         ...task,
         text: wordForRoom(task.text),
         action: nameAction(linesOf(task)),
-        followsPrediction: EXTRAS[`${id}/${step!.id}/${task.id}`]?.followsPrediction,
+        followsPrediction: task.presenting?.followsPrediction,
       })),
     isUnguided: step?.isUnguided,
     showsOneRequest: step?.showsApiStages && (step.tasks ?? []).length > 1,

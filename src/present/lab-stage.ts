@@ -2,11 +2,11 @@
 import { findKeyTask } from '../../labs/host/protocol/key-task.ts';
 import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
 import { fillInCommand } from '../chapter/stepper/task-subjects.ts';
+import { addCustomerRequest } from '../diagram/customer-request.ts';
 import { formatFault } from '../ui/format-fault.ts';
 import { StuckError, type Outcome, type Stage } from './deck.ts';
 import type { LabDriver, Moment } from './lab-driver.ts';
 import { Pace } from './pace.ts';
-import { EXTRAS, type Extra } from './room-extras.ts';
 import {
   DELETE_POD,
   isReadOnly,
@@ -103,7 +103,8 @@ export class LabStage implements Stage {
     const task = isKey ? findKeyTask(tasks) : tasksDone - 1;
     if (!isKey) keyPicture.hide();
     session.showStep(id);
-    session.diagram.annotation.value = this.#extraOf(task).annotation;
+    const showsCustomer = tasks[task]?.presenting?.showsCustomer;
+    session.diagram.annotation.value = showsCustomer ? addCustomerRequest : undefined;
     // A question is about the whole step, and a task's ring could point at its answer.
     const subjects = (kind !== 'ask' && tasks[Math.max(0, task)]?.highlight) || highlight;
     const ring = (): void => highlighter.show(subjects, this.#podsBefore[task]);
@@ -114,15 +115,10 @@ export class LabStage implements Stage {
     root.toggleAttribute('data-diagram-hidden', isMystery);
   }
 
-  #extraOf(task: number): Extra {
-    const { id, tasks } = this.#step;
-    return EXTRAS[`${this.#lab.session.words.id}/${id}/${tasks?.[task]?.id}`] ?? {};
-  }
-
   async #play(at: number, onProgress: (outcome: Outcome) => void): Promise<Outcome> {
     const [lab, task, pace] = [this.#lab, this.#step.tasks![at]!, new Pace(this.#lab)];
     const isSecret = this.#step.suspects !== undefined && at === 0;
-    const { evidence, settleSeconds } = this.#extraOf(at);
+    const { evidence, settleSeconds } = task.presenting ?? {};
     const outcome: Outcome[number][] = [];
     const begin = (act: Outcome[number]): void =>
       onProgress([...outcome, { ...act, isRunning: true }]);

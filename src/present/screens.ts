@@ -9,7 +9,7 @@ export interface TaskOutline extends Omit<ChecklistTask, 'hint'> {
   readonly hint?: string;
   /** Names what the forward button does. */
   readonly action: string;
-  /** See `Extra`. */
+  /** See `Presenting`. */
   readonly followsPrediction?: boolean | undefined;
 }
 

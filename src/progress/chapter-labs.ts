@@ -1,6 +1,6 @@
 import type { CollectionEntry } from 'astro:content';
-import { loadLessonText } from '../curriculum/load-steps.ts';
-import { repeats } from '../curriculum/repeats.ts';
+import type { Repeat } from '../../labs/lessons/kit/definition/steps.ts';
+import { loadLessonText, loadRepeats } from '../curriculum/load-steps.ts';
 import { outlineLab, withOnlyMarked } from './lab-outline.ts';
 import type { LabOutline } from './outline.ts';
 
@@ -20,16 +20,17 @@ export async function outlineLabs({ id: slug, data, body = '' }: Page): Promise<
   const needsAll = data.lab.startsWith('essentials');
   const labs = await Promise.all([...ids].map(async (id) => outlineLab(await loadLessonText(id))));
   const marked = [...body.matchAll(STEP_MARKER)].map(([, id]) => id!);
+  const repeats = await loadRepeats(slug);
   return labs
     .map((lab) => withOnlyMarked(lab, marked))
-    .map((lab) => (lab.id === slug ? withOriginals(lab) : lab))
+    .map((lab) => (lab.id === slug ? withOriginals(lab, repeats) : lab))
     .map((lab, at) => (at > 0 && needsAll ? { ...lab, joinsFirst: true } : lab))
     .filter(({ guided, unguided }) => guided.length + unguided.length > 0);
 }
 
 /** Only for the lab's own chapter. A team's page on the same lab offers no skip. */
-function withOriginals(lab: LabOutline): LabOutline {
-  const own = repeats.filter(({ chapter }) => chapter === lab.id);
-  const originals = Object.fromEntries(own.map(({ original, step }) => [step, original]));
-  return own.length > 0 ? { ...lab, originals } : lab;
+function withOriginals(outline: LabOutline, repeats: ReadonlyMap<string, Repeat>): LabOutline {
+  if (repeats.size === 0) return outline;
+  const originals = [...repeats].map(([id, { lab, step }]) => [id, [lab, step]] as const);
+  return { ...outline, originals: Object.fromEntries(originals) };
 }

@@ -13,7 +13,7 @@ import { sampled } from '../sampling.ts';
 import { inShard } from '../shard.ts';
 import { isSelected, explainUnpassedStep } from './selected-lessons.ts';
 import { applyAction, pickDisturbances } from './disturbances.ts';
-import { essentialActions, leaveOut } from './essential-action.ts';
+import { leaveOut } from './essential-action.ts';
 import { attempt } from './your-turn.ts';
 
 const SEEDS_PER_LAB = 24;
@@ -54,9 +54,8 @@ describe.each(inShard(withSteps))('the lab $words.id', (lesson) => {
     expect(explainUnpassedStep(session, id)).toBe('');
   });
 
-  const actions = essentialActions[lesson.words.id];
-  if (actions) {
-    test('passes no step without its essential action', () => expectActionsNeeded(lesson, actions));
+  if (lesson.declared?.some(({ essentialAction }) => essentialAction !== undefined)) {
+    test('passes no step without its essential action', () => expectActionsNeeded(lesson));
   }
 
   test.each(seedsOf(lesson.words.id))(
@@ -89,10 +88,7 @@ describe.each(inShard(withSteps))('the lab $words.id', (lesson) => {
  * Attempts each step without its essential action and expects it to stay open. Then solves the step
  * to reach the next one.
  */
-async function expectActionsNeeded(
-  lesson: Lesson,
-  actions: Readonly<Record<string, string>>,
-): Promise<void> {
+async function expectActionsNeeded(lesson: Lesson): Promise<void> {
   const words = { ...lesson.words, steps: lesson.words.steps.map((step) => ({ ...step })) };
   const session = await openSession({ lesson: { ...lesson, words } });
   // A session may copy the steps again, to put in its own Kubernetes versions.
@@ -102,12 +98,15 @@ async function expectActionsNeeded(
   for (const [at, step] of steps.entries()) {
     const { id, solution } = step;
     const earlier = steps.slice(0, at).map((one) => one.id);
-    // With an empty solution, the solver stops once it has reached the starting state.
-    step.solution = [];
-    playStep(session, id);
-    attempt(session, id, leaveOut(solution, actions[id]!));
-    expect.soft(passed(), `'${id}' without '${actions[id]}'`).toEqual(earlier);
-    step.solution = solution;
+    const action = lesson.declared?.find((one) => one.id === id)?.essentialAction;
+    if (action !== undefined) {
+      // With an empty solution, the solver stops once it has reached the starting state.
+      step.solution = [];
+      playStep(session, id);
+      attempt(session, id, leaveOut(solution, action));
+      expect.soft(passed(), `'${id}' without '${action}'`).toEqual(earlier);
+      step.solution = solution;
+    }
     playStep(session, id);
     expect(explainUnpassedStep(session, id)).toBe('');
   }

@@ -1,17 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import { lessons } from '../../labs/lessons/index.ts';
-import { essentialActions, leaveOut } from './essential-action.ts';
+import { leaveOut } from './essential-action.ts';
 
 const inDepth = lessons.filter(({ words }) => !words.id.startsWith('essentials'));
 
-describe.each(inDepth)('the lab $words.id', ({ needs = {}, words: { id: lesson, steps } }) => {
+describe.each(inDepth)('the lab $words.id', ({ declared = [], needs = {}, words: { steps } }) => {
   const ids = steps.map(({ id }) => id);
 
   test('names an essential action in the solution of every step', () => {
-    const actions = essentialActions[lesson] ?? {};
-    expect(Object.keys(actions)).toEqual(ids);
     for (const { id, solution } of steps) {
-      expect(leaveOut(solution, actions[id]!), id).not.toEqual(solution);
+      const action = declared.find((step) => step.id === id)?.essentialAction ?? '';
+      const advice = `In steps.ts, set \`essentialAction\` of '${id}' to part of its solution`;
+      expect(action, advice).not.toBe('');
+      expect(leaveOut(solution, action), advice).not.toEqual(solution);
     }
   });
 

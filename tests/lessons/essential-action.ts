@@ -1,17 +1,7 @@
-import { importFromFolders } from '../../labs/lessons/kit/loading/node-files.ts';
+/* Takes a step's `essentialAction` out of its solution, for any-state.full.test.ts. */
 import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
 
 type Solution = StepText['solution'];
-
-/**
- * The action that each step is about, by lesson and step. An entry is part of a command in the
- * step's solution, or a fault as `KIND HOST`. any-state.full.test.ts leaves out whatever matches,
- * does the rest, and expects the step to stay open.
- */
-export const essentialActions = importFromFolders<Readonly<Record<string, string>>>(
-  'essential-actions.ts',
-  'essentialActions',
-);
 
 /** One command of a line: the text up to a semicolon that isn't quoted. */
 const COMMAND = /(?:'[^']*'|"(?:\\.|[^"\\])*"|[^;'"])+/g;

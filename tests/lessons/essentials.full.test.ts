@@ -14,34 +14,12 @@ const chapters = ['control-plane', 'worker-nodes', 'high-availability'].map((nam
   text: readPageSource(`essentials/${name}`),
 }));
 
-/** Output that a task's explanation refers to, keyed by `LAB/STEP/TASK`. */
-const PRINTS: Readonly<Record<string, RegExp>> = {
-  'control-plane/nodes/2': /(?=.*Running.*worker-1)(?=.*Running.*worker-2)/s,
-  'control-plane/api-server/2': /Forbidden/,
-  'control-plane/api-server/3': /is invalid/,
-  'control-plane/etcd/1': /\/registry\/pods\/default\/hello/,
-  'control-plane/etcd/3': /^(?!.*hello).*shop/s,
-  'control-plane/scheduler/3': /test +0\/1 +Pending/,
-  'control-plane/outage/2': /EOF/,
-  'control-plane/outage/3': /Hello from shop-\S+ on worker-\d/,
-  'control-plane/your-turn/2': /shop\S+ +0\/1 +Pending/,
-  'worker-nodes/kubelet/3': /hello +1\/1 +Running +1 /,
-  'worker-nodes/service/1': /80:30080/,
-  'worker-nodes/logs/3': /10250/,
-  'worker-nodes/not-ready/2': /worker-1 +NotReady/,
-  'worker-nodes/not-ready/4': /worker-1 +NotReady/,
-  'worker-nodes/eviction/2': /shop\S+ +1\/1 +Terminating.*worker-1/,
-  'worker-nodes/eviction/4': /^(?!.*worker-1).*worker-2/s,
-  'stacked/quorum/1': /(started.*){3}/s,
-  'stacked/leader-election/3': /manager +cp-[23]_/,
-};
-
 describe.each(labs.filter(({ words }) => isSelected(words.id)))('the lab $words.id', (lesson) => {
   test('ticks off each task only when it is done, and describes its result', async () => {
     const { session, sentences } = await openSentenceLog(lesson);
     const name = lesson.words.id.replace('essentials-', '');
     const ids = lesson.words.steps.map(({ id }) => id);
-    for (const [index, { id, tasks = [] }] of lesson.words.steps.entries()) {
+    for (const [index, { id, tasks }] of lesson.declared!.entries()) {
       // The solution assumes that cp-1 is the leader, whereas a reader looks for the star in the
       // diagram.
       if (id === 'leader-election') moveLeaseToCp1(session);
@@ -52,8 +30,7 @@ describe.each(labs.filter(({ words }) => isSelected(words.id)))('the lab $words.
         if (task.waitSeconds === undefined) perform(session, ['sleep 20']);
         expect(resultOf(session, id), place).toMatchObject({ state: 'current', tasksDone: at });
         const output = perform(session, solutionOf(task));
-        const expected = PRINTS[place];
-        if (expected) expect(output, place).toMatch(expected);
+        if (task.printsMatch) expect(output, place).toMatch(task.printsMatch);
         sentences.endTask(task);
       }
       const passed = session.checkSteps().filter(({ state }) => state === 'passed');

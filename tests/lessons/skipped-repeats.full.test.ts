@@ -4,9 +4,8 @@ import { SECOND } from '../../labs/cluster/kernel/index.ts';
 import { openSession } from '../../labs/host/open-session.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { playUpTo } from '../../labs/host/steps/play-step.ts';
-import { findLesson } from '../../labs/lessons/index.ts';
+import { findLesson, lessons } from '../../labs/lessons/index.ts';
 import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
-import { repeats, type Repeat } from '../../src/curriculum/repeats.ts';
 import { followText } from './chapter-reader.ts';
 import { actionsOfTask } from './chapter-text.ts';
 import { resultOf } from './essentials-tasks.ts';
@@ -34,12 +33,18 @@ function workThrough(session: Session, { id, tasks = [] }: StepText): void {
   expect(resultOf(session, id)).toMatchObject({ id, state: 'passed' });
 }
 
+const repeats = lessons.flatMap(({ declared: steps = [], words }) =>
+  steps.filter((step) => step.repeats).map(({ id }) => ({ chapter: words.id, from: id, steps })),
+);
+
 // Where a skip ends depends on how much of Essentials the reader has done.
-const skips = repeats.flatMap(({ chapter, step: from }) => {
-  const ids = findLesson(chapter)!.words.steps.map(({ id }) => id);
-  const repeatOf = (id: string): Repeat | undefined =>
-    repeats.find((one) => one.chapter === chapter && one.step === id);
-  const originalOf = (id: string): string | undefined => repeatOf(id)?.original.join();
+const skips = repeats.flatMap(({ chapter, from, steps }) => {
+  const ids = steps.map(({ id }) => id);
+  const repeatOf = (id: string) => steps.find((step) => step.id === id)!.repeats;
+  const originalOf = (id: string): string | undefined => {
+    const repeat = repeatOf(id);
+    return repeat && `${repeat.lab}/${repeat.step}`;
+  };
   return ids.slice(ids.indexOf(from) + 1).flatMap((to) => {
     const skipped = ids.slice(ids.indexOf(from), ids.indexOf(to));
     const done = skipped.map(originalOf);

@@ -64,6 +64,7 @@ export const lab = declareLab({
       title: 'Send a request without credentials',
       ...stages,
       focus: REQUEST_PATH,
+      essentialAction: 'curl',
       tasks: [
         {
           id: 'kubectl',
@@ -90,6 +91,7 @@ export const lab = declareLab({
       title: 'Send an invalid token',
       ...stages,
       focus: REQUEST_PATH,
+      essentialAction: 'Bearer',
       tasks: [
         {
           id: 'token',
@@ -119,6 +121,7 @@ export const lab = declareLab({
       ...stages,
       focus: REQUEST_PATH,
       starts: [role, binding],
+      essentialAction: 'create clusterrole ',
       tasks: [
         {
           id: 'impersonate',
@@ -168,6 +171,7 @@ export const lab = declareLab({
       ...stages,
       focus: REQUEST_PATH,
       starts: [withoutConfigMap('opening-hours')],
+      essentialAction: 'Opening_Hours',
       tasks: [
         {
           id: 'invalid',
@@ -205,6 +209,7 @@ export const lab = declareLab({
       title: 'See admission at work',
       ...stages,
       focus: REQUEST_PATH,
+      essentialAction: '-n missing',
       tasks: [
         {
           id: 'dry-run',
@@ -234,6 +239,7 @@ export const lab = declareLab({
       focus: REQUEST_PATH,
       starts: [hours, withoutConfigMap('menu')],
       needs: [],
+      essentialAction: '--watch',
       tasks: [
         {
           id: 'watch',
@@ -270,6 +276,7 @@ export const lab = declareLab({
       focus: OUTAGE,
       starts: [hours, answering],
       needs: [exists('pods/web-1')],
+      essentialAction: 'crictl stop',
       tasks: [
         {
           id: 'stop',
@@ -306,6 +313,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'etcd'],
       starts: [hours, manifestMoved('cp-1', 'kube-apiserver')],
       needs: [component('kube-apiserver', 'stopped', 'cp-1')],
+      essentialAction: 'mv /root/',
       tasks: [
         { id: 'start', ...manifestTask('start', 'kube-apiserver', 'Start the API server again.') },
         {
@@ -328,6 +336,7 @@ export const lab = declareLab({
       isUnguided: true,
       ...stages,
       starts: yourTurnStarts,
+      essentialAction: 'create role ',
       tasks: [
         {
           id: 'grant',

@@ -45,6 +45,7 @@ export const snapshot: Step = {
   title: 'Take a snapshot',
   highlight: ['cp-1/etcd'],
   focus: ['kube-apiserver', 'etcd', 'haproxy'],
+  essentialAction: 'snapshot save',
   tasks: [
     {
       id: 'create',
@@ -107,6 +108,7 @@ export const accident: Step = {
   keyView: 'etcd',
   starts: [saved, hasCustomers, withoutPod],
   needs: [needsSnapshot, briefly(exists(CONFIG_MAP)), briefly(gone(POD))],
+  essentialAction: 'delete configmap',
   tasks: [
     {
       id: 'apply',

@@ -96,6 +96,8 @@ const oneAlone: Step = {
   ...afterAccident,
   breaks: /^cp-1\/(etcd|kube-)/,
   formerGoal: sawIsolatedMember,
+  essentialAction: 'snapshot restore',
+  predictsReversal: true,
   tasks: [
     {
       id: 'stop',
@@ -147,6 +149,7 @@ const all: Step = {
   focus: ['kube-apiserver', 'etcd', 'haproxy'],
   ...afterAccident,
   breaks,
+  essentialAction: 'snapshot restore',
   tasks: [
     {
       id: 'copy',
@@ -219,6 +222,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'etcd', 'haproxy', 'kubelet', 'pods'],
       starts: [saved, outlived],
       needs: [needsRestore, condition('`worker-2` as the restore left it', isWeb2Running)],
+      essentialAction: 'curl',
       tasks: [
         {
           id: 'list',
@@ -251,6 +255,7 @@ export const lab = declareLab({
       starts: [saved, ensure(isRestored, RECOVERY)],
       needs: [needsSnapshot, needsRestore],
       breaks,
+      essentialAction: '--bump-revision',
       tasks: [
         stopAll,
         {
@@ -297,6 +302,7 @@ export const lab = declareLab({
       starts: [saved, hasCustomers, off('cp-2'), off('cp-3')],
       needs: [exists(CONFIG_MAP)],
       breaks: /^cp-\d/,
+      essentialAction: 'snapshot restore',
       tasks: [
         {
           id: 'off',

@@ -34,6 +34,7 @@ export const lab = declareLab({
       highlight: ['lb-1', 'lb-2'],
       focus: ['kube-apiserver', 'haproxy'],
       formerGoal: (view) => wasRun(view, ADDRESSES),
+      essentialAction: 'ip addr',
       tasks: [
         {
           id: 'address',
@@ -59,6 +60,7 @@ export const lab = declareLab({
       title: 'Power off the active load balancer',
       highlight: ['lb-1'],
       focus: ['kube-apiserver', 'haproxy'],
+      essentialAction: 'power-off',
       tasks: [
         {
           id: 'off',
@@ -92,6 +94,7 @@ export const lab = declareLab({
       isUnguided: true,
       highlight: ['cp-3/kube-apiserver'],
       breaks: /^(lb-|cp-3)/,
+      essentialAction: 'disabled',
       tasks: [
         {
           id: 'on',

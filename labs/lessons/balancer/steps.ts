@@ -49,6 +49,7 @@ export const lab = declareLab({
       highlight: ['kube-apiserver'],
       focus: ['kube-apiserver', 'etcd', 'haproxy'],
       starts: [withoutConfigMap('one-is-enough')],
+      essentialAction: 'kube-apiserver.yaml',
       tasks: [
         {
           id: 'stop',
@@ -81,6 +82,7 @@ export const lab = declareLab({
       highlight: ['haproxy'],
       focus: ['kube-apiserver', 'etcd', 'haproxy'],
       starts: [manifestMoved('cp-1', 'kube-apiserver'), manifestMoved('cp-2', 'kube-apiserver')],
+      essentialAction: 'mv /root/',
       tasks: [
         {
           id: 'start',
@@ -114,6 +116,7 @@ export const lab = declareLab({
       highlight: ['cp-2/kube-apiserver'],
       focus: ['kube-apiserver', 'haproxy', 'kubelet'],
       formerGoal: listedWhileFrozen,
+      essentialAction: '-STOP',
       tasks: [
         {
           id: 'freeze',
@@ -160,6 +163,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'haproxy', 'kubelet'],
       breaks: /^lb/,
       formerGoal: listedAfterSilence,
+      essentialAction: 'power-off lb',
       tasks: [
         {
           id: 'off',
@@ -197,6 +201,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'haproxy', 'kubelet', 'pods'],
       isDiagramSpoiler: true,
       starts: [answering, off('lb')],
+      essentialAction: 'sleep 360',
       tasks: [
         {
           id: 'pods',
@@ -230,6 +235,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'haproxy', 'kubelet', 'pods'],
       starts: [off('lb'), ensure(isLate, 'sleep 380')],
       needs: [condition('`lb` off for six minutes', isLate, 'power')],
+      essentialAction: 'power-on lb',
       tasks: [
         { id: 'on', ...powerTask('on', ['lb'], 'Power `lb` back on.') },
         {

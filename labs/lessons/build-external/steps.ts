@@ -33,6 +33,7 @@ const kubelets: Step = {
   title: 'Start standalone kubelets',
   focus: ['kube-apiserver', 'etcd', 'haproxy'],
   highlight: ['etcd'],
+  essentialAction: 'scp',
   tasks: [
     {
       id: 'read',
@@ -66,6 +67,7 @@ const certificates: Step = {
   focus: ['kube-apiserver', 'etcd', 'haproxy'],
   highlight: ['etcd-1'],
   starts: kubeletsStarted,
+  essentialAction: 'issue-certs.sh',
   tasks: [
     {
       id: 'ca',
@@ -123,6 +125,7 @@ const members: Step = {
     briefly(condition('standalone kubelets on the etcd hosts', hasDropIns)),
     briefly(condition('each member’s certificates', hasCertificates)),
   ],
+  essentialAction: 'etcd local',
   tasks: [
     {
       id: 'first',
@@ -175,6 +178,7 @@ const init: Step = {
   highlight: ['cp-1'],
   starts: etcdStarted,
   needs: [formed],
+  essentialAction: 'cni.yaml',
   tasks: [
     {
       id: 'try',
@@ -236,6 +240,7 @@ const join: Step = {
   highlight: ['cp-2'],
   starts: initialized,
   needs: [briefly(condition('`cp-1` ready and `kubectl` set up', isConnected))],
+  essentialAction: '--control-plane',
   tasks: [
     {
       id: 'command',
@@ -295,6 +300,7 @@ const reset: Step = {
   highlight: ['etcd-3'],
   starts: built,
   needs: [formed],
+  essentialAction: 'kubeadm reset',
   tasks: [
     {
       id: 'wipe',
@@ -338,6 +344,7 @@ const yourTurn: Step = {
     leftAlone('etcd-3'),
   ],
   needs: [briefly(condition('`etcd-3` wiped by `kubeadm reset`', wasWiped))],
+  essentialAction: 'member add',
   tasks: [
     {
       id: 'rejoin',

@@ -44,6 +44,7 @@ export const packages: Step = {
   title: 'Install the packages',
   focus: ['kube-apiserver', 'etcd', 'haproxy'],
   highlight: ['cp-1/kubelet'],
+  essentialAction: 'apt-get install',
   tasks: [
     {
       id: 'install',
@@ -82,6 +83,7 @@ export const balancer: Step = {
   title: 'Set up the load balancer',
   focus: ['kube-apiserver', 'etcd', 'haproxy'],
   highlight: ['lb'],
+  essentialAction: 'haproxy.cfg',
   tasks: [
     {
       id: 'read',
@@ -114,6 +116,7 @@ export const init: Step = {
   highlight: ['cp-1'],
   starts: starts.init,
   needs: prepared,
+  essentialAction: 'kubeadm init',
   tasks: [
     {
       id: 'key',
@@ -165,6 +168,7 @@ export const network: Step = {
   culprit: 'CNI',
   starts: starts.network,
   needs: [initialized],
+  essentialAction: 'cni.yaml',
   tasks: [
     {
       id: 'why',

@@ -41,6 +41,7 @@ const steps: readonly Step[] = [
     highlight: ['cp-2'],
     starts: starts.second,
     needs: running,
+    essentialAction: '--control-plane',
     tasks: [
       {
         id: 'command',
@@ -87,6 +88,7 @@ const steps: readonly Step[] = [
     isDiagramSpoiler: true,
     starts: starts.twoMembers,
     needs: [initialized, twoMembers],
+    essentialAction: 'poweroff',
     tasks: [
       {
         id: 'off',
@@ -136,6 +138,7 @@ const steps: readonly Step[] = [
     highlight: ['cp-3'],
     starts: starts.third,
     needs: [...running, member('cp-2')],
+    essentialAction: '--control-plane',
     tasks: [
       {
         id: 'on',
@@ -180,6 +183,7 @@ const steps: readonly Step[] = [
     highlight: ['worker-1'],
     starts: starts.worker,
     needs: running,
+    essentialAction: 'ssh worker-1 $join',
     tasks: [
       {
         id: 'join',
@@ -211,6 +215,7 @@ const steps: readonly Step[] = [
     highlight: ['cp-3'],
     starts: starts.replace,
     needs: [...running, member('cp-2'), member('cp-3')],
+    essentialAction: 'power-off',
     tasks: [
       {
         id: 'off',
@@ -263,6 +268,7 @@ const steps: readonly Step[] = [
     highlight: ['worker-2'],
     starts: starts.yourTurn,
     needs: running,
+    essentialAction: 'token delete',
     tasks: [
       {
         id: 'finish',

@@ -71,6 +71,7 @@ export const expire: Step = {
   focus: ['kube-apiserver', 'haproxy', 'pods'],
   highlight: ['kube-apiserver'],
   starts: [answering],
+  essentialAction: 'jump',
   tasks: [
     {
       id: 'jump',
@@ -116,6 +117,7 @@ export const renew: Step = {
   starts: [jumped(YEAR_DAYS), outage],
   needs: [condition('the calendar a year ahead', ({ scene }) => isNextYear(scene))],
   breaks: /^cp-\d\//,
+  essentialAction: 'certs renew',
   tasks: [
     {
       id: 'renew',
@@ -170,6 +172,7 @@ export const restart: Step = {
     ),
   ],
   breaks: /^cp-\d\//,
+  essentialAction: 'pkill',
   tasks: [
     {
       id: 'create',

@@ -39,6 +39,7 @@ export const sanConfig: Step = {
   highlight: ['lb'],
   starts: [valid],
   needs: [unexpired],
+  essentialAction: 'sed -i',
   tasks: [
     {
       id: 'by-ip',
@@ -111,6 +112,7 @@ export const san: Step = {
     checkCertificates(view) === undefined &&
     checkUploaded(view) === undefined &&
     view.programs.some((one) => one.code === 0 && onlyByIp(one) === undefined),
+  essentialAction: 'phase certs apiserver',
   tasks: [
     {
       id: 'distribute',

@@ -56,6 +56,7 @@ export const lab = declareLab({
       title: 'Find the three CAs',
       focus: ['kube-apiserver', 'etcd', 'haproxy'],
       highlight: ['cp-1'],
+      essentialAction: 'check-expiration',
       tasks: [
         {
           id: 'list',
@@ -105,6 +106,7 @@ export const lab = declareLab({
       starts: [valid, wronglySigned],
       needs: [briefly(unexpired)],
       breaks: /^cp-\d\//,
+      essentialAction: 'certs renew',
       tasks: [
         {
           id: 'script',

@@ -40,6 +40,7 @@ export const signingRequest: Step = {
   highlight: ['kube-controller-manager'],
   starts: [valid],
   needs: [unexpired],
+  essentialAction: 'certificate approve',
   tasks: [
     {
       id: 'create',
@@ -115,6 +116,7 @@ export const user: Step = {
       (view) => isIssued(view) || checkCertificate(view) === undefined,
     ),
   ],
+  essentialAction: 'create rolebinding',
   tasks: [
     {
       id: 'save',
@@ -189,6 +191,7 @@ export const revoke: Step = {
     ),
   ],
   needs: [unexpired, condition('the context `kim`', hasContext)],
+  essentialAction: 'delete csr',
   tasks: [
     {
       id: 'delete',

@@ -68,6 +68,12 @@ export const lab = declareLab({
       highlight: [MANAGER],
       focus: LOOPS,
       starts: [asSpecified(spec)],
+      essentialAction: 'kubectl delete',
+      repeats: {
+        lab: 'essentials-control-plane',
+        step: 'controllers',
+        whatIsNew: 'creating the Deployment',
+      },
       tasks: [
         {
           id: 'create',
@@ -105,6 +111,7 @@ export const lab = declareLab({
       highlight: [MANAGER],
       focus: LOOPS,
       starts: shop,
+      essentialAction: 'kubectl scale',
       tasks: [
         {
           id: 'scale',
@@ -154,6 +161,8 @@ export const lab = declareLab({
       highlight: [MANAGER],
       focus: LOOPS,
       starts: shop,
+      essentialAction: 'kubectl scale',
+      predictsReversal: true,
       tasks: [
         {
           id: 'stop',
@@ -193,6 +202,7 @@ export const lab = declareLab({
       focus: HEARTBEATS,
       keyView: 'architecture',
       starts: shop,
+      essentialAction: 'power-off',
       tasks: [
         { id: 'stop', ...manifestTask('stop', MANAGER, 'Stop the controller manager again.') },
         { id: 'off', ...powerTask('off', ['worker-1'], 'Power off `worker-1` in the diagram.') },
@@ -234,6 +244,7 @@ export const lab = declareLab({
         off('worker-1'),
         ensure(({ scene }) => secondsDown(scene, 'worker-1') >= LONG_SECONDS, 'sleep 300'),
       ],
+      essentialAction: 'mv /root/',
       tasks: [
         { id: 'start', ...manifestTask('start', MANAGER, 'Start the controller manager.') },
         {
@@ -268,6 +279,12 @@ export const lab = declareLab({
       highlight: ['Deployment/shop', 'worker-1'],
       focus: HEARTBEATS,
       starts: [...shop, off('worker-1'), ensure(isNotReady, 'sleep 60')],
+      essentialAction: 'get pods',
+      repeats: {
+        lab: 'essentials-worker-nodes',
+        step: 'eviction',
+        whatIsNew: 'reading a pod’s tolerations',
+      },
       tasks: [
         {
           id: 'toleration',
@@ -316,6 +333,7 @@ export const lab = declareLab({
         condition('every `shop` replica on a working node', (view) => !hasStrandedReplica(view)),
       ],
       breaks: /worker-1/,
+      essentialAction: 'kubectl label',
       tasks: [
         {
           id: 'quarantine',

@@ -76,6 +76,7 @@ export const lab = declareLab({
           command: 'kubectl get pods -o wide',
           marks: ['worker-1', 'worker-2'],
           isKeyMoment: true,
+          printsMatch: /(?=.*Running.*worker-1)(?=.*Running.*worker-2)/s,
           check: seePodNodes,
         },
       ],
@@ -104,6 +105,7 @@ export const lab = declareLab({
           hint: '`--as` sends the request as another user. This one is meant to fail.',
           command: 'kubectl delete pod hello --as=guest',
           marks: ['Forbidden'],
+          printsMatch: /Forbidden/,
           check: sent('delete', 'pods/hello', { status: 403 }),
         },
         {
@@ -113,6 +115,7 @@ export const lab = declareLab({
           command: 'kubectl run Hello --image=nginx',
           marks: ['is invalid'],
           isKeyMoment: true,
+          printsMatch: /is invalid/,
           check: sent('create', 'pods/Hello', { status: 422 }),
         },
       ],
@@ -133,6 +136,7 @@ export const lab = declareLab({
           hint: '`ssh cp-1` runs the rest of the line on that node. `etcdctl` is etcd’s client.',
           command: LIST_KEYS,
           marks: ['/registry/pods/default/hello'],
+          printsMatch: /\/registry\/pods\/default\/hello/,
           check: listKeys,
         },
         {
@@ -150,6 +154,7 @@ export const lab = declareLab({
           command: LIST_KEYS,
           marks: [],
           isKeyMoment: true,
+          printsMatch: /^(?!.*hello).*shop/s,
           check: listKeys,
         },
       ],
@@ -188,6 +193,7 @@ export const lab = declareLab({
           command: 'kubectl get pods -o wide',
           marks: ['Pending'],
           isKeyMoment: true,
+          printsMatch: /test +0\/1 +Pending/,
           check: seePending,
         },
         {
@@ -258,13 +264,19 @@ export const lab = declareLab({
       hides: after('kube-controller-manager'),
       starts: [hasShop],
       tasks: [
-        { id: 'stop', ...serviceTask('stop', 'cp-1', 'kube-apiserver', 'Stop `kube-apiserver`.') },
+        {
+          id: 'stop',
+          ...serviceTask('stop', 'cp-1', 'kube-apiserver', 'Stop `kube-apiserver`.'),
+          // The API server is “shutting down” until its grace period ends.
+          presenting: { settleSeconds: 25 },
+        },
         {
           id: 'list',
           text: 'Try to list the pods.',
           hint: 'Use `kubectl get`. It retries for a few seconds before it gives up.',
           command: 'kubectl get pods',
           marks: ['EOF'],
+          printsMatch: /EOF/,
           check: apiFails({ command: [GET_PODS, 'That failed too. Now try to list the pods.'] }),
         },
         {
@@ -275,6 +287,8 @@ export const lab = declareLab({
           command: CURL_SHOP,
           marks: ['Hello from shop'],
           isKeyMoment: true,
+          presenting: { showsCustomer: true },
+          printsMatch: /Hello from shop-\S+ on worker-\d/,
           check: request({ to: toNodePort('shop') }),
         },
         {
@@ -327,6 +341,7 @@ export const lab = declareLab({
           text: 'Find out how far your request got.',
           hint: 'List the pods. Were the new ones created? Did they get a node?',
           command: 'kubectl get pods -o wide',
+          printsMatch: /shop\S+ +0\/1 +Pending/,
           check: seeProgress,
         },
         {

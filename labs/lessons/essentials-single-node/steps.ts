@@ -18,6 +18,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager', 'pods'],
       hides: ['tunnel'],
       starts: [hasShop],
+      predictsReversal: true,
       tasks: [
         {
           id: 'off',
@@ -33,7 +34,11 @@ export const lab = declareLab({
           marks: ['Unable to connect to the server'],
           check: writeFails,
         },
-        { id: 'on', ...powerTask('on', ['cp-1'], 'Power `cp-1` back on.') },
+        {
+          id: 'on',
+          ...powerTask('on', ['cp-1'], 'Power `cp-1` back on.'),
+          presenting: { followsPrediction: true },
+        },
       ],
       done: 'one failed host took the whole control plane down.',
     },

@@ -98,6 +98,7 @@ export const lab = declareLab({
           command: 'ssh cp-1 etcdctl member list',
           marks: ['cp-1', 'cp-2', 'cp-3'],
           isKeyMoment: true,
+          printsMatch: /(started.*){3}/s,
           check: members,
         },
       ],
@@ -143,6 +144,7 @@ export const lab = declareLab({
           waitSeconds: 20,
           solution: ['sleep 20', GET_LEASE],
           marks: ['HOLDER', 'cp-3'],
+          printsMatch: /manager +cp-[23]_/,
           check: once(
             ({ scene }) => scene.machines.some(leads(MANAGER)),
             'The Lease hadn’t expired yet. Check it again once the star has moved.',

@@ -58,6 +58,7 @@ export const lab = declareLab({
       keyView: 'architecture',
       starts: [starts.shopAsSpecified],
       formerGoal: keys.wasShopRead,
+      essentialAction: 'create configmap',
       tasks: [
         {
           id: 'create',
@@ -96,6 +97,7 @@ export const lab = declareLab({
       highlight: ['etcd'],
       focus: STORAGE,
       starts: [starts.safeAsSpecified],
+      essentialAction: 'create secret',
       tasks: [
         {
           id: 'create',
@@ -137,6 +139,7 @@ export const lab = declareLab({
       keyView: 'apiserver',
       starts: [keyExists(keys.SHOP, CREATE_SHOP)],
       needs: [exists('configmaps/shop')],
+      essentialAction: 'etcdctl del',
       tasks: [
         {
           id: 'delete',
@@ -165,6 +168,7 @@ export const lab = declareLab({
       highlight: ['etcd'],
       focus: STORAGE,
       starts: [starts.largeDiary],
+      essentialAction: 'kubectl annotate',
       tasks: [
         {
           id: 'quota',
@@ -199,6 +203,7 @@ export const lab = declareLab({
       focus: STORAGE,
       starts: starts.full,
       needs: [quota.fullDatabase],
+      essentialAction: 'kubectl delete',
       tasks: [
         {
           id: 'disk',
@@ -238,6 +243,7 @@ export const lab = declareLab({
       focus: STORAGE,
       starts: [...starts.full, withoutConfigMap('after')],
       needs: [briefly(quota.fullDatabase)],
+      essentialAction: 'alarm disarm',
       tasks: [
         {
           id: 'compact',
@@ -285,6 +291,7 @@ export const lab = declareLab({
       highlight: ['kube-apiserver'],
       focus: STORAGE,
       starts: starts.smallQuota,
+      essentialAction: 'scp',
       tasks: [
         {
           id: 'generate',
@@ -321,6 +328,7 @@ export const lab = declareLab({
       starts: [...starts.withRoom, starts.safeExists, starts.keyInstalled],
       needs: [quota.hasRoom, ...encryption.needs],
       formerGoal: encryption.wasSeenEncrypted,
+      essentialAction: 'kubectl replace',
       tasks: [
         {
           id: 'flag',
@@ -372,6 +380,7 @@ export const lab = declareLab({
       highlight: ['etcd'],
       starts: [...starts.withRoom, starts.safeExists, ...starts.encrypted, noCopies, leaked],
       needs: [quota.hasRoom],
+      essentialAction: 'etcdctl compact',
       tasks: [
         {
           id: 'leak',

@@ -49,6 +49,7 @@ export const lab = declareLab({
       title: 'Inspect the cluster',
       highlight: ['etcd'],
       focus: ['kube-apiserver', 'etcd', 'haproxy'],
+      essentialAction: 'member list',
       tasks: [
         {
           id: 'nodes',
@@ -78,6 +79,8 @@ export const lab = declareLab({
       highlight: ['cp-1', 'cp-2'],
       focus: ['kube-apiserver', 'etcd', 'haproxy'],
       starts: [withoutConfigMap('one-is-enough')],
+      essentialAction: 'power-off cp-2',
+      repeats: { lab: 'essentials-external', step: 'external', whatIsNew: 'only the explanation' },
       tasks: [
         {
           id: 'off',
@@ -104,6 +107,7 @@ export const lab = declareLab({
       inside: 'etcd',
       starts: [off('cp-1'), off('cp-2')],
       formerGoal: listedWithoutMember,
+      essentialAction: 'power-off etcd-1',
       tasks: [
         {
           id: 'on',
@@ -162,6 +166,8 @@ export const lab = declareLab({
       starts: [off('etcd-1')],
       // Its own topic, so that it has to last while the second host is off.
       needs: [{ ...power('off', 'etcd-1'), topic: 'etcd-1' }],
+      essentialAction: 'power-off',
+      repeats: { lab: 'essentials-external', step: 'external', whatIsNew: 'etcd’s own status' },
       tasks: [
         { id: 'off', ...powerTask('off', ['etcd-2'], 'Power off `etcd-2` as well.') },
         {
@@ -197,6 +203,7 @@ export const lab = declareLab({
       needs: [condition('two etcd hosts off', ({ scene }) => countHostsOff(scene) >= 2, 'power')],
       breaks: /^etcd-\d$/,
       formerGoal: listedAndRecovered,
+      essentialAction: 'power-on etcd-2',
       tasks: [
         {
           id: 'first',
@@ -235,6 +242,7 @@ export const lab = declareLab({
       isUnguided: true,
       highlight: ['etcd-2', 'etcd-3'],
       breaks: /^etcd-[23]/,
+      essentialAction: 'member remove',
       tasks: [
         {
           id: 'shrink',

@@ -62,6 +62,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kubelet', 'pods'],
       starts: [keptIfWorking(deploymentSpec('shop', 'nginx', 3)), noUnspreadDeployment],
       formerGoal: former.listedReplicas,
+      essentialAction: 'create deployment',
       tasks: [
         {
           id: 'create',
@@ -99,6 +100,7 @@ export const lab = declareLab({
       highlight: ['Pod/crash'],
       focus: ['kube-apiserver', 'kubelet', 'pods'],
       starts: [ensure((view) => !findPod(view, 'crash'), 'kubectl delete pod crash')],
+      essentialAction: 'kubectl run',
       tasks: [
         {
           id: 'run',
@@ -142,6 +144,7 @@ export const lab = declareLab({
       starts: [keyExists('/registry/pods/default/crash', RUN_CRASH)],
       needs: [exists('pods/crash')],
       formerGoal: former.sawContainers,
+      essentialAction: 'kubectl delete pod kube-apiserver',
       tasks: [
         {
           id: 'delete-crash',
@@ -204,6 +207,12 @@ export const lab = declareLab({
       starts: [answering],
       needs: [exists('pods/web-1')],
       formerGoal: former.reachedSilentNode,
+      essentialAction: 'stop kubelet',
+      repeats: {
+        lab: 'essentials-worker-nodes',
+        step: 'not-ready',
+        whatIsNew: 'testing the node’s pod',
+      },
       tasks: [
         {
           id: 'stop',
@@ -245,6 +254,7 @@ export const lab = declareLab({
       starts: [spread, stopped('worker-1', 'kubelet')],
       needs: [condition('`shop` replicas on both workers', isSpread), kubeletStopped],
       formerGoal: former.reachedEvictedPod,
+      essentialAction: 'curl',
       tasks: [
         {
           id: 'wait',
@@ -287,6 +297,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kubelet', 'pods'],
       starts: [spread, stopped('worker-1', 'kubelet'), ensure(hasEvicted, 'sleep 380')],
       needs: [kubeletStopped, condition('that node’s pods evicted', hasEvicted, 'kubelet')],
+      essentialAction: 'start kubelet',
       tasks: [
         {
           id: 'start',
@@ -316,6 +327,7 @@ export const lab = declareLab({
       isUnguided: true,
       view: 'workloads',
       highlight: ['worker-2'],
+      essentialAction: 'scp',
       tasks: [
         {
           id: 'static-pod',

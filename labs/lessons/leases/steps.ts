@@ -33,6 +33,7 @@ export const lab = declareLab({
       title: 'Find the leader',
       highlight: ['kube-controller-manager'],
       focus: ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'haproxy'],
+      essentialAction: 'get lease',
       tasks: [
         {
           id: 'list',
@@ -64,6 +65,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kube-controller-manager', 'etcd', 'haproxy'],
       inside: 'etcd',
       starts: [leads('cp-1', 'etcd')],
+      essentialAction: 'move-leader',
       tasks: [
         {
           id: 'id',
@@ -106,6 +108,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kube-controller-manager', 'haproxy'],
       inside: 'controllers',
       starts: [leads('cp-1', 'kube-controller-manager')],
+      essentialAction: '-STOP',
       tasks: [
         {
           id: 'freeze',
@@ -140,6 +143,7 @@ export const lab = declareLab({
       // A slow reader finds that the liveness probe has already ended the freeze.
       needs: [condition('a frozen API server', (view) => findFreeze(view) !== undefined)],
       breaks: /^cp-\d\/kube-apiserver$/,
+      essentialAction: '-CONT',
       tasks: [
         {
           id: 'resume',
@@ -172,6 +176,7 @@ export const lab = declareLab({
       inside: 'controllers',
       // A shutdown stops the node's units first.
       breaks: /^cp-\d/,
+      essentialAction: 'poweroff',
       tasks: [
         {
           id: 'off',
@@ -204,6 +209,7 @@ export const lab = declareLab({
       isUnguided: true,
       highlight: ['kube-controller-manager'],
       breaks: /^cp-\d/,
+      essentialAction: 'lease-duration',
       tasks: [
         {
           id: 'on',

@@ -67,6 +67,7 @@ export const lab = declareLab({
       highlight: ['Pod/shop'],
       focus: ['kube-apiserver', 'kubelet', 'pods'],
       starts: [absent('shop'), absent('catalog')],
+      essentialAction: 'kubectl apply',
       tasks: [
         {
           id: 'apply',
@@ -117,6 +118,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kubelet', 'pods'],
       starts: [absent('catalog'), blocked],
       needs: [shopBlocked],
+      essentialAction: 'kubectl apply',
       tasks: [
         {
           id: 'logs',
@@ -154,6 +156,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kubelet', 'pods'],
       starts: [...serving('catalog'), ...serving('shop')],
       needs: [shopReady, exists('services/shop'), exists('pods/catalog')],
+      essentialAction: 'html/index.html',
       tasks: [
         {
           id: 'move',
@@ -192,6 +195,7 @@ export const lab = declareLab({
       highlight: ['Pod/db'],
       focus: ['kube-apiserver', 'kubelet', 'pods'],
       starts: [absent('db')],
+      essentialAction: '--previous',
       tasks: [
         {
           id: 'run',
@@ -237,6 +241,7 @@ export const lab = declareLab({
       view: 'kubelet',
       highlight: ['Pod/db'],
       focus: ['kube-apiserver', 'kubelet', 'pods'],
+      essentialAction: 'db-startup.yaml',
       tasks: [
         {
           id: 'replace',
@@ -278,6 +283,7 @@ export const lab = declareLab({
       highlight: ['Deployment/report'],
       focus: ['kube-apiserver', 'kubelet', 'pods'],
       starts: [withoutDeployment('report')],
+      essentialAction: 'set resources',
       tasks: [
         {
           id: 'apply',
@@ -318,6 +324,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kubelet', 'pods'],
       starts: [...serving('catalog'), ...serving('shop', isRunning), withoutPage],
       needs: [shopRunning, exists('services/shop')],
+      essentialAction: 'kubectl delete',
       tasks: [
         {
           id: 'ready',
@@ -337,6 +344,7 @@ export const lab = declareLab({
           prints: 'terminating: true',
           marks: ['ready: false', 'serving: true'],
           isKeyMoment: true,
+          presenting: { followsPrediction: true },
           check: [shopDeleted, seeTerminating],
         },
         {
@@ -360,6 +368,8 @@ export const lab = declareLab({
       highlight: ['kubelet'],
       focus: ['kube-apiserver', 'kubelet', 'pods'],
       starts: [absent('sleeper')],
+      essentialAction: 'kubectl delete',
+      predictsReversal: true,
       tasks: [
         {
           id: 'run',

@@ -16,6 +16,7 @@ export const yourTurn: Step = {
   inside: 'kubelet',
   highlight: ['Deployment/site'],
   starts: [withoutDeployment('site')],
+  essentialAction: '-- rm',
   tasks: [
     {
       id: 'generate',

@@ -56,6 +56,7 @@ export const lab = declareLab({
       highlight: ['Service/shop', 'Service/kube-dns'],
       focus: ['kube-apiserver', 'kube-proxy', 'pods'],
       starts: [deployment, shopService, tools].map(asSpecified),
+      essentialAction: 'kubectl expose',
       tasks: [
         {
           id: 'create',
@@ -100,6 +101,7 @@ export const lab = declareLab({
       highlight: ['Service/kube-dns'],
       focus: ['kube-apiserver', 'kube-proxy', 'pods'],
       starts: shop,
+      essentialAction: 'nslookup',
       tasks: [
         {
           id: 'curl',
@@ -144,6 +146,7 @@ export const lab = declareLab({
       view: 'network',
       highlight: ['Service/kube-dns'],
       focus: ['kube-apiserver', 'kube-proxy', 'pods'],
+      essentialAction: 'configmap coredns',
       tasks: [
         {
           id: 'edit',
@@ -172,6 +175,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kube-proxy', 'pods'],
       starts: [...shop, logging],
       needs: [hasTools, condition('the CoreDNS query log turned on', dns.isLogging)],
+      essentialAction: 'wget',
       tasks: [
         {
           id: 'fetch',
@@ -207,6 +211,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kube-proxy', 'pods'],
       starts: shop,
       breaks: /kube-proxy/,
+      essentialAction: 'kubectl delete',
       tasks: [
         {
           id: 'freeze',
@@ -244,6 +249,7 @@ export const lab = declareLab({
       starts: [...shop, asleep],
       needs: [hasTools, hasShop, dns.toolsFrozen],
       breaks: /kube-proxy/,
+      essentialAction: '-CONT',
       tasks: [
         {
           id: 'resume',
@@ -274,6 +280,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kubelet', 'pods'],
       starts: [...shop, onBothWorkers],
       needs: [hasTools, network.shopSpread],
+      essentialAction: 'cut',
       tasks: [
         {
           id: 'partition',
@@ -325,6 +332,7 @@ export const lab = declareLab({
       starts: [...shop, onBothWorkers],
       // The node's pods are evicted after five minutes, which mustn't restart the step.
       needs: [briefly(hasTools), network.shopSpread],
+      essentialAction: 'conflist off',
       tasks: [
         {
           id: 'rename',

@@ -13,6 +13,7 @@ export const yourTurn: Step = {
   highlight: ['Service/shop'],
   starts: [...shop, ...billing],
   needs: [exists('deployments/shop'), exists('services/shop')],
+  essentialAction: 'create service',
   tasks: [
     {
       id: 'client',

@@ -76,6 +76,7 @@ export const lab = declareLab({
       title: 'Time two lists',
       ...inApiServer,
       focus: ['kube-apiserver', 'haproxy'],
+      essentialAction: 'fieldSelector',
       tasks: [
         {
           id: 'all',
@@ -107,6 +108,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'haproxy'],
       starts: starts.flood,
       formerGoal: (view) => findScrapes(view, findAgent(view)).length > 0,
+      essentialAction: 'kubectl apply',
       tasks: [
         {
           id: 'install',
@@ -150,6 +152,7 @@ export const lab = declareLab({
       starts: starts.crash,
       needs: [condition('`node-agent` flooding the API', canCrash)],
       formerGoal: hasReadStatus,
+      essentialAction: 'kubectl describe',
       tasks: [
         {
           id: 'reason',
@@ -174,6 +177,7 @@ export const lab = declareLab({
       starts: starts.audit,
       needs: [exists(DAEMON_SET)],
       formerGoal: (view) => findSearches(view).length > 0,
+      essentialAction: 'jq',
       tasks: [
         {
           id: 'collect',
@@ -212,6 +216,7 @@ export const lab = declareLab({
       ...inApiServer,
       focus: ['kube-apiserver', 'haproxy'],
       starts: starts.levels,
+      essentialAction: 'flowschemas',
       tasks: [
         {
           id: 'schemas',
@@ -245,6 +250,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'haproxy'],
       starts: starts.contain,
       needs: [exists(DAEMON_SET)],
+      essentialAction: 'kubectl apply',
       tasks: [
         {
           id: 'read',
@@ -300,6 +306,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'haproxy'],
       starts: starts.fix,
       needs: [briefly(exists(DAEMON_SET))],
+      essentialAction: 'kubectl apply',
       tasks: [
         {
           id: 'logs',
@@ -336,6 +343,7 @@ export const lab = declareLab({
       culprit: 'pod-reporter',
       ...inApiServer,
       starts: starts['your-turn'],
+      essentialAction: 'kubectl apply',
       tasks: [
         {
           id: 'install',

@@ -60,6 +60,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kube-proxy', 'pods'],
       hides: ['coredns'],
       starts: [withoutDeployment('shop'), asSpecified(shopService)],
+      essentialAction: 'kubectl expose',
       tasks: [
         {
           id: 'create',
@@ -111,6 +112,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kube-proxy', 'pods'],
       hides: ['coredns'],
       starts: shop,
+      essentialAction: 'iptables-save',
       tasks: [
         {
           id: 'addresses',
@@ -156,6 +158,12 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kube-proxy', 'pods'],
       isDiagramSpoiler: true,
       starts: [...shop, caughtUp],
+      essentialAction: '-STOP',
+      repeats: {
+        lab: 'essentials-worker-nodes',
+        step: 'kube-proxy',
+        whatIsNew: 'using the cluster IP',
+      },
       tasks: [
         {
           id: 'freeze',
@@ -190,6 +198,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kube-proxy', 'pods'],
       hides: ['coredns'],
       starts: [...shop, asleep],
+      essentialAction: 'kubectl delete',
       tasks: [
         {
           id: 'delete',
@@ -234,6 +243,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kube-proxy', 'pods'],
       keyView: 'network',
       starts: [...shop, asleep],
+      essentialAction: '-CONT',
       tasks: [
         {
           id: 'resume',
@@ -266,6 +276,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kube-proxy', 'pods'],
       hides: ['coredns'],
       starts: [...shop, withoutPublic],
+      essentialAction: 'kubectl expose',
       tasks: [
         {
           id: 'expose',
@@ -308,6 +319,7 @@ export const lab = declareLab({
       view: 'network',
       highlight: ['Service/shop'],
       starts: [asSpecified(deployment), asSpecified(canary), ...shop],
+      essentialAction: 'kubectl run',
       tasks: [
         {
           id: 'canary',

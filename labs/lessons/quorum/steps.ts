@@ -49,6 +49,7 @@ export const lab = declareLab({
       title: 'Find the leader',
       breaks: ANY_MEMBER,
       formerGoal: (view) => wasRun(view, STATUS),
+      essentialAction: 'endpoint status',
       tasks: [
         {
           id: 'status',
@@ -67,6 +68,7 @@ export const lab = declareLab({
       title: 'Write a value',
       keyView: 'etcd',
       inside: 'etcd',
+      essentialAction: 'etcdctl put',
       tasks: [
         {
           id: 'put',
@@ -85,6 +87,7 @@ export const lab = declareLab({
       title: 'Stop one member and write',
       inside: 'etcd',
       isDiagramSpoiler: true,
+      essentialAction: 'stop etcd',
       tasks: [
         {
           id: 'stop',
@@ -112,6 +115,7 @@ export const lab = declareLab({
       starts: [stopped('etcd-2', 'etcd')],
       // Its own topic, so that it has to last while the second member is stopped.
       needs: [{ ...memberStopped('etcd-2'), topic: 'etcd-2' }],
+      essentialAction: 'stop etcd',
       tasks: [
         {
           id: 'stop',
@@ -139,6 +143,7 @@ export const lab = declareLab({
       starts: twoStopped,
       needs: [twoDown],
       breaks: ANY_MEMBER,
+      essentialAction: '--consistency',
       tasks: [
         {
           id: 'read',
@@ -171,6 +176,7 @@ export const lab = declareLab({
       starts: twoStopped,
       needs: [twoDown],
       breaks: ANY_MEMBER,
+      essentialAction: 'start etcd',
       tasks: [
         {
           id: 'start',
@@ -211,6 +217,7 @@ export const lab = declareLab({
       // The reader may have started both members in the previous step.
       needs: [],
       breaks: ANY_MEMBER,
+      essentialAction: 'ssh etcd-1 etcdctl put',
       tasks: [
         {
           id: 'start',
@@ -258,6 +265,7 @@ export const lab = declareLab({
       title: 'Rig an election',
       isUnguided: true,
       breaks: ANY_MEMBER,
+      essentialAction: 'etcdctl put',
       tasks: [
         {
           id: 'rig',

@@ -50,6 +50,7 @@ export const lab = declareLab({
       highlight: ['Deployment/shop'],
       focus: CONTROLLERS,
       starts: [starts.schedulable, asSpecified(deploymentSpec('shop', 'nginx:1.27', 4))],
+      essentialAction: 'set image',
       tasks: [
         {
           id: 'create',
@@ -89,6 +90,7 @@ export const lab = declareLab({
       focus: CONTROLLERS,
       starts: healthy,
       needs: [shop],
+      essentialAction: 'set image',
       tasks: [
         {
           id: 'set-image',
@@ -127,6 +129,7 @@ export const lab = declareLab({
       focus: CONTROLLERS,
       starts: [starts.schedulable, starts.badRelease],
       needs: [shop, updates.stuckRollout],
+      essentialAction: 'rollout undo',
       tasks: [
         {
           id: 'undo',
@@ -159,6 +162,7 @@ export const lab = declareLab({
       focus: CONTROLLERS,
       starts: [...healthy, starts.onBothWorkers, starts.noBudget],
       needs: [shop, briefly(condition('one of its pods on `worker-1`', drain.hasPodToEvict))],
+      essentialAction: 'create pdb',
       tasks: [
         {
           id: 'create',
@@ -206,6 +210,7 @@ export const lab = declareLab({
         condition('`worker-2` open to pods', drain.hasSpareNode),
       ],
       formerGoal: drain.wasDrainedWithinBudget,
+      essentialAction: 'patch pdb',
       tasks: [
         {
           id: 'relax',
@@ -254,6 +259,7 @@ export const lab = declareLab({
       focus: CONTROLLERS,
       starts: healthy,
       needs: [briefly(shop)],
+      essentialAction: '--cascade',
       tasks: [
         {
           id: 'delete',
@@ -285,6 +291,7 @@ export const lab = declareLab({
       focus: CONTROLLERS,
       starts: [starts.schedulable, starts.orphaned],
       needs: [deletion.orphansToKeep],
+      essentialAction: 'create deployment',
       tasks: [
         {
           id: 'create',
@@ -325,6 +332,8 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'etcd', 'kube-controller-manager'],
       keyView: 'apiserver',
       starts: [starts.released],
+      essentialAction: ':null',
+      predictsReversal: true,
       tasks: [
         {
           id: 'create',
@@ -373,6 +382,7 @@ export const lab = declareLab({
       isUnguided: true,
       highlight: ['kube-controller-manager'],
       starts: [keyExists(deletion.STAGING, starts.CREATE_STAGING.join('; '))],
+      essentialAction: 'kubectl patch',
       tasks: [
         {
           id: 'delete',

@@ -56,6 +56,7 @@ export const lab = declareLab({
       title: 'List a node’s containers',
       highlight: ['worker-1/containerd'],
       focus: ['kube-apiserver', 'kubelet', 'containerd', 'pods'],
+      essentialAction: 'crictl ps',
       tasks: [
         {
           id: 'docker',
@@ -94,6 +95,7 @@ export const lab = declareLab({
       title: 'Misspell an API server flag',
       highlight: ['kube-apiserver', 'cp-1/kubelet'],
       focus: ['kube-apiserver', 'haproxy', 'pods'],
+      essentialAction: 'sed -i',
       tasks: [
         {
           id: 'typo',
@@ -132,6 +134,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'haproxy', 'pods'],
       starts: [misspelled],
       needs: [typo],
+      essentialAction: 'crictl logs',
       tasks: [
         {
           id: 'kubectl',
@@ -190,6 +193,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'haproxy', 'pods'],
       starts: [misspelled, untilDown],
       needs: [outage],
+      essentialAction: 'sed -i',
       tasks: [
         {
           id: 'correct',
@@ -223,6 +227,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kubelet', 'containerd', 'pods'],
       starts: [answering],
       needs: [exists('pods/web-1')],
+      essentialAction: 'crictl stop',
       tasks: [
         {
           id: 'stop',
@@ -252,6 +257,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kubelet', 'containerd', 'pods'],
       starts: [answering],
       needs: [exists('pods/web-1')],
+      essentialAction: 'stop containerd',
       tasks: [
         {
           id: 'stop',
@@ -299,6 +305,7 @@ export const lab = declareLab({
       isUnguided: true,
       highlight: ['cp-1'],
       starts: [badQuota],
+      essentialAction: '4000000000',
       tasks: [
         {
           id: 'edit',

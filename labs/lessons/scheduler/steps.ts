@@ -65,6 +65,7 @@ export const lab = declareLab({
         asSpecified(podSpec('first', 'nginx')),
         ensure((view) => !findPod(view, 'first'), 'kubectl delete pod first'),
       ],
+      essentialAction: 'kubectl run',
       tasks: [
         {
           id: 'create',
@@ -96,6 +97,12 @@ export const lab = declareLab({
         asSpecified(podSpec('lonely', 'nginx')),
         ensure((view) => !findPod(view, 'lonely')?.spec.nodeName, 'kubectl delete pod lonely'),
       ],
+      essentialAction: 'kube-scheduler.yaml',
+      repeats: {
+        lab: 'essentials-control-plane',
+        step: 'scheduler',
+        whatIsNew: 'checking for events',
+      },
       tasks: [
         {
           id: 'stop',
@@ -133,6 +140,7 @@ export const lab = declareLab({
       starts: [asSpecified(placedSpec), ...noScheduler],
       needs: [stopped],
       formerGoal: alone.wasPlacedAndListed,
+      essentialAction: 'nodeName',
       tasks: [
         {
           id: 'create',
@@ -164,6 +172,7 @@ export const lab = declareLab({
       starts: [asSpecified(pickySpec), ...noScheduler],
       needs: [stopped],
       formerGoal: selector.wasLabeledAndListed,
+      essentialAction: 'kubectl label',
       tasks: [
         {
           id: 'start',
@@ -211,6 +220,7 @@ export const lab = declareLab({
       keyView: 'workloads',
       starts: [asSpecified(deploymentSpec('big', 'nginx', 5))],
       formerGoal: cpu.wasFilledAndListed,
+      essentialAction: 'set resources',
       tasks: [
         {
           id: 'create',
@@ -250,6 +260,7 @@ export const lab = declareLab({
       focus: SCHEDULING,
       starts: cpu.fitStarts,
       needs: [cpu.tooBig],
+      essentialAction: 'kubectl delete',
       tasks: [
         {
           id: 'lower',
@@ -295,6 +306,8 @@ export const lab = declareLab({
         ...cordon.starts,
       ],
       formerGoal: cordon.wasSeenCrowded,
+      essentialAction: 'create deployment',
+      predictsReversal: true,
       tasks: [
         {
           id: 'cordon',
@@ -346,6 +359,7 @@ export const lab = declareLab({
       view: 'scheduler',
       highlight: ['cp-1'],
       starts: yourTurnStarts,
+      essentialAction: 'kubectl patch',
       tasks: [
         {
           id: 'generate',

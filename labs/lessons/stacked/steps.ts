@@ -64,6 +64,7 @@ export const lab = declareLab({
       title: 'Inspect the cluster',
       highlight: ['kube-apiserver', 'etcd'],
       focus: ['kube-apiserver', 'etcd', 'haproxy'],
+      essentialAction: 'get pods',
       tasks: [
         {
           id: 'nodes',
@@ -99,6 +100,7 @@ export const lab = declareLab({
       highlight: ['cp-2/etcd'],
       focus: ['kube-apiserver', 'etcd', 'haproxy', 'kubelet'],
       formerGoal: listedWithoutMember,
+      essentialAction: 'etcd.yaml',
       tasks: [
         {
           id: 'stop',
@@ -131,6 +133,7 @@ export const lab = declareLab({
       inside: 'etcd',
       starts: [manifestMoved('cp-2', 'etcd')],
       formerGoal: listedWithMemberBack,
+      essentialAction: 'etcd.yaml',
       tasks: [
         {
           id: 'start',
@@ -166,6 +169,7 @@ export const lab = declareLab({
       highlight: ['cp-1/kube-apiserver'],
       focus: ['kube-apiserver', 'etcd', 'haproxy'],
       formerGoal: listedWithoutServer,
+      essentialAction: 'manifests/kube-apiserver.yaml',
       tasks: [
         {
           id: 'stop',
@@ -209,6 +213,8 @@ export const lab = declareLab({
         manifestMoved('cp-1', 'kube-apiserver'),
       ],
       formerGoal: listedWithOneOff,
+      essentialAction: 'power-off',
+      repeats: { lab: 'essentials-stacked', step: 'stacked', whatIsNew: 'why you run three nodes' },
       tasks: [
         {
           id: 'start',
@@ -246,6 +252,8 @@ export const lab = declareLab({
       needs: [{ ...power('off', 'cp-3'), topic: 'cp-3' }],
       breaks: /kube-apiserver$/,
       formerGoal: failedWithTwoOff,
+      essentialAction: 'power-off',
+      repeats: { lab: 'essentials-stacked', step: 'stacked', whatIsNew: 'etcd’s own status' },
       tasks: [
         { id: 'off', ...powerTask('off', ['cp-2'], 'Power off `cp-2` as well.') },
         {
@@ -301,6 +309,7 @@ export const lab = declareLab({
       ],
       breaks: /^cp-\d$/,
       formerGoal: listedWithBothBack,
+      essentialAction: 'power-on cp-3',
       tasks: [
         {
           id: 'first',
@@ -340,6 +349,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'etcd', 'haproxy'],
       starts: [noFourthVoter, noWrongPeer],
       breaks: /^cp-3/,
+      essentialAction: 'member remove',
       tasks: [
         {
           id: 'delete',

@@ -19,6 +19,7 @@ export const yourTurn: Step = {
   starts: [noFourthVoter, off('cp-3')],
   needs: [],
   breaks: /^cp-3/,
+  essentialAction: 'rm -rf',
   tasks: [
     {
       id: 'rejoin',

@@ -44,6 +44,7 @@ export const lab = declareLab({
       starts: starts.onWorker1('db-0', 'db-1'),
       needs: [exists('statefulsets/db'), failure.dbOnWorker1],
       breaks: /worker-1/,
+      essentialAction: 'stop kubelet',
       tasks: [
         {
           id: 'uncordon',
@@ -92,6 +93,7 @@ export const lab = declareLab({
       starts: starts.evicted('db-0'),
       needs: [failure.nodeSilent, failure.terminating('db-0')],
       breaks: /worker-1/,
+      essentialAction: '--force',
       tasks: [
         {
           id: 'delete',
@@ -138,6 +140,7 @@ export const lab = declareLab({
       starts: starts.evicted('db-1'),
       needs: [failure.terminating('db-1')],
       breaks: /worker-1/,
+      essentialAction: 'nodeshutdown',
       tasks: [
         {
           id: 'off',
@@ -181,6 +184,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kubelet', 'pods'],
       starts: starts.reclaim,
       needs: [reclaim.ordersSaved],
+      essentialAction: 'Retain',
       tasks: [
         {
           id: 'retain',
@@ -229,6 +233,7 @@ export const lab = declareLab({
       highlight: ['StatefulSet/db'],
       starts: starts.yourTurn,
       needs: [reclaim.ordersRetained],
+      essentialAction: 'claimRef',
       tasks: [
         {
           id: 'restore',

@@ -15,6 +15,7 @@ export const volumeSteps: readonly Step[] = [
     highlight: ['Pod/scratch'],
     focus: ['kube-apiserver', 'kubelet', 'pods'],
     starts: starts.noVolume,
+    essentialAction: 'redis-cli set',
     tasks: [
       {
         id: 'run',
@@ -64,6 +65,7 @@ export const volumeSteps: readonly Step[] = [
     highlight: ['PersistentVolumeClaim/cache-data'],
     focus: ['kube-apiserver', 'kubelet', 'pods'],
     starts: starts.working,
+    essentialAction: 'kubectl apply',
     tasks: [
       {
         id: 'delete',
@@ -108,6 +110,7 @@ export const volumeSteps: readonly Step[] = [
     highlight: ['PersistentVolumeClaim/cache-data'],
     focus: ['kube-apiserver', 'kubelet', 'pods'],
     starts: starts.claim,
+    essentialAction: 'kubectl apply',
     tasks: [
       {
         id: 'scale-down',
@@ -154,6 +157,7 @@ export const volumeSteps: readonly Step[] = [
     focus: ['kube-apiserver', 'kubelet', 'pods'],
     starts: starts.outlive,
     needs: [exists('deployments/cache'), claims.cacheRunning],
+    essentialAction: 'kubectl delete',
     tasks: [
       {
         id: 'set',
@@ -200,6 +204,7 @@ export const volumeSteps: readonly Step[] = [
     highlight: ['StatefulSet/db'],
     focus: ['kube-apiserver', 'kubelet', 'pods'],
     starts: starts.working,
+    essentialAction: 'kubectl delete',
     tasks: [
       {
         id: 'apply',

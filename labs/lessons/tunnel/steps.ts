@@ -54,6 +54,7 @@ export const lab = declareLab({
       highlight: ['Pod/web-1'],
       focus: ['kube-apiserver', 'kubelet', 'containerd', 'pods'],
       starts: [answering],
+      essentialAction: 'curl',
       tasks: [
         {
           id: 'request',
@@ -94,6 +95,7 @@ export const lab = declareLab({
       starts: [answering],
       formerGoal: (view) =>
         wasRun(view, /kubectl logs .*--v=[6-9]/) && wasRun(view, /kubectl exec /),
+      essentialAction: '-v=6',
       tasks: [
         {
           id: 'url',
@@ -121,6 +123,7 @@ export const lab = declareLab({
       highlight: ['worker-1/kubelet'],
       focus: ['kube-apiserver', 'kubelet', 'tunnel', 'pods'],
       starts: [answering],
+      essentialAction: '-A INPUT',
       tasks: [
         {
           id: 'block',
@@ -170,6 +173,7 @@ export const lab = declareLab({
       highlight: ['Service/shop'],
       focus: ['kube-apiserver', 'kubelet', 'tunnel', 'pods'],
       starts: [deployment, shopService].map(asSpecified),
+      essentialAction: 'port-forward',
       tasks: [
         {
           id: 'create',
@@ -217,6 +221,7 @@ export const lab = declareLab({
       keyView: 'architecture',
       starts: forwarding,
       needs: [exists('deployments/shop'), forward.running],
+      essentialAction: 'curl -s',
       tasks: [
         {
           id: 'requests',
@@ -250,6 +255,7 @@ export const lab = declareLab({
       starts: forwarding,
       // The request that fails also ends the forward.
       needs: [exists('deployments/shop'), briefly(forward.running)],
+      essentialAction: 'kubectl delete',
       tasks: [
         {
           id: 'delete',
@@ -277,6 +283,7 @@ export const lab = declareLab({
       highlight: ['kube-apiserver'],
       focus: ['kube-apiserver', 'kubelet', 'tunnel', 'pods'],
       starts: [answering],
+      essentialAction: 'manifests/kube-apiserver.yaml',
       tasks: [
         {
           id: 'stop',
@@ -320,6 +327,7 @@ export const lab = declareLab({
       title: 'Lock down the kubelet’s port',
       isUnguided: true,
       highlight: ['worker-1/kubelet'],
+      essentialAction: 'DROP',
       tasks: [
         {
           id: 'firewall',

@@ -37,6 +37,7 @@ const plan: Step = {
   title: 'Plan the upgrade',
   focus: ['kube-apiserver', 'haproxy', 'kubelet'],
   highlight: ['cp-1'],
+  essentialAction: 'upgrade plan',
   tasks: [
     {
       id: 'repository',
@@ -85,6 +86,7 @@ const apply: Step = {
   highlight: ['cp-1'],
   starts: planned,
   needs: [condition('the new kubeadm on `cp-1`', hasKubeadm)],
+  essentialAction: 'upgrade apply',
   tasks: [
     {
       id: 'diff',
@@ -131,6 +133,7 @@ const skew: Step = {
   highlight: ['cp-1'],
   starts: applied,
   needs: [firstUpgraded],
+  essentialAction: 'get nodes',
   tasks: [
     {
       id: 'nodes',
@@ -164,6 +167,7 @@ const otherNodes: Step = {
   highlight: ['cp-3', 'kube-proxy'],
   starts: applied,
   needs: [firstUpgraded, condition('every node on the new repository', isSwitched)],
+  essentialAction: 'cp-3 kubeadm upgrade node',
   tasks: [
     {
       id: 'kubeadm',
@@ -211,6 +215,7 @@ const kubelets: Step = {
   highlight: ['cp-1'],
   starts: controlPlaneDone,
   needs: [allUpgraded],
+  essentialAction: 'restart kubelet',
   tasks: [
     {
       id: 'drain',
@@ -273,6 +278,8 @@ const worker: Step = {
   highlight: ['worker-1', 'Deployment/shop'],
   starts: kubeletsDone,
   needs: [allUpgraded],
+  essentialAction: 'kubectl drain',
+  predictsReversal: true,
   tasks: [
     {
       id: 'kubeadm',
@@ -327,6 +334,7 @@ const yourTurn: Step = {
     ensure(({ scene }) => isAllOnLastWorker(scene), RETRY),
   ],
   needs: [allUpgraded],
+  essentialAction: 'create pdb',
   tasks: [
     {
       id: 'upgrade',

@@ -69,6 +69,7 @@ export const admissionSteps: readonly Step[] = [
     focus: ['kube-apiserver', 'pods'],
     starts: starts.validate,
     needs: [needsServer, condition('no mutating webhook', (view) => !findWebhook(view, DEFAULTS))],
+    essentialAction: 'kubectl apply',
     tasks: [
       {
         id: 'register',
@@ -107,6 +108,7 @@ export const admissionSteps: readonly Step[] = [
     isDiagramSpoiler: true,
     starts: starts.mutate,
     needs: [needsServer],
+    essentialAction: 'kubectl apply',
     tasks: [
       {
         id: 'register',
@@ -146,6 +148,7 @@ export const admissionSteps: readonly Step[] = [
     focus: ['kube-apiserver', 'pods'],
     starts: starts['fail-closed'],
     needs: [condition('the validating webhook set to `Fail`', failsClosed)],
+    essentialAction: '--replicas=0',
     tasks: [
       {
         id: 'scale',
@@ -185,6 +188,7 @@ export const admissionSteps: readonly Step[] = [
     focus: ['kube-apiserver', 'pods'],
     starts: starts['fail-open'],
     needs: [briefly(exists(VALIDATING)), needsOutage, briefly(gone('pods/two'))],
+    essentialAction: 'Ignore',
     tasks: [
       {
         id: 'ignore',
@@ -221,6 +225,7 @@ export const admissionSteps: readonly Step[] = [
     keyView: 'workloads',
     starts: starts.deadlock,
     needs: [needsUnrestricted, needsOutage],
+    essentialAction: '--replicas=2',
     tasks: [
       {
         id: 'scale',
@@ -263,6 +268,7 @@ export const admissionSteps: readonly Step[] = [
     keyView: 'workloads',
     starts: starts.recover,
     needs: [briefly(condition('the webhook blocking its own pods', isDeadlocked))],
+    essentialAction: 'kubectl patch',
     tasks: [
       {
         id: 'save',

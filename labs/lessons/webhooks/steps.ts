@@ -49,6 +49,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'pods'],
       starts: starts.aggregate,
       needs: [admitsPodsIn('kube-system')],
+      essentialAction: 'kubectl apply',
       tasks: [
         {
           id: 'top',
@@ -89,6 +90,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'pods'],
       starts: starts.discovery,
       needs: [exists(METRICS)],
+      essentialAction: '--replicas=0',
       tasks: [
         {
           id: 'scale',
@@ -139,6 +141,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'pods'],
       starts: starts.available,
       needs: [briefly(condition('`metrics-server` down, and `staging` stuck', isStuck))],
+      essentialAction: '--replicas=1',
       tasks: [
         {
           id: 'find',
@@ -176,6 +179,7 @@ export const lab = declareLab({
       ...inApiServer,
       starts: starts['your-turn'],
       needs: [admitsPodsIn('billing')],
+      essentialAction: 'kubectl patch',
       tasks: [
         {
           id: 'install',

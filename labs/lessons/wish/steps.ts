@@ -87,6 +87,7 @@ export const lab = declareLab({
       highlight: ['Deployment/shop'],
       focus: POD_PATH,
       starts: [asSpecified(spec)],
+      essentialAction: 'create deployment',
       tasks: [
         {
           id: 'create',
@@ -116,6 +117,12 @@ export const lab = declareLab({
       focus: POD_PATH,
       starts: [...shop, three],
       needs: [hasThree],
+      essentialAction: 'kubectl scale',
+      repeats: {
+        lab: 'essentials-control-plane',
+        step: 'scheduler',
+        whatIsNew: 'static pod manifests',
+      },
       tasks: [
         {
           id: 'stop',
@@ -152,6 +159,13 @@ export const lab = declareLab({
       focus: POD_PATH,
       starts: [...shop, running(2), scheduler],
       needs: [exists('deployments/shop'), hasPod, schedulerStopped],
+      essentialAction: 'kubectl delete',
+      repeats: {
+        lab: 'essentials-control-plane',
+        step: 'controllers',
+        whatIsNew: 'two outages at once',
+        isMidExperiment: true,
+      },
       tasks: [
         {
           id: 'stop',
@@ -190,6 +204,13 @@ export const lab = declareLab({
       focus: [...CONTROL_PLANE, 'haproxy', 'pods'],
       starts: [...shop, running(1), scheduler, manager],
       needs: [hasPod],
+      essentialAction: 'kube-apiserver.yaml',
+      repeats: {
+        lab: 'essentials-control-plane',
+        step: 'outage',
+        whatIsNew: 'using a pod’s own IP',
+        isMidExperiment: true,
+      },
       tasks: [
         {
           id: 'curl',
@@ -231,6 +252,13 @@ export const lab = declareLab({
       highlight: ['Deployment/shop'],
       focus: POD_PATH,
       starts: [...shop, scheduler, manager, manifestMoved('cp-1', 'kube-apiserver')],
+      essentialAction: 'mv /root/',
+      repeats: {
+        lab: 'essentials-control-plane',
+        step: 'outage',
+        whatIsNew: 'starting all three at once',
+        isMidExperiment: true,
+      },
       tasks: [
         {
           id: 'start',
@@ -263,6 +291,7 @@ export const lab = declareLab({
       highlight: ['Deployment/blog'],
       focus: POD_PATH,
       starts: [asSpecified(deploymentSpec('blog', 'nginx', 2))],
+      essentialAction: 'sed -i',
       tasks: [
         {
           id: 'write',
@@ -306,6 +335,7 @@ export const lab = declareLab({
       highlight: ['Deployment/news'],
       starts: [withoutDeployment('news')],
       breaks: /kube-(scheduler|controller)/,
+      essentialAction: 'kube-controller-manager.yaml',
       tasks: [
         {
           id: 'freeze',

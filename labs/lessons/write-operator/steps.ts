@@ -46,6 +46,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kube-controller-manager', 'pods'],
       view: 'workloads',
       highlight: ['Website/hello'],
+      essentialAction: '-f website.yaml',
       tasks: [
         {
           id: 'crd',
@@ -89,6 +90,7 @@ export const lab = declareLab({
       view: 'workloads',
       highlight: ['Website/hello'],
       ...fromHello,
+      essentialAction: 'solutions/',
       tasks: [
         {
           id: 'start',
@@ -140,6 +142,7 @@ export const lab = declareLab({
       view: 'workloads',
       highlight: ['Website/hello'],
       ...fromHello,
+      essentialAction: 'solutions/',
       tasks: [
         {
           id: 'code',
@@ -178,6 +181,7 @@ export const lab = declareLab({
       keyView: 'workloads',
       highlight: ['operator.ts'],
       ...fromHello,
+      essentialAction: 'solutions/',
       tasks: [
         {
           id: 'code',
@@ -224,6 +228,7 @@ export const lab = declareLab({
       view: 'workloads',
       highlight: ['Website/hello'],
       ...fromHello,
+      essentialAction: 'drill.sh',
       tasks: [
         {
           id: 'switch',
@@ -262,6 +267,7 @@ export const lab = declareLab({
       view: 'workloads',
       highlight: ['Website/hello'],
       ...fromHello,
+      essentialAction: 'delete service',
       tasks: [
         {
           id: 'service',

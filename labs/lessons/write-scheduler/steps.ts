@@ -89,6 +89,7 @@ export const lab = declareLab({
       view: 'workloads',
       highlight: ['Pod/hello'],
       starts: [ensure((view) => !findPod(view, 'hello'), 'kubectl delete pod hello --now')],
+      essentialAction: 'binding.json',
       tasks: [
         {
           id: 'apply',
@@ -131,6 +132,7 @@ export const lab = declareLab({
       view: 'workloads',
       highlight: ['Deployment/mine'],
       starts: usualNodes,
+      essentialAction: 'solutions/',
       tasks: [
         {
           id: 'start',
@@ -176,6 +178,7 @@ export const lab = declareLab({
       view: 'workloads',
       highlight: ['Deployment/careful'],
       starts: usualNodes,
+      essentialAction: 'solutions/',
       tasks: [
         {
           id: 'cordon',
@@ -231,6 +234,7 @@ export const lab = declareLab({
       highlight: ['Deployment/spread'],
       starts: usualNodes,
       breaks: /^worker-\d\/kubelet/,
+      essentialAction: 'solutions/',
       tasks: [
         {
           id: 'restore',
@@ -269,6 +273,7 @@ export const lab = declareLab({
       view: 'workloads',
       highlight: ['Job/batch'],
       starts: usualNodes,
+      essentialAction: 'solutions/',
       tasks: [
         {
           id: 'start',

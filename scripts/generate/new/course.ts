@@ -3,13 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { root, writeText } from '../../release/released/files.ts';
 import { pageFiles } from '../../../src/curriculum/page-files.ts';
 
-const LAB_FILES = [
-  'steps.ts',
-  'lesson.ts',
-  'essential-actions.ts',
-  'lesson.full.test.ts',
-  'files/hello.yaml',
-];
+const LAB_FILES = ['steps.ts', 'lesson.ts', 'lesson.full.test.ts', 'files/hello.yaml'];
 
 /** A new chapter starts at the end of the course's last part. */
 export function pagePathOf(name: string): string {

@@ -30,6 +30,20 @@ test('a lab’s text is plain data, which is all that its page gets', () => {
   for (const { words } of labs) expect(JSON.parse(JSON.stringify(words))).toEqual(words);
 });
 
+test('a page gets none of the fields that are for tests and the build', () => {
+  const fields = /"(essentialAction|predictsReversal|printsMatch|repeats)":/g;
+  expect(JSON.stringify(labs.map(({ words }) => words)).match(fields)).toBeNull();
+});
+
+test('only Essentials uses `printsMatch`, because only its test reads it', () => {
+  const others = steps.filter(({ name }) => !/^essentials-[a-z-]+ /.test(name));
+  const unread = others.filter(({ tasks }) => tasks.some(({ printsMatch }) => printsMatch));
+  expect(
+    unread.map(({ name }) => name),
+    'Use `prints` instead.',
+  ).toEqual([]);
+});
+
 test('a case file reads the same with a BOM and CRLF, and an incomplete case is named', () => {
   const text = '## one\n@ wish scheduler 2\n$ ls\n= open\n~ advice\n';
   expect(parseCases(`\uFEFF${text.replaceAll('\n', '\r\n')}`)).toEqual(parseCases(text));

@@ -1,16 +1,28 @@
 import { expect, test } from 'vitest';
-import { findLesson } from '../../../labs/lessons/index.ts';
-import { repeats } from '../../../src/curriculum/repeats.ts';
+import { findLesson, lessons } from '../../../labs/lessons/index.ts';
+import { loadRepeats } from '../../../src/curriculum/load-steps.ts';
+import { pageFiles } from '../../../src/curriculum/page-files.ts';
 import { readChapters } from '../../lessons/chapter-text.ts';
 
 const guidedSteps = (lab: string): string[] =>
   findLesson(lab)?.words.steps.flatMap(({ id, isUnguided }) => (isUnguided ? [] : id)) ?? [];
 
-test.each(repeats)('$chapter, $step repeats a step of Essentials', (repeat) => {
-  const { chapter, original, step } = repeat;
-  expect(readChapters().find(({ lab }) => lab === chapter)?.hasChecklists).toBe(true);
-  expect(guidedSteps(chapter)).toContain(step);
-  expect(original[0]).toMatch(/^essentials-/);
-  expect(guidedSteps(original[0])).toContain(original[1]);
-  expect(repeats.filter((one) => one.chapter === chapter && one.step === step)).toHaveLength(1);
+const repeats = lessons.flatMap(({ declared = [], words }) =>
+  declared.flatMap(({ id, repeats: repeat }) => (repeat ? { chapter: words.id, id, repeat } : [])),
+);
+
+test.each(repeats)(
+  '$chapter, $id repeats a step of Essentials',
+  async ({ chapter, id, repeat }) => {
+    expect(readChapters().find(({ lab }) => lab === chapter)?.hasChecklists).toBe(true);
+    expect(pageFiles.has(chapter), 'only a chapter’s first lab can offer a skip').toBe(true);
+    expect(guidedSteps(chapter)).toContain(id);
+    expect(repeat.lab).toMatch(/^essentials-/);
+    expect(guidedSteps(repeat.lab)).toContain(repeat.step);
+    expect((await loadRepeats(chapter)).get(id)).toEqual(repeat);
+  },
+);
+
+test.each(['quorum', 'playground', 'print', 'team/wish'])('%s has no repeats', async (page) => {
+  expect(await loadRepeats(page)).toEqual(new Map());
 });

@@ -1,12 +1,11 @@
 // What a room is shown of each chapter that can be presented.
 import { expect, test } from 'vitest';
-import { findLesson } from '../../../labs/lessons/index.ts';
+import { findLesson, lessons } from '../../../labs/lessons/index.ts';
 import { solutionOf } from '../../../labs/lessons/kit/checklists/steps.ts';
 import type { ChecklistTask } from '../../../labs/lessons/kit/definition/steps.ts';
 import { pageFiles, readPageSource } from '../../../src/curriculum/page-files.ts';
 import { classifyLine, classifyMark, findMarks } from '../../../src/present/marked-cells.ts';
 import { offerOf } from '../../../src/present/offer.ts';
-import { EXTRAS } from '../../../src/present/room-extras.ts';
 import { dropInstructions, wordForRoom } from '../../../src/present/room-wording.ts';
 import { findAnsweringTask } from '../../../labs/host/protocol/key-task.ts';
 import { isReadOnly } from '../../../src/present/screens.ts';
@@ -20,7 +19,7 @@ const steps = [...pageFiles.keys()].flatMap((slug) => {
   return [...source.matchAll(STEP_PAGE)].map(([body, lab = first!, id]) => ({
     name: `${lab}/${id}`,
     body,
-    tasks: findLesson(lab)!.words.steps.find((one) => one.id === id)!.tasks!,
+    ...findLesson(lab)!.declared!.find((one) => one.id === id)!,
   }));
 });
 const predictions = steps.filter(({ body }) => body.includes('<Predict'));
@@ -38,17 +37,6 @@ const REVERSALS: readonly (readonly [RegExp, RegExp])[] = [
   [/ &"/, /kill %/],
 ];
 
-/** These predictions ask what the reversal itself does. */
-const ASKS_ABOUT_REVERSAL = [
-  'backup/one-alone',
-  'controllers/missed',
-  'essentials-single-node/single-node',
-  'lifecycle/sigterm',
-  'rollouts/held',
-  'scheduler/stays',
-  'upgrade/worker',
-];
-
 function reverses(task: ChecklistTask, at: number, tasks: readonly ChecklistTask[]): boolean {
   const textOf = (...some: ChecklistTask[]): string => JSON.stringify(some.map(solutionOf));
   return REVERSALS.some(
@@ -61,9 +49,12 @@ test('no task undoes an experiment before its prediction is answered', () => {
   const undone = predictions.filter(({ tasks }) =>
     tasks.slice(0, findAnsweringTask(tasks) + 1).some(reverses),
   );
-  expect(undone.map(({ name }) => name).sort(), 'Set `answersPrediction`.').toEqual(
-    ASKS_ABOUT_REVERSAL,
-  );
+  const intended = steps.filter(({ predictsReversal }) => predictsReversal);
+  const advice = 'Set `answersPrediction` on an earlier task, or `predictsReversal` on the step.';
+  expect(
+    undone.map(({ name }) => name),
+    advice,
+  ).toEqual(intended.map(({ name }) => name));
 });
 
 test('unless it’s marked, an answer comes early only before a spoiler or a reversal', () => {
@@ -119,11 +110,15 @@ test('no task or text tells the room to use a reader’s controls', () => {
   );
 });
 
-test('each extra belongs to a task, and its command changes nothing', () => {
-  const tasks = steps.flatMap(({ name, tasks: some }) => some.map(({ id }) => `${name}/${id}`));
-  for (const [task, { evidence }] of Object.entries(EXTRAS)) {
-    expect(tasks).toContain(task);
-    expect(!evidence || isReadOnly(evidence.command), task).toBe(true);
+test('a task with `presenting` can be presented, and its evidence changes nothing', () => {
+  const tasks = lessons.flatMap(({ declared = [] }) => declared.flatMap((step) => step.tasks));
+  const presented = steps.flatMap((step) => step.tasks);
+  const withExtras = tasks.filter(({ presenting }) => presenting);
+  expect(withExtras).not.toEqual([]);
+  for (const task of withExtras) {
+    const { evidence } = task.presenting!;
+    expect(presented.includes(task), task.text).toBe(true);
+    expect(!evidence || isReadOnly(evidence.command), task.text).toBe(true);
   }
 });
 

@@ -49,6 +49,20 @@ export interface ChecklistTask {
   readonly link?: { readonly href: string; readonly label: string };
   /** How *Solve* does the task, if that takes more than `command`. */
   readonly solution?: readonly (string | Fault)[];
+  /** Applies only with `?present`. See src/present/README.md. */
+  readonly presenting?: Presenting;
+}
+
+/** What a room is shown with a task, where a solo reader would have time to look around. */
+export interface Presenting {
+  /** Draws a customer's request in the diagram, until the next task and at its key moment. */
+  readonly showsCustomer?: true;
+  /** The prediction asks about the cluster as the earlier tasks leave it, so it waits for them. */
+  readonly followsPrediction?: true;
+  /** How long the cluster takes to settle after the task's check has passed. */
+  readonly settleSeconds?: number;
+  /** A command that shows what the diagram can't. It must change nothing. */
+  readonly evidence?: { readonly note: string; readonly command: string };
 }
 
 /** A static pod that the reader may blame for a failure. */
@@ -59,6 +73,25 @@ export interface Suspect {
   readonly canFail?: true;
   /** What the reader would have seen if this component had been the one that was down. */
   readonly symptom: string;
+}
+
+/**
+ * The step of Essentials that has the same experiment. A reader who has passed it is offered to
+ * skip the repeat, and finishes the chapter without it. A skipped step is never stored as passed.
+ */
+export interface Repeat {
+  readonly lab: string;
+  readonly step: string;
+  /**
+   * Completes “New here: …”, in a few words, since the note shares the window with the tasks. It
+   * appears beside an open prediction, so name what the step looks at, never what happens.
+   */
+  readonly whatIsNew: string;
+  /**
+   * The repeat's text, or a later step's, relies on what the reader did in the step before, which
+   * setting up the cluster doesn't reproduce. A skip that would end here isn't offered.
+   */
+  readonly isMidExperiment?: true;
 }
 
 /** What the page shows of one step. */

@@ -26,7 +26,7 @@ export function listFolder(folder: string): string[] {
 export function importFromFolders<T>(
   file: string,
   name: string,
-  except: readonly string[] = [],
+  except: readonly string[],
 ): Record<string, T> {
   const { existsSync, readdirSync } = process.getBuiltinModule('node:fs');
   const require = process.getBuiltinModule('node:module').createRequire(import.meta.url);

@@ -1,7 +1,7 @@
 /* Turns a lab's declaration into its text, which pages load, and the checks that a host runs. */
 import { checklistStep } from '../checklists/steps.ts';
 import type { Check, LabView, Lesson } from '../definition/lesson.ts';
-import type { ChecklistTask, LessonText, StepText } from '../definition/steps.ts';
+import type { ChecklistTask, LessonText, Repeat, StepText } from '../definition/steps.ts';
 import type { Start } from '../starts/starts.ts';
 import { advise, type Advice } from './advice/index.ts';
 import { isRunCheck, type StateCheck, type TaskCheck } from './check.ts';
@@ -17,6 +17,11 @@ export interface Task extends ChecklistTask {
   readonly isOptional?: true;
   /** Set if the step was released without this task, which a team's page then doesn't need. */
   readonly isAdded?: true;
+  /**
+   * For Essentials' tests: output that the explanation refers to. Unlike `prints`, it changes
+   * nothing that a reader sees.
+   */
+  readonly printsMatch?: RegExp;
 }
 
 export interface Step extends Omit<StepText, 'text' | 'hints' | 'solution' | 'tasks'> {
@@ -34,6 +39,19 @@ export interface Step extends Omit<StepText, 'text' | 'hints' | 'solution' | 'ta
   readonly breaks?: RegExp;
   /** Also passes the step on a team's page, which may have an earlier release's commands. */
   readonly formerGoal?: (view: LabView) => boolean;
+  /** Set if the step runs an experiment from Essentials again. */
+  readonly repeats?: Repeat;
+  /**
+   * The action that the step is about: part of a command in its solution, or a fault such as
+   * `power-off cp-1`. A test leaves out whatever matches, does the rest, and expects the step to
+   * stay open. Every step outside Essentials needs one.
+   */
+  readonly essentialAction?: string;
+  /**
+   * Set if the prediction asks what happens when a task undoes an earlier one, such as by powering
+   * a host back on. Otherwise, a test requires that the answer comes before that task.
+   */
+  readonly predictsReversal?: true;
 }
 
 export interface LabDeclaration extends Omit<LessonText, 'steps'> {
@@ -107,11 +125,25 @@ function breaksOf({ breaks, starts = [] }: Step, { needs, stages }: Plan): RegEx
   return breaks ? [breaks, ...own] : own;
 }
 
-const CHECK_FIELDS = 'check isOptional isAdded starts needs after breaks formerGoal'.split(' ');
+/** Only checks, tests and the build read these, so a page doesn't download them. */
+const NOT_TEXT: readonly string[] = [
+  'check',
+  'isOptional',
+  'isAdded',
+  'printsMatch',
+  'starts',
+  'needs',
+  'after',
+  'breaks',
+  'formerGoal',
+  'repeats',
+  'essentialAction',
+  'predictsReversal',
+] satisfies (keyof Step | keyof Task)[];
 
 /** Plain data, which can be built into a page without the checks. */
 function textOf(step: Step): StepText {
   const strip = <T extends object>(value: T): T =>
-    Object.fromEntries(Object.entries(value).filter(([key]) => !CHECK_FIELDS.includes(key))) as T;
+    Object.fromEntries(Object.entries(value).filter(([key]) => !NOT_TEXT.includes(key))) as T;
   return checklistStep({ ...strip(step), tasks: step.tasks.map(strip) });
 }

@@ -32,6 +32,8 @@ export const lab = declareLab({
       title: 'Stop a kubelet',
       focus: ['kube-apiserver', 'kubelet', 'pods'],
       highlight: ['worker-1/kubelet'],
+      // A test runs the solution without this command, and expects the step to stay open.
+      essentialAction: 'stop kubelet',
       tasks: [
         {
           id: 'pod',
@@ -73,6 +75,7 @@ export const lab = declareLab({
       starts: [stopped('worker-1', 'kubelet')],
       after: ['stop'],
       highlight: ['worker-1/kubelet'],
+      essentialAction: 'start kubelet',
       tasks: [
         {
           id: 'recover',
