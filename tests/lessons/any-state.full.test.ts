@@ -13,7 +13,7 @@ import { sampled } from '../sampling.ts';
 import { inShard } from '../shard.ts';
 import { isSelected, explainUnpassedStep } from './selected-lessons.ts';
 import { applyAction, pickDisturbances } from './disturbances.ts';
-import { leaveOut } from './essential-action.ts';
+import { essentialActionOf, leaveOut } from './essential-action.ts';
 import { attempt } from './your-turn.ts';
 
 const SEEDS_PER_LAB = 24;
@@ -98,15 +98,13 @@ async function expectActionsNeeded(lesson: Lesson): Promise<void> {
   for (const [at, step] of steps.entries()) {
     const { id, solution } = step;
     const earlier = steps.slice(0, at).map((one) => one.id);
-    const action = lesson.declared?.find((one) => one.id === id)?.essentialAction;
-    if (action !== undefined) {
-      // With an empty solution, the solver stops once it has reached the starting state.
-      step.solution = [];
-      playStep(session, id);
-      attempt(session, id, leaveOut(solution, action));
-      expect.soft(passed(), `'${id}' without '${action}'`).toEqual(earlier);
-      step.solution = solution;
-    }
+    const action = essentialActionOf(lesson, id);
+    // With an empty solution, the solver stops once it has reached the starting state.
+    step.solution = [];
+    playStep(session, id);
+    attempt(session, id, leaveOut(solution, action));
+    expect.soft(passed(), `'${id}' without '${action}'`).toEqual(earlier);
+    step.solution = solution;
     playStep(session, id);
     expect(explainUnpassedStep(session, id)).toBe('');
   }

@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import { lessons } from '../../labs/lessons/index.ts';
-import { leaveOut } from './essential-action.ts';
+import { essentialActionOf, leaveOut } from './essential-action.ts';
 
 const inDepth = lessons.filter(({ words }) => !words.id.startsWith('essentials'));
 
-describe.each(inDepth)('the lab $words.id', ({ declared = [], needs = {}, words: { steps } }) => {
+describe.each(inDepth)('the lab $words.id', (lesson) => {
+  const { needs = {} } = lesson;
+  const { steps } = lesson.words;
   const ids = steps.map(({ id }) => id);
 
   test('names an essential action in the solution of every step', () => {
     for (const { id, solution } of steps) {
-      const action = declared.find((step) => step.id === id)?.essentialAction ?? '';
-      const advice = `In steps.ts, set \`essentialAction\` of '${id}' to part of its solution`;
-      expect(action, advice).not.toBe('');
-      expect(leaveOut(solution, action), advice).not.toEqual(solution);
+      const advice = `\`essentialAction\` of '${id}' must be part of its solution`;
+      expect(leaveOut(solution, essentialActionOf(lesson, id)), advice).not.toEqual(solution);
     }
   });
 

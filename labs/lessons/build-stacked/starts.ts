@@ -23,11 +23,15 @@ function remove(host: string): string[] {
   return [`ssh ${host} kubeadm reset -f`, `kubectl delete node ${host} --ignore-not-found`];
 }
 
+export function absent(host: string): Start {
+  return doneBy((view) => isAbsent(view, host), remove(host));
+}
+
 /**
  * Prepares a host for `kubeadm join`. It undoes a join that failed or used the wrong role, and
  * deletes a Node object that `kubeadm reset` left behind.
  */
-function joinable(host: string): Start {
+export function joinable(host: string): Start {
   const isClean = (view: LabView): boolean =>
     !isHalfJoined(view, host) && (hasJoinedInRole(view, host) || isAbsent(view, host));
   return doneBy(isClean, remove(host));
@@ -37,34 +41,23 @@ function joined(host: string): Start[] {
   return [joinable(host), doneBy((view) => hasJoined(view, host), [...join(host), waitFor(host)])];
 }
 
-const init = [
+export const hostsPrepared = [
   doneBy((view) => HOSTS.every((host) => hasPackages(view, host)), [install(...HOSTS)]),
   doneBy(({ scene }) => countBackends(scene) >= 3, [CONFIGURE_BALANCER]),
   doneBy((view) => findMissingFlag(view) === undefined, ['ssh cp-1 kubeadm reset -f']),
 ];
-const network = [
-  ...init,
+export const initDone = [
+  ...hostsPrepared,
   doneBy((view) => hasJoined(view, 'cp-1'), INIT),
   doneBy(hasKubeconfig, [COPY_KUBECONFIG]),
 ];
-const oneNode = [
-  ...network,
+export const oneNode = [
+  ...initDone,
   doneBy(hasNetworkPlugin, ['kubectl apply -f cni.yaml', waitFor('cp-1')]),
 ];
-const twoNodes = [...oneNode, ...joined('cp-2')];
-const threeNodes = [...twoNodes, ...joined('cp-3')];
-const fourNodes = [...threeNodes, ...joined('worker-1')];
-
-export const starts = {
-  init,
-  network,
-  second: [...oneNode, joinable('cp-2')],
-  twoMembers: [...twoNodes, doneBy((view) => isAbsent(view, 'cp-3'), remove('cp-3'))],
-  third: [...twoNodes, joinable('cp-3')],
-  worker: [...threeNodes, joinable('worker-1')],
-  replace: fourNodes,
-  yourTurn: [...fourNodes, joinable('worker-2')],
-};
+export const twoNodes = [...oneNode, ...joined('cp-2')];
+export const threeNodes = [...twoNodes, ...joined('cp-3')];
+export const fourNodes = [...threeNodes, ...joined('worker-1')];
 
 export const prepared = [
   condition('the packages installed on `cp-1`', (view) => canJoin(view, 'cp-1')),

@@ -1,21 +1,68 @@
 import {
+  anyOf,
   apiFails,
   declareLab,
   goal,
+  look,
   output,
   power,
   powerTask,
+  ran,
   reached,
   shown,
   type Step,
   type Task,
 } from '../kit/tasks/index.ts';
-import { install, join, NEW_KEY, NEW_TOKEN, NODES, waitFor } from './commands.ts';
-import { balancer, init, network, packages } from './first-node.ts';
-import { checkDnsSpread, checkJoinCommand, checkRemoved, checkReplaced } from './joins.ts';
-import { apiIsBack, checkThird, checkYourTurn, joined, listsRequests } from './joins.ts';
-import { member, shutDown, twoMembers, wiped } from './joins.ts';
-import { initialized, running, starts } from './starts.ts';
+import {
+  CONFIGURE_BALANCER,
+  COPY_KUBECONFIG,
+  INIT,
+  install,
+  join,
+  NEW_KEY,
+  NEW_TOKEN,
+  NODES,
+  waitFor,
+} from './commands.ts';
+import {
+  checkBalancer,
+  checkInit,
+  checkKey,
+  checkKubeconfig,
+  checkNetwork,
+  checkPackages,
+  NO_NETWORK,
+  readsExample,
+  whyNotReady,
+} from './first-node.ts';
+import {
+  apiIsBack,
+  checkDnsSpread,
+  checkJoinCommand,
+  checkRemoved,
+  checkReplaced,
+  checkThird,
+  checkYourTurn,
+  joined,
+  listsRequests,
+  member,
+  shutDown,
+  twoMembers,
+  wiped,
+} from './joins.ts';
+import {
+  absent,
+  fourNodes,
+  hostsPrepared,
+  initDone,
+  initialized,
+  joinable,
+  oneNode,
+  prepared,
+  running,
+  threeNodes,
+  twoNodes,
+} from './starts.ts';
 
 function joinTask(host: string, text: string, hint: string): Omit<Task, 'id'> {
   const flags = host.startsWith('cp-') ? ' --control-plane --certificate-key $key' : '';
@@ -30,16 +77,168 @@ function joinTask(host: string, text: string, hint: string): Omit<Task, 'id'> {
 }
 
 const steps: readonly Step[] = [
-  packages,
-  balancer,
-  init,
-  network,
+  {
+    id: 'packages',
+    title: 'Install the packages',
+    focus: ['kube-apiserver', 'etcd', 'haproxy'],
+    highlight: ['cp-1/kubelet'],
+    essentialAction: 'apt-get install',
+    tasks: [
+      {
+        id: 'install',
+        ...shown(
+          'Install and hold the Kubernetes packages on four hosts',
+          install('cp-1', 'cp-2', 'cp-3', 'worker-1'),
+        ),
+        hint: 'Select the command to put it in the terminal.',
+        prints: 'set on hold',
+        marks: [],
+        check: reached(checkPackages),
+      },
+      {
+        id: 'log',
+        text: 'The kubelet on `cp-1` keeps restarting. Find out why.',
+        hint: 'It’s a systemd service, so `journalctl -u kubelet` has its log.',
+        command: 'ssh cp-1 journalctl -u kubelet -n 5',
+        prints: 'config.yaml',
+        isKeyMoment: true,
+        marks: ['failed to load kubelet config file'],
+        check: output({
+          by: /journalctl\b|systemctl status /,
+          on: 'cp-1',
+          what: 'why the kubelet exits',
+          shows: /config\.yaml/,
+          tip: 'Read the last lines of its log.',
+        }),
+        isAdded: true,
+      },
+    ],
+    done: 'each host has a kubelet, which keeps restarting until kubeadm configures it.',
+  },
+  {
+    id: 'balancer',
+    title: 'Set up the load balancer',
+    focus: ['kube-apiserver', 'etcd', 'haproxy'],
+    highlight: ['lb'],
+    essentialAction: 'haproxy.cfg',
+    tasks: [
+      {
+        id: 'read',
+        text: 'On `lb`, read `/etc/haproxy/kubernetes.cfg.example`.',
+        hint: 'Use `ssh` and `cat`.',
+        command: 'ssh lb tail -n 17 /etc/haproxy/kubernetes.cfg.example',
+        prints: 'cp-3',
+        // Spaced so that the article leaves out none of these lines.
+        marks: ['default_backend', 'GET uri /healthz', '10.0.0.21:6443 check'],
+        check: readsExample,
+        isOptional: true,
+      },
+      {
+        id: 'configure',
+        text: 'Make HAProxy use it. Its configuration file is `haproxy.cfg`, in the same folder.',
+        hint: 'Copy the example over it, then restart the service `haproxy`.',
+        command: CONFIGURE_BALANCER,
+        isKeyMoment: true,
+        marks: [],
+        check: reached(checkBalancer),
+      },
+    ],
+    done: '`lb:6443` accepts connections, though it has no API server to send them to yet.',
+  },
+  {
+    id: 'init',
+    title: 'Initialize the first node',
+    focus: ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager', 'haproxy'],
+    highlight: ['cp-1'],
+    starts: hostsPrepared,
+    needs: prepared,
+    essentialAction: 'kubeadm init',
+    tasks: [
+      {
+        id: 'key',
+        ...shown('Generate a certificate key', INIT[0]!),
+        hint: 'It’s kept in the shell variable `key`.',
+        marks: [],
+        check: reached(checkKey),
+      },
+      {
+        id: 'init',
+        ...shown('Initialize `cp-1`', INIT[1]!),
+        hint: 'Select the command to put it in the terminal.',
+        prints: 'initialized successfully',
+        marks: [
+          'Generating "ca" certificate',
+          'Writing "admin.conf"',
+          'Creating static Pod manifest',
+          'Applied essential addon',
+        ],
+        check: reached(checkInit, ran({ by: /kubeadm init(?! phase)/, on: 'cp-1' })),
+      },
+      {
+        id: 'kubeconfig',
+        text: 'Create `~/.kube`, and copy `cp-1`’s `/etc/kubernetes/admin.conf` there as `config`.',
+        hint: 'Use `mkdir`, then `scp`.',
+        command: COPY_KUBECONFIG,
+        marks: [],
+        check: reached(checkKubeconfig),
+      },
+      {
+        id: 'list',
+        text: 'List the nodes.',
+        hint: 'Use `kubectl get`.',
+        command: NODES,
+        prints: 'NotReady',
+        isKeyMoment: true,
+        marks: ['NotReady'],
+        check: look('nodes'),
+      },
+    ],
+    done: 'the control plane is running on `cp-1`, and `kubectl` reaches it through `lb`.',
+  },
+  {
+    id: 'network',
+    title: 'Install a CNI plugin',
+    focus: ['kube-apiserver', 'etcd', 'haproxy'],
+    highlight: ['cp-1'],
+    culprit: 'CNI',
+    starts: initDone,
+    needs: [initialized],
+    essentialAction: 'cni.yaml',
+    tasks: [
+      {
+        id: 'why',
+        text: 'Find out why `cp-1` isn’t `Ready`.',
+        hint: 'Describe the Node, and read its `Ready` condition.',
+        command: "kubectl describe node cp-1 | grep -o 'Network plugin.*'",
+        prints: 'cni plugin not initialized',
+        isKeyMoment: true,
+        marks: ['cni plugin not initialized'],
+        check: anyOf(
+          look('nodes/cp-1', whyNotReady),
+          output({ by: /journalctl\b/, on: 'cp-1', what: whyNotReady.what, shows: NO_NETWORK }),
+        ),
+        isOptional: true,
+      },
+      {
+        id: 'apply',
+        text: 'Fix that with `cni.yaml`.',
+        isSpoiler: true,
+        hint: 'Apply it, and give the node a few seconds.',
+        command: 'kubectl apply -f cni.yaml',
+        waitSeconds: 10,
+        solution: ['kubectl apply -f cni.yaml', waitFor('cp-1')],
+        marks: [],
+        check: reached(checkNetwork, ran({ by: /kubectl (apply|create) / })),
+      },
+    ],
+    done: '`cp-1` is `Ready`, so pods that need the pod network can start.',
+  },
   {
     id: 'second',
     title: 'Join a second control-plane node',
     focus: ['kube-apiserver', 'etcd', 'haproxy'],
     highlight: ['cp-2'],
-    starts: starts.second,
+    starts: [...oneNode, joinable('cp-2')],
     needs: running,
     essentialAction: '--control-plane',
     tasks: [
@@ -86,7 +285,7 @@ const steps: readonly Step[] = [
     focus: ['kube-apiserver', 'etcd', 'haproxy'],
     highlight: ['cp-1/etcd', 'cp-2/etcd'],
     isDiagramSpoiler: true,
-    starts: starts.twoMembers,
+    starts: [...twoNodes, absent('cp-3')],
     needs: [initialized, twoMembers],
     essentialAction: 'poweroff',
     tasks: [
@@ -136,7 +335,7 @@ const steps: readonly Step[] = [
     title: 'Join the third control-plane node',
     focus: ['kube-apiserver', 'etcd', 'haproxy'],
     highlight: ['cp-3'],
-    starts: starts.third,
+    starts: [...twoNodes, joinable('cp-3')],
     needs: [...running, member('cp-2')],
     essentialAction: '--control-plane',
     tasks: [
@@ -181,7 +380,7 @@ const steps: readonly Step[] = [
     title: 'Join a worker',
     focus: ['kube-apiserver', 'etcd', 'haproxy', 'kubelet'],
     highlight: ['worker-1'],
-    starts: starts.worker,
+    starts: [...threeNodes, joinable('worker-1')],
     needs: running,
     essentialAction: 'ssh worker-1 $join',
     tasks: [
@@ -213,7 +412,7 @@ const steps: readonly Step[] = [
     title: 'Replace a control-plane node',
     focus: ['kube-apiserver', 'etcd', 'haproxy'],
     highlight: ['cp-3'],
-    starts: starts.replace,
+    starts: fourNodes,
     needs: [...running, member('cp-2'), member('cp-3')],
     essentialAction: 'power-off',
     tasks: [
@@ -266,7 +465,7 @@ const steps: readonly Step[] = [
     title: 'Add the last worker and clean up',
     isUnguided: true,
     highlight: ['worker-2'],
-    starts: starts.yourTurn,
+    starts: [...fourNodes, joinable('worker-2')],
     needs: running,
     essentialAction: 'token delete',
     tasks: [

@@ -6,6 +6,7 @@ import {
   declareLab,
   deploymentTask,
   exists,
+  goal,
   partition,
   reconnected,
   service,
@@ -17,6 +18,7 @@ import * as network from './pod-network.ts';
 import {
   ADD_LOG,
   asleep,
+  billing,
   deployment,
   logging,
   onBothWorkers,
@@ -25,7 +27,7 @@ import {
   tools,
   TOOLS_NODE,
 } from './starts.ts';
-import { yourTurn } from './your-turn-step.ts';
+import { checkShortName } from './your-turn.ts';
 
 const FETCH_SHOP = 'kubectl exec tools -- wget -qO- http://shop/';
 const COREDNS = '-n kube-system -l k8s-app=kube-dns';
@@ -38,6 +40,8 @@ const CONFIG = '10-containerd-net.conflist';
 
 const hasTools = exists('pods/tools');
 const hasShop = exists('services/shop');
+
+const FETCH_FROM_BILLING = 'kubectl exec -n billing client -- wget -qO- http://shop/';
 
 export const lab = declareLab({
   id: 'names',
@@ -373,7 +377,46 @@ export const lab = declareLab({
       ],
       done: 'the node was `NotReady` for as long as it had no CNI configuration.',
     },
-    yourTurn,
+    {
+      id: 'your-turn',
+      edition: 2,
+      title: 'Reach the shop from another namespace',
+      isUnguided: true,
+      view: 'network',
+      highlight: ['Service/shop'],
+      starts: [...shop, ...billing],
+      needs: [exists('deployments/shop'), exists('services/shop')],
+      essentialAction: 'create service',
+      tasks: [
+        {
+          id: 'client',
+          ...shown(
+            'Set up their pod',
+            'kubectl create namespace billing; kubectl run client -n billing --image=busybox ' +
+              '-- sleep infinity',
+            8,
+          ),
+          hint: 'It’s like `tools`, in another namespace.',
+          check: exists('billing:pods/client'),
+        },
+        {
+          id: 'alias',
+          text: `Make this request reach the shop in \`default\`: \`${FETCH_FROM_BILLING}\`.`,
+          hint: 'Read `/etc/resolv.conf` in `client`. Which fully qualified name does it try first?',
+          moreHints: [
+            'That name would exist if `billing` had a Service called `shop`. One Service ' +
+              'type is only a DNS alias.',
+          ],
+          solution: [
+            'kubectl create service externalname shop -n billing --external-name ' +
+              'shop.default.svc.cluster.local',
+            `sleep 30; ${FETCH_FROM_BILLING}`,
+          ],
+          check: goal(checkShortName),
+        },
+      ],
+      done: 'for the client, `shop` now resolves to the Service in `default`.',
+    },
   ],
 });
 

@@ -1,14 +1,6 @@
 import type { LabView } from '../kit/definition/lesson.ts';
-import { ensure, outage, type Start } from '../kit/starts/starts.ts';
-import {
-  AGENT,
-  countAgents,
-  findAgent,
-  findReporter,
-  hasHotLoop,
-  mayListPods,
-  REPORTER,
-} from './clients.ts';
+import { ensure, type Start } from '../kit/starts/starts.ts';
+import { AGENT, countAgents, findAgent, findReporter, hasHotLoop, mayListPods } from './clients.ts';
 import { findCollateral, findLeak, isUnrestricted, type Client } from './containment.ts';
 
 /** During the flood, any request can fail because its API server dies. */
@@ -20,7 +12,7 @@ const DELETE_ALL = 'kubectl delete flowschemas,prioritylevelconfigurations --all
 /** The API servers recreate the defaults within a minute. */
 const RESET = `${retried(DELETE_ALL)}; sleep 65`;
 
-function withDefaults(...clients: Client[]): Start {
+export function withDefaults(...clients: Client[]): Start {
   return ensure(
     (view) => !findCollateral(view) && clients.every((client) => isUnrestricted(view, client)),
     RESET,
@@ -38,14 +30,17 @@ function isFlooding(view: LabView): boolean {
   return findAgent(view) !== undefined && all > fixed && mayListPods(view, 'node-agent');
 }
 
-const flooding = ensure(isFlooding, reinstall('ds node-agent -n monitoring', 'node-agent.yaml'));
+export const flooding = ensure(
+  isFlooding,
+  reinstall('ds node-agent -n monitoring', 'node-agent.yaml'),
+);
 
-const notOverloaded = ensure(
+export const notOverloaded = ensure(
   (view) => !isFlooding(view) || !findLeak(view, AGENT),
   `${retried('kubectl apply -f contain.yaml')}; sleep 60`,
 );
 
-const hotLoop = ensure(
+export const hotLoop = ensure(
   (view) => {
     const pod = findReporter(view);
     return pod !== undefined && hasHotLoop(pod) && mayListPods(view, 'pod-reporter');
@@ -54,17 +49,7 @@ const hotLoop = ensure(
 );
 
 /** Contains the agent first, so that installing it crashes nothing. */
-const installed = ensure(
+export const installed = ensure(
   (view) => findAgent(view) !== undefined,
   `${retried('kubectl apply -f contain.yaml -f node-agent.yaml')}; sleep 20`,
 );
-
-export const starts = {
-  flood: [withDefaults(AGENT)],
-  crash: [withDefaults(AGENT), flooding, outage],
-  audit: [flooding, outage],
-  levels: [withDefaults(AGENT), flooding, outage],
-  contain: [withDefaults(AGENT), flooding, outage],
-  fix: [withDefaults(), installed, notOverloaded],
-  'your-turn': [withDefaults(REPORTER), notOverloaded, hotLoop],
-};

@@ -1,3 +1,4 @@
+import { outage } from '../kit/starts/starts.ts';
 import {
   briefly,
   condition,
@@ -12,7 +13,7 @@ import {
   typed,
   type Task,
 } from '../kit/tasks/index.ts';
-import { DAEMON_SET, findAgent } from './clients.ts';
+import { AGENT, DAEMON_SET, findAgent, REPORTER } from './clients.ts';
 import {
   canCrash,
   collected,
@@ -37,7 +38,7 @@ import {
   sawRejections,
   sawRenewals,
 } from './remedies.ts';
-import { retried, starts } from './starts.ts';
+import { flooding, hotLoop, installed, notOverloaded, retried, withDefaults } from './starts.ts';
 
 const OWN_NODE = "kubectl get --raw '/api/v1/pods?fieldSelector=spec.nodeName=worker-1'";
 const SLOWEST =
@@ -106,7 +107,7 @@ export const lab = declareLab({
       title: 'Install a monitoring agent',
       ...inApiServer,
       focus: ['kube-apiserver', 'haproxy'],
-      starts: starts.flood,
+      starts: [withDefaults(AGENT)],
       formerGoal: (view) => findScrapes(view, findAgent(view)).length > 0,
       essentialAction: 'kubectl apply',
       tasks: [
@@ -149,7 +150,7 @@ export const lab = declareLab({
       isDiagramSpoiler: true,
       ...inApiServer,
       focus: ['kube-apiserver', 'haproxy'],
-      starts: starts.crash,
+      starts: [withDefaults(AGENT), flooding, outage],
       needs: [condition('`node-agent` flooding the API', canCrash)],
       formerGoal: hasReadStatus,
       essentialAction: 'kubectl describe',
@@ -174,7 +175,7 @@ export const lab = declareLab({
       title: 'Identify the client',
       ...inApiServer,
       focus: ['kube-apiserver', 'haproxy'],
-      starts: starts.audit,
+      starts: [flooding, outage],
       needs: [exists(DAEMON_SET)],
       formerGoal: (view) => findSearches(view).length > 0,
       essentialAction: 'jq',
@@ -215,7 +216,7 @@ export const lab = declareLab({
       title: 'Find its priority level',
       ...inApiServer,
       focus: ['kube-apiserver', 'haproxy'],
-      starts: starts.levels,
+      starts: [withDefaults(AGENT), flooding, outage],
       essentialAction: 'flowschemas',
       tasks: [
         {
@@ -248,7 +249,7 @@ export const lab = declareLab({
       title: 'Contain the client',
       ...inApiServer,
       focus: ['kube-apiserver', 'haproxy'],
-      starts: starts.contain,
+      starts: [withDefaults(AGENT), flooding, outage],
       needs: [exists(DAEMON_SET)],
       essentialAction: 'kubectl apply',
       tasks: [
@@ -304,7 +305,7 @@ export const lab = declareLab({
       title: 'Fix the client',
       ...inApiServer,
       focus: ['kube-apiserver', 'haproxy'],
-      starts: starts.fix,
+      starts: [withDefaults(), installed, notOverloaded],
       needs: [briefly(exists(DAEMON_SET))],
       essentialAction: 'kubectl apply',
       tasks: [
@@ -342,7 +343,7 @@ export const lab = declareLab({
       isUnguided: true,
       culprit: 'pod-reporter',
       ...inApiServer,
-      starts: starts['your-turn'],
+      starts: [withDefaults(REPORTER), notOverloaded, hotLoop],
       essentialAction: 'kubectl apply',
       tasks: [
         {

@@ -7,6 +7,7 @@ import {
   component,
   condition,
   declareLab,
+  goal,
   look,
   once,
   output,
@@ -39,7 +40,7 @@ import {
   noWrongPeer,
   serverBack,
 } from './nodes.ts';
-import { yourTurn } from './your-turn.ts';
+import { checkRejoined } from './your-turn.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests/';
 const STOP_ETCD = `ssh cp-2 mv ${MANIFESTS}etcd.yaml /root/`;
@@ -401,7 +402,43 @@ export const lab = declareLab({
       ],
       done: 'you removed the failed member first, so etcd kept its quorum.',
     },
-    yourTurn,
+    {
+      id: 'your-turn',
+      edition: 3,
+      title: 'Rejoin the repaired node',
+      isUnguided: true,
+      highlight: ['cp-3'],
+      starts: [noFourthVoter, off('cp-3')],
+      needs: [],
+      breaks: /^cp-3/,
+      essentialAction: 'rm -rf',
+      tasks: [
+        {
+          id: 'rejoin',
+          text: 'Get back to three healthy etcd members out of three, with every node `Ready`.',
+          hint: 'Compare `etcdctl member list` with the hosts that you have, and read etcd’s log.',
+          moreHints: [
+            'Replace the member `cp-4` with one for `cp-3`, at `https://10.0.0.23:2380`.',
+            'On `cp-3`, move `etcd.yaml` out, delete `/var/lib/etcd/member`, set ' +
+              '`--initial-cluster-state=existing`, move the manifest back and restart the kubelet.',
+          ],
+          solution: [
+            "for id in $(ssh cp-1 etcdctl member list | grep -v 'cp-[12]' | cut -d, -f1); do ssh " +
+              'cp-1 etcdctl member remove $id; done',
+            { kind: 'power-on', machine: 'cp-3' },
+            'until ssh cp-3 true; do sleep 5; done',
+            "ssh cp-3 'mv /etc/kubernetes/manifests/etcd.yaml /root/; sleep 10; rm -rf " +
+              "/var/lib/etcd/member'",
+            'ssh cp-1 etcdctl member add cp-3 --peer-urls=https://10.0.0.23:2380',
+            "ssh cp-3 'sed -i s/cluster-state=new/cluster-state=existing/ etcd.yaml; " +
+              "mv etcd.yaml /etc/kubernetes/manifests/; systemctl restart kubelet'",
+            'sleep 60; kubectl get nodes',
+          ],
+          check: goal(checkRejoined),
+        },
+      ],
+      done: '`cp-3` joined as a new member, so the cluster can survive a failure again.',
+    },
   ],
 });
 

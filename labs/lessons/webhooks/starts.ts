@@ -30,25 +30,25 @@ const DELETE_LABELS = 'kubectl delete validatingwebhookconfiguration policy --ig
 const DELETE_BILLING = 'kubectl delete mutatingwebhookconfiguration billing --ignore-not-found';
 const RESET_LABELS = `${DELETE_LABELS}; kubectl apply -f policy/validating.yaml`;
 
-function withoutPod(name: string): Start {
+export function withoutPod(name: string): Start {
   return ensure((view) => !findPod(view, name), `kubectl delete pod ${name}`);
 }
 
-const withoutBilling = ensure((view) => !findObject(view, BILLING), DELETE_BILLING);
+export const withoutBilling = ensure((view) => !findObject(view, BILLING), DELETE_BILLING);
 
 /** The validating webhook may be blocking the server's pods, so it's removed first. */
-const serving = ensure(
+export const serving = ensure(
   (view) => isServing(view, 'policy'),
   `${DELETE_LABELS}; kubectl apply -f policy/server.yaml; ` +
     `kubectl rollout restart ${POLICY_SERVER}; ` +
     `kubectl rollout status ${POLICY_SERVER} --timeout=2m`,
 );
 
-const unrestricted = ensure(isUnrestricted, RESET_LABELS);
+export const unrestricted = ensure(isUnrestricted, RESET_LABELS);
 
-const defaulting = keyExists(DEFAULTS, 'kubectl apply -f policy/mutating.yaml');
+export const defaulting = keyExists(DEFAULTS, 'kubectl apply -f policy/mutating.yaml');
 
-const stopped: readonly Start[] = [
+export const stopped: readonly Start[] = [
   withoutBilling,
   defaulting,
   keyExists('/registry/deployments/policy/policy-webhook', 'kubectl apply -f policy/server.yaml'),
@@ -56,7 +56,7 @@ const stopped: readonly Start[] = [
   ensure((view) => podsIn(view, 'policy').length === 0, STOP_WEBHOOK),
 ];
 
-const recovered: readonly Start[] = [
+export const recovered: readonly Start[] = [
   withoutBilling,
   serving,
   defaulting,
@@ -66,7 +66,7 @@ const recovered: readonly Start[] = [
   }, `${RESET_LABELS}; ${EXCLUDE}`),
 ];
 
-const metricsAvailable = ensure(
+export const metricsAvailable = ensure(
   isMetricsApiAvailable,
   `kubectl apply -f metrics-server.yaml; ${SCALE_METRICS}=1; ${WAIT_FOR_METRICS}`,
 );
@@ -82,48 +82,34 @@ function isBillingDeadlocked(view: LabView): boolean {
   );
 }
 
-export const starts = {
-  validate: [
-    withoutBilling,
-    serving,
-    ensure((view) => !findObject(view, DEFAULTS), 'kubectl delete -f policy/mutating.yaml'),
-    withoutPod('one'),
-  ],
-  mutate: [withoutBilling, serving, unrestricted, withoutPod('one')],
-  'fail-closed': [withoutBilling, serving, defaulting, unrestricted, withoutPod('two')],
-  'fail-open': [...stopped, withoutPod('two')],
-  deadlock: stopped,
-  recover: [
-    ...stopped,
-    ensure(
-      (view) => replicasOf(view, 'policy', 'policy-webhook') === 2,
-      `kubectl scale ${POLICY_SERVER} --replicas=2; sleep 5`,
-    ),
-  ],
-  aggregate: recovered,
-  discovery: [
-    ...recovered,
-    metricsAvailable,
-    ensure((view) => stuckNamespaces(view).length === 0, 'sleep 65'),
-  ],
-  available: [
-    ...recovered,
-    ensure(
-      isStuck,
-      `kubectl apply -f metrics-server.yaml; ${SCALE_METRICS}=0; ` +
-        `${WAIT}=condition=Available=false ${API_SERVICE}; ` +
-        'kubectl get namespace staging || kubectl create namespace staging; ' +
-        'kubectl delete namespace staging --wait=false; sleep 10',
-    ),
-  ],
-  'your-turn': [
-    ensure((view) => isServing(view, 'policy') || !findObject(view, LABELS), DELETE_LABELS),
-    withoutPod('three'),
-    ensure(
-      isBillingDeadlocked,
-      `${DELETE_BILLING}; ` +
-        'kubectl delete deployment billing-webhook -n billing --ignore-not-found; ' +
-        'sleep 5; kubectl apply -f billing.yaml; sleep 5',
-    ),
-  ],
-};
+export const withoutDefaulting = ensure(
+  (view) => !findObject(view, DEFAULTS),
+  'kubectl delete -f policy/mutating.yaml',
+);
+
+export const scaledUp = ensure(
+  (view) => replicasOf(view, 'policy', 'policy-webhook') === 2,
+  `kubectl scale ${POLICY_SERVER} --replicas=2; sleep 5`,
+);
+
+export const nothingStuck = ensure((view) => stuckNamespaces(view).length === 0, 'sleep 65');
+
+export const namespaceStuck = ensure(
+  isStuck,
+  `kubectl apply -f metrics-server.yaml; ${SCALE_METRICS}=0; ` +
+    `${WAIT}=condition=Available=false ${API_SERVICE}; ` +
+    'kubectl get namespace staging || kubectl create namespace staging; ' +
+    'kubectl delete namespace staging --wait=false; sleep 10',
+);
+
+export const unblocked = ensure(
+  (view) => isServing(view, 'policy') || !findObject(view, LABELS),
+  DELETE_LABELS,
+);
+
+export const billingDeadlocked = ensure(
+  isBillingDeadlocked,
+  `${DELETE_BILLING}; ` +
+    'kubectl delete deployment billing-webhook -n billing --ignore-not-found; ' +
+    'sleep 5; kubectl apply -f billing.yaml; sleep 5',
+);
