@@ -1,8 +1,9 @@
 // These warnings protect a real cluster. The simulator passes the procedures without them, so no
 // other test would notice if one were cut, folded away or moved below its step.
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { readChangeRehearsals, readRehearsals } from '../../../src/runbooks/compose-rehearsal.ts';
 import { formatSections, readRunbooks } from '../../../src/runbooks/runbooks.ts';
+import { topologies } from '../../../src/runbooks/topologies.ts';
 import { pageFiles, readPageSource } from '../../../src/curriculum/page-files.ts';
 
 /** The warning's words, the text that it must precede, and part of its source's URL. */
@@ -27,6 +28,14 @@ const deleteNode: Warning = ['only if the host is reset or powered off', 'kubect
 const prune: Warning = ['delete old backups', '```sh', 'etcdserver/raft.go'];
 const guard: Warning = ['stops nothing unless a majority answers', '| wc -l'];
 const POWER_OFF = 'is powered off before you delete its Node';
+const ONLY_QUORUM = 'kubernetes/pull/138403';
+const KUBELET_SKEW = 'version-skew-policy/#kubelet';
+const OLD_KUBECONFIG = 'kubeadm-certs/#admin-certificate-copy';
+const ETCD_HEALTH = 'reference/etcd/#health-check';
+const PAGE_END = '</StepperPage>';
+const FIRST_COMMANDS = 'title="First commands"';
+const oldEtcd: Warning = ['must run 3.6.11 or later', '```sh', 'kubernetes-1-37/'];
+const UNMOUNTED = "disk didn't mount looks as if it had lost its data";
 
 /** By page and heading. A rehearsal includes only some of its runbook's steps. */
 const warnings: Readonly<Record<string, readonly Warning[]>> = {
@@ -48,6 +57,36 @@ const warnings: Readonly<Record<string, readonly Warning[]>> = {
   ],
   'reference/runbooks/replace-member/stacked#Take the member out': [guard],
   'reference/runbooks/replace-host/stacked#Take the member out': [join, deadHost],
+  'reference/kubeadm-runbooks/upgrade#When to use it': [oldEtcd],
+  'reference/kubeadm-runbooks/renew-expired-certificates#When to use it': [
+    ['An old kubeconfig causes `Unauthorized` too', '```sh', OLD_KUBECONFIG],
+    ['If nothing has expired on any node, stop', 'kubeadm certs renew all'],
+    ['restart one node at a time', 'systemctl stop kubelet'],
+  ],
+  'reference/kubeadm-runbooks/renew-certificates#How to go back': [
+    ['check that the other members are healthy', '```sh'],
+  ],
+  'reference/kubeadm-runbooks#Renew certificates': [['restart nothing yet', '<Choice']],
+  'reference/kubeadm-runbooks#Upgrade the cluster': [['3.6.11', '<Choice', 'kubernetes-1-37/']],
+  'reference/runbooks#Before you start': [[UNMOUNTED, '<Choice']],
+  'reference/runbooks/check-health/stacked#Check the cluster': [[UNMOUNTED, 'runbooks/restore/']],
+  'reference/runbooks/restore-lost-hosts/stacked#Stop the cluster': [
+    ["a disk didn't mount may still have its data", 'reimage it before'],
+  ],
+  'reference/kubernetes-1-37#Required before you upgrade': [
+    ['every etcd member is healthy', '### Prepare etcd', ETCD_HEALTH],
+  ],
+  'reference/etcd#Key flags and settings': [["resets the data directory's `hostPath`", '| Flag']],
+  'reference/kube-proxy#Key flags and settings': [['replaces the DaemonSet', '| Flag']],
+  'reference/troubleshooting#Nodes show the old version after an upgrade': [
+    ['stop if one is unhealthy', FIRST_COMMANDS, ETCD_HEALTH],
+  ],
+  'reference/troubleshooting#x509: certificate has expired or is not yet valid': [
+    ["don't renew or restart anything", FIRST_COMMANDS],
+  ],
+  'reference/troubleshooting#You must be logged in to the server (Unauthorized)': [
+    ["don't renew or restart anything", FIRST_COMMANDS, OLD_KUBECONFIG],
+  ],
   'reference/kubelet#Key flags and settings': [
     ['overwrites `/var/lib/kubelet/config.yaml`', '| Setting', KUBELET_CONFIG],
   ],
@@ -66,6 +105,10 @@ const warnings: Readonly<Record<string, readonly Warning[]>> = {
     [POWER_OFF, 'To fail over sooner', RUNS_TWICE],
   ],
   'rehearse/add-node#Join the cluster': [join],
+  'rehearse/renew-certificates#Renew the certificates': [
+    ['If nothing has expired on any node, stop', 'kubeadm certs renew all'],
+    ['restart one node at a time', 'systemctl stop kubelet'],
+  ],
   'rehearse/upgrade-cluster#Upgrade the control plane on cp-1': upgrade,
   'rehearse/upgrade-cluster#Upgrade the kubelet on worker-1': [upgradeOthers],
   'rehearse/remove-node#Drain the node': [
@@ -82,11 +125,26 @@ const warnings: Readonly<Record<string, readonly Warning[]>> = {
   'upgrade#Upgrade the first control-plane node': [
     ['unless you pass `--patches`', TASKS, PATCHES],
     ["overwrites the kubelet's `config.yaml`", TASKS, KUBELET_CONFIG],
+    ["check etcd's data directory and kube-proxy", TASKS, '#check-what-kubeadm-would-undo'],
+    ['stop if one is unhealthy', TASKS, ETCD_HEALTH],
   ],
+  'upgrade#Plan the upgrade': [['must run 3.6.11 or later', PAGE_END, 'kubernetes-1-37/']],
+  'upgrade#Upgrade the other control-plane nodes': [["another node's etcd member is down", TASKS]],
+  'upgrade#Drain and upgrade the kubelets': [['check every member before each node', TASKS]],
+  'upgrade#In production': [
+    ['only checks for a quorum', PAGE_END, ONLY_QUORUM],
+    ["etcd's `hostPath`, kubeadm resets it", PAGE_END],
+    ['turns kube-proxy back on', PAGE_END, 'enabling-ebpf'],
+  ],
+  'certificates#Renew the certificates': [['shows nothing expired on any node', TASKS]],
   'stacked#Replace a failed control-plane node': [[POWER_OFF, TASKS, RUNS_TWICE]],
   'build-stacked#Replace a dead control-plane node': [[POWER_OFF, TASKS, RUNS_TWICE]],
   'storage#Force deletion': [['confirm that its node is powered off', '<Tangent', RUNS_TWICE]],
-  'backup#In production': [['Delete old backups from the node', '</StepperPage>']],
+  'backup#In production': [
+    ['Delete old backups from the node', PAGE_END],
+    ["check that etcd's disk is mounted", PAGE_END],
+    ['the next upgrade resets it', PAGE_END],
+  ],
 };
 
 const composed = new Map([
@@ -100,7 +158,11 @@ const composed = new Map([
 function readFrom(place: string): string {
   const [page = '', heading] = place.split('#');
   const [, text = ''] = (composed.get(page) ?? readPageSource(page)).split(`## ${heading}\n`);
-  return text.replaceAll(/<details.*?<\/details>/gs, '').replaceAll(/\s+/g, ' ');
+  return flatten(text);
+}
+
+function flatten(text: string): string {
+  return text.replaceAll(/(?<=<(details|Tangent)).*?<\/\1>/gs, '').replaceAll(/\s+/g, ' ');
 }
 
 test.each(Object.entries(warnings))('%s warns before the harmful step', (place, expected) => {
@@ -110,6 +172,71 @@ test.each(Object.entries(warnings))('%s warns before the harmful step', (place, 
     const above = text.slice(0, text.indexOf(before));
     expect(above).toContain(says);
     if (source) expect(above).toContain(source);
+  }
+});
+
+/** Asserts that each of a page's commands has the warning between it and the one before. */
+function expectEachWarned(text: string, command: string, warning: readonly string[]): void {
+  const leadUps = flatten(text).split(command).slice(0, -1);
+  expect(leadUps, command).not.toEqual([]);
+  for (const leadUp of leadUps) {
+    for (const words of warning) expect(leadUp, `before ${command}`).toContain(words);
+  }
+}
+
+describe.each(['reference/kubeadm-runbooks/upgrade', 'rehearse/upgrade-cluster'])('%s', (page) => {
+  const text = composed.get(page)!;
+
+  test('checks etcd’s version and directory, and kube-proxy, before the first node', () => {
+    const [intro = ''] = flatten(text).split('```sh');
+    expect(intro).toMatch(/kubernetes-1-37\/.*must run 3\.6\.11 or later/);
+    expectEachWarned(text, 'kubeadm upgrade apply "', [
+      'any member is older than 3.6.11, stop',
+      'differs from `dataDir`, stop',
+      'phases/etcd/local.go',
+      "If `DESIRED` is 0, or the DaemonSet isn't found, stop",
+      'enabling-ebpf',
+    ]);
+  });
+
+  test('checks every etcd member before each step that restarts one', () => {
+    const [controlPlane = ''] = text.split('Upgrade kubeadm on the worker');
+    const warning = ['Stop unless it prints one `is healthy` line for each', ONLY_QUORUM];
+    const steps = controlPlane.split(/^(?:### |\*\*)\d+\. /m);
+    for (const command of ['upgrade apply "', 'upgrade node $', 'systemctl restart kubelet']) {
+      const restarts = steps.filter((step) => step.includes(command));
+      expect(restarts, command).not.toEqual([]);
+      for (const step of restarts) expectEachWarned(step, command, warning);
+    }
+  });
+
+  test('says to replace each example version, and to compare a kubelet’s with the servers’', () => {
+    expectEachWarned(text, 'VERSION=1.36.3', ['`1.36.3` with your own version']);
+    expectEachWarned(text, 'apt-mark unhold kubelet', ['ends in your `VERSION`', KUBELET_SKEW]);
+  });
+});
+
+test('every runbook that installs a new node says not to leave the example version', () => {
+  const command = 'apt-get install -y kubeadm="$VERSION-*" kubelet';
+  const texts = [...composed.values()].filter((text) => text.includes(command));
+  expect(texts).not.toEqual([]);
+  for (const text of texts) {
+    expectEachWarned(text, command, ["Don't leave it at `1.36.3`", KUBELET_SKEW]);
+  }
+});
+
+test.each([
+  ['restore', 'etcdutl snapshot restore'],
+  ['restore-lost-hosts', 'etcdutl snapshot restore'],
+  ['recover-quorum', 'etcdutl snapshot restore'],
+  ['recover-quorum-lost-hosts', 'etcdutl snapshot restore'],
+  ['recover-diverged', 'etcdutl snapshot restore'],
+  ['replace-member', 'OLD=$DATA-failed'],
+])('%s looks for an unmounted disk, with etcd stopped, before `%s`', (name, command) => {
+  for (const topology of topologies) {
+    const text = composed.get(`reference/runbooks/${name}/${topology.name}`)!;
+    const afterStop = text.slice(text.search(/^ *(?:systemctl stop|stop_pods) etcd$/m));
+    expectEachWarned(afterStop, command, [UNMOUNTED, "isn't mounted, stop", 'op-guide/failures/']);
   }
 });
 
