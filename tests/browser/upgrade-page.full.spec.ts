@@ -21,3 +21,22 @@ test('a team’s page is finished with its own steps and its older commands', as
   await lab.expectDone(3);
   await expect(lab.steps.getByRole('heading')).toHaveText('All 3 steps are done.');
 });
+
+test('a team’s page from 0.3.0 points at each kind of subject in the diagram', async ({ page }) => {
+  await useTeamPage(page, 'stacked');
+  await page.goto('/stacked/');
+  const text = page.locator('.sl-markdown-content');
+  for (const [subject, words] of [
+    ['control-plane', 'The top row'],
+    ['etcd', 'the database'],
+    ['cp-3', 'the last host'],
+    ['cp-3/etcd', 'its third member'],
+    ['haproxy', 'The front door'],
+    ['workers', 'The bottom row'],
+    ['pods', 'everything else'],
+    ['Deployment/shop', 'our store'],
+  ] as const) {
+    await expect(text.getByText(words, { exact: true })).toHaveAttribute('data-subject', subject);
+  }
+  await expect(text.locator('a[href*="#diagram:"], :text-is("the load balancers")')).toHaveCount(0);
+});

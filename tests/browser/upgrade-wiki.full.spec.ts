@@ -5,23 +5,35 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { FrameLocator, Locator, Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
+import { LabPage } from './lab-page.ts';
 
 const read = (release: string, file: string): string =>
   readFileSync(`tests/team/kept/${release}/${file}`, 'utf8');
 /** A lab with a saved run or a linked step has work to do before it reports. */
 const SLOW = { timeout: 60_000 };
 
+/** What *Copy link* and *Embed* gave for each demo, on each page that had it. */
+const demos: { link: string; embed: string }[] = JSON.parse(read('9e5be51b', 'demos.json'));
+
 let server: Server;
 const wikiUrl = (): string => `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 
+function findWikiPage(url: string): string | undefined {
+  const [, release, name] = /^\/(\w+)\/(\w+)$/.exec(url) ?? [];
+  if (release === undefined) return undefined;
+  if (release === 'demos') {
+    return `<!doctype html><div style="width: 700px">${demos[Number(name)]!.embed}</div>`;
+  }
+  // Browsers load lazy frames far ahead, so each test gets only the frame that it looks at.
+  const others = new RegExp(`<iframe name="(?!${name}").*</iframe>`, 'g');
+  return read(release, 'wiki.html').replaceAll(others, '');
+}
+
 test.beforeAll(async ({ baseURL }) => {
   server = createServer(({ url = '' }, response) => {
-    const [, release, name] = /^\/(\w{8})\/(\w+)$/.exec(url) ?? [];
-    if (release === undefined) return void response.writeHead(404).end();
-    // Browsers load lazy frames far ahead, so each test gets only the frame that it looks at.
-    const others = new RegExp(`<iframe name="(?!${name}").*</iframe>`, 'g');
-    const html = read(release, 'wiki.html')
-      .replaceAll(others, '')
+    const source = findWikiPage(url);
+    if (source === undefined) return void response.writeHead(404).end();
+    const html = source
       .replaceAll('https://learn.example', baseURL!)
       .replaceAll('https://wiki.example', wikiUrl());
     response.writeHead(200, { 'Content-Type': 'text/html' }).end(html);
@@ -49,15 +61,19 @@ async function openEmbed(page: Page, release: string, name: string): Promise<Emb
   return { frame, terminal, status: page.locator(`#${name}`) };
 }
 
-for (const release of ['aca8c186', 'c46381be', '0cdde624']) {
+function useReaderFrom(release: string): void {
+  test.use({
+    storageState: async ({ baseURL }, use) => {
+      const stored: Record<string, string> = JSON.parse(read(release, 'reader.json'));
+      const localStorage = Object.entries(stored).map(([name, value]) => ({ name, value }));
+      await use({ cookies: [], origins: [{ origin: baseURL!, localStorage }] });
+    },
+  });
+}
+
+for (const release of ['aca8c186', 'c46381be', '0cdde624', '9e5be51b']) {
   test.describe(`a wiki and a reader from ${release}`, () => {
-    test.use({
-      storageState: async ({ baseURL }, use) => {
-        const stored: Record<string, string> = JSON.parse(read(release, 'reader.json'));
-        const localStorage = Object.entries(stored).map(([name, value]) => ({ name, value }));
-        await use({ cookies: [], origins: [{ origin: baseURL!, localStorage }] });
-      },
-    });
+    useReaderFrom(release);
 
     test('a finished lab opens, and is still finished', async ({ page }) => {
       const { status, terminal } = await openEmbed(page, release, 'finished');
@@ -87,7 +103,7 @@ for (const release of ['aca8c186', 'c46381be', '0cdde624']) {
   });
 }
 
-// Every wiki has these frames, and no reader has stored anything for them.
+// Most wikis have these frames, and no reader has stored anything for them.
 test('a chapter opens at a step, and reports its lab and its quiz', async ({ page }) => {
   const { frame, status } = await openEmbed(page, 'aca8c186', 'chapter');
   await expect(status).toContainText(/leases: \d done/, SLOW);
@@ -126,3 +142,79 @@ test('a wiki from 0cdde624 shows its diagrams, and links to a presentation', asy
   await page.getByRole('button', { name: 'Start', exact: true }).click(SLOW);
   await expect(page.locator('.q-present .q-diagram')).toBeVisible(SLOW);
 });
+
+test.describe('what is new in a wiki and a reader from 9e5be51b', () => {
+  useReaderFrom('9e5be51b');
+
+  test('a lab that was started over has no ticks, and shows everything', async ({ page }) => {
+    await page.goto(`${wikiUrl()}/9e5be51b/none`);
+    await page.getByRole('link', { name: 'Leader election' }).click();
+    const lab = new LabPage(page);
+    await lab.expectPrompt();
+    await expect(lab.progress).toHaveAccessibleName(/^0 of/);
+    await expect(lab.lab.getByLabel('Show everything')).toBeChecked();
+  });
+
+  test('a Markdown lab replays, and points at its diagram', async ({ page }) => {
+    const { frame, status, terminal } = await openEmbed(page, '9e5be51b', 'runbook');
+    await expect(status).toContainText(/markdown\/\w+: finished/, SLOW);
+    await expect(terminal).toContainText('iptables -D INPUT');
+    await expect(frame.locator('[data-subject="cp-1/etcd"]')).toHaveText('the first member');
+  });
+
+  test('links open an article, a runbook and a presented figure', async ({ page }) => {
+    const follow = async (name: string): Promise<void> => {
+      await page.goto(`${wikiUrl()}/9e5be51b/none`);
+      await page.getByRole('link', { name }).click();
+    };
+    await follow('Read about quorum');
+    await expect(page).toHaveURL(/\/quorum\/read\/#/);
+    await expect(page.locator('#read-without-a-quorum')).toBeInViewport();
+    await follow('Restore etcd');
+    await expect(page.getByRole('heading', { level: 1 })).toContainText(/restore/i);
+    await follow('Present the scheduler');
+    await expect(page.locator('.q-present #demo-scheduler-off')).toBeVisible();
+  });
+});
+
+test.describe('every demo from 9e5be51b', () => {
+  const idOf = (link: string): string => new URL(link).hash.slice(1);
+
+  // Booting a cluster for each would take minutes. answers.full.spec.ts uses an embedded one.
+  test.beforeEach(async ({ page }) => {
+    test.slow();
+    await page.addInitScript('window.Worker = class extends EventTarget { postMessage() {} }');
+  });
+
+  test('is in view when its link opens', async ({ page }) => {
+    for (const { link } of demos) {
+      await page.goto(link.replace('https://learn.example', ''));
+      await expect(page.locator(`#${idOf(link)}[data-demo]`), link).toBeInViewport();
+    }
+  });
+
+  test('is alone in its embed, fits the frame and reports its height', async ({ page }) => {
+    for (const [at, { link }] of demos.entries()) {
+      await page.goto(`${wikiUrl()}/demos/${at}`);
+      const iframe = page.locator('iframe');
+      const demo = iframe.contentFrame().locator('[data-demo]:visible');
+      await expect(demo, link).toHaveId(idOf(link));
+      await expect(async () => {
+        const { height } = (await demo.boundingBox())!;
+        expect((await iframe.boundingBox())!.height - height, link).toBeCloseTo(0.5, -0.2);
+        expect(await iframe.evaluate(askForHeight), link).toEqual({
+          type: 'quorate:resize',
+          height: expect.closeTo(height + 0.5, -0.2),
+        });
+      }).toPass({ intervals: [50], timeout: 20_000 });
+    }
+  });
+});
+
+/** Runs in the wiki, as its own copy of embed.js would. */
+function askForHeight(iframe: HTMLIFrameElement): Promise<unknown> {
+  return new Promise((resolve) => {
+    addEventListener('message', ({ data }) => resolve(data), { once: true });
+    iframe.contentWindow!.postMessage({ type: 'quorate:measure' }, '*');
+  });
+}

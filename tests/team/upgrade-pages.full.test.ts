@@ -10,7 +10,7 @@ import { isSelected } from '../lessons/selected-lessons.ts';
 import { inShard } from '../shard.ts';
 
 const KEPT = 'tests/team/kept';
-const RELEASES = ['aca8c186', 'c46381be', '0cdde624'];
+const RELEASES = ['aca8c186', 'c46381be', '0cdde624', '9e5be51b'];
 
 /** The edits that CHANGELOG-0.1.md asks for, where a page relied on a result that was wrong. */
 const CORRECTIONS: Readonly<Record<string, readonly [string, string]>> = {

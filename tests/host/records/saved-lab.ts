@@ -31,7 +31,10 @@ export interface MigrationOutput {
   readonly inputs: readonly Partial<RecordedInput>[];
 }
 
-export async function readSavedLab({ lesson, link }: Sample): Promise<SavedLab> {
+export async function readSavedLab({
+  lesson,
+  link,
+}: Pick<Sample, 'lesson' | 'link'>): Promise<SavedLab> {
   const record = await readLink(lesson, readMark(link)!);
   if (typeof record === 'string') throw new Error(record);
   const { head, inputs } = record;

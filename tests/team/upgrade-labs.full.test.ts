@@ -1,0 +1,49 @@
+// The labs and links that a team made with 0.3.0, played on today's simulator.
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { testLab } from '../../labs/host/markdown/test-lab.ts';
+import { openSession } from '../../labs/host/open-session.ts';
+import { decodeLabFileLink } from '../../labs/host/protocol/lab-file-link.ts';
+import type { LabSource } from '../../labs/host/protocol/lab-file.ts';
+import { playStep } from '../../labs/host/steps/play-step.ts';
+import { findFault } from '../../labs/lessons/kit/definition/check-lesson.ts';
+import { toLesson } from '../../labs/lessons/kit/teams/team.ts';
+import { readMarkdown, readSavedLab, replaySavedLab } from '../host/records/saved-lab.ts';
+import { run } from '../host/records/terminal.ts';
+import { lesson } from './kept/9e5be51b/labs/silent-worker/lesson.ts';
+
+const wiki = readFileSync('tests/team/kept/9e5be51b/wiki.html', 'utf8');
+
+test('a TypeScript lab keeps its generation and its focus, and can be solved', async () => {
+  const lab = toLesson('team/silent-worker', lesson);
+  expect(findFault(lab)).toBe('');
+  const session = await openSession({ lesson: lab });
+  expect(session.cluster.topology.generation).toBe(7);
+  expect(session.lesson.words.steps[0]!.focus).toEqual(['kube-apiserver', 'kubelet']);
+
+  for (const [at, { id }] of lab.words.steps.entries()) {
+    expect(session.checkSteps()[at]!.state, id).toBe('current');
+    playStep(session, id);
+    expect(session.checkSteps()[at]!.state, id).toBe('passed');
+  }
+});
+
+test('a Markdown link keeps its id, its generation and its focus, and passes', async () => {
+  const source = await decodeLabFileLink(/#md=([^"]+)/.exec(wiki)![1]!);
+  const { file, words } = readMarkdown(source as LabSource);
+  expect(file).toMatchObject({ id: 'markdown/b88fe753a30fa27a', generation: 7 });
+  expect(words.steps[0]!.focus).toEqual(['etcd', 'kube-apiserver']);
+  const quiet = { pass: () => undefined, warn: () => undefined };
+  expect(await testLab(file, quiet, openSession)).toMatchObject({ hasPassed: true });
+});
+
+test.each([
+  ['stacked-1-2', 'kubectl get pods', /Pending/],
+  ['external-3-3-2', 'sleep 60; kubectl get nodes', /cp-1 +NotReady/],
+])('a demo’s *Open with a terminal* link restores its run on %s', async (name, command, shown) => {
+  const [link] = new RegExp(`/playground/\\?topology=${name}#lab=[^"]+`).exec(wiki)!;
+  const saved = await readSavedLab({ lesson: `playground/${name}`, link });
+  const { report, session } = await replaySavedLab(saved);
+  expect(report.divergence).toBeUndefined();
+  expect(run(session, command)).toMatch(shown);
+});
