@@ -2,6 +2,9 @@
  * On a narrow screen, the lab opens as a full-window sheet. Opening it adds a history entry, so
  * Back closes it and restores the scroll position. While `data-lab-sheet` is set, the stylesheets
  * hide the page underneath, including from the keyboard and screen readers.
+ *
+ * In an iframe it adds no entry. The history is shared with the parent page and its other frames,
+ * so going back could undo their latest move, and leave the sheet open.
  */
 
 import { embedding } from './embedding.ts';
@@ -46,7 +49,8 @@ let wanted: 'closed' | 'open' | undefined;
 export function openSheet(): boolean {
   wanted &&= 'open';
   if (narrow.matches && !isSheetOpen()) {
-    history.pushState({ isLabOpen: true }, '');
+    if (window !== top) history.replaceState({ ...history.state, isLabOpen: true }, '');
+    else history.pushState({ isLabOpen: true }, '');
     showSheet();
   }
   return narrow.matches;
@@ -54,6 +58,11 @@ export function openSheet(): boolean {
 
 export function closeSheet(): void {
   if (!isSheetOpen() || embedding() === 'lab') return;
+  if (window !== top) {
+    history.replaceState({ ...history.state, isLabOpen: false }, '');
+    showSheet();
+    return;
+  }
   // Going back twice would leave the step, or the page.
   if (wanted === undefined) history.back();
   wanted = 'closed';

@@ -14,6 +14,11 @@ const wiki = (address: string, widthPx: number): string => `<!doctype html><titl
   </script>
   <iframe src="${address}" title="Lab" style="width: ${widthPx}px; height: 800px"></iframe>`;
 
+const PAGES: Record<string, string> = {
+  '/quiz': '/start/?embed=chapter',
+  '/narrow': '/quorum/?embed=chapter',
+};
+
 let server: Server;
 
 test.beforeAll(async ({ baseURL }) => {
@@ -21,7 +26,7 @@ test.beforeAll(async ({ baseURL }) => {
     const headers = url === '/isolated' ? isolation : {};
     response.writeHead(200, { 'Content-Type': 'text/html', ...headers });
     const asked = new URL(url!, baseURL).searchParams.get('page');
-    const page = asked ?? (url === '/quiz' ? '/start/?embed=chapter' : '/quorum/?embed=lab');
+    const page = asked ?? PAGES[url!] ?? '/quorum/?embed=lab';
     const html = wiki(baseURL + page, asked?.includes('embed=chapter') ? 1_200 : 680);
     const sandbox = url === '/sandboxed' ? ' sandbox="allow-scripts allow-same-origin"' : '';
     response.end(html.replace('<iframe', `$&${sandbox}`));
@@ -94,6 +99,20 @@ for (const [reader, done, address] of [
     await expect(terminal).toBeInViewport();
   });
 }
+
+test('a narrow embedded chapter returns from its lab to its text', async ({ page }) => {
+  const { port } = server.address() as AddressInfo;
+  await page.goto(`http://127.0.0.1:${port}/narrow`);
+  const frame = page.frameLocator('iframe');
+  const open = frame.getByRole('navigation', { name: 'Lesson' }).getByText('Open the lab');
+  await open.click();
+  await expect(open).toBeHidden();
+  // The frame shares its history with the wiki, whose reader has followed a link meanwhile.
+  await page.evaluate(() => (location.hash = 'notes'));
+  await frame.getByRole('button', { name: 'Back to the text' }).click();
+  await expect(open).toBeVisible();
+  await expect(page).toHaveURL(/#notes$/);
+});
 
 test('an embedded page without a lab reports its quiz', async ({ page }) => {
   await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/quiz`);
