@@ -39,6 +39,7 @@ import type {
   RecordedInput,
   StepResult,
 } from './protocol/protocol.ts';
+import type { SshState } from './protocol/ssh.ts';
 import { Recorder, startingCluster, type Progress, type ReferenceFinder } from './records/index.ts';
 import type { Migration } from './records/releases/index.ts';
 import { viewLab } from './steps/lab-view.ts';
@@ -324,6 +325,11 @@ export class Session {
   /** The command line of a terminal's foreground program, or undefined at a prompt. */
   foreground(terminal: string): string | undefined {
     return this.#terminals.foreground(terminal);
+  }
+
+  /** By terminal, for those that are running ssh. */
+  observeSsh(): Record<string, SshState> {
+    return this.#terminals.observeSsh();
   }
 
   /** Whether the terminal is at a prompt, locally or over ssh. */

@@ -1,6 +1,8 @@
 import type { Cluster } from '../topology/cluster.ts';
 import type { Input } from './protocol/protocol.ts';
+import type { SshState } from './protocol/ssh.ts';
 import type { PromptId } from './records/index.ts';
+import { observeSsh } from './ssh-state.ts';
 
 type Resize = Extract<Input, { type: 'resize' }>;
 
@@ -9,6 +11,8 @@ export class Terminals {
   readonly #cluster: Cluster;
   readonly #ended = new Map<string, number>();
   readonly #halfTyped = new Set<string>();
+  /** Only these can be running anything, and a lab may have hundreds of others. */
+  readonly #used = new Set<string>();
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
@@ -16,6 +20,7 @@ export class Terminals {
 
   type(terminal: string, text: string): void {
     this.#halfTyped.add(terminal);
+    this.#used.add(terminal);
     this.#tty(terminal)?.input(text);
   }
 
@@ -50,6 +55,16 @@ export class Terminals {
     const group = this.#tty(terminal)?.terminal.foregroundGroup;
     const all = [...(machine?.processes.values() ?? [])];
     return all.find((process) => process.group === group && !isShell(process.argv))?.argv.join(' ');
+  }
+
+  observeSsh(): Record<string, SshState> {
+    const states: Record<string, SshState> = {};
+    for (const terminal of this.#used) {
+      const tty = this.#tty(terminal);
+      const state = tty && observeSsh(this.#cluster.machine(terminal), tty);
+      if (state) states[terminal] = state;
+    }
+    return states;
   }
 
   hasPrompt(terminal: string): boolean {

@@ -3,8 +3,16 @@ import type { Process, Task, WindowSize } from '../cluster/kernel/index.ts';
 /** The size to assume when stdout isn't a terminal. */
 const FALLBACK: WindowSize = { columns: 80, rows: 24 };
 
-const ENTER = '\u001b[?1049h\u001b[H\u001b[2J';
-const LEAVE = '\u001b[?1049l';
+const ALTERNATE_SCREEN = '\u001b[?1049h';
+const ENTER = `${ALTERNATE_SCREEN}\u001b[H\u001b[2J`;
+export const LEAVE_FULL_SCREEN = '\u001b[?1049l';
+
+/** Whether a terminal is on its alternate screen once it has shown `output`. */
+export function isFullScreenAfter(output: string, wasFullScreen: boolean): boolean {
+  const enteredAt = output.lastIndexOf(ALTERNATE_SCREEN);
+  const leftAt = output.lastIndexOf(LEAVE_FULL_SCREEN);
+  return enteredAt === leftAt ? wasFullScreen : enteredAt > leftAt;
+}
 
 /**
  * Draws full-screen programs. It uses the terminal's alternate screen, so the previous contents
@@ -30,7 +38,7 @@ export class FullScreen {
   }
 
   close(): Task<void> {
-    return this.#process.print(LEAVE);
+    return this.#process.print(LEAVE_FULL_SCREEN);
   }
 
   /** Draws `lines` from the top of the screen, then positions the cursor. */

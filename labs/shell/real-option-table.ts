@@ -269,7 +269,7 @@ export const ignoredOptions: Readonly<Record<string, string>> = {
   rm: 'i',
   sed: 'separate',
   ss: 'extended ipv6 options',
-  ssh: '6 b D E f J L M N O Q R S v W w',
+  ssh: '6 b D E e f J L M N O Q R S v W w',
   stat: 'printf',
   systemctl: 'output',
   touch: 'date',

@@ -1,4 +1,4 @@
-// A whole lab, key by key.
+// Typing in a terminal: a whole lab, key by key, and a session that stops answering.
 import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
@@ -63,3 +63,32 @@ sampled(test)(
     });
   },
 );
+  await test.step('a page without the lab takes the focus from it', async () => {
+    await (await lab.openStepMenu()).nth(8).click();
+    await lab.handle.press('Home');
+    await expect(lab.handle).toHaveAttribute('aria-valuetext', /For earlier marks/);
+    // Orca loses its place at a nested document, and hangs on a label that was hidden.
+    await expect(lab.picture.getByRole('group', { name: 'Diagram' })).toBeVisible();
+    await expect(lab.lab.locator('[role=tabpanel][aria-labelledby]')).toHaveCount(0);
+    await page.keyboard.press('Alt+Shift+J');
+    await expect(page.locator('.q-page[data-shown] h2')).toBeFocused();
+  });
+});
+
+test('a frozen ssh session says why, and can be disconnected by keyboard', async ({ page }) => {
+  const lab = new LabPage(page);
+  await lab.open();
+  await lab.terminal('workstation').focus();
+  await lab.run('ssh etcd-1');
+  const terminals = lab.lab.getByRole('region', { name: 'Terminals' });
+  await expect(terminals).toContainText('etcd-1 (ssh from workstation)');
+  await lab.perform(lab.machine('etcd-1'), 'Power off');
+  await expect(terminals).toContainText('ssh is frozen: etcd-1 is powered off');
+  await lab.terminal('workstation').press('Escape');
+  await page.keyboard.press('Tab');
+  await expect(terminals.getByRole('button', { name: 'Disconnect' })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await lab.expectLastLine(/Connection to etcd-1 closed\.\s+root@workstation:~#$/);
+  await expect(lab.terminal('workstation')).toBeFocused();
+  await expect(terminals).not.toContainText(/frozen|ssh from/);
+});

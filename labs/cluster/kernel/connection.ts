@@ -127,6 +127,11 @@ export class Connection {
     return this.#sender.hasUnsent;
   }
 
+  /** How long a lost message has waited to get through, or 0. For observers only. */
+  get retryingUs(): number {
+    return this.#sender.retryingUs;
+  }
+
   /** Both ends as `address:port`, such as `10.0.0.21:40112`. */
   get ends(): { readonly local: string; readonly remote: string } {
     const { localAddress, localPort, remote } = this;

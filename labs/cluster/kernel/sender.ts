@@ -67,8 +67,12 @@ export class Sender {
     return dropsEverything(path) || this.#losesAcks();
   }
 
+  get retryingUs(): number {
+    return this.hasUnsent ? this.#kernel.nowUs - this.#retrySinceUs : 0;
+  }
+
   get stalledUs(): number {
-    return this.hasUnsent && this.isBlocked ? this.#kernel.nowUs - this.#retrySinceUs : 0;
+    return this.hasUnsent && this.isBlocked ? this.retryingUs : 0;
   }
 
   /** Sends in order. A lost message, and everything after it, is queued for retransmission. */

@@ -86,11 +86,13 @@ export class MarkdownRun {
     this.typist.enqueue(host, text);
   }
 
-  /** The reader may be logged in to another host than the one that the commands are meant for. */
+  /** The reader's ssh session may be frozen, or on another host than the commands are meant for. */
   #restoreLogin(terminal: string, login: string | undefined): void {
     const foreground = this.#session.foreground(terminal);
-    if (foreground === login) return;
-    if (foreground?.startsWith('ssh ')) this.typist.disconnect(terminal);
+    const freeze = this.#session.observeSsh()[terminal]?.freeze;
+    const isStuck = freeze !== undefined && freeze.cause !== 'retrying';
+    if (foreground === login && !isStuck) return;
+    if (isStuck || foreground?.startsWith('ssh ')) this.typist.disconnect(terminal);
     if (login !== undefined) this.typist.enqueue(terminal, login);
   }
 }

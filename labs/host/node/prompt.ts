@@ -8,6 +8,7 @@ export type PromptCommand =
   | { readonly kind: 'words'; readonly text: string }
   | { readonly kind: 'why'; readonly query: WhyQuery }
   | { readonly kind: 'check' }
+  | { readonly kind: 'disconnect' }
   | { readonly kind: 'hint' }
   | { readonly kind: 'leave' };
 
@@ -22,6 +23,7 @@ export const HELP = `  off HOST, on HOST          power a host off or on
   check                      say what the current step still needs
   hint                       show the current step's next hint
   solve                      solve the current step
+  disconnect                 end an ssh session that has frozen
   quit                       exit the lab
 `;
 
@@ -62,6 +64,7 @@ export function readPromptCommand(
         : words(problem);
     }
     case 'check':
+    case 'disconnect':
     case 'hint':
       return { kind: verb };
     case 'solve':

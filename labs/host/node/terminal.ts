@@ -1,8 +1,10 @@
 import process from 'node:process';
 import type { LessonText } from '../../lessons/kit/definition/steps.ts';
+import { isFullScreenAfter, LEAVE_FULL_SCREEN } from '../../shell/full-screen.ts';
 import { LabServer } from '../server/lab-server.ts';
 import { parts } from '../parts.ts';
 import type { LabReply, LabRequest, StepResult, WhyQuery } from '../protocol/protocol.ts';
+import { disconnectKeysOf, formatFreeze, formatWayOut, type Freeze } from '../protocol/ssh.ts';
 import type { ApiHost } from '../serve/index.ts';
 import type { Lab } from '../session.ts';
 import {
@@ -18,9 +20,6 @@ import { readPromptCommand, type PromptCommand } from './prompt.ts';
 /** Ctrl-], as in telnet. No program in a lab uses it. */
 const ESCAPE = '\u001d';
 const PROMPT = 'lab> ';
-/** Programs such as vi and watch draw on the alternate screen, which is lost when they exit. */
-const ENTER_FULL_SCREEN = '\u001b[?1049h';
-const LEAVE_FULL_SCREEN = '\u001b[?1049l';
 
 /** How long the lab keeps running after piped input ends. */
 const LINGER_MS = 20_000;
@@ -56,6 +55,9 @@ class NodeTerminal {
   #step: StepResult | undefined;
   /** Messages that wait for a full-screen program to exit. Undefined if none is running. */
   #heldMessages: string | undefined;
+  readonly #isIncident: boolean;
+  #freeze: Freeze | undefined;
+  #freezeNotice = '';
   #hintsShown = 0;
   #skippedUs = 0;
   #isAsleep = false;
@@ -63,6 +65,7 @@ class NodeTerminal {
 
   constructor(lab: Lab, makeApiHost: MakeApiHost | undefined) {
     this.#words = lab.words;
+    this.#isIncident = lab.incident !== undefined;
     this.#api = makeApiHost?.(
       // Closing the ports cancels their open requests. Drop those messages once the lab is down.
       (request) => void (this.#isShutDown || this.#server.receive(request)),
@@ -150,6 +153,10 @@ class NodeTerminal {
       this.#shutDown(0);
       return;
     }
+    if (command.kind === 'disconnect') {
+      this.#disconnect();
+      return;
+    }
     if (command.kind === 'words') process.stdout.write(command.text.replaceAll('\n', '\r\n'));
     else if (command.kind === 'check') process.stdout.write(`  ${this.#formatCheck()}\r\n`);
     else if (command.kind === 'hint') this.#printHint();
@@ -164,6 +171,26 @@ class NodeTerminal {
       process.stdout.write(formatSolution(this.#words, request.step).replaceAll('\n', '\r\n'));
     }
     this.#server.receive(request);
+  }
+
+  #disconnect(): void {
+    const freeze = this.#freeze;
+    if (freeze === undefined) this.#printAbovePrompt('  No ssh session is frozen.\n');
+    else this.#type(disconnectKeysOf(freeze));
+  }
+
+  #explainFreeze(freeze: Freeze | undefined): void {
+    this.#freeze = freeze;
+    const step = this.#words.steps.find(({ id }) => id === this.#step?.id);
+    const isPuzzle = this.#isIncident || findWhyRefusal(step) !== undefined;
+    const isShown = freeze !== undefined && (freeze.isNoticeable || !isPuzzle);
+    const notice = isShown ? formatFreeze(freeze, isPuzzle) : '';
+    if (isShown && notice !== this.#freezeNotice) {
+      const advice = `${formatWayOut(freeze)}\r\n  Or press Ctrl-] and enter \`disconnect\`.`;
+      // It can't wait for a full-screen program to exit, because that program is frozen too.
+      process.stdout.write(`\r\n  ${notice}\r\n  ${advice}\r\n${this.#lastLine}`);
+    }
+    this.#freezeNotice = notice;
   }
 
   #askWhy(query: WhyQuery): void {
@@ -211,6 +238,8 @@ class NodeTerminal {
     }
     if (reply.type === 'output' && reply.terminal === this.#words.firstTerminal) {
       this.#printOutput(reply.text);
+    } else if (reply.type === 'shells') {
+      this.#explainFreeze(reply.ssh?.[this.#words.firstTerminal]?.freeze);
     } else if (reply.type === 'steps') {
       this.#announce(reply.steps);
     } else if (reply.type === 'why') {
@@ -227,11 +256,9 @@ class NodeTerminal {
 
   #printOutput(text: string): void {
     process.stdout.write(text);
-    const entered = text.lastIndexOf(ENTER_FULL_SCREEN);
-    const left = text.lastIndexOf(LEAVE_FULL_SCREEN);
     const held = this.#heldMessages;
-    if (entered > left) this.#heldMessages ??= '';
-    else if (left > entered) this.#heldMessages = undefined;
+    // Programs such as vi and watch draw on the alternate screen, which is lost when they exit.
+    this.#heldMessages = isFullScreenAfter(text, held !== undefined) ? (held ?? '') : undefined;
     if (this.#heldMessages !== undefined) {
       this.#lastLine = '';
       return;

@@ -2,6 +2,7 @@
  * How a page learns that a terminal can take a command, and that a command has ended. Each message
  * replaces the previous one of its type, so both can be repeated when a lab moves to another host.
  */
+import type { SshState } from './ssh.ts';
 
 /** A shell's main prompt. Over ssh, it's the remote shell's. */
 export interface Prompt {
@@ -32,8 +33,10 @@ export interface ShellsReply {
   readonly type: 'shells';
   /** That of the latest request, so that the page can tell a prompt that it has already used. */
   readonly sequence: number;
-  /** By terminal, for those that are at a prompt. */
+  /** By terminal, for those that are at a prompt. A frozen ssh session's prompt doesn't count. */
   readonly prompts: Readonly<Record<string, Prompt>>;
+  /** By terminal, for those that are running ssh. */
+  readonly ssh?: Readonly<Record<string, SshState>>;
   /** The followed commands that have ended, each with the prompt that came next. */
   readonly ended: readonly { readonly id: number; readonly next: Prompt }[];
 }

@@ -54,6 +54,7 @@ export class Reporter {
   #checkMs = -CHECK_MS;
   #progressMs = -PROGRESS_MS;
   #followed: FollowRequest | undefined;
+  #sshKey = '{}';
   #lastCommand: CommandRecord | undefined;
   /** The last report of each kind, for skipping duplicates. */
   readonly #lastSent = new Map<string, string>();
@@ -91,8 +92,12 @@ export class Reporter {
   /** A command's output is sent before its end, and a prompt changes only along with output. */
   reportOutput(followed = this.#followed): void {
     const session = this.#session;
-    let hasNews = followed !== this.#followed;
+    // An ssh session freezes without any output.
+    const ssh = session.observeSsh();
+    const sshKey = JSON.stringify(ssh);
+    let hasNews = followed !== this.#followed || sshKey !== this.#sshKey;
     this.#followed = followed;
+    this.#sshKey = sshKey;
     for (const terminal of session.cluster.consoles.keys()) {
       const text = session.takeOutput(terminal);
       if (text !== '') this.#reply({ type: 'output', terminal, text });
@@ -100,7 +105,7 @@ export class Reporter {
     }
     if (!hasNews) return;
     this.activity.note();
-    const shells = describeShells(session.cluster, followed);
+    const shells = describeShells(session.cluster, ssh, followed);
     this.#sendIfChanged('shells', JSON.stringify(shells), shells);
   }
 

@@ -10,6 +10,7 @@ import {
 import { deleteLeftovers } from '../repair/leftovers.ts';
 import { exitKeysOf } from './exit-keys.ts';
 import { formatSetupMark } from '../protocol/setup-mark.ts';
+import { disconnectKeysOf } from '../protocol/ssh.ts';
 import { solutionOf } from '../../lessons/kit/checklists/steps.ts';
 
 /** The polling interval while waiting for a prompt, in virtual time. */
@@ -291,6 +292,11 @@ export class Solver {
       return true;
     }
     if (session.cluster.machine(terminal).systemd.isBooted !== true) return false;
+    const freeze = session.observeSsh()[terminal]?.freeze;
+    if (freeze) {
+      this.#type(terminal, disconnectKeysOf(freeze));
+      return false;
+    }
     const program = session.foreground(terminal) ?? 'bash';
     this.#type(terminal, exitKeysOf(program, this.#count(`${terminal}: ${program}`)));
     return false;

@@ -1,4 +1,5 @@
 import { Condition, wait, type Process, type Task } from '../../cluster/kernel/index.ts';
+import { isFullScreenAfter, LEAVE_FULL_SCREEN } from '../full-screen.ts';
 import type { Destination } from './destination.ts';
 import { EscapeFilter } from './escape.ts';
 import { ReceiveBuffer, type SshChannel } from './protocol.ts';
@@ -15,6 +16,7 @@ export class ClientSession {
   readonly #changed = new Condition();
   #ending: Ending | undefined;
   #exitCode = 255;
+  #isFullScreen = false;
 
   constructor(
     process: Process,
@@ -44,6 +46,9 @@ export class ClientSession {
     output.close();
     errors.close();
     for (const writer of writers) yield* wait(writer.done);
+    // The real client leaves a remote editor's screen up, for the user to clear with `reset`.
+    const isCutOff = this.#ending !== 'exited' && process.streams[1]?.terminal !== undefined;
+    if (isCutOff && this.#isFullScreen) yield* process.print(LEAVE_FULL_SCREEN);
     yield* this.#printCloseMessage(this.#ending);
     restore();
     return this.#ending === 'exited' ? this.#exitCode : 255;
@@ -74,8 +79,10 @@ export class ClientSession {
         else this.#end(packet === 'EOF' ? 'closed' : 'lost');
         return;
       }
-      if (packet.type === 'data') output.give(packet.text);
-      else if (packet.type === 'stderr') errors.give(packet.text);
+      if (packet.type === 'data') {
+        this.#isFullScreen = isFullScreenAfter(packet.text, this.#isFullScreen);
+        output.give(packet.text);
+      } else if (packet.type === 'stderr') errors.give(packet.text);
       else if (packet.type === 'exit-status') {
         hasExited = true;
         this.#exitCode = packet.code;
@@ -105,14 +112,17 @@ export class ClientSession {
     this.#changed.notify();
   }
 
-  /** Source: OpenSSH 9.2, clientloop.c: the end of `client_loop` */
+  /**
+   * `~.` isn't echoed: OpenSSH queues that text, but exits before it writes it.
+   *
+   * Source: OpenSSH 9.2, clientloop.c: the end of `client_loop`
+   */
   *#printCloseMessage(ending: Ending): Task<void> {
     const { host, isQuiet } = this.#destination;
     if (ending === 'lost') {
       yield* this.#process.warn('client_loop: send disconnect: Broken pipe\r\n');
       return;
     }
-    if (ending === 'escaped') yield* this.#process.warn('~.\r\n');
     if (isQuiet) return;
     if (ending === 'closed') {
       yield* this.#process.warn(`Connection to ${host} closed by remote host.\r\n`);

@@ -101,7 +101,10 @@ function describeError(error: string): string {
 }
 
 /** The value of `-o Name=value`. The name is case-insensitive. */
-function configValue(parsed: ParsedOptions, name: string): string | undefined {
+export function configValue(
+  parsed: Pick<ParsedOptions, 'options'>,
+  name: string,
+): string | undefined {
   for (const [option, text] of parsed.options) {
     const match = option === 'o' ? /^\s*(\w+)\s*[= ]\s*(.*)$/.exec(text) : null;
     if (match?.[1]?.toLowerCase() === name) return match[2];

@@ -21,17 +21,29 @@ import {
   type Task,
 } from '../../cluster/kernel/index.ts';
 import { machineOf } from '../../cluster/machine/index.ts';
-import { warnIgnored, warnUnread } from '../real-options.ts';
+import { notSimulated, warnIgnored, warnUnread } from '../real-options.ts';
 import { ClientSession } from './client-session.ts';
-import { parseDestination, USAGE, type Destination } from './destination.ts';
+import { configValue, parseDestination, USAGE, type Destination } from './destination.ts';
 import { SSH_VERSION, SshChannel } from './protocol.ts';
 
 const CONFIG_PATHS = ['/root/.ssh/config', '/etc/ssh/ssh_config', '/etc/ssh/ssh_config.d'];
+/** Someone who sets these counts on them to get out of a frozen session. */
+const IGNORED_SETTINGS = ['EscapeChar', 'ServerAliveInterval'];
 
 /** A connected client. `client` is its address and port, as in the remote `SSH_CLIENT`. */
 export interface SshView {
   readonly kind: 'ssh';
   readonly client: string;
+  /** Set once the client has logged in. */
+  readonly session?: SshSessionView;
+}
+
+export interface SshSessionView {
+  readonly connection: Connection;
+  /** The remote host's, at login. */
+  readonly remoteBootCount: number;
+  /** Whether it forwards every key from its terminal, so that only `~.` ends it. */
+  readonly takesEscapes: boolean;
 }
 
 /** The exit code for a failure of ssh itself, as opposed to the remote command. */
@@ -52,6 +64,10 @@ export const ssh: Program = function* (process, argv, env) {
     return FAILED;
   }
   yield* warnIgnored(process, 'ssh', destination);
+  for (const name of IGNORED_SETTINGS) {
+    if (configValue(destination, name.toLowerCase()) === undefined) continue;
+    yield* process.warn(`ssh: ${notSimulated(`-o ${name}`)}, so it has no effect\n`);
+  }
   yield* warnUnread(process, 'ssh', CONFIG_PATHS);
   const connection = yield* connect(process, destination);
   if (connection === undefined) return FAILED;
@@ -64,6 +80,11 @@ export const ssh: Program = function* (process, argv, env) {
   channel.send({ type: 'session', request: { user, command, pty } });
   const answer = yield* channel.receive();
   if (typeof answer !== 'string' && answer.type === 'success') {
+    const isTyped = process.streams[0]?.terminal !== undefined && !destination.readsNoInput;
+    const takesEscapes = pty !== undefined && isTyped;
+    const remoteBootCount = connection.remote.netns.host.bootCount;
+    const session = { connection, remoteBootCount, takesEscapes };
+    process.view = (): SshView => ({ kind: 'ssh', client, session });
     return yield* new ClientSession(process, channel, destination, pty !== undefined).run();
   }
   const isDenied = typeof answer !== 'string';

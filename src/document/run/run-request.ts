@@ -30,6 +30,7 @@ interface FaultRequest {
 export type RunRequest = (CommandRequest | FaultRequest) & Pick<ActionListener, 'onEnd'>;
 
 const WAITING = 'Waiting for the previous command…';
+const FROZEN = 'ssh is frozen. Stop disconnects it.';
 
 type Report = (status: RunStatus) => void;
 type End = (outcome: Outcome, output?: string) => void;
@@ -104,15 +105,19 @@ function runCommand(
   let hasStarted = false;
   let outcome: Outcome | undefined;
   const resume = (): void => session.togglePause();
-  const stop = (): void => session.type(machine, '\x03');
+  const isFrozen = (): boolean => session.ssh.peek()[machine]?.freeze !== undefined;
+  const stop = (): void =>
+    isFrozen() ? session.disconnect(machine) : session.type(machine, '\x03');
   const update = (): void => {
     const { text } = output;
     if (outcome) return report({ label: formatOutcome(outcome, text), output: text });
-    const label = busyLabel(session, hasStarted ? output : undefined);
+    const label = isFrozen() ? FROZEN : busyLabel(session, hasStarted ? output : undefined);
     const action = isPaused(session) ? { resume } : { stop };
     report({ label, output: text, isBusy: true, ...(session.isLive.peek() && action) });
   };
-  const subscriptions = [session.phase, session.clock].map((state) => state.subscribe(update));
+  const subscriptions = [session.phase, session.clock, session.ssh].map((state) =>
+    state.subscribe(update),
+  );
   followCommand(session, command, output, {
     machine,
     onOutput: update,

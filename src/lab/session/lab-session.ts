@@ -229,6 +229,11 @@ export class LabSession extends LabState {
     else this.#actions.type(terminal, text);
   }
 
+  /** Ends the terminal's ssh session, if it's frozen. */
+  disconnect(terminal: string): void {
+    this.#actions.disconnect(terminal);
+  }
+
   /** Types a command line as soon as the terminal shows a prompt. */
   runCommand(command: string, machine = this.words.firstTerminal, listener?: ActionListener): void {
     this.#actions.runCommand(command, machine, listener);
@@ -359,7 +364,7 @@ export class LabSession extends LabState {
       case 'output':
         return this.#terminals.handleOutput(reply);
       case 'shells':
-        this.shells.handleReply(reply);
+        this.#terminals.handleShells(reply);
         for (const { id, next } of reply.ended) this.queue.handleCommandEnd(id, next);
         return this.queue.advance();
       case 'steps':

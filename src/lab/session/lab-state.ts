@@ -14,6 +14,7 @@ import type {
 import type { IncidentReply } from '../../../labs/host/protocol/incident.ts';
 import { applySceneReply } from '../../../labs/host/protocol/scene.ts';
 import type { Prompt } from '../../../labs/host/protocol/shells.ts';
+import type { SshState } from '../../../labs/host/protocol/ssh.ts';
 import type { LessonText } from '../../../labs/lessons/kit/definition/steps.ts';
 import { DiagramState } from '../../diagram/diagram-state.ts';
 import { readFastForward } from './fast-forward.ts';
@@ -58,6 +59,8 @@ export class LabState {
   readonly rewindFailure = signal<Failure | undefined>(undefined);
   readonly terminals = signal<readonly string[]>([]);
   readonly shownTerminal = signal('');
+  /** By terminal, for those that are running ssh. */
+  readonly ssh = signal<Readonly<Record<string, SshState>>>({});
   readonly terminalSize = new TerminalSize();
   readonly isCrowded = computed(
     () => this.terminals.value.length >= CROWDED_HOSTS && this.words.steps.length > 0,
@@ -201,6 +204,7 @@ export class LabState {
       }
       this.scene.value = undefined;
       this.steps.value = [];
+      this.ssh.value = {};
       this.clock.value = STOPPED;
       this.statusMessage.value = '';
       this.trace.value = this.story.value = this.why.failedClient.value = undefined;

@@ -88,6 +88,13 @@ export class LabTerminals implements QueueTarget {
     if (!terminals.value.includes(shownTerminal.value)) shownTerminal.value = reply.firstTerminal;
   }
 
+  handleShells(reply: Extract<LabReply, { type: 'shells' }>): void {
+    const { ssh = {} } = reply;
+    this.shells.handleReply(reply);
+    // Each prompt brings a reply, and most shouldn't redraw the tabs.
+    if (JSON.stringify(ssh) !== JSON.stringify(this.#state.ssh.peek())) this.#state.ssh.value = ssh;
+  }
+
   handleOutput(reply: Extract<LabReply, { type: 'output' }>): void {
     this.feed(reply.terminal).push(reply.text);
     for (const listener of this.#state.onOutput) listener(reply.terminal, reply.text);

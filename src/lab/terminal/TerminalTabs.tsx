@@ -27,12 +27,16 @@ export default function TerminalTabs({ session }: { session: LabSession }) {
     show(name);
     document.getElementById(tabId(name))?.focus();
   };
+  const formatLabel = (name: string): string => {
+    const host = session.ssh.value[name]?.host;
+    return host === undefined ? name : `${host} (ssh from ${name})`;
+  };
   if (names.length === 0) return null;
   // A tab with nothing to switch from would be a control that does nothing.
   const isAlone = names.length === 1 && !session.isFilesShown.value;
   return (
     <div class="q-terminal-tabs">
-      {isAlone && <span class="q-terminal-name">{shown}</span>}
+      {isAlone && <span class="q-terminal-name">{formatLabel(shown)}</span>}
       <div role="tablist" aria-label="Terminals" hidden={isAlone} onKeyDown={onKeyDown}>
         {names.map((name) => (
           <button
@@ -46,7 +50,7 @@ export default function TerminalTabs({ session }: { session: LabSession }) {
             tabIndex={name === shown ? 0 : -1}
             onClick={() => (names.length === 1 ? open(name) : show(name))}
           >
-            {name}
+            {formatLabel(name)}
           </button>
         ))}
       </div>

@@ -9,6 +9,7 @@ import { acceptFileDrops } from '../../ui/file-drop.ts';
 import FilesButton from '../files/FilesButton.tsx';
 import LazyFiles from '../files/LazyFiles.tsx';
 import DropNotice from './DropNotice.tsx';
+import FreezeNotice from './FreezeNotice.tsx';
 import InputNote from './InputNote.tsx';
 import KeyRow from './KeyRow.tsx';
 import MaximizeButton from './MaximizeButton.tsx';
@@ -82,6 +83,7 @@ export default function Terminals({ session, relay }: { session: LabSession; rel
         <div class="q-beyond" aria-hidden="true" />
         <InputNote session={session} />
       </div>
+      {!isCovered && <FreezeNotice session={session} focusTerminal={focusTerminal} />}
       <DropNotice queue={session.queue} />
       <QueueBar queue={session.queue} />
       {!isFilesShown && <PasteHint session={session} />}

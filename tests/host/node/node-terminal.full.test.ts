@@ -35,6 +35,10 @@ describe('a lab in a terminal', () => {
     await lab.type('\u001dwhy etcd-1\n', /1\. etcd-1 is powered off[^]*Cause: .* you powered off/);
     await lab.type('\u001don etcd-1\n\u001dskip 9\n', /workstation/);
     await lab.type('ssh etcd-1 hostname\n', /hostname[^]*etcd-1\r\n/);
+    await lab.type('\u001ddisconnect\n', /No ssh session is frozen/);
+    await lab.type('ssh -t etcd-1 nano notes\n', /Write Out/);
+    await lab.type('\u001doff etcd-1\n', /ssh is frozen: etcd-1 is powered off[^]*`~\.`/);
+    await lab.type('\u001ddisconnect\n', /Connection to etcd-1 closed[^]*@workstation/);
     await lab.type('\u001dquit\n', /quit/);
     expect(await lab.code).toBe(0);
   }, 60_000);

@@ -1,4 +1,6 @@
+import { computed } from '@preact/signals';
 import type { Fault, LabRequest } from '../../../../labs/host/protocol/protocol.ts';
+import { disconnectKeysOf } from '../../../../labs/host/protocol/ssh.ts';
 import { hostsOf } from '../../../diagram/scene/fault-hosts.ts';
 import { formatFault } from '../../../ui/format-fault.ts';
 import type { LabState } from '../lab-state.ts';
@@ -32,7 +34,11 @@ export class ReaderActions {
     this.#queue = queue;
     this.#navigator = navigator;
     this.#send = send;
-    queue.waiting.subscribe((actions) => this.#explainWait(actions));
+    const waitMessage = computed(() => formatWait(lab, queue.waiting.value[0]));
+    // A new action clears the message, so it's set again whenever the queue changes.
+    for (const cause of [queue.waiting, waitMessage]) {
+      cause.subscribe(() => this.#explainWait(waitMessage.peek()));
+    }
   }
 
   add(action: Action): void {
@@ -54,6 +60,15 @@ export class ReaderActions {
       this.#clearMessage();
     };
     this.add({ kind: 'keys', terminal, text, onStart });
+  }
+
+  disconnect(terminal: string): void {
+    const { isLive, ssh } = this.#lab;
+    const { [terminal]: state, ...others } = ssh.peek();
+    // Keys that waited for a rewind, or a second click's, would land at a working prompt.
+    if (state?.freeze === undefined || !isLive.peek()) return;
+    ssh.value = others;
+    this.type(terminal, disconnectKeysOf(state.freeze));
   }
 
   runCommand(text: string, terminal: string, listener: ActionListener = {}): void {
@@ -125,11 +140,20 @@ export class ReaderActions {
     this.#lab.statusMessage.value = '';
   }
 
-  #explainWait([first]: readonly Action[]): void {
+  #explainWait(message: string | undefined): void {
     const { statusMessage } = this.#lab;
-    if (first?.kind === 'command') {
-      const hint = 'Press Ctrl-C to stop the running command.';
-      statusMessage.value = `${WAITING} on ${first.terminal}. ${hint}`;
-    } else if (statusMessage.peek().startsWith(WAITING)) this.#clearMessage();
+    if (message !== undefined) statusMessage.value = message;
+    else if (statusMessage.peek().startsWith(WAITING)) this.#clearMessage();
   }
+}
+
+/** Ctrl-C does nothing in a frozen ssh session, or on a host without power. */
+function formatWait(lab: LabState, first: Action | undefined): string | undefined {
+  if (first?.kind !== 'command') return undefined;
+  const { terminal } = first;
+  const waiting = `${WAITING} on ${terminal}`;
+  if (lab.ssh.value[terminal]?.freeze) return `${waiting}. Disconnect its frozen ssh session.`;
+  const machine = lab.scene.value?.machines.find(({ name }) => name === terminal);
+  if (machine?.isOn === false) return `${waiting}, which is powered off.`;
+  return `${waiting}. Press Ctrl-C to stop the running command.`;
 }

@@ -22,6 +22,8 @@ export interface Action {
 
 /** An `ssh` without a command, which opens a shell on the host. */
 const LOGIN = /^ssh\s+(?:-\w+\s+)*(?:\w+@)?(\w[\w.-]*)$/;
+const SSH_FAILED = 255;
+const CTRL_C = '\x03';
 
 interface Shell {
   readonly typed: TypedLine;
@@ -54,8 +56,10 @@ export function actionsOf(inputs: readonly RecordedInput[]): Action[] {
     }
     // An ssh session has ended once its result is recorded, after `exit`, Ctrl-D or a lost
     // connection.
-    for (const { line } of results) {
+    for (const { code, line } of results) {
       const shell = [latest, ...shells.values()].find((one) => one?.logins.includes(line.trim()));
+      // Whatever was half typed is lost with the connection.
+      if (code === SSH_FAILED) shell?.typed.type(CTRL_C);
       shell?.logins.splice(shell.logins.lastIndexOf(line.trim()));
     }
   }

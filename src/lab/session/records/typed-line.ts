@@ -71,6 +71,9 @@ export class TypedLine {
         return this.#show('', after);
       case '\x17':
         return this.#show(before.replace(/\S+\s*$/, ''), after);
+      case '.':
+        // ssh takes `~.` for itself, and the next line is typed at another prompt.
+        return /^~+$/.test(this.#text) ? this.#show('') : this.#show(before + key, after);
       default:
         if (key >= ' ' && !key.startsWith('\x1b')) this.#show(before + key, after);
     }
