@@ -11,7 +11,7 @@ import { teamLessons } from '../../labs/lessons/kit/teams/team.ts';
 import { objectAt } from '../../labs/observers/objects.ts';
 import { sampled } from '../sampling.ts';
 import { inShard } from '../shard.ts';
-import { isSelected, explainUnpassedStep } from './selected-lessons.ts';
+import { selectedLessons, explainUnpassedStep } from './selected-lessons.ts';
 import { applyAction, pickDisturbances } from './disturbances.ts';
 import { essentialActionOf, leaveOut } from './essential-action.ts';
 import { attempt } from './your-turn.ts';
@@ -28,37 +28,53 @@ const WRITEBACK_US = 30 * SECOND;
  * *Solve this step* must work whatever the reader did before, both in a fresh cluster (as after a
  * reload) and in a broken one. It must also keep the reader's own objects.
  */
-const withSteps = sampled(
-  [...lessons, ...teamLessons].filter(({ words }) => words.steps.length > 0),
+const labs = [...lessons, ...teamLessons]
+  .map(({ words }) => words)
+  .filter(({ steps }) => steps.length > 0);
+const oneOfEachCluster = ['quorum', 'wish', 'stacked', 'build-stacked', 'essentials-worker-nodes'];
+
+// lessons.test.ts covers the last step, as opened from its link.
+const inNewCluster = sampled(
+  labs.flatMap(({ id: lab, steps }) => steps.slice(0, -1).map(({ id }, at) => ({ lab, id, at }))),
   {
-    // One of each kind of cluster.
-    ci: ['quorum', 'wish', 'stacked', 'build-stacked', 'essentials-worker-nodes'],
-    deep: 8,
-    name: ({ words }) => words.id,
+    ci: ({ at, lab }) => oneOfEachCluster.includes(lab) && at % 4 === 1,
+    deep: 50,
+    name: ({ lab }) => lab,
   },
-).filter(({ words }) => isSelected(words.id));
+);
+const withoutAction = sampled(
+  labs.map(({ id }) => ({ lab: id })),
+  { ci: oneOfEachCluster, deep: 8, name: ({ lab }) => lab },
+);
+const inBrokenCluster = sampled(
+  labs.flatMap(({ id }) => Array.from({ length: SEEDS_PER_LAB }, (_, seed) => ({ lab: id, seed }))),
+  // One seed is enough for a lab that its author is testing.
+  { ci: oneOfEachCluster, deep: 8, name: ({ lab, seed }) => (seed === 0 ? lab : '') },
+);
+const tested = selectedLessons.filter(({ words }) =>
+  [...inNewCluster, ...withoutAction, ...inBrokenCluster].some(({ lab }) => lab === words.id),
+);
 
-describe.each(inShard(withSteps))('the lab $words.id', (lesson) => {
+describe.each(inShard(tested))('the lab $words.id', (lesson) => {
   const ids = lesson.words.steps.map(({ id }) => id);
+  const isOwn = ({ lab }: { lab: string }): boolean => lab === lesson.words.id;
 
-  // lessons.test.ts covers the last step, as opened from its link.
-  const chosen = sampled(ids.slice(0, -1), {
-    ci: (_, at) => at % 4 === 1,
-    name: () => lesson.words.id,
-  });
+  test.each(inNewCluster.filter(isOwn).map(({ id }) => id))(
+    'can solve step %s in a new cluster',
+    async (id) => {
+      const passed = lesson.needs?.[id] ?? ids.slice(0, ids.indexOf(id));
+      const session = await openSession({ lesson, passed });
+      playStep(session, id);
+      expect(explainUnpassedStep(session, id)).toBe('');
+    },
+  );
 
-  test.each(chosen)('can solve step %s in a new cluster', async (id) => {
-    const passed = lesson.needs?.[id] ?? ids.slice(0, ids.indexOf(id));
-    const session = await openSession({ lesson, passed });
-    playStep(session, id);
-    expect(explainUnpassedStep(session, id)).toBe('');
-  });
-
-  if (lesson.declared?.some(({ essentialAction }) => essentialAction !== undefined)) {
+  const hasActions = lesson.declared?.some(({ essentialAction }) => essentialAction !== undefined);
+  if (hasActions && withoutAction.some(isOwn)) {
     test('passes no step without its essential action', () => expectActionsNeeded(lesson));
   }
 
-  test.each(seedsOf(lesson.words.id))(
+  test.each(inBrokenCluster.filter(isOwn).map(({ lab, seed }) => `${lab}-${seed}`))(
     'can be solved in a cluster broken with the seed %s',
     async (seed) => {
       const session = await openSession({ lesson });
@@ -108,10 +124,6 @@ async function expectActionsNeeded(lesson: Lesson): Promise<void> {
     playStep(session, id);
     expect(explainUnpassedStep(session, id)).toBe('');
   }
-}
-
-function seedsOf(lesson: string): string[] {
-  return sampled(SEEDS_PER_LAB, { ci: 1, deep: 1 }).map((seed) => `${lesson}-${seed - 1}`);
 }
 
 function hash(text: string): number {
