@@ -48,9 +48,8 @@ test('a failure names the file and line, and the other files are still tested', 
   expect(stdout).toContain('\nbad.markdown:5: `ls no` exited with code 2.\n    ls: cannot access');
   expect(stdout).toContain('\nbad.markdown:6: `helm` exited with code 127.');
   expect(stdout).toContain('\nbad.markdown:8: note: ');
-  expect(stdout).toMatch(
-    /0 of 2 commands passed.*\n.*quorate adapt bad.markdown\n.*clusterGeneration.*\n\n0 passed, 2 f/,
-  );
+  expect(stdout).toMatch(/0 of 2 commands passed.*\n.*quorate adapt bad.markdown\n/);
+  expect(stdout).toMatch(/adapt bad.markdown\n.*clusterGeneration.*\n\n0 passed, 2 f/);
   expect(status).toBe(1);
   expect(quorate('test').status).toBe(2);
 });
