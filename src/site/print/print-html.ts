@@ -28,9 +28,11 @@ export function toPrintHtml(html: string, slug: string, slugs: readonly string[]
 /** Rewrites a link as an anchor in the print document, if its target is included. */
 function rewriteLink(href: string, slug: string, slugs: readonly string[]): string {
   if (href.startsWith('#')) return `#${slug}-${href.slice(1)}`;
-  // Any prefix may be the site's base path, except that /reference/kubelet/ isn't /kubelet/.
+  // Any prefix may be the site's base path, except that /reference/kubelet/ isn't /kubelet/, and a
+  // runbook that ends in /upgrade/ or /stacked/ isn't that chapter.
+  const reference = '/reference(?:/kubeadm-runbooks|/runbooks/[^/]+)?';
   const isLinkTo = (one: string) =>
-    new RegExp(`^(?:/[^:]*)?(?<!/reference)/${one}/(?:#|$)`).test(href);
+    new RegExp(`^(?:/[^:]*)?(?<!${reference})/${one}/(?:#|$)`).test(href);
   const page = slugs.find(isLinkTo);
   if (page === undefined) return href;
   const [, id] = href.split('#');

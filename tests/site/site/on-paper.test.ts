@@ -33,9 +33,13 @@ test('quiz answers are expanded, and inputs and scripts are removed', () => {
   );
 });
 
-test('a link to a reference page isn’t taken for the chapter of the same name', () => {
-  const link = '<a href="/course/reference/kubelet/#files">kubelet</a>';
-  expect(toPrintHtml(link, 'stacked', ['stacked', 'kubelet'])).toBe(link);
+test.each([
+  'reference/kubelet/#files',
+  'reference/kubeadm-runbooks/upgrade/',
+  'reference/runbooks/restore/stacked/#set-up',
+])('a link to %s isn’t taken for the chapter of the same name', (path) => {
+  const link = `<a href="/course/${path}">more</a>`;
+  expect(toPrintHtml(link, 'stacked', ['stacked', 'kubelet', 'upgrade'])).toBe(link);
 });
 
 test('a key figure has one layout, which shows at any width', () => {
