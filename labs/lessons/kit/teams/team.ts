@@ -19,7 +19,10 @@ export interface TeamLesson extends Omit<
 > {
   readonly words: TeamLessonText;
   readonly topology: TeamTopology;
-  /** 1 (the default) has etcd 3.5, and 2 has etcd 3.6. Saved labs keep the one they had. */
+  /**
+   * Fixes the cluster's versions, add-ons and behavior: see labs/cluster/kernel/generations.ts.
+   * Saved labs keep the one that they had. Default: 1
+   */
   readonly clusterGeneration?: number;
   readonly earlierRevisions?: readonly Pick<TeamLesson, 'seed' | 'topology'>[];
   /** Optional if every step starts from a healthy cluster. */
