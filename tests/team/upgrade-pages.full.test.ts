@@ -10,7 +10,8 @@ import { isSelected } from '../lessons/selected-lessons.ts';
 import { inShard } from '../shard.ts';
 
 const KEPT = 'tests/team/kept';
-const RELEASES = ['aca8c186', 'c46381be', '0cdde624', '9e5be51b'];
+/** 0.3.0's checklists have the same commands as 0.2.0's pages, so it has none of its own. */
+const RELEASES = ['aca8c186', 'c46381be', '0cdde624'];
 
 /** The edits that CHANGELOG-0.1.md asks for, where a page relied on a result that was wrong. */
 const CORRECTIONS: Readonly<Record<string, readonly [string, string]>> = {
