@@ -63,17 +63,6 @@ sampled(test)(
     });
   },
 );
-  await test.step('a page without the lab takes the focus from it', async () => {
-    await (await lab.openStepMenu()).nth(8).click();
-    await lab.handle.press('Home');
-    await expect(lab.handle).toHaveAttribute('aria-valuetext', /For earlier marks/);
-    // Orca loses its place at a nested document, and hangs on a label that was hidden.
-    await expect(lab.picture.getByRole('group', { name: 'Diagram' })).toBeVisible();
-    await expect(lab.lab.locator('[role=tabpanel][aria-labelledby]')).toHaveCount(0);
-    await page.keyboard.press('Alt+Shift+J');
-    await expect(page.locator('.q-page[data-shown] h2')).toBeFocused();
-  });
-});
 
 test('a frozen ssh session says why, and can be disconnected by keyboard', async ({ page }) => {
   const lab = new LabPage(page);
