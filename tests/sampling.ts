@@ -1,4 +1,4 @@
-// The only way to leave a case out of CI, so `git grep 'sampled(' tests labs` lists all that it skips.
+// The only way to leave a case out of CI, so searching for `sampled(` finds all that it skips.
 // docs/testing.md says what may be left out.
 import { hash } from 'node:crypto';
 

@@ -16,18 +16,18 @@ function runCi(npmScript: string, variables: Record<string, string> = {}) {
 }
 
 // .ci/run is for Debian and Ubuntu.
-const onLinux = test.runIf(process.platform === 'linux');
+if (process.platform === 'linux') {
+  test('the last line adds up both test sets', () => {
+    const { lines, status } = runCi('echo "2 passed, 0 failed"');
+    expect(lines.at(-1)).toBe('4 passed, 0 failed');
+    expect(status).toBe(0);
+  });
 
-onLinux('the last line adds up both test sets', () => {
-  const { lines, status } = runCi('echo "2 passed, 0 failed"');
-  expect(lines.at(-1)).toBe('4 passed, 0 failed');
-  expect(status).toBe(0);
-});
-
-onLinux('the commands share one deadline, and the last line still counts the failures', () => {
-  const hangsInQuickSet = '[ "$1" = test ] && exec sleep 600; echo "2 passed, 0 failed"';
-  const { lines, status } = runCi(hangsInQuickSet, { QUORATE_CI_SECONDS: '5' });
-  expect(lines.at(-2)).toMatch(/^Failed: the deadline of \d+ minutes has passed/);
-  expect(lines.at(-1)).toMatch(/^0 passed, [23] failed$/);
-  expect(status).toBe(1);
-});
+  test('the commands share one deadline, and the last line still counts the failures', () => {
+    const hangsInQuickSet = '[ "$1" = test ] && exec sleep 600; echo "2 passed, 0 failed"';
+    const { lines, status } = runCi(hangsInQuickSet, { QUORATE_CI_SECONDS: '5' });
+    expect(lines.at(-2)).toMatch(/^Failed: the deadline of \d+ minutes has passed/);
+    expect(lines.at(-1)).toMatch(/^0 passed, [23] failed$/);
+    expect(status).toBe(1);
+  });
+}
