@@ -246,7 +246,7 @@ const kubelets: Step = {
     {
       id: 'others',
       text: 'Do all three on `cp-2`, and then on `cp-3`.',
-      hint: 'A `for` loop saves typing. Make it stop at the first error.',
+      hint: 'In the lab, use a `for` loop that stops at the first error. On a real cluster, check every etcd member between nodes.',
       ...typed(`for n in cp-2 cp-3; do ${upgradeKubelet('$n').join(' && ')} || break; done`, 10),
       marks: ['drained', 'uncordoned'],
       check: finishesKubelets,
