@@ -31,7 +31,7 @@ export function checkHashFile(): string | undefined {
   return `${HASH_FILE} is damaged or has a merge conflict, at line ${damaged + 1}.`;
 }
 
-/** Reads a committed file without the BOM and CRLF that an editor may add. Empty if it's missing. */
+/** Reads a file without the BOM and CRLF that an editor may add. A missing file is empty. */
 export function readText(file: string): string {
   if (!existsSync(file)) return '';
   return readFileSync(file, 'utf8')
