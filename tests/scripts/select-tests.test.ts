@@ -95,6 +95,11 @@ describe('a change to', () => {
     });
   });
 
+  test('a lesson and its scenes’ hashes runs the same tests as the lesson alone', () => {
+    const lesson = 'labs/lessons/leases/lesson.ts';
+    expect(select(lesson, 'labs/scene-hashes.txt')).toEqual(select(lesson));
+  });
+
   test('a file that two lessons import runs both', () => {
     const { labs, node } = select('labs/lessons/leases/shop.ts');
     expect(labs).toEqual(['leases', 'wish']);

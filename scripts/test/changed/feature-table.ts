@@ -75,7 +75,11 @@ export const features: readonly Feature[] = [
     specs: ['troubleshooting'],
     pages: ['/reference/troubleshooting/'],
   },
-  { folders: ['demos'], specs: ['answers', 'essay'], pages: ['/start/', '/answers/dead-node/'] },
+  {
+    folders: ['demos'],
+    specs: ['answers', 'essay', 'upgrade-wiki'],
+    pages: ['/start/', '/answers/dead-node/'],
+  },
   { folders: ['designer'], specs: ['designer'], pages: ['/designer/'] },
   {
     folders: ['diagram/ring', 'lab/diagram/ring'],
@@ -173,7 +177,7 @@ export const simulatorSpecs: readonly (readonly [path: RegExp, specs: readonly s
   [/^labs\/(?:designer|drill)\//, ['designer']],
   [/^labs\/(?:incidents|host\/incident)\//, ['incident']],
   [/^labs\/(?:adapt|(?:host\/)?markdown)\//, ['create', 'markdown-lab']],
-  [/^labs\/(?:host\/demo|demos)\//, ['answers', 'essay']],
+  [/^labs\/(?:host\/demo|demos)\//, ['answers', 'essay', 'upgrade-wiki']],
   [/^labs\/lessons\/playground\//, ['manifests', 'playground']],
   [/^labs\/lessons\/landing\//, ['front-pages']],
   [/^labs\/(?:shell\/node|host\/quickjs)\//, ['policy', 'write-operator', 'write-scheduler']],

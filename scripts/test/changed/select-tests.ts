@@ -1,5 +1,6 @@
 // Decides which tests a set of changed files can affect. Wherever it can't tell, it selects more.
 import { labsOf } from '../../../src/curriculum/chapters.ts';
+import { HASH_FILE } from '../../../src/figures/scenes/hash-file.ts';
 import { readsSite, setOf } from '../runner/test-sets.mjs';
 import { Dependents, LAB, type Project } from './dependents.ts';
 import {
@@ -57,7 +58,10 @@ const isNodeTest = (file: string): boolean => file.endsWith('.test.ts');
 const isSiteTest = (file: string, { read }: Project): boolean =>
   setOf(file) === 'quick' && readsSite(read(file));
 
-export function selectTests(changed: readonly string[], project: Project): Selection {
+export function selectTests(files: readonly string[], project: Project): Selection {
+  // Editing one lesson also changes the hash file, which would otherwise select every lab.
+  const editsLab = files.some((file) => LAB.test(file));
+  const changed = editsLab ? files.filter((file) => file !== HASH_FILE) : files;
   const dependents = new Dependents(project);
   const allTests = project.files.filter(isNodeTest);
   const inSite = changed.filter((file) => !OUTSIDE_SITE.test(file));
