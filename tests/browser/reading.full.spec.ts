@@ -224,8 +224,8 @@ sampled(test)(
       (text) => localStorage.setItem('quorate:progress:1:quorum', text),
       JSON.stringify(ids.slice(0, -1)),
     );
-    // Store the lab's edition. Otherwise the reader counts as having finished an older edition, which
-    // lacked the last step.
+    // Store the lab's edition. Otherwise the reader counts as having finished an older edition,
+    // which lacked the last step.
     await page.addInitScript(() => localStorage.setItem('quorate:lab-edition:1:quorum', '3'));
     const lab = new LabPage(page);
     await lab.open(`/quorum/#step-${ids.at(-1)}`);

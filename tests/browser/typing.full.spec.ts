@@ -39,7 +39,7 @@ sampled(test)(
     await lab.run('ssh etcd-2 etcdctl put course together');
     await lab.run('ssh etcd-1 etcdctl get course --consistency=s');
     await lab.expectDone(8);
-    // The Your turn step. etcd-1 has just missed a write, so it can't win an election against etcd-3.
+    // Your turn. etcd-1 has just missed a write, so it can't win an election against etcd-3.
     await lab.run('ssh etcd-2 systemctl stop etcd');
     // Wait for it to stop. A leader that's still shutting down would bring etcd-1 up to date.
     await lab.run('ssh etcd-3 systemctl stop etcd');

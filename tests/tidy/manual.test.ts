@@ -17,14 +17,18 @@ function findAll(page: string, pattern: RegExp): string[] {
   return [...text.matchAll(pattern)].flatMap(([, found]) => found ?? []);
 }
 
-/** A page's heading anchors, as GitHub generates them. */
+/** A page's heading anchors, as GitHub generates them. It numbers a heading that's repeated. */
 function anchorsOf(page: string): string[] {
-  return findAll(page, /^#+ (.*)/gm).map((heading) =>
+  const slugs = findAll(page, /^#+ (.*)/gm).map((heading) =>
     heading
       .toLowerCase()
       .replaceAll(/[^\w -]/g, '')
       .replaceAll(' ', '-'),
   );
+  return slugs.map((slug, at) => {
+    const repeats = slugs.slice(0, at).filter((earlier) => earlier === slug).length;
+    return repeats === 0 ? slug : `${slug}-${repeats}`;
+  });
 }
 
 function resolves(page: string, link: string): boolean {

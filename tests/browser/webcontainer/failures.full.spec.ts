@@ -91,7 +91,7 @@ sampled(test)(
     const lab = new ContainerPage(page);
     await askUnderPolicy(lab, (policy) => policy.replace('https://stackblitz.com', double.origin));
     await expectWaitThenTimeout(lab, /^The WebContainer is booting\./);
-    // The policy blocks the connectivity check, so the page can't report the service as unreachable.
+    // The policy blocks the connectivity check, so the page can't call the service unreachable.
     await expectLabIntact(lab, /hasn’t started yet\. You can keep using the lab/);
     await expect(lab.state).toContainText(siteCauses);
     finishBoot();
