@@ -128,7 +128,7 @@ describe('a change to', () => {
     expect(select(...changed).labs).toEqual(['leases']);
   });
 
-  test('a lab and the simulator still tests that lab subjectsly', () => {
+  test('a lab and the simulator still tests that lab thoroughly', () => {
     const labs = [
       'content/course/3-high-availability/2-leases.mdx',
       'labs/incidents/catalogue/no-room.ts',
