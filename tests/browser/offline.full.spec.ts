@@ -90,6 +90,10 @@ test.describe('after a deploy', () => {
     await expectBuild('first');
     await expect(status).toContainText('Couldn’t update it. The server isn’t working (HTTP 502).');
 
+    site.fault = (_, response) => Boolean(response.writeHead(503).end());
+    await page.evaluate(() => dispatchEvent(new Event('online')));
+    await expect(status, 'it tries again once it’s back online').toContainText('(HTTP 503)');
+
     site.fault = undefined;
     await page.getByRole('button', { name: 'Try again' }).click();
     await expect(status).toContainText('Downloading a newer version');
