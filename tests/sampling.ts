@@ -8,8 +8,8 @@ export interface Plan<T> {
   /** How many of the others a deep run draws. By default, all of them. */
   readonly deep?: number;
   /**
-   * The lab, `incident/NAME` or page that a case is about. A string is its own name. All of a
-   * team's cases run, and so do those of whatever `test:lab` or `test:changed` is testing.
+   * The lab, `incident/NAME` or page that a case is about. A string case needs none. A case
+   * always runs if it's about a team's lab, or about what `test:lab` or `test:changed` is testing.
    */
   readonly name?: (item: T) => string;
 }
@@ -30,7 +30,7 @@ const SEED = process.env['FUZZ_SEED'] ?? '1';
 export function sampled<T>(cases: readonly T[], plan?: Plan<T>): T[];
 /** The same for the seeds from 1 to `count`. A fuzzer needs only the result's length. */
 export function sampled(count: number, plan: Plan<number>): number[];
-/** Leaves out a single test: `sampled(test)('title', …)`. It still runs if you name its file. */
+/** Leaves out a single test: `sampled(test)('title', …)`. Only CI's two sets skip it. */
 export function sampled<Test extends (...args: never[]) => unknown>(test: Test): Test;
 export function sampled(cases: unknown, plan: Plan<never> = {}): unknown {
   if (typeof cases === 'function') return isWholeSet && !isDeep ? () => undefined : cases;

@@ -55,7 +55,7 @@ if (process.argv.slice(2).some(isMarkdownPath)) {
     file.startsWith(`labs/lessons/${name}/`),
   );
   const time = own.length > 0 ? 'two minutes' : 'a minute';
-  console.log(`Testing ${name} and its page. This takes about ${time}.\n`);
+  console.log(`Testing ${name} and its page. This can take ${time}.\n`);
   run([...files, ...own], { QUORATE_LAB: name, QUORATE_SUBJECTS: name });
 }
 

@@ -42,11 +42,13 @@ async function run(): Promise<Outcome | undefined> {
   const own = flags.changed
     ? ['changed', 'list', 'since']
     : flags.deep
-      ? ['deep', 'all', 'restart']
+      ? ['deep', 'all', 'list', 'restart']
       : ['full'];
   const unknown = Object.keys(flags).find((name) => ![...own, 'bail', 'no-build'].includes(name));
   if (flags.deep && unknown !== undefined) {
-    throw new UsageError('Usage: npm run test:deep -- [--all] [--restart] [--bail] [--no-build]');
+    throw new UsageError(
+      'Usage: npm run test:deep -- [--all] [--list] [--restart] [--bail] [--no-build]',
+    );
   }
   if (flags.changed) {
     if (unknown !== undefined || flags.since === true || (flags.since && positionals.length > 0)) {
@@ -63,7 +65,8 @@ async function run(): Promise<Outcome | undefined> {
     console.warn(`Ignoring '${ignored}'. To run a single file, use \`npx vitest run FILE\`.`);
   }
   if (flags.deep) {
-    const { testDeep } = await import('./deep/index.ts');
+    const { printDeepTests, testDeep } = await import('./deep/index.ts');
+    if (flags.list) return void (await printDeepTests());
     return testDeep({
       ...common,
       isExhaustive: flags.all === true,

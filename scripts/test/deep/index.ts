@@ -72,6 +72,18 @@ export async function testDeep(options: Options): Promise<Outcome> {
   return { ...outcome, counts: [...outcome.counts, ...earlier] };
 }
 
+/** `--list`. Most Node files have too many cases to name, so their `sampled` calls say which. */
+export async function printDeepTests(): Promise<void> {
+  const project = await readProject(hashProjectFiles());
+  const files = listDeepTests(project).sort();
+  const browserTests = await listLeftOut(files.filter(isSpec), { DEEP: '1', DEEP_ALL: '1' });
+  const nodeFiles = files.filter((file) => !isSpec(file));
+  console.log(
+    ['Node test files with cases or seeds that CI leaves out:', ...nodeFiles].join('\n  '),
+  );
+  console.log(['Browser tests that CI leaves out:', ...browserTests].join('\n  '));
+}
+
 function isSpec(file: string): boolean {
   return file.endsWith('.spec.ts');
 }
