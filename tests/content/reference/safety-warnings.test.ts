@@ -36,6 +36,16 @@ const PAGE_END = '</StepperPage>';
 const FIRST_COMMANDS = 'title="First commands"';
 const oldEtcd: Warning = ['must run 3.6.11 or later', '```sh', 'kubernetes-1-37/'];
 const UNMOUNTED = "disk didn't mount looks as if it had lost its data";
+const UNFINISHED = "didn't restart the control plane";
+const renewal: Warning[] = [
+  ["If nothing has expired on any node, don't renew", UNFINISHED],
+  [UNFINISHED, 'prints an old time. Skip to'],
+  ['prints an old time. Skip to', 'Otherwise, restart nothing'],
+  ['Otherwise, restart nothing', 'kubeadm certs renew all'],
+  ['restart one node at a time', 'systemctl stop kubelet'],
+  ['stays down, bring it back before you restart another', 'systemctl stop kubelet'],
+];
+const unfinished: Warning = ['unless [a renewal was left unfinished]', FIRST_COMMANDS];
 
 /** By page and heading. A rehearsal includes only some of its runbook's steps. */
 const warnings: Readonly<Record<string, readonly Warning[]>> = {
@@ -60,8 +70,7 @@ const warnings: Readonly<Record<string, readonly Warning[]>> = {
   'reference/kubeadm-runbooks/upgrade#When to use it': [oldEtcd],
   'reference/kubeadm-runbooks/renew-expired-certificates#When to use it': [
     ['An old kubeconfig causes `Unauthorized` too', '```sh', OLD_KUBECONFIG],
-    ['If nothing has expired on any node, stop', 'kubeadm certs renew all'],
-    ['restart one node at a time', 'systemctl stop kubelet'],
+    ...renewal,
   ],
   'reference/kubeadm-runbooks/renew-certificates#How to go back': [
     ['check that the other members are healthy', '```sh'],
@@ -76,6 +85,10 @@ const warnings: Readonly<Record<string, readonly Warning[]>> = {
   'reference/kubernetes-1-37#Required before you upgrade': [
     ['every etcd member is healthy', '### Prepare etcd', ETCD_HEALTH],
   ],
+  'reference/kubernetes-1-37#Prepare etcd': [
+    ['one node at a time', '`image` tag in `/etc/kubernetes/manifests/etcd.yaml`'],
+    ['endpoint status', 'before the next node', ETCD_HEALTH],
+  ],
   'reference/etcd#Key flags and settings': [["resets the data directory's `hostPath`", '| Flag']],
   'reference/kube-proxy#Key flags and settings': [['replaces the DaemonSet', '| Flag']],
   'reference/troubleshooting#Nodes show the old version after an upgrade': [
@@ -83,9 +96,11 @@ const warnings: Readonly<Record<string, readonly Warning[]>> = {
   ],
   'reference/troubleshooting#x509: certificate has expired or is not yet valid': [
     ["don't renew or restart anything", FIRST_COMMANDS],
+    unfinished,
   ],
   'reference/troubleshooting#You must be logged in to the server (Unauthorized)': [
     ["don't renew or restart anything", FIRST_COMMANDS, OLD_KUBECONFIG],
+    unfinished,
   ],
   'reference/kubelet#Key flags and settings': [
     ['overwrites `/var/lib/kubelet/config.yaml`', '| Setting', KUBELET_CONFIG],
@@ -105,10 +120,7 @@ const warnings: Readonly<Record<string, readonly Warning[]>> = {
     [POWER_OFF, 'To fail over sooner', RUNS_TWICE],
   ],
   'rehearse/add-node#Join the cluster': [join],
-  'rehearse/renew-certificates#Renew the certificates': [
-    ['If nothing has expired on any node, stop', 'kubeadm certs renew all'],
-    ['restart one node at a time', 'systemctl stop kubelet'],
-  ],
+  'rehearse/renew-certificates#Renew the certificates': renewal,
   'rehearse/upgrade-cluster#Upgrade the control plane on cp-1': upgrade,
   'rehearse/upgrade-cluster#Upgrade the kubelet on worker-1': [upgradeOthers],
   'rehearse/remove-node#Drain the node': [
@@ -135,6 +147,7 @@ const warnings: Readonly<Record<string, readonly Warning[]>> = {
     ['only checks for a quorum', PAGE_END, ONLY_QUORUM],
     ["etcd's `hostPath`, kubeadm resets it", PAGE_END],
     ['turns kube-proxy back on', PAGE_END, 'enabling-ebpf'],
+    ["the runbook's checks", PAGE_END, '#check-what-kubeadm-would-undo'],
   ],
   'certificates#Renew the certificates': [['shows nothing expired on any node', TASKS]],
   'stacked#Replace a failed control-plane node': [[POWER_OFF, TASKS, RUNS_TWICE]],
@@ -142,7 +155,7 @@ const warnings: Readonly<Record<string, readonly Warning[]>> = {
   'storage#Force deletion': [['confirm that its node is powered off', '<Tangent', RUNS_TWICE]],
   'backup#In production': [
     ['Delete old backups from the node', PAGE_END],
-    ["check that etcd's disk is mounted", PAGE_END],
+    ["check that etcd's disk is mounted", PAGE_END, 'runbooks/restore/stacked/) from the top'],
     ['the next upgrade resets it', PAGE_END],
   ],
 };
@@ -189,11 +202,16 @@ describe.each(['reference/kubeadm-runbooks/upgrade', 'rehearse/upgrade-cluster']
 
   test('checks etcd’s version and directory, and kube-proxy, before the first node', () => {
     const [intro = ''] = flatten(text).split('```sh');
-    expect(intro).toMatch(/kubernetes-1-37\/.*must run 3\.6\.11 or later/);
+    expect(intro).toMatch(/kubernetes-1-37\/.*With stacked etcd.*must run 3\.6\.11 or later/);
     expectEachWarned(text, 'kubeadm upgrade apply "', [
       'any member is older than 3.6.11, stop',
       'differs from `dataDir`, stop',
       'phases/etcd/local.go',
+      'With external etcd, skip this step',
+      'phases/upgrade/staticpods.go), so that directory must exist',
+      "isn't the live data, so rely on [your own snapshot]",
+      'stop.** In that case, run',
+      'replace `proxy: {}` with `proxy: {disabled: true}`',
       "If `DESIRED` is 0, or the DaemonSet isn't found, stop",
       'enabling-ebpf',
     ]);
@@ -201,12 +219,20 @@ describe.each(['reference/kubeadm-runbooks/upgrade', 'rehearse/upgrade-cluster']
 
   test('checks every etcd member before each step that restarts one', () => {
     const [controlPlane = ''] = text.split('Upgrade kubeadm on the worker');
-    const warning = ['Stop unless it prints one `is healthy` line for each', ONLY_QUORUM];
+    const check = [
+      "can restart this node's etcd member",
+      'With external etcd, skip this check',
+      'Stop unless it prints one `is healthy` line for each',
+    ];
     const steps = controlPlane.split(/^(?:### |\*\*)\d+\. /m);
-    for (const command of ['upgrade apply "', 'upgrade node $', 'systemctl restart kubelet']) {
+    for (const [command, reason] of [
+      ['upgrade apply "', ONLY_QUORUM],
+      ['upgrade node $', ONLY_QUORUM],
+      ['systemctl restart kubelet', 'A new kubelet can restart'],
+    ] as const) {
       const restarts = steps.filter((step) => step.includes(command));
       expect(restarts, command).not.toEqual([]);
-      for (const step of restarts) expectEachWarned(step, command, warning);
+      for (const step of restarts) expectEachWarned(step, command, [...check, reason]);
     }
   });
 
@@ -236,8 +262,68 @@ test.each([
   for (const topology of topologies) {
     const text = composed.get(`reference/runbooks/${name}/${topology.name}`)!;
     const afterStop = text.slice(text.search(/^ *(?:systemctl stop|stop_pods) etcd$/m));
-    expectEachWarned(afterStop, command, [UNMOUNTED, "isn't mounted, stop", 'op-guide/failures/']);
+    expectEachWarned(afterStop, command, [
+      UNMOUNTED,
+      "isn't mounted, stop",
+      'Run `df "$DATA"` again',
+      'fix the mount for the next boot',
+      "about as large as your backups, and there's a `.wal` file",
+      'The date proves nothing',
+      'op-guide/failures/',
+    ]);
   }
+});
+
+describe.each(topologies)('after the disk check, with $label,', ({ name: topology }) => {
+  const START = /systemctl start|mv \/etc\/kubernetes\/stopped\/etcd\.yaml/;
+  const DONE = "You're done with this page";
+  const GO_ON = 'on to the next step';
+  const link = (name: string): string => `/reference/runbooks/${name}/${topology}/)`;
+
+  /** The step's text above its list, and then each of the list's cases. */
+  function readCases(name: string): string[] {
+    const text = composed.get(`reference/runbooks/${name}/${topology}`)!;
+    const step = text.split(/^##+ /m).find((section) => section.includes(UNMOUNTED))!;
+    return step.split(/^- /m).map(flatten);
+  }
+
+  test.each([
+    ['restore', link('recover-quorum'), GO_ON],
+    ['restore-lost-hosts', link('recover-quorum-lost-hosts'), GO_ON],
+    ['recover-quorum', '#save-a-snapshot-from-each-survivor', link('restore')],
+    [
+      'recover-quorum-lost-hosts',
+      '#save-a-snapshot-from-each-survivor',
+      link('restore-lost-hosts'),
+    ],
+  ])('%s starts etcd only for a majority of the original cluster', (name, ifSome, ifNone) => {
+    const [intro, majority, some, none] = readCases(name);
+    expect(intro).toContain('out of the original cluster');
+    expect(majority).toMatch(/^\*\*A majority.*start only the members that have their data/);
+    expect(majority).toMatch(START);
+    expect(majority).toContain(DONE);
+    expect(majority).toContain(link('replace-host'));
+    expect(some).toMatch(/^\*\*Some.*Leave etcd stopped/);
+    expect(some).toContain(ifSome);
+    expect(none).toMatch(/^\*\*None/);
+    expect(none).toContain(ifNone);
+    expect([intro, some, none].join()).not.toMatch(START);
+  });
+
+  test('replace-member starts the member only if it has its data', () => {
+    const [intro, found, lost] = readCases('replace-member');
+    expect(found).toMatch(/^\*\*If it has its data/);
+    expect(found).toMatch(START);
+    expect(found).toContain(DONE);
+    expect(lost).toContain(GO_ON);
+    expect([intro, lost].join()).not.toMatch(START);
+  });
+
+  test('recover-diverged never starts etcd', () => {
+    const step = readCases('recover-diverged').join();
+    expect(step).toMatch(/Leave etcd stopped, even if a majority.*one more survivor/);
+    expect(step).not.toMatch(START);
+  });
 });
 
 test('every runbook that restarts a kubelet with stop_pods says to check its certificate', () => {
