@@ -1,45 +1,54 @@
 /* The second half of `/start/`: three control-plane nodes, and where their etcd members run. */
 import type { ComponentState } from '../observers/state/state-shape.ts';
-import type { Demo, DemoState, Switch } from './demo.ts';
-import { quorumPhases, recovering } from './quorum-phases.ts';
+import type { Demo, DemoState, Phase, Switch } from './demo.ts';
+import type { Figure } from './figure.ts';
+import { lacksQuorum } from './quorum-phases.ts';
 import { deployShop } from './shop.ts';
 import { powerSwitches } from './switches.ts';
-
-/** HAProxy's three failed checks, and a few requests that show the result. */
-const FAILOVER_S = 12;
 
 const common = { cluster: 'stacked-3-2', setup: ['kubectl get nodes'], monitors: ['api'] } as const;
 
 const isOff = ({ off }: DemoState): boolean => off.length > 0;
 
+/** Whether the load balancer still counts on an API server that has no power. */
+function usesDeadServer({ backends, cluster }: DemoState): boolean {
+  const dead = cluster!.components.filter(({ status }) => status === 'off');
+  return backends.some(({ host, isUp }) => isUp && dead.some((server) => server.host === host));
+}
+
+function isWhole({ backends }: DemoState): boolean {
+  return backends.every(({ isUp }) => isUp);
+}
+
 const balancing: Demo = {
   cluster: common.cluster,
   id: 'load-balancer',
-  goal: 'Switch off cp-1 again',
+  goal: 'Switch off cp-1, behind a load balancer',
   setup: deployShop(2),
   monitors: ['api', 'app'],
   // A second switch would bring in quorum too early.
   controls: powerSwitches('cp-1'),
-  draws: {
-    type: 'hosts',
-    components: ['kube-apiserver', 'haproxy', 'kubelet'],
-    hasWorkers: true,
-    hasClients: true,
-    highlight: ['haproxy'],
-  },
+  draws: { type: 'traffic' },
   phases: [
     {
-      when: (state) => isOff(state) && (state.seconds < FAILOVER_S || state.health.api !== 'OK'),
-      text: 'Some requests fail until the load balancer’s health checks notice.',
-      speed: 3,
+      when: usesDeadServer,
+      text: '**Some requests fail** until the load balancer notices that cp-1 is gone.',
+      speed: 2,
     },
     {
       when: isOff,
-      text: 'The load balancer now uses only cp-2 and cp-3, and the API works.',
+      text: '**The other two API servers take over.** After three failed health checks, the load balancer stops using cp-1.',
       isGoal: true,
     },
-    { ...recovering, text: 'cp-1 is booting. It gets requests once it passes its health checks.' },
-    { when: () => true, text: 'All three API servers take requests.' },
+    {
+      when: (state) => !isWhole(state),
+      text: '**cp-1 is starting.** It gets no requests until it passes its health checks.',
+      speed: 2,
+    },
+    {
+      when: () => true,
+      text: '**All three API servers share the work.** Each dot is a request from `kubectl`.',
+    },
   ],
   solution: ['cp-1'],
 };
@@ -77,7 +86,7 @@ const election: Demo = {
 };
 
 const [first, second] = powerSwitches('cp-1', 'cp-2') as [Switch, Switch];
-/** The two topologies' switches share an id, so the page can flip them together. */
+/** The two topologies' switches share an id, so their figure can flip them together. */
 const twoNodes: Switch = {
   id: 'both',
   label: 'Power of cp-1 and cp-2',
@@ -87,24 +96,96 @@ const twoNodes: Switch = {
 const compared = {
   ...common,
   controls: [twoNodes],
-  draws: { type: 'hosts', components: ['etcd', 'kube-apiserver'] },
+  draws: { type: 'traffic' },
+  hasNoStrips: true,
   solution: [twoNodes.id],
 } as const;
 
-export const addingReplicas: readonly Demo[] = [
-  balancing,
-  election,
+const AT_REST = '**Everything works.** Each dot is a request from `kubectl`.';
+const untilWhole: Phase[] = [
   {
-    ...compared,
-    id: 'stacked-loses-two',
-    goal: 'Stacked etcd: lose cp-1 and cp-2',
-    phases: quorumPhases({ lost: () => true }),
+    when: (state) => !isWhole(state),
+    text: '**cp-1 and cp-2 are starting.** They get no requests until they pass their health checks.',
+    speed: 2,
+  },
+  { when: () => true, text: AT_REST },
+];
+
+const stacked: Demo = {
+  ...compared,
+  id: 'stacked-loses-two',
+  goal: 'Stacked etcd: lose cp-1 and cp-2',
+  phases: [
+    {
+      when: lacksQuorum,
+      text: '**The API is down.** Two of the three etcd members were on those nodes, so etcd has lost its quorum.',
+      isGoal: true,
+    },
+    ...untilWhole,
+  ],
+};
+const external: Demo = {
+  ...compared,
+  id: 'external-loses-two',
+  goal: 'External etcd: lose cp-1 and cp-2',
+  cluster: 'external-3-3-2',
+  phases: [
+    {
+      when: usesDeadServer,
+      text: '**Some requests fail** until the load balancer notices that two API servers are gone.',
+      speed: 2,
+    },
+    {
+      when: isOff,
+      text: '**The API still works.** etcd has all three members, and one API server is enough.',
+      isGoal: true,
+    },
+    ...untilWhole,
+  ],
+};
+
+export const addingReplicas: readonly Demo[] = [balancing, election, stacked, external];
+
+export const replicaFigures: readonly Figure[] = [
+  {
+    id: balancing.id,
+    goal: balancing.goal,
+    layout: 'balancer',
+    panels: [{ demo: balancing }],
+    experiment: [
+      { control: 'cp-1', label: 'Switch off cp-1' },
+      { control: 'cp-1', label: 'Switch on cp-1' },
+    ],
   },
   {
-    ...compared,
-    id: 'external-loses-two',
-    goal: 'External etcd: lose cp-1 and cp-2',
-    cluster: 'external-3-3-2',
-    phases: quorumPhases({ survived: () => true }),
+    id: 'stacked-or-external',
+    goal: 'Switch off cp-1 and cp-2, with stacked and with external etcd',
+    layout: 'etcd',
+    panels: [
+      { demo: stacked, title: 'Stacked' },
+      { demo: external, title: 'External' },
+    ],
+    experiment: [
+      { control: twoNodes.id, label: 'Switch off cp-1 and cp-2' },
+      { control: twoNodes.id, label: 'Switch on cp-1 and cp-2' },
+    ],
+    phases: [
+      {
+        when: (inStacked, inExternal) => lacksQuorum(inStacked) && usesDeadServer(inExternal),
+        text: '**Stacked etcd has lost its quorum.** External etcd hasn’t, but some requests fail until the load balancer notices.',
+        speed: 2,
+      },
+      {
+        when: lacksQuorum,
+        text: '**Only the external cluster’s API survives**, because its etcd members weren’t on those nodes.',
+        isGoal: true,
+      },
+      {
+        when: (...states) => !states.every(isWhole),
+        text: '**cp-1 and cp-2 are starting.** The stacked cluster’s API returns once etcd has a quorum.',
+        speed: 2,
+      },
+      { when: () => true, text: AT_REST },
+    ],
   },
 ];

@@ -1,4 +1,5 @@
 /* What a demo declares. The overview is in index.ts. */
+import type { BackendState } from '../observers/clients/client-shape.ts';
 import type { InsideQuery } from '../observers/inside/inside-shape.ts';
 import type { ClusterState, ComponentName } from '../observers/state/state-shape.ts';
 import type { Fault } from '../topology/fault.ts';
@@ -53,8 +54,9 @@ export interface Button {
 export type Actions = (state: DemoState) => readonly Action[];
 
 /**
- * `hosts` and `service` follow a running clock. The other two replay the latest action one step at
- * a time, and their clock runs only during an action.
+ * `hosts` and `service` follow a running clock. So does `traffic`, which is a figure's panel: see
+ * figure.ts. The other two replay the latest action one step at a time, and their clock runs only
+ * during an action.
  */
 export type DemoView =
   | {
@@ -71,6 +73,7 @@ export type DemoView =
       readonly highlight?: readonly ComponentName[];
     }
   | { readonly type: 'service' }
+  | { readonly type: 'traffic' }
   | { readonly type: 'trace' }
   | { readonly type: 'inside'; readonly query: InsideQuery };
 
@@ -94,6 +97,8 @@ export interface DemoState {
   readonly cluster: ClusterState | undefined;
   /** The host of the etcd leader with the highest term. */
   readonly etcdLeader: string | undefined;
+  /** The API servers, as the load balancer sees them. */
+  readonly backends: readonly BackendState[];
   /** The ids of the switches that are off. */
   readonly off: readonly string[];
   /** The ids of the controls that were used, oldest first. */

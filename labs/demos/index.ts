@@ -4,14 +4,16 @@
  *
  * A demo declares a playground, a few controls, what to draw and a goal (demo.ts). It scripts no
  * outcome: its phases only recognize and describe what the simulated cluster is doing.
+ * A figure (figure.ts) shows one or two demos from a recording, with a dot for each request.
  * labs/host/demo/ runs demos, src/demos/ shows them, and tests/demos/ checks each page's claims.
  */
 import { addingComponents } from './adding-components.ts';
-import { addingReplicas } from './adding-replicas.ts';
+import { addingReplicas, replicaFigures } from './adding-replicas.ts';
 import { controlPlaneDown } from './control-plane-down.ts';
 import { deadNode } from './dead-node.ts';
 import type { Demo } from './demo.ts';
 import { etcdSplitBrain } from './etcd-split-brain.ts';
+import type { Figure } from './figure.ts';
 import { kubectlApply } from './kubectl-apply.ts';
 import { requestToPod } from './request-to-pod.ts';
 import { stackedOrExternal } from './stacked-or-external-etcd.ts';
@@ -32,6 +34,8 @@ export const demos: readonly Demo[] = [
   ...addingReplicas,
   ...stoppingComponents,
 ];
+
+export const figures: readonly Figure[] = replicaFigures;
 
 export function findDemo(id: string): Demo {
   const demo = demos.find((one) => one.id === id);

@@ -1,5 +1,5 @@
-/* Loads the engine for a demo that nears the viewport, or that the reader has used. */
-import type * as liveDemos from './live-demos.ts';
+/* Loads the engine or the recording of a demo that nears the viewport, or that has been used. */
+import { closeMenus } from './close-menus.ts';
 import type { Choice } from './prepare-demos.ts';
 import { reportHeight } from './share-demo.ts';
 import { load } from '../ui/loading/report.ts';
@@ -10,8 +10,11 @@ export { shareDemo } from './share-demo.ts';
 const NEAR = '300px';
 const LINGER_MS = 150;
 
-/** One promise keeps the clicks in order. */
-let live: Promise<typeof liveDemos> | undefined;
+type Player = Promise<{ openDemo(root: HTMLElement, choice?: Choice): void }>;
+
+/** One promise for each keeps the clicks in order. */
+let live: Player | undefined;
+let recorded: Player | undefined;
 
 export function watchDemos(
   roots: readonly HTMLElement[],
@@ -19,6 +22,7 @@ export function watchDemos(
 ): void {
   const embedded = roots.find((root) => root.matches('.is-embedded'));
   if (embedded) reportHeight(embedded);
+  closeMenus();
   const timers = new Map<Element, ReturnType<typeof setTimeout>>();
   const observer = new IntersectionObserver(
     (entries) => {
@@ -40,7 +44,10 @@ export function watchDemos(
 }
 
 export function open(root: HTMLElement, choice?: Choice): void {
-  void load('The demo', (live ??= import('./live-demos.ts'))).then((loaded) => {
+  const player = root.dataset['recording']
+    ? (recorded ??= import('./recorded/recorded-figures.ts'))
+    : (live ??= import('./live-demos.ts'));
+  void load('The demo', player).then((loaded) => {
     if (loaded) loaded.openDemo(root, choice);
     else root.dataset['state'] = 'failed';
   });

@@ -22,12 +22,16 @@ export function prepareDemos(): void {
   addEventListener('beforeprint', unpackAll);
   matchMedia('print').addEventListener('change', unpackAll);
   // On a phone, text fills the first screen, and someone who stops there needs no engine.
-  if (matchMedia('(width < 50rem)').matches && !location.hash && window === top)
+  if (matchMedia('(width < 50rem)').matches && !location.hash && !location.search && window === top)
     addEventListener('scroll', watch, { once: true });
   else watch();
   const wanted = new URLSearchParams(location.search).get('embed');
-  if (wanted?.startsWith('demo-'))
-    (roots.find(({ id }) => id === wanted) ?? roots[0]!).classList.add('is-embedded');
+  if (wanted?.startsWith('demo-')) {
+    const named = document.getElementById(wanted);
+    const root = named?.closest<HTMLElement>('[data-demo]') ?? roots[0]!;
+    root.classList.add('is-embedded');
+    if (named?.dataset['panelAnchor']) root.dataset['only'] = named.dataset['panelAnchor'];
+  }
   for (const root of roots) {
     for (const one of switchesOf(root)) one.dataset['first'] = one.getAttribute('aria-checked')!;
     root.addEventListener('click', (event) => handleClick(root, event));
@@ -44,14 +48,11 @@ function handleClick(root: HTMLElement, event: Event): void {
   if (share !== undefined) return void loadRest().then((one) => one?.shareDemo(root, share));
   if (playground !== undefined) {
     // Queued clicks aren't in the link yet, so live-demo.ts follows it once they are.
-    if (!root.matches('[data-used]:not([data-state=open], [data-state=failed])')) return;
+    if (!root.matches('[data-used]:not([data-state=open], [data-state=failed], .q-figure)')) return;
     event.preventDefault();
     return void root.toggleAttribute('data-leaving', true);
   }
-  const isShared = tool !== 'play' && !root.matches('.is-embedded');
-  const pair = isShared && root.closest('.q-demo-pair')?.querySelectorAll<HTMLElement>('.q-demo');
-  for (const one of pair || [root])
-    choose(one, control === undefined ? { tool: tool! } : { control });
+  choose(root, control === undefined ? { tool: tool! } : { control });
 }
 
 function choose(root: HTMLElement, choice: Choice): void {
@@ -62,6 +63,8 @@ function choose(root: HTMLElement, choice: Choice): void {
     else if (one.dataset['control'] === control) one.setAttribute('aria-checked', String(!isOn));
   }
   if (tool === undefined || tool === 'reset') root.toggleAttribute('data-used', tool === undefined);
+  if (root.matches('.q-figure')) return openDemo(root, choice);
+
   const isStarting = root.dataset['state'] !== 'open';
   if (isStarting || control !== undefined) {
     root.querySelector('.q-demo-clock')!.textContent = isStarting ? 'Starting…' : 'Working…';

@@ -38,8 +38,7 @@ export function readAnswer(stagePlace: HTMLElement): Deck {
 
 function listBlocks(parent: Element): Element[] {
   return [...parent.children].flatMap((child) => {
-    if (child.matches('.distributions, [data-distribution], .q-demo-pair'))
-      return listBlocks(child);
+    if (child.matches('.distributions, [data-distribution]')) return listBlocks(child);
     const isAnchor = child.matches('a[id], p:has(> a[id])') && child.textContent.trim() === '';
     return isAnchor || child.matches(LEFT_OUT) ? [] : [child];
   });

@@ -178,7 +178,11 @@ test.describe('what is new in a wiki and a reader from 9e5be51b', () => {
 });
 
 test.describe('every demo from 9e5be51b', () => {
-  const idOf = (link: string): string => new URL(link).hash.slice(1);
+  /** A figure that compares two demos has an anchor for each. */
+  const demoOf = (link: string): string => {
+    const { hash } = new URL(link);
+    return `[data-demo]:is(${hash}, :has(> ${hash}))`;
+  };
 
   // Booting a cluster for each would take minutes. answers.full.spec.ts uses an embedded one.
   test.beforeEach(async ({ page }) => {
@@ -189,7 +193,7 @@ test.describe('every demo from 9e5be51b', () => {
   test('is in view when its link opens', async ({ page }) => {
     for (const { link } of demos) {
       await page.goto(link.replace('https://learn.example', ''));
-      await expect(page.locator(`#${idOf(link)}[data-demo]`), link).toBeInViewport();
+      await expect(page.locator(demoOf(link)), link).toBeInViewport();
     }
   });
 
@@ -198,7 +202,8 @@ test.describe('every demo from 9e5be51b', () => {
       await page.goto(`${wikiUrl()}/demos/${at}`);
       const iframe = page.locator('iframe');
       const demo = iframe.contentFrame().locator('[data-demo]:visible');
-      await expect(demo, link).toHaveId(idOf(link));
+      await expect(demo.and(iframe.contentFrame().locator(demoOf(link))), link).toBeVisible();
+      await expect(demo, link).toHaveCount(1);
       await expect(async () => {
         const { height } = (await demo.boundingBox())!;
         expect((await iframe.boundingBox())!.height - height, link).toBeCloseTo(0.5, -0.2);

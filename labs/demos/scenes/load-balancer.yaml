@@ -1,1530 +1,367 @@
 figure:
   {
-    "cluster": "stacked-3-2",
-    "controls": [{"id":"cp-1","label":"Power of cp-1","isOn":true}],
-    "draws": {"type":"hosts","components":["kube-apiserver","haproxy","kubelet"],"hasWorkers":true,"hasClients":true,"highlight":["haproxy"]},
-    "goal": "Switch off cp-1 again",
-    "solution": ["cp-1"],
-    "first": {
-      "scene": {
-        "atUs": 62580000,
-        "machines": [
-          {"name":"workstation","address":"10.0.0.5","role":"workstation","isOn":true,"units":[],"pods":[]},
+    "goal": "Switch off cp-1, behind a load balancer",
+    "layout": "balancer",
+    "experiment": [{"control":"cp-1","label":"Switch off cp-1"},{"control":"cp-1","label":"Switch on cp-1"}],
+    "panels": [{"id":"load-balancer","cluster":"stacked-3-2"}],
+    "switches": {"cp-1":"Power of cp-1"},
+    "clips": [
+      {
+        "frames": [
           {
-            "name": "lb",
-            "address": "10.0.0.10",
-            "role": "balancer",
-            "isOn": true,
-            "units": [
-              {
-                "name": "haproxy",
-                "state": "active",
-                "isFrozen": false,
-                "pid": 438,
-                "balancer": {"servers":[{"name":"cp-1","isUp":true},{"name":"cp-2","isUp":true},{"name":"cp-3","isUp":true}]}
-              }
-            ],
-            "pods": []
-          },
-          {
-            "name": "cp-1",
-            "address": "10.0.0.21",
-            "role": "control-plane",
-            "isOn": true,
-            "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":359}],
-            "pods": [
-              {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":368,"apiserver":{"isReady":true,"watches":12}},
-              {
-                "name": "etcd",
-                "state": "running",
-                "hasManifest": true,
-                "isFrozen": false,
-                "pid": 371,
-                "etcd": {
-                  "memberId": "6cbdd801d2c800d9",
-                  "role": "follower",
-                  "term": 2,
-                  "commitIndex": 579,
-                  "appliedIndex": 579,
-                  "revision": 532,
-                  "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
-                  "leaderId": "74538ef5dc383e39"
+            "atMs": 0,
+            "patch": {
+              "text": "**All three API servers share the work.** Each dot is a request from `kubectl`.",
+              "speed": 1,
+              "isGoalMet": false,
+              "panels": [
+                {
+                  "atUs": 62580000,
+                  "text": "**All three API servers share the work.** Each dot is a request from `kubectl`.",
+                  "components": [
+                    {"host":"lb","name":"haproxy","status":"running"},
+                    {"host":"cp-1","name":"kube-apiserver","status":"running"},
+                    {"host":"cp-1","name":"etcd","status":"running","role":"follower"},
+                    {"host":"cp-2","name":"kube-apiserver","status":"running"},
+                    {"host":"cp-2","name":"etcd","status":"running","role":"leader"},
+                    {"host":"cp-3","name":"kube-apiserver","status":"running"},
+                    {"host":"cp-3","name":"etcd","status":"running","role":"follower"}
+                  ],
+                  "etcd": {"members":3,"available":3,"hasQuorum":true},
+                  "backends": [
+                    {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
+                    {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
+                    {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
+                  ],
+                  "health": "OK",
+                  "strip": {"fromUs":61580000,"marks":[],"changes":[{"atUs":31580000,"level":"up"}]}
                 }
-              },
-              {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":370,"manager":{"isLeader":false}},
-              {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":369,"scheduler":{"isLeader":false}}
-            ]
-          },
-          {
-            "name": "cp-2",
-            "address": "10.0.0.22",
-            "role": "control-plane",
-            "isOn": true,
-            "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":411}],
-            "pods": [
-              {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":423,"apiserver":{"isReady":true,"watches":37}},
-              {
-                "name": "etcd",
-                "state": "running",
-                "hasManifest": true,
-                "isFrozen": false,
-                "pid": 416,
-                "etcd": {
-                  "memberId": "74538ef5dc383e39",
-                  "role": "leader",
-                  "term": 2,
-                  "commitIndex": 579,
-                  "appliedIndex": 579,
-                  "revision": 532,
-                  "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
-                  "leaderId": "74538ef5dc383e39"
-                }
-              },
-              {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":421,"manager":{"isLeader":true}},
-              {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":422,"scheduler":{"isLeader":true}}
-            ]
-          },
-          {
-            "name": "cp-3",
-            "address": "10.0.0.23",
-            "role": "control-plane",
-            "isOn": true,
-            "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":389}],
-            "pods": [
-              {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":398,"apiserver":{"isReady":true,"watches":23}},
-              {
-                "name": "etcd",
-                "state": "running",
-                "hasManifest": true,
-                "isFrozen": false,
-                "pid": 399,
-                "etcd": {
-                  "memberId": "fba3f9d21c819624",
-                  "role": "follower",
-                  "term": 2,
-                  "commitIndex": 579,
-                  "appliedIndex": 579,
-                  "revision": 532,
-                  "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
-                  "leaderId": "74538ef5dc383e39"
-                }
-              },
-              {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":401,"manager":{"isLeader":false}},
-              {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":400,"scheduler":{"isLeader":false}}
-            ]
-          },
-          {
-            "name": "worker-1",
-            "address": "10.0.0.31",
-            "role": "worker",
-            "isOn": true,
-            "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":448}],
-            "pods": [],
-            "application": {"isAnswering":false},
-            "userPods": [{"name":"shop","count":1}],
-            "guests": [{"name":"shop","count":1}]
-          },
-          {
-            "name": "worker-2",
-            "address": "10.0.0.32",
-            "role": "worker",
-            "isOn": true,
-            "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":310}],
-            "pods": [],
-            "application": {"isAnswering":false},
-            "userPods": [{"name":"shop","count":1}],
-            "guests": [{"name":"shop","count":1}]
+              ]
+            }
           }
         ],
-        "links": [],
-        "cluster": {
-          "components": [
-            {"host":"lb","name":"haproxy","status":"running"},
-            {"host":"cp-1","name":"kube-apiserver","status":"running"},
-            {"host":"cp-1","name":"etcd","status":"running","role":"follower"},
-            {"host":"cp-1","name":"kube-controller-manager","status":"running","role":"standby"},
-            {"host":"cp-1","name":"kube-scheduler","status":"running","role":"standby"},
-            {"host":"cp-1","name":"kubelet","status":"running"},
-            {"host":"cp-1","name":"containerd","status":"running"},
-            {"host":"cp-1","name":"kube-proxy","status":"running"},
-            {"host":"cp-2","name":"kube-apiserver","status":"running"},
-            {"host":"cp-2","name":"etcd","status":"running","role":"leader"},
-            {"host":"cp-2","name":"kube-controller-manager","status":"running","role":"leader"},
-            {"host":"cp-2","name":"kube-scheduler","status":"running","role":"leader"},
-            {"host":"cp-2","name":"kubelet","status":"running"},
-            {"host":"cp-2","name":"containerd","status":"running"},
-            {"host":"cp-2","name":"kube-proxy","status":"running"},
-            {"host":"cp-3","name":"kube-apiserver","status":"running"},
-            {"host":"cp-3","name":"etcd","status":"running","role":"follower"},
-            {"host":"cp-3","name":"kube-controller-manager","status":"running","role":"standby"},
-            {"host":"cp-3","name":"kube-scheduler","status":"running","role":"standby"},
-            {"host":"cp-3","name":"kubelet","status":"running"},
-            {"host":"cp-3","name":"containerd","status":"running"},
-            {"host":"cp-3","name":"kube-proxy","status":"running"},
-            {"host":"worker-1","name":"kubelet","status":"running"},
-            {"host":"worker-1","name":"containerd","status":"running"},
-            {"host":"worker-1","name":"kube-proxy","status":"running"},
-            {"host":"worker-2","name":"kubelet","status":"running"},
-            {"host":"worker-2","name":"containerd","status":"running"},
-            {"host":"worker-2","name":"kube-proxy","status":"running"}
-          ],
-          "connections": [
-            {"from":{"host":"workstation","name":"kubectl"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
-            {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
-            {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
-            {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
-            {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-1","name":"etcd"},"status":"ok"},
-            {"from":{"host":"cp-1","name":"kube-controller-manager"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
-            {"from":{"host":"cp-1","name":"kube-scheduler"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
-            {"from":{"host":"cp-1","name":"kubelet"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"ok"},
-            {"from":{"host":"cp-1","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
-            {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-2","name":"etcd"},"status":"ok"},
-            {"from":{"host":"cp-2","name":"kube-controller-manager"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
-            {"from":{"host":"cp-2","name":"kube-scheduler"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
-            {"from":{"host":"cp-2","name":"kubelet"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
-            {"from":{"host":"cp-2","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kube-controller-manager"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kube-scheduler"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kubelet"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
-            {"from":{"host":"worker-1","name":"kubelet"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
-            {"from":{"host":"worker-1","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
-            {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
-            {"from":{"host":"worker-2","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
-            {"from":{"host":"cp-1","name":"kubelet"},"to":{"host":"cp-1","name":"containerd"},"status":"ok"},
-            {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"cp-2","name":"kubelet"},"to":{"host":"cp-2","name":"containerd"},"status":"ok"},
-            {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kubelet"},"to":{"host":"cp-3","name":"containerd"},"status":"ok"},
-            {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"worker-1","name":"kubelet"},"to":{"host":"worker-1","name":"containerd"},"status":"ok"},
-            {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
-            {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-2","name":"etcd"},"status":"ok"},
-            {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
-            {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
-          ],
-          "etcd": {"members":3,"available":3,"hasQuorum":true},
-          "nodes": [
-            {
-              "name": "cp-1",
-              "isReady": true,
-              "conditions": [],
-              "isCordoned": false,
-              "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
-              "cpu": {"requested":650,"allocatable":2000},
-              "memory": {"requested":104857600,"allocatable":4019286016},
-              "podCIDR": "10.244.0.0/24"
-            },
-            {
-              "name": "cp-2",
-              "isReady": true,
-              "conditions": [],
-              "isCordoned": false,
-              "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
-              "cpu": {"requested":650,"allocatable":2000},
-              "memory": {"requested":104857600,"allocatable":4019286016},
-              "podCIDR": "10.244.1.0/24"
-            },
-            {
-              "name": "cp-3",
-              "isReady": true,
-              "conditions": [],
-              "isCordoned": false,
-              "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
-              "cpu": {"requested":650,"allocatable":2000},
-              "memory": {"requested":104857600,"allocatable":4019286016},
-              "podCIDR": "10.244.2.0/24"
-            },
-            {
-              "name": "worker-1",
-              "isReady": true,
-              "conditions": [],
-              "isCordoned": false,
-              "taints": [],
-              "cpu": {"requested":100,"allocatable":2000},
-              "memory": {"requested":73400320,"allocatable":4019286016},
-              "podCIDR": "10.244.3.0/24"
-            },
-            {
-              "name": "worker-2",
-              "isReady": true,
-              "conditions": [],
-              "isCordoned": false,
-              "taints": [],
-              "cpu": {"requested":100,"allocatable":2000},
-              "memory": {"requested":73400320,"allocatable":4019286016},
-              "podCIDR": "10.244.4.0/24"
-            }
-          ],
-          "workloads": [
-            {
-              "kind": "Deployment",
-              "namespace": "default",
-              "name": "shop",
-              "desired": 2,
-              "ready": 2,
-              "updated": 2,
-              "replicaSets": [{"name":"shop-679786b6f9","desired":2,"current":2,"ready":2}]
-            },
-            {
-              "kind": "Deployment",
-              "namespace": "kube-system",
-              "name": "coredns",
-              "desired": 2,
-              "ready": 2,
-              "updated": 2,
-              "replicaSets": [{"name":"coredns-5f666556b4","desired":2,"current":2,"ready":2}]
-            },
-            {"kind":"DaemonSet","namespace":"kube-system","name":"kube-proxy","desired":5,"ready":5,"replicaSets":[]}
-          ],
-          "pods": [
-            {
-              "namespace": "default",
-              "name": "shop-679786b6f9-7lh2l",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 28000000,
-              "node": "worker-2",
-              "ip": "10.244.4.3",
-              "replicaSet": "shop-679786b6f9",
-              "isRunning": true,
-              "owner": {"kind":"Deployment","name":"shop"}
-            },
-            {
-              "namespace": "default",
-              "name": "shop-679786b6f9-f4pvq",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 28000000,
-              "node": "worker-1",
-              "ip": "10.244.3.3",
-              "replicaSet": "shop-679786b6f9",
-              "isRunning": true,
-              "owner": {"kind":"Deployment","name":"shop"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "coredns-5f666556b4-28zcl",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 8000000,
-              "node": "worker-2",
-              "ip": "10.244.4.2",
-              "replicaSet": "coredns-5f666556b4",
-              "isRunning": true,
-              "owner": {"kind":"Deployment","name":"coredns"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "coredns-5f666556b4-ccb84",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 8000000,
-              "node": "worker-1",
-              "ip": "10.244.3.2",
-              "replicaSet": "coredns-5f666556b4",
-              "isRunning": true,
-              "owner": {"kind":"Deployment","name":"coredns"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "etcd-cp-1",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 4000000,
-              "node": "cp-1",
-              "ip": "10.0.0.21",
-              "isRunning": true,
-              "owner": {"kind":"Node","name":"cp-1"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "etcd-cp-2",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 3000000,
-              "node": "cp-2",
-              "ip": "10.0.0.22",
-              "isRunning": true,
-              "owner": {"kind":"Node","name":"cp-2"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "etcd-cp-3",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 3000000,
-              "node": "cp-3",
-              "ip": "10.0.0.23",
-              "isRunning": true,
-              "owner": {"kind":"Node","name":"cp-3"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-apiserver-cp-1",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 4000000,
-              "node": "cp-1",
-              "ip": "10.0.0.21",
-              "isRunning": true,
-              "owner": {"kind":"Node","name":"cp-1"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-apiserver-cp-2",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 3000000,
-              "node": "cp-2",
-              "ip": "10.0.0.22",
-              "isRunning": true,
-              "owner": {"kind":"Node","name":"cp-2"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-apiserver-cp-3",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 3000000,
-              "node": "cp-3",
-              "ip": "10.0.0.23",
-              "isRunning": true,
-              "owner": {"kind":"Node","name":"cp-3"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-controller-manager-cp-1",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 4000000,
-              "node": "cp-1",
-              "ip": "10.0.0.21",
-              "isRunning": true,
-              "owner": {"kind":"Node","name":"cp-1"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-controller-manager-cp-2",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 3000000,
-              "node": "cp-2",
-              "ip": "10.0.0.22",
-              "isRunning": true,
-              "owner": {"kind":"Node","name":"cp-2"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-controller-manager-cp-3",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 3000000,
-              "node": "cp-3",
-              "ip": "10.0.0.23",
-              "isRunning": true,
-              "owner": {"kind":"Node","name":"cp-3"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-proxy-czm6x",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 8000000,
-              "node": "cp-1",
-              "ip": "10.0.0.21",
-              "isRunning": true,
-              "owner": {"kind":"DaemonSet","name":"kube-proxy"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-proxy-l6rxs",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 8000000,
-              "node": "cp-2",
-              "ip": "10.0.0.22",
-              "isRunning": true,
-              "owner": {"kind":"DaemonSet","name":"kube-proxy"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-proxy-mns2p",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 8000000,
-              "node": "worker-2",
-              "ip": "10.0.0.32",
-              "isRunning": true,
-              "owner": {"kind":"DaemonSet","name":"kube-proxy"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-proxy-qnqgk",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 8000000,
-              "node": "worker-1",
-              "ip": "10.0.0.31",
-              "isRunning": true,
-              "owner": {"kind":"DaemonSet","name":"kube-proxy"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-proxy-tzmqv",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 8000000,
-              "node": "cp-3",
-              "ip": "10.0.0.23",
-              "isRunning": true,
-              "owner": {"kind":"DaemonSet","name":"kube-proxy"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-scheduler-cp-1",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 4000000,
-              "node": "cp-1",
-              "ip": "10.0.0.21",
-              "isRunning": true,
-              "owner": {"kind":"Node","name":"cp-1"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-scheduler-cp-2",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 3000000,
-              "node": "cp-2",
-              "ip": "10.0.0.22",
-              "isRunning": true,
-              "owner": {"kind":"Node","name":"cp-2"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-scheduler-cp-3",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 3000000,
-              "node": "cp-3",
-              "ip": "10.0.0.23",
-              "isRunning": true,
-              "owner": {"kind":"Node","name":"cp-3"}
-            }
-          ],
-          "services": [
-            {
-              "namespace": "default",
-              "name": "kubernetes",
-              "type": "ClusterIP",
-              "clusterIP": "10.96.0.1",
-              "ports": [443],
-              "portMappings": ["443/TCP → 6443"],
-              "selector": "",
-              "endpoints": [{"ip":"10.0.0.21","isReady":true},{"ip":"10.0.0.22","isReady":true},{"ip":"10.0.0.23","isReady":true}],
-              "rules": {
-                "cp-1": ["10.0.0.21","10.0.0.22","10.0.0.23"],
-                "cp-2": ["10.0.0.21","10.0.0.22","10.0.0.23"],
-                "cp-3": ["10.0.0.21","10.0.0.22","10.0.0.23"],
-                "worker-1": ["10.0.0.21","10.0.0.22","10.0.0.23"],
-                "worker-2": ["10.0.0.21","10.0.0.22","10.0.0.23"]
-              },
-              "expectedRules": {}
-            },
-            {
-              "namespace": "default",
-              "name": "shop",
-              "type": "NodePort",
-              "clusterIP": "10.108.175.180",
-              "ports": [80],
-              "portMappings": ["80/TCP → 80, node port 30080"],
-              "selector": "app=shop",
-              "endpoints": [{"ip":"10.244.4.3","isReady":true},{"ip":"10.244.3.3","isReady":true}],
-              "rules": {
-                "cp-1": ["10.244.4.3","10.244.3.3"],
-                "cp-2": ["10.244.4.3","10.244.3.3"],
-                "cp-3": ["10.244.4.3","10.244.3.3"],
-                "worker-1": ["10.244.4.3","10.244.3.3"],
-                "worker-2": ["10.244.4.3","10.244.3.3"]
-              },
-              "expectedRules": {}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-dns",
-              "type": "ClusterIP",
-              "clusterIP": "10.96.0.10",
-              "ports": [53,9153],
-              "portMappings": ["53/UDP → 53","53/TCP → 53","9153/TCP → 9153"],
-              "selector": "k8s-app=kube-dns",
-              "endpoints": [{"ip":"10.244.4.2","isReady":true},{"ip":"10.244.3.2","isReady":true}],
-              "rules": {
-                "cp-1": ["10.244.4.2","10.244.3.2"],
-                "cp-2": ["10.244.4.2","10.244.3.2"],
-                "cp-3": ["10.244.4.2","10.244.3.2"],
-                "worker-1": ["10.244.4.2","10.244.3.2"],
-                "worker-2": ["10.244.4.2","10.244.3.2"]
-              },
-              "expectedRules": {}
-            }
-          ],
-          "storage": [],
-          "requests": [
-            {"id":1,"atUs":31580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":2,"atUs":32580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":3,"atUs":33580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":4,"atUs":34580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":5,"atUs":35580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":6,"atUs":36580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":7,"atUs":37580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":8,"atUs":38580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":9,"atUs":39580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":10,"atUs":40580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":11,"atUs":41580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":12,"atUs":42580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":13,"atUs":43580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":14,"atUs":44580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":15,"atUs":45580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":16,"atUs":46580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":17,"atUs":47580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":18,"atUs":48580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":19,"atUs":49580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":20,"atUs":50580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":21,"atUs":51580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":22,"atUs":52580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":23,"atUs":53580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":24,"atUs":54580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":25,"atUs":55580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":26,"atUs":56580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":27,"atUs":57580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":28,"atUs":58580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":29,"atUs":59580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":30,"atUs":60580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":31,"atUs":61580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":32,"atUs":62580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"pending"}
-          ],
-          "programs": [],
-          "hasPlaceholders": false,
-          "apiRequest": {
-            "request": "get deployments/shop",
-            "status": 200,
-            "statusText": "OK",
-            "isWaiting": false,
-            "stages": [
-              {"stage":"authentication","outcome":"passed","detail":"You are kubernetes-admin"},
-              {"stage":"authorization","outcome":"passed","detail":"Allowed by role cluster-admin"},
-              {"stage":"mutating-admission","outcome":"skipped","detail":"Skipped for reads"},
-              {"stage":"validation","outcome":"skipped","detail":"Skipped for reads"},
-              {"stage":"validating-admission","outcome":"skipped","detail":"Skipped for reads"},
-              {"stage":"etcd","outcome":"passed","detail":"Read /registry/deployments/default/shop"}
-            ],
-            "credential": "client certificate",
-            "atUs": 28580000,
-            "earlier": [
-              {"request":"create services/shop","status":201,"statusText":"Created","isWaiting":false,"atUs":28531645,"stages":[]},
-              {"request":"create deployments/shop","status":201,"statusText":"Created","isWaiting":false,"atUs":28483873,"stages":[]},
-              {"request":"delete pods/web-1","status":200,"statusText":"OK","isWaiting":false,"atUs":28381615,"stages":[]}
-            ]
-          },
-          "actions": [
-            {"atUs":28385240,"request":"delete pods/web-1","status":200,"kind":"Pod","namespace":"default","name":"web-1","subresource":"","finalizers":[]},
-            {"atUs":28487078,"request":"create deployments/shop","status":201,"kind":"Deployment","namespace":"default","name":"shop","subresource":""},
-            {"atUs":28537185,"request":"create services/shop","status":201,"kind":"Service","namespace":"default","name":"shop","subresource":""}
-          ]
-        }
-      },
-      "seconds": 0,
-      "firstStep": 0,
-      "speed": 1,
-      "uses": 0,
-      "disabled": [],
-      "text": "All three API servers take requests.",
-      "isGoalMet": false,
-      "monitors": [
-        {
-          "name": "api",
-          "health": "OK",
-          "samples": [
-            {"atUs":32583370},
-            {"atUs":33583475},
-            {"atUs":34583094},
-            {"atUs":35583471},
-            {"atUs":36583445},
-            {"atUs":37582992},
-            {"atUs":38583508},
-            {"atUs":39583453},
-            {"atUs":40583094},
-            {"atUs":41583294},
-            {"atUs":42583551},
-            {"atUs":43582985},
-            {"atUs":44583410},
-            {"atUs":45583567},
-            {"atUs":46582980},
-            {"atUs":47583422},
-            {"atUs":48583573},
-            {"atUs":49583061},
-            {"atUs":50583461},
-            {"atUs":51583381},
-            {"atUs":52582948},
-            {"atUs":53583500},
-            {"atUs":54583412},
-            {"atUs":55583006},
-            {"atUs":56583516},
-            {"atUs":57583527},
-            {"atUs":58582940},
-            {"atUs":59583572},
-            {"atUs":60583502},
-            {"atUs":61582948}
-          ],
-          "changes": [{"atUs":31580000,"level":"up"}]
-        },
-        {
-          "name": "app",
-          "health": "OK",
-          "samples": [
-            {"atUs":32581767},
-            {"atUs":33581819},
-            {"atUs":34581833},
-            {"atUs":35581854},
-            {"atUs":36580872},
-            {"atUs":37581876},
-            {"atUs":38580889},
-            {"atUs":39580959},
-            {"atUs":40581787},
-            {"atUs":41580955},
-            {"atUs":42580912},
-            {"atUs":43581699},
-            {"atUs":44580905},
-            {"atUs":45580850},
-            {"atUs":46581949},
-            {"atUs":47581762},
-            {"atUs":48581879},
-            {"atUs":49580884},
-            {"atUs":50580926},
-            {"atUs":51581838},
-            {"atUs":52581771},
-            {"atUs":53580954},
-            {"atUs":54580926},
-            {"atUs":55581835},
-            {"atUs":56581844},
-            {"atUs":57580977},
-            {"atUs":58580952},
-            {"atUs":59580899},
-            {"atUs":60581864},
-            {"atUs":61580878}
-          ],
-          "changes": [{"atUs":31580000,"level":"up"}]
-        }
-      ],
-      "milestones": [],
-      "timeline": {"fromUs":61580000,"readyUs":62580000,"marks":[],"pods":[{"atUs":61580000,"level":"running"}]}
-    },
-    "run": {
-      "endUs": 62580000,
-      "record": [
-        {
-          "atUs": 28380000,
-          "input": {"type":"type","terminal":"workstation","text":"kubectl delete -f web.yaml\r"},
-          "isAtPrompt": true,
-          "results": [{"machine":"workstation","line":"kubectl delete -f web.yaml","code":0}]
-        },
-        {
-          "atUs": 28480000,
-          "input": {
-            "type": "write-file",
-            "machine": "workstation",
-            "path": "/root/shop.yaml",
-            "text": "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: shop\nspec:\n  replicas: 2\n  selector:\n    matchLabels:\n      app: shop\n  template:\n    metadata:\n      labels:\n        app: shop\n    spec:\n      containers:\n      - name: nginx\n        image: nginx\n"
-          },
-          "isAtPrompt": true
-        },
-        {
-          "atUs": 28480000,
-          "input": {"type":"type","terminal":"workstation","text":"kubectl apply -f shop.yaml\r"},
-          "isAtPrompt": true,
-          "results": [{"machine":"workstation","line":"kubectl apply -f shop.yaml","code":0}],
-          "decisions": [["node/default/shop-679786b6f9-7lh2l","worker-2"],["node/default/shop-679786b6f9-f4pvq","worker-1"]]
-        },
-        {
-          "atUs": 28530000,
-          "input": {"type":"type","terminal":"workstation","text":"kubectl create service nodeport shop --tcp=80 --node-port=30080\r"},
-          "isAtPrompt": true,
-          "results": [{"machine":"workstation","line":"kubectl create service nodeport shop --tcp=80 --node-port=30080","code":0}]
-        },
-        {
-          "atUs": 28580000,
-          "input": {"type":"type","terminal":"workstation","text":"kubectl rollout status deployment/shop\r"},
-          "isAtPrompt": true,
-          "decisions": [["ip/default/shop-679786b6f9-7lh2l","10.244.4.3"],["ip/default/shop-679786b6f9-f4pvq","10.244.3.3"]],
-          "results": [{"machine":"workstation","line":"kubectl rollout status deployment/shop","code":0}]
-        }
-      ],
-      "seed": "stacked-3-2;revision=2;generation=7;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-2\",\"10.244.1.0/24\"],[\"cidr/cp-3\",\"10.244.2.0/24\"],[\"cidr/worker-1\",\"10.244.3.0/24\"],[\"cidr/worker-2\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"node/kube-system/coredns-5f666556b4-ccb84\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-28zcl\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-ccb84\",\"10.244.3.2\"],[\"backend-picks/worker-2\",\"1/313\"],[\"ip/kube-system/coredns-5f666556b4-28zcl\",\"10.244.4.2\"],[\"backend-picks/cp-1\",\"1/384\"],[\"backend-picks/cp-3\",\"1/406\"],[\"backend-picks/cp-2\",\"1/428\"],[\"backend-picks/worker-1\",\"1/455\"]]"
-    },
-    "outcome": {
-      "scene": {
-        "atUs": 91580000,
-        "machines": [
-          {"name":"workstation","address":"10.0.0.5","role":"workstation","isOn":true,"units":[],"pods":[]},
+        "requests": [],
+        "durationMs": 250,
+        "loop": [
+          {"atMs":750,"hops":["lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":1750,"hops":["lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":2750,"hops":["lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":3750,"hops":["lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":4750,"hops":["lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":5750,"hops":["lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
+        ],
+        "loopMs": 6000,
+        "runs": [
           {
-            "name": "lb",
-            "address": "10.0.0.10",
-            "role": "balancer",
-            "isOn": true,
-            "units": [
+            "endUs": 74580000,
+            "record": [
               {
-                "name": "haproxy",
-                "state": "active",
-                "isFrozen": false,
-                "pid": 438,
-                "balancer": {"servers":[{"name":"cp-1","isUp":false},{"name":"cp-2","isUp":true},{"name":"cp-3","isUp":true}]}
+                "atUs": 28380000,
+                "input": {"type":"type","terminal":"workstation","text":"kubectl delete -f web.yaml\r"},
+                "isAtPrompt": true,
+                "results": [{"machine":"workstation","line":"kubectl delete -f web.yaml","code":0}]
+              },
+              {
+                "atUs": 28480000,
+                "input": {
+                  "type": "write-file",
+                  "machine": "workstation",
+                  "path": "/root/shop.yaml",
+                  "text": "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: shop\nspec:\n  replicas: 2\n  selector:\n    matchLabels:\n      app: shop\n  template:\n    metadata:\n      labels:\n        app: shop\n    spec:\n      containers:\n      - name: nginx\n        image: nginx\n"
+                },
+                "isAtPrompt": true
+              },
+              {
+                "atUs": 28480000,
+                "input": {"type":"type","terminal":"workstation","text":"kubectl apply -f shop.yaml\r"},
+                "isAtPrompt": true,
+                "results": [{"machine":"workstation","line":"kubectl apply -f shop.yaml","code":0}],
+                "decisions": [["node/default/shop-679786b6f9-7lh2l","worker-2"],["node/default/shop-679786b6f9-f4pvq","worker-1"]]
+              },
+              {
+                "atUs": 28530000,
+                "input": {"type":"type","terminal":"workstation","text":"kubectl create service nodeport shop --tcp=80 --node-port=30080\r"},
+                "isAtPrompt": true,
+                "results": [{"machine":"workstation","line":"kubectl create service nodeport shop --tcp=80 --node-port=30080","code":0}]
+              },
+              {
+                "atUs": 28580000,
+                "input": {"type":"type","terminal":"workstation","text":"kubectl rollout status deployment/shop\r"},
+                "isAtPrompt": true,
+                "decisions": [["ip/default/shop-679786b6f9-7lh2l","10.244.4.3"],["ip/default/shop-679786b6f9-f4pvq","10.244.3.3"]],
+                "results": [{"machine":"workstation","line":"kubectl rollout status deployment/shop","code":0}]
               }
             ],
-            "pods": []
+            "seed": "stacked-3-2;revision=2;generation=7;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-2\",\"10.244.1.0/24\"],[\"cidr/cp-3\",\"10.244.2.0/24\"],[\"cidr/worker-1\",\"10.244.3.0/24\"],[\"cidr/worker-2\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"node/kube-system/coredns-5f666556b4-ccb84\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-28zcl\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-ccb84\",\"10.244.3.2\"],[\"backend-picks/worker-2\",\"1/313\"],[\"ip/kube-system/coredns-5f666556b4-28zcl\",\"10.244.4.2\"],[\"backend-picks/cp-1\",\"1/384\"],[\"backend-picks/cp-3\",\"1/406\"],[\"backend-picks/cp-2\",\"1/428\"],[\"backend-picks/worker-1\",\"1/455\"]]"
+          }
+        ]
+      },
+      {
+        "frames": [
+          {
+            "atMs": 0,
+            "patch": {
+              "text": "**Some requests fail** until the load balancer notices that cp-1 is gone.",
+              "speed": 2,
+              "isGoalMet": false,
+              "panels": [
+                {
+                  "atUs": 74580000,
+                  "text": "**Some requests fail** until the load balancer notices that cp-1 is gone.",
+                  "components": [
+                    {"host":"lb","name":"haproxy","status":"running"},
+                    {"host":"cp-1","name":"kube-apiserver","status":"off"},
+                    {"host":"cp-1","name":"etcd","status":"off"},
+                    {"host":"cp-2","name":"kube-apiserver","status":"running"},
+                    {"host":"cp-2","name":"etcd","status":"running","role":"leader"},
+                    {"host":"cp-3","name":"kube-apiserver","status":"running"},
+                    {"host":"cp-3","name":"etcd","status":"running","role":"follower"}
+                  ],
+                  "etcd": {"members":3,"available":2,"hasQuorum":true},
+                  "backends": [
+                    {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
+                    {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
+                    {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
+                  ],
+                  "health": "OK",
+                  "strip": {"fromUs":61580000,"marks":[{"atUs":74580000,"kind":"fault","label":"cp-1 off","text":"Power of cp-1: off"}],"changes":[{"atUs":31580000,"level":"up"}]}
+                }
+              ]
+            }
           },
           {
-            "name": "cp-1",
-            "address": "10.0.0.21",
-            "role": "control-plane",
-            "isOn": false,
-            "units": [{"name":"kubelet","state":"inactive","isFrozen":false}],
-            "pods": [
-              {"name":"kube-apiserver","state":"absent","hasManifest":true,"isFrozen":false},
-              {"name":"etcd","state":"absent","hasManifest":true,"isFrozen":false},
-              {"name":"kube-controller-manager","state":"absent","hasManifest":true,"isFrozen":false},
-              {"name":"kube-scheduler","state":"absent","hasManifest":true,"isFrozen":false}
+            "atMs": 500,
+            "patch": {"panels":{"0":{"atUs":75580000,"health":"Degraded","strip":{"changes":[{"atUs":31580000,"level":"up"},{"atUs":75580000,"level":"partial"}]}}}}
+          },
+          {"atMs":1000,"patch":{"panels":{"0":{"atUs":76580000}}}},
+          {"atMs":1500,"patch":{"panels":{"0":{"atUs":77580000}}}},
+          {"atMs":1750,"patch":{"panels":{"0":{"atUs":78080000,"backends":{"0":{"checks":1}}}}}},
+          {"atMs":2000,"patch":{"panels":{"0":{"atUs":78580000}}}},
+          {"atMs":2500,"patch":{"panels":{"0":{"atUs":79580000}}}},
+          {"atMs":3000,"patch":{"panels":{"0":{"atUs":80580000}}}},
+          {"atMs":3500,"patch":{"panels":{"0":{"atUs":81580000}}}},
+          {"atMs":3750,"patch":{"panels":{"0":{"atUs":82080000,"backends":{"0":{"checks":2}}}}}},
+          {"atMs":4000,"patch":{"panels":{"0":{"atUs":82580000}}}},
+          {"atMs":4500,"patch":{"panels":{"0":{"atUs":83580000}}}},
+          {"atMs":5000,"patch":{"panels":{"0":{"atUs":84580000}}}},
+          {
+            "atMs": 5500,
+            "patch": {
+              "panels": {"0":{"atUs":85580000,"health":"OK","strip":{"changes":[{"atUs":31580000,"level":"up"},{"atUs":75580000,"level":"partial"},{"atUs":85580000,"level":"up"}]}}}
+            }
+          },
+          {
+            "atMs": 5750,
+            "patch": {
+              "text": "**The other two API servers take over.** After three failed health checks, the load balancer stops using cp-1.",
+              "speed": 1,
+              "isGoalMet": true,
+              "panels": {
+                "0": {
+                  "atUs": 86080000,
+                  "text": "**The other two API servers take over.** After three failed health checks, the load balancer stops using cp-1.",
+                  "backends": {"0":{"isUp":false,"checks":0}}
+                }
+              }
+            }
+          },
+          {"atMs":6250,"patch":{"panels":{"0":{"atUs":86580000}}}},
+          {"atMs":7250,"patch":{"panels":{"0":{"atUs":87580000}}}},
+          {"atMs":8250,"patch":{"panels":{"0":{"atUs":88580000}}}}
+        ],
+        "requests": [
+          {"atMs":500,"hops":["lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":1000,"hops":["lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":1500,"hops":["lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":2000,"hops":["lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":2500,"hops":["lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":3000,"hops":["lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":3500,"hops":["lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":4000,"hops":["lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":4500,"hops":["lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":5000,"hops":["lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":5500,"hops":["lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":6250,"hops":["lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":7250,"hops":["lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":8250,"hops":["lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0}
+        ],
+        "durationMs": 8750,
+        "loop": [
+          {"atMs":500,"hops":["lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":1500,"hops":["lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":2500,"hops":["lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":3500,"hops":["lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":4500,"hops":["lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":5500,"hops":["lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0}
+        ],
+        "loopMs": 6000,
+        "runs": [
+          {
+            "endUs": 100830000,
+            "record": [
+              {
+                "atUs": 28380000,
+                "input": {"type":"type","terminal":"workstation","text":"kubectl delete -f web.yaml\r"},
+                "isAtPrompt": true,
+                "results": [{"machine":"workstation","line":"kubectl delete -f web.yaml","code":0}]
+              },
+              {
+                "atUs": 28480000,
+                "input": {
+                  "type": "write-file",
+                  "machine": "workstation",
+                  "path": "/root/shop.yaml",
+                  "text": "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: shop\nspec:\n  replicas: 2\n  selector:\n    matchLabels:\n      app: shop\n  template:\n    metadata:\n      labels:\n        app: shop\n    spec:\n      containers:\n      - name: nginx\n        image: nginx\n"
+                },
+                "isAtPrompt": true
+              },
+              {
+                "atUs": 28480000,
+                "input": {"type":"type","terminal":"workstation","text":"kubectl apply -f shop.yaml\r"},
+                "isAtPrompt": true,
+                "results": [{"machine":"workstation","line":"kubectl apply -f shop.yaml","code":0}],
+                "decisions": [["node/default/shop-679786b6f9-7lh2l","worker-2"],["node/default/shop-679786b6f9-f4pvq","worker-1"]]
+              },
+              {
+                "atUs": 28530000,
+                "input": {"type":"type","terminal":"workstation","text":"kubectl create service nodeport shop --tcp=80 --node-port=30080\r"},
+                "isAtPrompt": true,
+                "results": [{"machine":"workstation","line":"kubectl create service nodeport shop --tcp=80 --node-port=30080","code":0}]
+              },
+              {
+                "atUs": 28580000,
+                "input": {"type":"type","terminal":"workstation","text":"kubectl rollout status deployment/shop\r"},
+                "isAtPrompt": true,
+                "decisions": [["ip/default/shop-679786b6f9-7lh2l","10.244.4.3"],["ip/default/shop-679786b6f9-f4pvq","10.244.3.3"]],
+                "results": [{"machine":"workstation","line":"kubectl rollout status deployment/shop","code":0}]
+              },
+              {"atUs":74580000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"cp-1"}},"isAtPrompt":true}
             ],
-            "lostPowerUs": 62580000
-          },
+            "seed": "stacked-3-2;revision=2;generation=7;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-2\",\"10.244.1.0/24\"],[\"cidr/cp-3\",\"10.244.2.0/24\"],[\"cidr/worker-1\",\"10.244.3.0/24\"],[\"cidr/worker-2\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"node/kube-system/coredns-5f666556b4-ccb84\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-28zcl\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-ccb84\",\"10.244.3.2\"],[\"backend-picks/worker-2\",\"1/313\"],[\"ip/kube-system/coredns-5f666556b4-28zcl\",\"10.244.4.2\"],[\"backend-picks/cp-1\",\"1/384\"],[\"backend-picks/cp-3\",\"1/406\"],[\"backend-picks/cp-2\",\"1/428\"],[\"backend-picks/worker-1\",\"1/455\"]]"
+          }
+        ]
+      },
+      {
+        "frames": [
           {
-            "name": "cp-2",
-            "address": "10.0.0.22",
-            "role": "control-plane",
-            "isOn": true,
-            "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":411}],
-            "pods": [
-              {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":423,"apiserver":{"isReady":true,"watches":37}},
-              {
-                "name": "etcd",
-                "state": "running",
-                "hasManifest": true,
-                "isFrozen": false,
-                "pid": 416,
-                "etcd": {
-                  "memberId": "74538ef5dc383e39",
-                  "role": "leader",
-                  "term": 2,
-                  "commitIndex": 646,
-                  "appliedIndex": 646,
-                  "revision": 587,
-                  "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
-                  "leaderId": "74538ef5dc383e39"
+            "atMs": 0,
+            "patch": {
+              "text": "**cp-1 is starting.** It gets no requests until it passes its health checks.",
+              "speed": 2,
+              "isGoalMet": false,
+              "panels": [
+                {
+                  "atUs": 100830000,
+                  "text": "**cp-1 is starting.** It gets no requests until it passes its health checks.",
+                  "components": [
+                    {"host":"lb","name":"haproxy","status":"running"},
+                    {"host":"cp-1","name":"kube-apiserver","status":"stopped"},
+                    {"host":"cp-1","name":"etcd","status":"stopped"},
+                    {"host":"cp-2","name":"kube-apiserver","status":"running"},
+                    {"host":"cp-2","name":"etcd","status":"running","role":"leader"},
+                    {"host":"cp-3","name":"kube-apiserver","status":"running"},
+                    {"host":"cp-3","name":"etcd","status":"running","role":"follower"}
+                  ],
+                  "etcd": {"members":3,"available":2,"hasQuorum":true},
+                  "backends": [
+                    {"host":"cp-1","isUp":false,"checks":0,"fall":3,"rise":2},
+                    {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
+                    {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
+                  ],
+                  "health": "OK",
+                  "strip": {
+                    "fromUs": 61580000,
+                    "marks": [{"atUs":74580000,"kind":"fault","label":"cp-1 off","text":"Power of cp-1: off"},{"atUs":100830000,"kind":"fault","label":"cp-1 on","text":"Power of cp-1: on"}],
+                    "changes": [{"atUs":31580000,"level":"up"},{"atUs":75580000,"level":"partial"},{"atUs":85580000,"level":"up"}]
+                  }
                 }
-              },
-              {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":421,"manager":{"isLeader":true}},
-              {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":422,"scheduler":{"isLeader":true}}
-            ]
+              ]
+            }
           },
+          {"atMs":125,"patch":{"panels":{"0":{"atUs":101080000,"components":{"1":{"status":"starting"},"2":{"status":"starting"}}}}}},
+          {"atMs":375,"patch":{"panels":{"0":{"atUs":101580000,"components":{"2":{"status":"running","problem":"no leader"}},"etcd":{"available":3}}}}},
+          {"atMs":500,"patch":{"panels":{"0":{"atUs":101830000,"components":{"2":{"problem":null,"role":"follower"}}}}}},
+          {"atMs":750,"patch":{"panels":{"0":{"atUs":102330000,"components":{"1":{"status":"running","problem":"not ready"}}}}}},
+          {"atMs":1000,"patch":{"panels":{"0":{"atUs":102830000}}}},
+          {"atMs":1250,"patch":{"panels":{"0":{"atUs":103330000,"components":{"1":{"problem":null}}}}}},
+          {"atMs":1500,"patch":{"panels":{"0":{"atUs":103830000}}}},
+          {"atMs":2000,"patch":{"panels":{"0":{"atUs":104830000}}}},
+          {"atMs":2125,"patch":{"panels":{"0":{"atUs":105080000,"backends":{"0":{"checks":1}}}}}},
+          {"atMs":2500,"patch":{"panels":{"0":{"atUs":105830000}}}},
+          {"atMs":3000,"patch":{"panels":{"0":{"atUs":106830000}}}},
           {
-            "name": "cp-3",
-            "address": "10.0.0.23",
-            "role": "control-plane",
-            "isOn": true,
-            "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":389}],
-            "pods": [
-              {"name":"kube-apiserver","state":"running","hasManifest":true,"isFrozen":false,"pid":398,"apiserver":{"isReady":true,"watches":23}},
-              {
-                "name": "etcd",
-                "state": "running",
-                "hasManifest": true,
-                "isFrozen": false,
-                "pid": 399,
-                "etcd": {
-                  "memberId": "fba3f9d21c819624",
-                  "role": "follower",
-                  "term": 2,
-                  "commitIndex": 646,
-                  "appliedIndex": 646,
-                  "revision": 587,
-                  "voters": ["6cbdd801d2c800d9","74538ef5dc383e39","fba3f9d21c819624"],
-                  "leaderId": "74538ef5dc383e39"
-                }
-              },
-              {"name":"kube-controller-manager","state":"running","hasManifest":true,"isFrozen":false,"pid":401,"manager":{"isLeader":false}},
-              {"name":"kube-scheduler","state":"running","hasManifest":true,"isFrozen":false,"pid":400,"scheduler":{"isLeader":false}}
-            ]
-          },
-          {
-            "name": "worker-1",
-            "address": "10.0.0.31",
-            "role": "worker",
-            "isOn": true,
-            "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":448}],
-            "pods": [],
-            "application": {"isAnswering":false},
-            "userPods": [{"name":"shop","count":1}],
-            "guests": [{"name":"shop","count":1}]
-          },
-          {
-            "name": "worker-2",
-            "address": "10.0.0.32",
-            "role": "worker",
-            "isOn": true,
-            "units": [{"name":"kubelet","state":"active","isFrozen":false,"pid":310}],
-            "pods": [],
-            "application": {"isAnswering":false},
-            "userPods": [{"name":"shop","count":1}],
-            "guests": [{"name":"shop","count":1}]
+            "atMs": 3125,
+            "patch": {
+              "text": "**All three API servers share the work.** Each dot is a request from `kubectl`.",
+              "speed": 1,
+              "panels": {"0":{"atUs":107080000,"text":"**All three API servers share the work.** Each dot is a request from `kubectl`.","backends":{"0":{"isUp":true,"checks":0}}}}
+            }
           }
         ],
-        "links": [],
-        "cluster": {
-          "components": [
-            {"host":"lb","name":"haproxy","status":"running"},
-            {"host":"cp-1","name":"kube-apiserver","status":"off"},
-            {"host":"cp-1","name":"etcd","status":"off"},
-            {"host":"cp-1","name":"kube-controller-manager","status":"off"},
-            {"host":"cp-1","name":"kube-scheduler","status":"off"},
-            {"host":"cp-1","name":"kubelet","status":"off"},
-            {"host":"cp-1","name":"containerd","status":"off"},
-            {"host":"cp-1","name":"kube-proxy","status":"off"},
-            {"host":"cp-2","name":"kube-apiserver","status":"running"},
-            {"host":"cp-2","name":"etcd","status":"running","role":"leader"},
-            {"host":"cp-2","name":"kube-controller-manager","status":"running","role":"leader"},
-            {"host":"cp-2","name":"kube-scheduler","status":"running","role":"leader"},
-            {"host":"cp-2","name":"kubelet","status":"running"},
-            {"host":"cp-2","name":"containerd","status":"running"},
-            {"host":"cp-2","name":"kube-proxy","status":"running"},
-            {"host":"cp-3","name":"kube-apiserver","status":"running"},
-            {"host":"cp-3","name":"etcd","status":"running","role":"follower"},
-            {"host":"cp-3","name":"kube-controller-manager","status":"running","role":"standby"},
-            {"host":"cp-3","name":"kube-scheduler","status":"running","role":"standby"},
-            {"host":"cp-3","name":"kubelet","status":"running"},
-            {"host":"cp-3","name":"containerd","status":"running"},
-            {"host":"cp-3","name":"kube-proxy","status":"running"},
-            {"host":"worker-1","name":"kubelet","status":"running"},
-            {"host":"worker-1","name":"containerd","status":"running"},
-            {"host":"worker-1","name":"kube-proxy","status":"running"},
-            {"host":"worker-2","name":"kubelet","status":"running"},
-            {"host":"worker-2","name":"containerd","status":"running"},
-            {"host":"worker-2","name":"kube-proxy","status":"running"}
-          ],
-          "connections": [
-            {"from":{"host":"workstation","name":"kubectl"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
-            {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"failing"},
-            {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
-            {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
-            {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-1","name":"etcd"},"status":"idle"},
-            {"from":{"host":"cp-1","name":"kube-controller-manager"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"idle"},
-            {"from":{"host":"cp-1","name":"kube-scheduler"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"idle"},
-            {"from":{"host":"cp-1","name":"kubelet"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"idle"},
-            {"from":{"host":"cp-1","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"idle"},
-            {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-2","name":"etcd"},"status":"ok"},
-            {"from":{"host":"cp-2","name":"kube-controller-manager"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
-            {"from":{"host":"cp-2","name":"kube-scheduler"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
-            {"from":{"host":"cp-2","name":"kubelet"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"ok"},
-            {"from":{"host":"cp-2","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kube-controller-manager"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kube-scheduler"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kubelet"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
-            {"from":{"host":"worker-1","name":"kubelet"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
-            {"from":{"host":"worker-1","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
-            {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
-            {"from":{"host":"worker-2","name":"kube-proxy"},"to":{"host":"lb","name":"haproxy"},"status":"ok"},
-            {"from":{"host":"cp-1","name":"kubelet"},"to":{"host":"cp-1","name":"containerd"},"status":"idle"},
-            {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"idle"},
-            {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"failing"},
-            {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"failing"},
-            {"from":{"host":"cp-2","name":"kubelet"},"to":{"host":"cp-2","name":"containerd"},"status":"ok"},
-            {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"idle"},
-            {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kubelet"},"to":{"host":"cp-3","name":"containerd"},"status":"ok"},
-            {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"idle"},
-            {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"cp-3","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"worker-1","name":"kubelet"},"to":{"host":"worker-1","name":"containerd"},"status":"ok"},
-            {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"idle"},
-            {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
-            {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"idle"},
-            {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
-            {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-2","name":"etcd"},"status":"failing"},
-            {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"failing"},
-            {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
-          ],
-          "etcd": {"members":3,"available":2,"hasQuorum":true},
-          "nodes": [
-            {
-              "name": "cp-1",
-              "isReady": true,
-              "conditions": [],
-              "isCordoned": false,
-              "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
-              "cpu": {"requested":650,"allocatable":2000},
-              "memory": {"requested":104857600,"allocatable":4019286016},
-              "podCIDR": "10.244.0.0/24"
-            },
-            {
-              "name": "cp-2",
-              "isReady": true,
-              "conditions": [],
-              "isCordoned": false,
-              "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
-              "cpu": {"requested":650,"allocatable":2000},
-              "memory": {"requested":104857600,"allocatable":4019286016},
-              "podCIDR": "10.244.1.0/24"
-            },
-            {
-              "name": "cp-3",
-              "isReady": true,
-              "conditions": [],
-              "isCordoned": false,
-              "taints": ["node-role.kubernetes.io/control-plane:NoSchedule"],
-              "cpu": {"requested":650,"allocatable":2000},
-              "memory": {"requested":104857600,"allocatable":4019286016},
-              "podCIDR": "10.244.2.0/24"
-            },
-            {
-              "name": "worker-1",
-              "isReady": true,
-              "conditions": [],
-              "isCordoned": false,
-              "taints": [],
-              "cpu": {"requested":100,"allocatable":2000},
-              "memory": {"requested":73400320,"allocatable":4019286016},
-              "podCIDR": "10.244.3.0/24"
-            },
-            {
-              "name": "worker-2",
-              "isReady": true,
-              "conditions": [],
-              "isCordoned": false,
-              "taints": [],
-              "cpu": {"requested":100,"allocatable":2000},
-              "memory": {"requested":73400320,"allocatable":4019286016},
-              "podCIDR": "10.244.4.0/24"
-            }
-          ],
-          "workloads": [
-            {
-              "kind": "Deployment",
-              "namespace": "default",
-              "name": "shop",
-              "desired": 2,
-              "ready": 2,
-              "updated": 2,
-              "replicaSets": [{"name":"shop-679786b6f9","desired":2,"current":2,"ready":2}]
-            },
-            {
-              "kind": "Deployment",
-              "namespace": "kube-system",
-              "name": "coredns",
-              "desired": 2,
-              "ready": 2,
-              "updated": 2,
-              "replicaSets": [{"name":"coredns-5f666556b4","desired":2,"current":2,"ready":2}]
-            },
-            {"kind":"DaemonSet","namespace":"kube-system","name":"kube-proxy","desired":5,"ready":5,"replicaSets":[]}
-          ],
-          "pods": [
-            {
-              "namespace": "default",
-              "name": "shop-679786b6f9-7lh2l",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 28000000,
-              "node": "worker-2",
-              "ip": "10.244.4.3",
-              "replicaSet": "shop-679786b6f9",
-              "isRunning": true,
-              "owner": {"kind":"Deployment","name":"shop"}
-            },
-            {
-              "namespace": "default",
-              "name": "shop-679786b6f9-f4pvq",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 28000000,
-              "node": "worker-1",
-              "ip": "10.244.3.3",
-              "replicaSet": "shop-679786b6f9",
-              "isRunning": true,
-              "owner": {"kind":"Deployment","name":"shop"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "coredns-5f666556b4-28zcl",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 8000000,
-              "node": "worker-2",
-              "ip": "10.244.4.2",
-              "replicaSet": "coredns-5f666556b4",
-              "isRunning": true,
-              "owner": {"kind":"Deployment","name":"coredns"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "coredns-5f666556b4-ccb84",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 8000000,
-              "node": "worker-1",
-              "ip": "10.244.3.2",
-              "replicaSet": "coredns-5f666556b4",
-              "isRunning": true,
-              "owner": {"kind":"Deployment","name":"coredns"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "etcd-cp-1",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 4000000,
-              "node": "cp-1",
-              "ip": "10.0.0.21",
-              "isRunning": false,
-              "owner": {"kind":"Node","name":"cp-1"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "etcd-cp-2",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 3000000,
-              "node": "cp-2",
-              "ip": "10.0.0.22",
-              "isRunning": true,
-              "owner": {"kind":"Node","name":"cp-2"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "etcd-cp-3",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 3000000,
-              "node": "cp-3",
-              "ip": "10.0.0.23",
-              "isRunning": true,
-              "owner": {"kind":"Node","name":"cp-3"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-apiserver-cp-1",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 4000000,
-              "node": "cp-1",
-              "ip": "10.0.0.21",
-              "isRunning": false,
-              "owner": {"kind":"Node","name":"cp-1"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-apiserver-cp-2",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 3000000,
-              "node": "cp-2",
-              "ip": "10.0.0.22",
-              "isRunning": true,
-              "owner": {"kind":"Node","name":"cp-2"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-apiserver-cp-3",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 3000000,
-              "node": "cp-3",
-              "ip": "10.0.0.23",
-              "isRunning": true,
-              "owner": {"kind":"Node","name":"cp-3"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-controller-manager-cp-1",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 4000000,
-              "node": "cp-1",
-              "ip": "10.0.0.21",
-              "isRunning": false,
-              "owner": {"kind":"Node","name":"cp-1"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-controller-manager-cp-2",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 3000000,
-              "node": "cp-2",
-              "ip": "10.0.0.22",
-              "isRunning": true,
-              "owner": {"kind":"Node","name":"cp-2"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-controller-manager-cp-3",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 3000000,
-              "node": "cp-3",
-              "ip": "10.0.0.23",
-              "isRunning": true,
-              "owner": {"kind":"Node","name":"cp-3"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-proxy-czm6x",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 8000000,
-              "node": "cp-1",
-              "ip": "10.0.0.21",
-              "isRunning": false,
-              "owner": {"kind":"DaemonSet","name":"kube-proxy"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-proxy-l6rxs",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 8000000,
-              "node": "cp-2",
-              "ip": "10.0.0.22",
-              "isRunning": true,
-              "owner": {"kind":"DaemonSet","name":"kube-proxy"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-proxy-mns2p",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 8000000,
-              "node": "worker-2",
-              "ip": "10.0.0.32",
-              "isRunning": true,
-              "owner": {"kind":"DaemonSet","name":"kube-proxy"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-proxy-qnqgk",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 8000000,
-              "node": "worker-1",
-              "ip": "10.0.0.31",
-              "isRunning": true,
-              "owner": {"kind":"DaemonSet","name":"kube-proxy"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-proxy-tzmqv",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 8000000,
-              "node": "cp-3",
-              "ip": "10.0.0.23",
-              "isRunning": true,
-              "owner": {"kind":"DaemonSet","name":"kube-proxy"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-scheduler-cp-1",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 4000000,
-              "node": "cp-1",
-              "ip": "10.0.0.21",
-              "isRunning": false,
-              "owner": {"kind":"Node","name":"cp-1"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-scheduler-cp-2",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 3000000,
-              "node": "cp-2",
-              "ip": "10.0.0.22",
-              "isRunning": true,
-              "owner": {"kind":"Node","name":"cp-2"}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-scheduler-cp-3",
-              "status": "Running",
-              "isReady": true,
-              "restarts": 0,
-              "createdUs": 3000000,
-              "node": "cp-3",
-              "ip": "10.0.0.23",
-              "isRunning": true,
-              "owner": {"kind":"Node","name":"cp-3"}
-            }
-          ],
-          "services": [
-            {
-              "namespace": "default",
-              "name": "kubernetes",
-              "type": "ClusterIP",
-              "clusterIP": "10.96.0.1",
-              "ports": [443],
-              "portMappings": ["443/TCP → 6443"],
-              "selector": "",
-              "endpoints": [{"ip":"10.0.0.22","isReady":true},{"ip":"10.0.0.23","isReady":true}],
-              "rules": {"cp-2":["10.0.0.22","10.0.0.23"],"cp-3":["10.0.0.21","10.0.0.22","10.0.0.23"],"worker-1":["10.0.0.22","10.0.0.23"],"worker-2":["10.0.0.22","10.0.0.23"]},
-              "expectedRules": {"cp-1":["10.0.0.22","10.0.0.23"],"cp-3":["10.0.0.22","10.0.0.23"]}
-            },
-            {
-              "namespace": "default",
-              "name": "shop",
-              "type": "NodePort",
-              "clusterIP": "10.108.175.180",
-              "ports": [80],
-              "portMappings": ["80/TCP → 80, node port 30080"],
-              "selector": "app=shop",
-              "endpoints": [{"ip":"10.244.4.3","isReady":true},{"ip":"10.244.3.3","isReady":true}],
-              "rules": {"cp-2":["10.244.4.3","10.244.3.3"],"cp-3":["10.244.4.3","10.244.3.3"],"worker-1":["10.244.4.3","10.244.3.3"],"worker-2":["10.244.4.3","10.244.3.3"]},
-              "expectedRules": {"cp-1":["10.244.4.3","10.244.3.3"]}
-            },
-            {
-              "namespace": "kube-system",
-              "name": "kube-dns",
-              "type": "ClusterIP",
-              "clusterIP": "10.96.0.10",
-              "ports": [53,9153],
-              "portMappings": ["53/UDP → 53","53/TCP → 53","9153/TCP → 9153"],
-              "selector": "k8s-app=kube-dns",
-              "endpoints": [{"ip":"10.244.4.2","isReady":true},{"ip":"10.244.3.2","isReady":true}],
-              "rules": {"cp-2":["10.244.4.2","10.244.3.2"],"cp-3":["10.244.4.2","10.244.3.2"],"worker-1":["10.244.4.2","10.244.3.2"],"worker-2":["10.244.4.2","10.244.3.2"]},
-              "expectedRules": {"cp-1":["10.244.4.2","10.244.3.2"]}
-            }
-          ],
-          "storage": [],
-          "requests": [
-            {"id":22,"atUs":52580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":23,"atUs":53580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":24,"atUs":54580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":25,"atUs":55580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":26,"atUs":56580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":27,"atUs":57580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":28,"atUs":58580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":29,"atUs":59580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":30,"atUs":60580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":31,"atUs":61580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":32,"atUs":62580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":33,"atUs":63580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":34,"atUs":64580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":35,"atUs":65580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":36,"atUs":66580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":37,"atUs":67580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":38,"atUs":68580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":39,"atUs":69580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":40,"atUs":70580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":41,"atUs":71580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":42,"atUs":72580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":43,"atUs":73580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":44,"atUs":74580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":45,"atUs":75580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":46,"atUs":76580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":47,"atUs":77580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":48,"atUs":78580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":49,"atUs":79580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":50,"atUs":80580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":51,"atUs":81580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":52,"atUs":82580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":53,"atUs":83580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":54,"atUs":84580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":55,"atUs":85580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":56,"atUs":86580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":57,"atUs":87580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":58,"atUs":88580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.3.3"},
-            {"id":59,"atUs":89580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":60,"atUs":90580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"ok","target":"10.244.4.3"},
-            {"id":61,"atUs":91580000,"kind":"request","host":"workstation","program":"client","service":"default/shop","via":"worker-1","result":"pending"}
-          ],
-          "programs": [],
-          "hasPlaceholders": false,
-          "apiRequest": {
-            "request": "get deployments/shop",
-            "status": 200,
-            "statusText": "OK",
-            "isWaiting": false,
-            "stages": [
-              {"stage":"authentication","outcome":"passed","detail":"You are kubernetes-admin"},
-              {"stage":"authorization","outcome":"passed","detail":"Allowed by role cluster-admin"},
-              {"stage":"mutating-admission","outcome":"skipped","detail":"Skipped for reads"},
-              {"stage":"validation","outcome":"skipped","detail":"Skipped for reads"},
-              {"stage":"validating-admission","outcome":"skipped","detail":"Skipped for reads"},
-              {"stage":"etcd","outcome":"passed","detail":"Read /registry/deployments/default/shop"}
+        "requests": [
+          {"atMs":375,"hops":["lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":875,"hops":["lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":1375,"hops":["lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":1875,"hops":["lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":2375,"hops":["lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":2875,"hops":["lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0}
+        ],
+        "durationMs": 3375,
+        "loop": [
+          {"atMs":250,"hops":["lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":1250,"hops":["lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":2250,"hops":["lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":3250,"hops":["lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":4250,"hops":["lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":5250,"hops":["lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
+        ],
+        "loopMs": 6000,
+        "runs": [
+          {
+            "endUs": 119080000,
+            "record": [
+              {
+                "atUs": 28380000,
+                "input": {"type":"type","terminal":"workstation","text":"kubectl delete -f web.yaml\r"},
+                "isAtPrompt": true,
+                "results": [{"machine":"workstation","line":"kubectl delete -f web.yaml","code":0}]
+              },
+              {
+                "atUs": 28480000,
+                "input": {
+                  "type": "write-file",
+                  "machine": "workstation",
+                  "path": "/root/shop.yaml",
+                  "text": "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: shop\nspec:\n  replicas: 2\n  selector:\n    matchLabels:\n      app: shop\n  template:\n    metadata:\n      labels:\n        app: shop\n    spec:\n      containers:\n      - name: nginx\n        image: nginx\n"
+                },
+                "isAtPrompt": true
+              },
+              {
+                "atUs": 28480000,
+                "input": {"type":"type","terminal":"workstation","text":"kubectl apply -f shop.yaml\r"},
+                "isAtPrompt": true,
+                "results": [{"machine":"workstation","line":"kubectl apply -f shop.yaml","code":0}],
+                "decisions": [["node/default/shop-679786b6f9-7lh2l","worker-2"],["node/default/shop-679786b6f9-f4pvq","worker-1"]]
+              },
+              {
+                "atUs": 28530000,
+                "input": {"type":"type","terminal":"workstation","text":"kubectl create service nodeport shop --tcp=80 --node-port=30080\r"},
+                "isAtPrompt": true,
+                "results": [{"machine":"workstation","line":"kubectl create service nodeport shop --tcp=80 --node-port=30080","code":0}]
+              },
+              {
+                "atUs": 28580000,
+                "input": {"type":"type","terminal":"workstation","text":"kubectl rollout status deployment/shop\r"},
+                "isAtPrompt": true,
+                "decisions": [["ip/default/shop-679786b6f9-7lh2l","10.244.4.3"],["ip/default/shop-679786b6f9-f4pvq","10.244.3.3"]],
+                "results": [{"machine":"workstation","line":"kubectl rollout status deployment/shop","code":0}]
+              },
+              {"atUs":74580000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"cp-1"}},"isAtPrompt":true},
+              {"atUs":100830000,"input":{"type":"fault","fault":{"kind":"power-on","machine":"cp-1"}},"isAtPrompt":true,"decisions":[["backend-picks/cp-1#1","2/425"]]}
             ],
-            "credential": "client certificate",
-            "atUs": 28580000,
-            "earlier": [
-              {"request":"create services/shop","status":201,"statusText":"Created","isWaiting":false,"atUs":28531645,"stages":[]},
-              {"request":"create deployments/shop","status":201,"statusText":"Created","isWaiting":false,"atUs":28483873,"stages":[]},
-              {"request":"delete pods/web-1","status":200,"statusText":"OK","isWaiting":false,"atUs":28381615,"stages":[]}
-            ]
-          },
-          "actions": [
-            {"atUs":28385240,"request":"delete pods/web-1","status":200,"kind":"Pod","namespace":"default","name":"web-1","subresource":"","finalizers":[]},
-            {"atUs":28487078,"request":"create deployments/shop","status":201,"kind":"Deployment","namespace":"default","name":"shop","subresource":""},
-            {"atUs":28537185,"request":"create services/shop","status":201,"kind":"Service","namespace":"default","name":"shop","subresource":""}
-          ]
-        }
-      },
-      "seconds": 29,
-      "firstStep": 0,
-      "speed": 1,
-      "uses": 1,
-      "disabled": [],
-      "text": "The load balancer now uses only cp-2 and cp-3, and the API works.",
-      "isGoalMet": true,
-      "monitors": [
-        {
-          "name": "api",
-          "health": "OK",
-          "samples": [
-            {"atUs":61582948},
-            {"atUs":62583396},
-            {"atUs":64480000,"error":"timed out"},
-            {"atUs":64583002},
-            {"atUs":65583525},
-            {"atUs":67480000,"error":"timed out"},
-            {"atUs":67583091},
-            {"atUs":68583452},
-            {"atUs":70480000,"error":"timed out"},
-            {"atUs":70583002},
-            {"atUs":71583569},
-            {"atUs":73480000,"error":"timed out"},
-            {"atUs":73583175},
-            {"atUs":74583500},
-            {"atUs":75583437},
-            {"atUs":76582989},
-            {"atUs":77583462},
-            {"atUs":78582984},
-            {"atUs":79583509},
-            {"atUs":80583071},
-            {"atUs":81583640},
-            {"atUs":82583100},
-            {"atUs":83583557},
-            {"atUs":84583065},
-            {"atUs":85583359},
-            {"atUs":86582875},
-            {"atUs":87583447},
-            {"atUs":88583059},
-            {"atUs":89583525},
-            {"atUs":90583002}
-          ],
-          "changes": [{"atUs":31580000,"level":"up"},{"atUs":63580000,"level":"partial"},{"atUs":73580000,"level":"up"}]
-        },
-        {
-          "name": "app",
-          "health": "OK",
-          "samples": [
-            {"atUs":61580878},
-            {"atUs":62580921},
-            {"atUs":63580947},
-            {"atUs":64580885},
-            {"atUs":65580956},
-            {"atUs":66580895},
-            {"atUs":67580942},
-            {"atUs":68581849},
-            {"atUs":69581877},
-            {"atUs":70581802},
-            {"atUs":71581852},
-            {"atUs":72581885},
-            {"atUs":73581804},
-            {"atUs":74580912},
-            {"atUs":75581811},
-            {"atUs":76581749},
-            {"atUs":77581889},
-            {"atUs":78581915},
-            {"atUs":79580870},
-            {"atUs":80581829},
-            {"atUs":81580897},
-            {"atUs":82580868},
-            {"atUs":83581708},
-            {"atUs":84580897},
-            {"atUs":85580904},
-            {"atUs":86581866},
-            {"atUs":87580884},
-            {"atUs":88580946},
-            {"atUs":89581809},
-            {"atUs":90581745}
-          ],
-          "changes": [{"atUs":31580000,"level":"up"}]
-        }
-      ],
-      "milestones": [],
-      "timeline": {
-        "fromUs": 61580000,
-        "readyUs": 62580000,
-        "marks": [{"atUs":62580000,"kind":"fault","label":"cp-1 off","text":"Power of cp-1: off"}],
-        "pods": [{"atUs":61580000,"level":"running"}]
+            "seed": "stacked-3-2;revision=2;generation=7;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-2\",\"10.244.1.0/24\"],[\"cidr/cp-3\",\"10.244.2.0/24\"],[\"cidr/worker-1\",\"10.244.3.0/24\"],[\"cidr/worker-2\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"node/kube-system/coredns-5f666556b4-ccb84\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-28zcl\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-ccb84\",\"10.244.3.2\"],[\"backend-picks/worker-2\",\"1/313\"],[\"ip/kube-system/coredns-5f666556b4-28zcl\",\"10.244.4.2\"],[\"backend-picks/cp-1\",\"1/384\"],[\"backend-picks/cp-3\",\"1/406\"],[\"backend-picks/cp-2\",\"1/428\"],[\"backend-picks/worker-1\",\"1/455\"]]"
+          }
+        ]
       }
-    }
+    ]
   }

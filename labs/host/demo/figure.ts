@@ -1,9 +1,11 @@
 /* Plays a demo as fast as possible, for its figures and its tests. Modules must be preloaded. */
 import { runPreloaded, SECOND } from '../../cluster/kernel/index.ts';
-import { findDemo } from '../../demos/index.ts';
+import { figures, findDemo } from '../../demos/index.ts';
 import { parts } from '../parts.ts';
 import type { DemoFigure } from '../protocol/demo.ts';
+import type { FigureRecording } from '../protocol/figure.ts';
 import { DemoRun, TICK_US } from './index.ts';
+import { recordFigure } from './record-figure.ts';
 
 /** How long a reader is assumed to watch an outcome. */
 const WATCH_US = 15 * SECOND;
@@ -24,7 +26,10 @@ export function playControls(run: DemoRun, ...ids: readonly string[]): void {
   }
 }
 
-export async function playFigure(id: string): Promise<DemoFigure> {
+export async function playFigure(id: string): Promise<DemoFigure | FigureRecording> {
+  const figure = figures.find((known) => known.id === id);
+  if (figure) return recordFigure(figure);
+
   const run = await openDemo(id);
   const { cluster, draws, goal, solution } = run.demo;
   const controls = run.demo.controls.map((one) => ({

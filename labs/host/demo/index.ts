@@ -6,6 +6,8 @@
 import { SECOND, type HostTask } from '../../cluster/kernel/index.ts';
 import type { Action, Control, Demo, DemoState, Phase } from '../../demos/demo.ts';
 import { findPlayground } from '../../lessons/playground/lesson.ts';
+import { readBackends } from '../../observers/clients/backends.ts';
+import type { ClientRequest } from '../../observers/clients/client-shape.ts';
 import { tellStory } from '../../observers/inside/index.ts';
 import type { Story } from '../../observers/inside/inside-shape.ts';
 import type { StateReader } from '../../observers/state/index.ts';
@@ -103,7 +105,11 @@ export class DemoRun {
 
   /** False for a view that replays each action in steps. */
   get hasClock(): boolean {
-    return this.demo.draws.type === 'hosts' || this.demo.draws.type === 'service';
+    return this.demo.draws.type !== 'trace' && this.demo.draws.type !== 'inside';
+  }
+
+  get phase(): Phase {
+    return this.#phase!;
   }
 
   /** The multiple of real time to play at. It's 0 once there's nothing more to see. */
@@ -128,6 +134,7 @@ export class DemoRun {
     return {
       cluster: this.#readState?.(),
       etcdLeader: leader?.name,
+      backends: readBackends(this.session.cluster.kernel),
       off: this.#off,
       used: this.#used,
       seconds: (this.session.nowUs - this.#usedUs) / SECOND,
@@ -198,6 +205,11 @@ export class DemoRun {
   lookBack(atUs: number): DemoMoment {
     if (!this.#history) throw new Error(`The demo '${this.demo.id}' has no clock.`);
     return this.#history.at(atUs);
+  }
+
+  /** The API monitor's requests that have finished since the last call. */
+  takeRequests(): ClientRequest[] {
+    return this.#monitors.flatMap(({ requests }) => requests?.take() ?? []);
   }
 
   takeFrame(): DemoFrame {

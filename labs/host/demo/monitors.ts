@@ -6,11 +6,13 @@ import { lookUpHost } from '../../cluster/net/dns/index.ts';
 import { getHttp } from '../../cluster/net/http/get.ts';
 import type { Health, MonitorName } from '../../demos/demo.ts';
 import { SHOP_PORT } from '../../demos/shop.ts';
+import { ClientRequests } from '../../observers/clients/index.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import { machinesOf } from '../../topology/spec.ts';
 import { LevelLog } from '../probe/level-log.ts';
 import { repeatRequest, shortenError, type Send } from '../probe/repeat-request.ts';
 import type { MonitorReport } from '../protocol/demo.ts';
+import type { LevelChange } from '../protocol/history.ts';
 import { SAMPLES_KEPT, type Sample } from '../protocol/incident.ts';
 
 /** Short, so that a request that hangs is charted before the next one. */
@@ -27,6 +29,8 @@ const SENDERS: Readonly<Record<MonitorName, (cluster: Cluster) => Send>> = {
 };
 
 export class Monitor {
+  /** The routes of the `api` monitor's requests. */
+  readonly requests: ClientRequests | undefined;
   readonly #name: MonitorName;
   readonly #levels: LevelLog;
   #samples: readonly Sample[] = [];
@@ -42,11 +46,14 @@ export class Monitor {
       // The first request after an action stands for the time since, which nothing else measured.
       const fromUs = sentUs - usedUs() < SECOND ? Math.min(sentUs, usedUs()) : sentUs;
       this.#levels.add(fromUs, error !== undefined);
+      this.requests?.finish(sentUs, error);
     });
     const streams = [new NullStream(), new NullStream(), new NullStream()];
     const options = { program, argv: ['client'], streams };
     if (name === 'api' || name === 'app') {
-      cluster.machine('workstation').spawn(options);
+      const client = cluster.machine('workstation').spawn(options);
+      if (name === 'api')
+        this.requests = new ClientRequests(client, '/registry/namespaces/default');
     } else {
       const { host, isolation } = findClientContainer(cluster);
       host.spawn({ ...options, isolation: isolation! });
@@ -55,10 +62,13 @@ export class Monitor {
 
   get report(): MonitorReport {
     const { changes } = this.#levels;
-    const level = changes.at(-1)?.level;
-    const health: Health = level === 'down' ? 'Down' : level === 'partial' ? 'Degraded' : 'OK';
-    return { name: this.#name, health, samples: this.#samples, changes };
+    return { name: this.#name, health: healthOf(changes), samples: this.#samples, changes };
   }
+}
+
+export function healthOf(changes: readonly LevelChange[]): Health {
+  const level = changes.at(-1)?.level;
+  return level === 'down' ? 'Down' : level === 'partial' ? 'Degraded' : 'OK';
 }
 
 /** Sends what `kubectl get namespace default` does. The answer has to come from etcd. */

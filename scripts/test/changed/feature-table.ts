@@ -76,7 +76,7 @@ export const features: readonly Feature[] = [
     pages: ['/reference/troubleshooting/'],
   },
   {
-    folders: ['demos'],
+    folders: ['demos', 'diagram/traffic'],
     specs: ['answers', 'essay', 'upgrade-wiki'],
     pages: ['/start/', '/answers/dead-node/'],
   },

@@ -1,4 +1,5 @@
 import type { DemoFigure } from '../../../labs/host/protocol/demo.ts';
+import type { FigureRecording } from '../../../labs/host/protocol/figure.ts';
 import type { Scene, Story } from '../../../labs/host/protocol/protocol.ts';
 import { applyPatch } from '../../../labs/host/protocol/scene-patch.ts';
 import type { StepScene, TaskMoment } from '../../../labs/host/protocol/step-scene.ts';
@@ -40,9 +41,9 @@ export async function sceneAtStart(lab: string): Promise<Scene> {
   return (await load<Scene>(`${lab}/start`)).get('start')!;
 }
 
-/** A demo's controls, first frame and outcome. Throws for an unknown demo. */
-export async function demoFigure(id: string): Promise<DemoFigure> {
-  return (await load<DemoFigure>(`demos/${id}`)).get('figure')!;
+/** A demo's controls, first frame and outcome, or a figure's recording. Throws if it's unknown. */
+export async function demoFigure(id: string): Promise<DemoFigure | FigureRecording> {
+  return (await load<DemoFigure | FigureRecording>(`demos/${id}`)).get('figure')!;
 }
 
 /** An example of each Inside view, by the view's name. They all come from one run. */

@@ -2,7 +2,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { parse, type HTMLElement } from 'node-html-parser';
 import { expect, test } from 'vitest';
-import { demos } from '../../../labs/demos/index.ts';
+import { demos, figures } from '../../../labs/demos/index.ts';
 import { readPages } from '../../../scripts/build/built-site.mjs';
 import { answers } from '../../../src/curriculum/chapters.ts';
 import { distributions } from '../../../src/diagram/distributions/distribution-table.ts';
@@ -43,7 +43,9 @@ test('each quick answer has two to five demos, which no other answer has', () =>
 test('each demo has a page and a test of its claims', () => {
   const ids = demos.map(({ id }) => id);
   const shown = [...withDemos, ...otherPages].flatMap(([, page]) => idsOn(page));
-  expect(new Set(shown)).toEqual(new Set(ids));
+  const panelsOf = (id: string): string[] =>
+    figures.find((figure) => figure.id === id)?.panels.map(({ demo }) => demo.id) ?? [id];
+  expect(new Set(shown.flatMap(panelsOf))).toEqual(new Set(ids));
   const claims = globSync('tests/demos/claims/*.test.ts')
     .map((file) => readFileSync(file, 'utf8'))
     .join('');
@@ -83,7 +85,8 @@ test('the printed course has the outcome of each of the essay’s figures, and n
   const printed = parsePage(essay.exec(html.get('/print/')!)![0]).querySelectorAll('.q-demo');
   expect(printed).toHaveLength(idsOn(parsePage(html.get('/start/')!)).length);
   for (const demo of printed) {
-    expect(demo.querySelectorAll('svg.q-diagram')).toHaveLength(1);
+    const figure = figures.find(({ id }) => demo.id.endsWith(`demo-${id}`));
+    expect(demo.querySelectorAll('svg.q-diagram')).toHaveLength(figure?.panels.length ?? 1);
     expect(demo.querySelectorAll('button, noscript')).toEqual([]);
     expect(demo.text).toContain('The result:');
   }

@@ -1,6 +1,7 @@
 /* Checks the diagram in every committed scene. */
 import { expect, test } from 'vitest';
 import { demos } from '../../../labs/demos/index.ts';
+import type { DemoFigure } from '../../../labs/host/protocol/demo.ts';
 import { lessons } from '../../../labs/lessons/index.ts';
 import { planFigures, readMdxFiles } from '../../../scripts/build/plugins/figure-scenes.ts';
 import { drawDemo, lastStep, LAYOUTS } from '../../../src/demos/draw-demo.ts';
@@ -59,8 +60,9 @@ test('every starting cluster is drawn cleanly', async () => {
 
 test('every demo is drawn cleanly, before and after', async () => {
   const flaws: string[] = [];
-  for (const { id } of demos) {
-    const { draws, first, outcome } = await demoFigure(id);
+  // tests/site/demos/playback.test.ts draws the recorded figures.
+  for (const { id } of demos.filter(({ draws }) => draws.type !== 'traffic')) {
+    const { draws, first, outcome } = (await demoFigure(id)) as DemoFigure;
     for (const frame of [first, outcome].filter(({ story }) => !story)) {
       for (const width of Object.values(LAYOUTS)) {
         const found = geometryFlaws(drawDemo(draws, frame, lastStep(frame), width));

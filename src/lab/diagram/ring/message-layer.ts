@@ -4,8 +4,9 @@
  * dots use the Web Animations API, outside Preact, so no script runs per frame.
  */
 import type { Traffic } from '../../../../labs/host/protocol/protocol.ts';
-import { offsetRoute, lengthOf, sliceRoute } from '../../../diagram/ring/geometry.ts';
-import type { Point, Route } from '../../../diagram/ring/geometry.ts';
+import { animateOnce, framesAlong, placeAt } from '../../../diagram/move-along.ts';
+import { offsetRoute, sliceRoute } from '../../../diagram/ring/geometry.ts';
+import type { Route } from '../../../diagram/ring/geometry.ts';
 import { routeOf, type Layout } from '../../../diagram/ring/layout.ts';
 import { kindOf, messageOutlines } from '../../../diagram/ring/message-kinds.ts';
 
@@ -30,7 +31,6 @@ export class MessageLayer {
   readonly #group: SVGGElement;
   #layout: Layout;
   #drawn: Drawn[] = [];
-  #live = 0;
 
   constructor(group: SVGGElement, layout: Layout) {
     this.#group = group;
@@ -50,7 +50,6 @@ export class MessageLayer {
   clear(): void {
     this.#group.replaceChildren();
     this.#drawn = [];
-    this.#live = 0;
   }
 
   #showOne(message: Traffic, nowMs: number): void {
@@ -60,7 +59,10 @@ export class MessageLayer {
     const startsAtMs = this.#startOf(message, nowMs);
     if (startsAtMs - nowMs > DELAY_MAX_MS) return;
     const kind = kindOf(message.kind);
-    if (this.#live >= (kind === 'heartbeat' ? LIVE_HEARTBEATS_MAX : LIVE_DOTS_MAX)) return;
+    if (
+      this.#group.childElementCount >= (kind === 'heartbeat' ? LIVE_HEARTBEATS_MAX : LIVE_DOTS_MAX)
+    )
+      return;
     if (arrivesAtUs !== undefined) {
       this.#drawn.push({ to, arrivesAtUs, endsAtMs: startsAtMs + SHOWN_FOR_MS });
     }
@@ -68,7 +70,8 @@ export class MessageLayer {
     const lane = offsetRoute(route, LANE_PX);
     const delay = startsAtMs - nowMs;
     const dot = newPath(messageOutlines[kind], `q-msg q-msg-${kind}`);
-    this.#animate(dot, framesOf(isLost ? sliceRoute(lane, 0, 0.5) : lane, isLost), delay);
+    const frames = isLost ? framesOfLost(sliceRoute(lane, 0, 0.5)) : framesAlong(lane);
+    animateOnce(this.#group, dot, frames, { delay, duration: SHOWN_FOR_MS, easing: 'ease-in-out' });
   }
 
   #startOf(message: Traffic, nowMs: number): number {
@@ -80,19 +83,6 @@ export class MessageLayer {
     );
     return Math.max(nowMs, cause?.endsAtMs ?? 0);
   }
-
-  #animate(path: SVGPathElement, frames: Keyframe[], delay: number): void {
-    // Hidden until the animation's delay has passed.
-    path.style.opacity = '0';
-    this.#live++;
-    this.#group.append(path);
-    const timing = { delay, duration: SHOWN_FOR_MS, easing: 'ease-in-out' };
-    path.animate(frames, timing).onfinish = () => {
-      if (path.parentNode === null) return;
-      path.remove();
-      this.#live--;
-    };
-  }
 }
 
 function newPath(outline: string, className: string): SVGPathElement {
@@ -102,14 +92,7 @@ function newPath(outline: string, className: string): SVGPathElement {
   return path;
 }
 
-/** Keyframes that follow the route. A lost message grows and fades out where the route ends. */
-function framesOf(route: Route, isLost: boolean): Keyframe[] {
-  const at = ({ x, y }: Point, scale = 1) => `translate(${x}px, ${y}px) scale(${scale})`;
-  const total = lengthOf(route) || 1;
-  const share = isLost ? 0.7 : 1;
-  const frames = route.map((point, index): Keyframe => {
-    const done = index === 0 ? 0 : lengthOf(route.slice(0, index + 1)) / total;
-    return { transform: at(point), opacity: 1, offset: Math.min(1, done * share) };
-  });
-  return isLost ? [...frames, { transform: at(route.at(-1)!, 2.2), opacity: 0 }] : frames;
+/** A lost message grows and fades out where its route ends. */
+function framesOfLost(route: Route): Keyframe[] {
+  return [...framesAlong(route, 0.7), { transform: placeAt(route.at(-1)!, 2.2), opacity: 0 }];
 }
