@@ -46,6 +46,6 @@ export function formatFreeze({ cause, host }: Freeze, isPuzzle: boolean): string
 /** How to end the session with the real client's keys. */
 export function formatWayOut({ escape }: Freeze): string {
   return escape === undefined
-    ? 'To get out, press Ctrl-C.'
-    : `To get out, press Enter and type \`${escape}\``;
+    ? 'Press Ctrl-C to get out.'
+    : `Press Enter and type \`${escape}\` to get out.`;
 }

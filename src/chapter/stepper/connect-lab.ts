@@ -5,7 +5,6 @@ import { computed, effect, signal, untracked, type Signal } from '@preact/signal
 import { h, render, type ComponentChild } from 'preact';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { openSheet } from '../../ui/sheet.ts';
-import { CLEAR_LINE_KEYS } from '../../lab/session/terminal/shells.ts';
 import Workspace, { type WorkspaceProps } from '../../lab/workspace/Workspace.tsx';
 import { hasActed } from '../../lab/session/has-acted.ts';
 import { whenSettled } from '../../lab/session/when-settled.ts';
@@ -180,7 +179,7 @@ function putInTerminal(session: LabSession, command: string): void {
   const { firstTerminal } = session.words;
   openSheet();
   session.shownTerminal.value = firstTerminal;
-  session.type(firstTerminal, CLEAR_LINE_KEYS + fillInCommand(command, session));
+  session.draftCommand(fillInCommand(command, session), firstTerminal);
   focusTerminal();
 }
 

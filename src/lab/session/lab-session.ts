@@ -234,6 +234,11 @@ export class LabSession extends LabState {
     this.#actions.disconnect(terminal);
   }
 
+  /** Types a command without entering it. It waits for a frozen ssh session to end. */
+  draftCommand(command: string, terminal: string): void {
+    this.#actions.draftCommand(command, terminal);
+  }
+
   /** Types a command line as soon as the terminal shows a prompt. */
   runCommand(command: string, machine = this.words.firstTerminal, listener?: ActionListener): void {
     this.#actions.runCommand(command, machine, listener);

@@ -11,6 +11,7 @@
  */
 import { batch, computed, signal } from '@preact/signals';
 import type { Prompt } from '../../../../labs/host/protocol/shells.ts';
+import { CLEAR_LINE_KEYS } from '../terminal/shells.ts';
 import type { Action, DropReason, Outcome } from './action.ts';
 import { formatDropped, nameOf } from './drop-notice.ts';
 
@@ -196,6 +197,10 @@ export class ActionQueue {
     action.onStart?.();
     if (action.kind === 'keys') this.#target.typeKeys(action.terminal, action.text);
     if (action.kind !== 'command') return this.#end(entry, { status: 'done' });
+    if (action.isDraft) {
+      this.#target.typeKeys(action.terminal, CLEAR_LINE_KEYS + action.text);
+      return this.#end(entry, { status: 'done' });
+    }
     entry.timer = setTimeout(() => this.#stopWaitingFor(entry), COMMAND_WAIT_MS);
     this.#target.typeCommand(action.terminal, action.text, id);
   }

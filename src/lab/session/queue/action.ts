@@ -34,7 +34,13 @@ export interface ActionListener {
 export type Action = ActionListener &
   (
     | { readonly kind: 'keys'; readonly terminal: string; readonly text: string }
-    | { readonly kind: 'command'; readonly terminal: string; readonly text: string }
+    | {
+        readonly kind: 'command';
+        readonly terminal: string;
+        readonly text: string;
+        /** Leaves it at the prompt, for the reader to enter. */
+        readonly isDraft?: boolean;
+      }
     | {
         /** Needs no terminal: a fault, a skip, a solution or a file save. */
         readonly kind: 'request';

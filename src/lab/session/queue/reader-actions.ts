@@ -1,10 +1,11 @@
 import { computed } from '@preact/signals';
 import type { Fault, LabRequest } from '../../../../labs/host/protocol/protocol.ts';
-import { disconnectKeysOf } from '../../../../labs/host/protocol/ssh.ts';
+import { disconnectKeysOf, type Freeze } from '../../../../labs/host/protocol/ssh.ts';
 import { hostsOf } from '../../../diagram/scene/fault-hosts.ts';
 import { formatFault } from '../../../ui/format-fault.ts';
 import type { LabState } from '../lab-state.ts';
 import type { StepNavigator } from '../step-navigator.ts';
+import { CLEAR_LINE_KEYS } from '../terminal/shells.ts';
 import type { Action, ActionListener } from './action.ts';
 import type { ActionQueue } from './action-queue.ts';
 
@@ -23,6 +24,8 @@ export class ReaderActions {
   readonly #queue: ActionQueue;
   readonly #navigator: StepNavigator;
   readonly #send: (request: LabRequest) => void;
+  /** By terminal, the freeze that Disconnect's keys are on their way to end. */
+  readonly #ending = new Map<string, Freeze>();
 
   constructor(
     lab: LabState,
@@ -39,6 +42,12 @@ export class ReaderActions {
     for (const cause of [queue.waiting, waitMessage]) {
       cause.subscribe(() => this.#explainWait(waitMessage.peek()));
     }
+    lab.ssh.subscribe((ssh) => {
+      for (const [terminal, { escape, host }] of this.#ending) {
+        const freeze = ssh[terminal]?.freeze;
+        if (freeze?.host !== host || freeze.escape !== escape) this.#ending.delete(terminal);
+      }
+    });
   }
 
   add(action: Action): void {
@@ -48,6 +57,8 @@ export class ReaderActions {
   }
 
   type(terminal: string, text: string): void {
+    // If Disconnect's keys were lost, any other key makes the button work again.
+    this.#ending.delete(terminal);
     // The keys from before the lab's code had loaded come all at once, and Ctrl-C cancels some.
     const interruptAt = this.#lab.isLive.peek() ? -1 : text.lastIndexOf('\x03');
     if (interruptAt > 0) {
@@ -64,11 +75,18 @@ export class ReaderActions {
 
   disconnect(terminal: string): void {
     const { isLive, ssh } = this.#lab;
-    const { [terminal]: state, ...others } = ssh.peek();
+    const freeze = ssh.peek()[terminal]?.freeze;
     // Keys that waited for a rewind, or a second click's, would land at a working prompt.
-    if (state?.freeze === undefined || !isLive.peek()) return;
-    ssh.value = others;
-    this.type(terminal, disconnectKeysOf(state.freeze));
+    // The lab goes on reporting the freeze until the keys have crossed any outer sessions.
+    if (freeze === undefined || !isLive.peek() || this.#ending.has(terminal)) return;
+    this.type(terminal, disconnectKeysOf(freeze));
+    if (ssh.peek()[terminal]?.freeze) this.#ending.set(terminal, freeze);
+  }
+
+  draftCommand(text: string, terminal: string): void {
+    const isFrozen = this.#lab.ssh.peek()[terminal]?.freeze !== undefined;
+    if (isFrozen) this.add({ kind: 'command', terminal, text, isDraft: true });
+    else this.type(terminal, CLEAR_LINE_KEYS + text);
   }
 
   runCommand(text: string, terminal: string, listener: ActionListener = {}): void {

@@ -68,7 +68,7 @@ describe('a session whose host loses power', () => {
 
   it('says why, and ends only with `~.` at the start of a line', async () => {
     expect(formatFreeze(freeze()!, false)).toContain('etcd-1 is powered off');
-    expect(formatWayOut(freeze()!)).toContain('`~.`');
+    expect(formatWayOut(freeze()!)).toContain('`~.` to get out.');
     output = '';
     await type('exit\r\x03a~.\r~~.');
     expect(output).toBe('');
@@ -88,6 +88,17 @@ describe('a session whose host loses power', () => {
     expect(outcomes).toMatchObject([{ status: 'done', next: { host: 'workstation', status: 0 } }]);
     expect(output).not.toContain('~.');
     expect(tab.session.statusMessage.value).toBe('');
+  });
+
+  it('holds a step’s command until Disconnect, and leaves it for the reader to enter', async () => {
+    tab.session.draftCommand('false', 'workstation');
+    await settle(tab);
+    expect(tab.session.statusMessage.value).toContain('Disconnect its frozen ssh session');
+    await disconnect();
+    expect(prompt()).toMatchObject({ host: 'workstation', status: 255 });
+    expect(tab.session.statusMessage.value).toBe('');
+    await type('\r');
+    expect(prompt()).toMatchObject({ host: 'workstation', status: 1 });
   });
 
   it('replays to the same state, frozen or disconnected, and can be undone', async () => {
@@ -177,11 +188,25 @@ it('ends only the frozen one of nested sessions', async () => {
   expect(prompt()).toMatchObject({ host: 'workstation', status: 255 });
 });
 
+it('sends Disconnect’s keys once while they cross an outer session', async () => {
+  await tab.run('ssh etcd-2', 'ssh etcd-1');
+  await inject(POWER_OFF);
+  const sent: string[] = [];
+  tab.session.onType.add((_, keys) => void sent.push(keys));
+  const frozen = tab.session.ssh.value;
+  tab.session.disconnect('workstation');
+  // A reply from before the keys arrived.
+  tab.session.ssh.value = structuredClone(frozen);
+  await disconnect();
+  expect(sent).toHaveLength(1);
+  expect(prompt()).toMatchObject({ host: 'etcd-2', status: 255 });
+});
+
 it('takes no escape without a remote terminal, where Ctrl-C works', async () => {
   await tab.run('ssh etcd-1 sleep infinity');
   await inject(POWER_OFF);
   await type('\r~.\r');
-  expect([sshHost(), formatWayOut(freeze()!)]).toEqual([undefined, 'To get out, press Ctrl-C.']);
+  expect([sshHost(), formatWayOut(freeze()!)]).toEqual([undefined, 'Press Ctrl-C to get out.']);
   await disconnect();
   expect(prompt()).toMatchObject({ host: 'workstation' });
 });
