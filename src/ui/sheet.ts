@@ -52,8 +52,20 @@ export function openSheet(): boolean {
     if (window !== top) history.replaceState({ ...history.state, isLabOpen: true }, '');
     else history.pushState({ isLabOpen: true }, '');
     showSheet();
+    // A sheet that opens as the frame loads mustn't scroll the parent page.
+    if (window !== top && navigator.userActivation?.isActive) revealFrameTop();
   }
   return narrow.matches;
+}
+
+/** Scrolls the parent page, if it has to, so that the sheet's header and task are in view. */
+function revealFrameTop(): void {
+  // Scrolling to the sheet itself would show its bottom, if it's taller than the parent's window.
+  const marker = document.createElement('div');
+  marker.style.cssText = 'position: fixed; top: 0; left: 0; width: 1px; height: 1px';
+  document.body.append(marker);
+  marker.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+  marker.remove();
 }
 
 export function closeSheet(): void {

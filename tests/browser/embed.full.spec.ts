@@ -105,8 +105,11 @@ test('a narrow embedded chapter returns from its lab to its text', async ({ page
   await page.goto(`http://127.0.0.1:${port}/narrow`);
   const frame = page.frameLocator('iframe');
   const open = frame.getByRole('navigation', { name: 'Lesson' }).getByText('Open the lab');
+  await page.setViewportSize({ width: 1_366, height: 600 });
   await open.click();
   await expect(open).toBeHidden();
+  // The wiki had scrolled to the foot of the frame, which is taller than its window.
+  await expect(frame.getByRole('button', { name: 'Back to the text' })).toBeInViewport();
   // The frame shares its history with the wiki, whose reader has followed a link meanwhile.
   await page.evaluate(() => (location.hash = 'notes'));
   await frame.getByRole('button', { name: 'Back to the text' }).click();
