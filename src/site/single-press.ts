@@ -16,9 +16,12 @@ const REPEATABLE = '[data-repeatable], textarea, input:not([type=checkbox], [typ
 const filter = new PressFilter();
 let isTouch = false;
 let isDropped = false;
+/** Whether the pointer has gone down, and the filter hasn't yet seen that press. */
+let isNewPress = false;
 
 function handlePointer({ pointerType }: PointerEvent): void {
   isTouch = pointerType !== 'mouse';
+  isNewPress = true;
   isDropped = false;
 }
 
@@ -27,7 +30,9 @@ function handleMouse(event: MouseEvent): void {
   const { button, clientX: x, clientY: y, detail: count, target, timeStamp: atMs, type } = event;
   // The keyboard and `click()` have no count.
   if (count === 0 || button !== 0 || !(target instanceof Element)) return;
-  if (type === 'mousedown') {
+  // A control that cancels `pointerdown`, as the key row does, gets a click but no `mousedown`.
+  if (type === 'mousedown' || (type === 'click' && isNewPress)) {
+    isNewPress = false;
     const actsOnce = target.closest(CONTROL) !== null && target.closest(REPEATABLE) === null;
     isDropped = !filter.accepts({ actsOnce, atMs, count, isTouch, x, y });
   }

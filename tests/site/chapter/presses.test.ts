@@ -20,10 +20,35 @@ test.each<[string, Press[], number]>([
   expect(presses.filter((press) => filter.accepts(press))).toHaveLength(count);
 });
 
+test('the key row takes its own double tap, but not the end of another control’s', async () => {
+  const listeners = new Map<string, (event: object) => void>();
+  class Button {
+    isKey = false;
+    closest = (selector: string) => (this.isKey || selector.includes('button') ? this : null);
+  }
+  vi.stubGlobal('Element', Button);
+  vi.stubGlobal('addEventListener', listeners.set.bind(listeners));
+  await import('../../../src/site/single-press.ts');
+
+  const isAccepted = (isKey: boolean, timeStamp: number): boolean => {
+    const target = Object.assign(new Button(), { isKey });
+    const stopImmediatePropagation = vi.fn();
+    const press = { pointerType: 'touch', button: 0, detail: 1, clientX: 0, clientY: 0 };
+    const event = { ...press, target, timeStamp, stopImmediatePropagation, preventDefault() {} };
+    for (const type of ['pointerdown', ...(isKey ? [] : ['mousedown', 'mouseup']), 'click']) {
+      listeners.get(type)!({ ...event, type });
+    }
+    return stopImmediatePropagation.mock.calls.length === 0;
+  };
+  expect([isAccepted(false, 0), isAccepted(true, 150)]).toEqual([true, false]);
+  expect([isAccepted(true, 1_000), isAccepted(true, 1_150)]).toEqual([true, true]);
+});
+
 test('closing the sheet twice goes back once, and it can be reopened meanwhile', async () => {
   const events = new EventTarget();
   const history = { state: { isLabOpen: true }, back: vi.fn(), pushState: vi.fn() };
   const documentElement = { dataset: {}, hasAttribute: () => history.state.isLabOpen };
+  for (const name of ['window', 'top']) vi.stubGlobal(name, globalThis);
   vi.stubGlobal('history', history);
   vi.stubGlobal('document', { documentElement });
   vi.stubGlobal('matchMedia', () => ({ matches: true }));
