@@ -16,6 +16,11 @@ export const PIN_KEY = 'clusterGeneration';
 
 /** @param topology undefined if `cluster` has a mistake, so that its version can't be checked */
 export function readPin(pin: Field, topology: TopologySpec | undefined): number {
+  if (pin.isText && /^v?\d+\.\d+\.\d+$/.test(pin.text())) {
+    pin.fail(
+      `${pin.name} takes a generation from ${FIRST_GENERATION} to ${LATEST_GENERATION}, not a release number. “Cluster generations” in docs/compatibility.md lists each release’s.`,
+    );
+  }
   if (numberIn(pin) > LATEST_GENERATION) {
     pin.fail(
       `${pin.name} is ${pin.text()}, but this release’s latest is ${LATEST_GENERATION}. Lower it, or use a newer release of Quorate.`,

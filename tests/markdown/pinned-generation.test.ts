@@ -37,6 +37,7 @@ describe('quorate test', () => {
     const report = await reportOn(unpinned);
     expect(report).toContain('lab.md:14: `etcdctl put firewall on` exited with code 1.');
     expect(report).toContain(`add \`clusterGeneration: ${LATEST_GENERATION - 1}\` (or lower)`);
+    expect(report).toContain('a real mistake in the file');
     expect(report).toMatch(/\n\n0 passed, 1 failed\n$/);
   });
 
@@ -107,8 +108,13 @@ describe('the frontmatter', () => {
     expect(read(pinnedTo(value)).generation).toBe(6);
   });
 
-  test.each(['0', '-1', '6.5', '0.2.0', 'latest', '', '[6]'])('refuses %j', (value) => {
+  test.each(['0', '-1', '6.5', 'latest', '', '[6]'])('refuses %j', (value) => {
     const message = `\`clusterGeneration\` must be a whole number from 1 to ${LATEST_GENERATION}.`;
+    expect(mistakeIn(pinnedTo(value))).toEqual({ mistake: { line: 4, message } });
+  });
+
+  test.each(['0.2.0', 'v0.3.0'])('refuses the release number %s', (value) => {
+    const message = expect.stringMatching(/not a release number.*docs\/compatibility\.md/);
     expect(mistakeIn(pinnedTo(value))).toEqual({ mistake: { line: 4, message } });
   });
 

@@ -77,7 +77,7 @@ function mayNeedPin({ isPinned, setup, steps }: MarkdownLab, summary: TestSummar
 }
 
 function formatPinAdvice({ generation }: MarkdownLab): string {
-  return `This ran on cluster generation ${generation}. If it passed on an earlier release, add \`clusterGeneration: ${generation - 1}\` (or lower) to its frontmatter.`;
+  return `This ran on cluster generation ${generation}. If it passed on an earlier release, add \`clusterGeneration: ${generation - 1}\` (or lower) to its frontmatter. Check first that the failure isn’t a real mistake in the file.`;
 }
 
 function readFile(path: string): MarkdownLab {
