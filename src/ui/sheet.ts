@@ -60,10 +60,10 @@ export function openSheet(): boolean {
 
 /** Scrolls the parent page, if it has to, so that the sheet's header and task are in view. */
 function revealFrameTop(): void {
-  // Scrolling to the sheet itself would show its bottom, if it's taller than the parent's window.
+  // The sheet is fixed, and Chromium doesn't scroll a parent page to a fixed element.
   const marker = document.createElement('div');
-  marker.style.cssText = 'position: fixed; top: 0; left: 0; width: 1px; height: 1px';
-  document.body.append(marker);
+  marker.style.cssText = `position: absolute; top: ${scrollY}px; width: 1px; height: 1px`;
+  document.documentElement.append(marker);
   marker.scrollIntoView({ block: 'nearest', behavior: 'instant' });
   marker.remove();
 }
