@@ -179,7 +179,7 @@ function putInTerminal(session: LabSession, command: string): void {
   const { firstTerminal } = session.words;
   openSheet();
   session.shownTerminal.value = firstTerminal;
-  session.draftCommand(fillInCommand(command, session), firstTerminal);
+  session.actions.draftCommand(fillInCommand(command, session), firstTerminal);
   focusTerminal();
 }
 

@@ -80,7 +80,7 @@ export class LabSession extends LabState {
   readonly isFirstAnswerPending: ReadonlySignal<boolean>;
   readonly #navigator = new StepNavigator(this, () => this.ask({ type: 'trace', isOn: false }));
   readonly #terminals = new LabTerminals(this, (request) => this.#send(request));
-  readonly #actions: ReaderActions;
+  readonly actions: ReaderActions;
   readonly #ticks: RunTicks | undefined;
   readonly #host: LabHost;
   readonly #watchdog: Watchdog;
@@ -103,7 +103,7 @@ export class LabSession extends LabState {
     this.history = new HistoryState(this, () => this.recordStore?.inputs.value ?? [], send);
     this.queue = new ActionQueue(this.#terminals);
     this.isFirstAnswerPending = followFirstAnswer(this, this.queue.early);
-    this.#actions = new ReaderActions(this, this.queue, this.#navigator, send);
+    this.actions = new ReaderActions(this, this.queue, this.#navigator, send);
     this.#ticks = this.recordStore && new RunTicks(this, this.recordStore, send);
     if (isPersisted) this.queue.notice.value = takeLeftNotice();
     this.#watchdog = new Watchdog(
@@ -226,22 +226,17 @@ export class LabSession extends LabState {
 
   type(terminal: string, text: string): void {
     if (this.#terminals.isExternal(terminal)) this.#terminals.typeKeys(terminal, text);
-    else this.#actions.type(terminal, text);
+    else this.actions.type(terminal, text);
   }
 
   /** Ends the terminal's ssh session, if it's frozen. */
   disconnect(terminal: string): void {
-    this.#actions.disconnect(terminal);
-  }
-
-  /** Types a command without entering it. It waits for a frozen ssh session to end. */
-  draftCommand(command: string, terminal: string): void {
-    this.#actions.draftCommand(command, terminal);
+    this.actions.disconnect(terminal);
   }
 
   /** Types a command line as soon as the terminal shows a prompt. */
   runCommand(command: string, machine = this.words.firstTerminal, listener?: ActionListener): void {
-    this.#actions.runCommand(command, machine, listener);
+    this.actions.runCommand(command, machine, listener);
   }
 
   resize(terminal: string, columns: number, rows: number): void {
@@ -250,7 +245,7 @@ export class LabSession extends LabState {
 
   /** @param message shown once the fault is injected */
   fault(fault: Fault, message: string, options?: FaultOptions): void {
-    this.#actions.fault(fault, message, options);
+    this.actions.fault(fault, message, options);
   }
 
   setSpeed(speed: number): void {
@@ -271,12 +266,12 @@ export class LabSession extends LabState {
   }
 
   skip(seconds: number): void {
-    this.#actions.skip(seconds);
+    this.actions.skip(seconds);
   }
 
   /** With `isSetup`, it only restores the step's starting state. */
   solve(step: string, isSetup = false): void {
-    this.#actions.solve(step, isSetup);
+    this.actions.solve(step, isSetup);
   }
 
   /** Tells the lab whether the diagram is visible. The simulation runs either way. */
@@ -323,7 +318,7 @@ export class LabSession extends LabState {
 
   /** Calls `act` after any boot, replay or rewind, or `onDropped` if the lab fails or is reset. */
   whenReady(act: () => void, onDropped?: () => void): void {
-    this.#actions.add({
+    this.actions.add({
       kind: 'request',
       onEnd: ({ status }) => (status === 'done' ? act() : onDropped?.()),
     });

@@ -83,6 +83,7 @@ export class ReaderActions {
     if (ssh.peek()[terminal]?.freeze) this.#ending.set(terminal, freeze);
   }
 
+  /** Types a command without entering it. It waits for a frozen ssh session to end. */
   draftCommand(text: string, terminal: string): void {
     const isFrozen = this.#lab.ssh.peek()[terminal]?.freeze !== undefined;
     if (isFrozen) this.add({ kind: 'command', terminal, text, isDraft: true });

@@ -91,7 +91,7 @@ describe('a session whose host loses power', () => {
   });
 
   it('holds a step’s command until Disconnect, and leaves it for the reader to enter', async () => {
-    tab.session.draftCommand('false', 'workstation');
+    tab.session.actions.draftCommand('false', 'workstation');
     await settle(tab);
     expect(tab.session.statusMessage.value).toContain('Disconnect its frozen ssh session');
     await disconnect();
