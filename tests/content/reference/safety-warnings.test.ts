@@ -42,7 +42,8 @@ const renewal: Warning[] = [
   [UNFINISHED, 'prints an old time. Skip to'],
   ['prints an old time. Skip to', 'Otherwise, restart nothing'],
   ['Otherwise, restart nothing', 'kubeadm certs renew all'],
-  ['restart one node at a time', 'systemctl stop kubelet'],
+  ['If any prints `ok`, restart one node at a time', 'systemctl stop kubelet'],
+  ['If that works, fix the load balancer', 'kubeadm certs renew all'],
   ['stays down, bring it back before you restart another', 'systemctl stop kubelet'],
 ];
 const unfinished: Warning = ['unless [a renewal was left unfinished]', FIRST_COMMANDS];
@@ -67,6 +68,9 @@ const warnings: Readonly<Record<string, readonly Warning[]>> = {
   ],
   'reference/runbooks/replace-member/stacked#Take the member out': [guard],
   'reference/runbooks/replace-host/stacked#Take the member out': [join, deadHost],
+  'reference/kubeadm-runbooks/upgrade#Check what kubeadm would undo': [
+    ['ignores a patch whose file is misnamed', 'kubeadm upgrade apply "'],
+  ],
   'reference/kubeadm-runbooks/upgrade#When to use it': [oldEtcd],
   'reference/kubeadm-runbooks/renew-expired-certificates#When to use it': [
     ['An old kubeconfig causes `Unauthorized` too', '```sh', OLD_KUBECONFIG],
@@ -81,6 +85,9 @@ const warnings: Readonly<Record<string, readonly Warning[]>> = {
   'reference/runbooks/check-health/stacked#Check the cluster': [[UNMOUNTED, 'runbooks/restore/']],
   'reference/runbooks/restore-lost-hosts/stacked#Stop the cluster': [
     ["a disk didn't mount may still have its data", 'reimage it before'],
+    ["damaged WAL or database on this disk doesn't count", 'A majority.'],
+    ['on **each of those hosts**', 'move the `kube-*.yaml` manifests'],
+    ['never start a member that lost its data', 'Some, but not a majority'],
   ],
   'reference/kubernetes-1-37#Required before you upgrade': [
     ['every etcd member is healthy', '### Prepare etcd', ETCD_HEALTH],
