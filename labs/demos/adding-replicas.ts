@@ -182,7 +182,7 @@ export const replicaFigures: readonly Figure[] = [
       },
       {
         when: (...states) => !states.every(isWhole),
-        text: '**cp-1 and cp-2 are starting.** The stacked cluster’s API returns once etcd has a quorum.',
+        text: '**cp-1 and cp-2 are starting.** The stacked API returns once etcd has a quorum and the health checks pass.',
         speed: 2,
       },
       { when: () => true, text: AT_REST },

@@ -25,6 +25,12 @@ test.describe('a recorded figure', () => {
     await expect(textOf(figure)).toContainText('stops using cp-1');
     await expect(figure.getByRole('img')).toHaveAccessibleName(/sends to cp-2 and cp-3/);
 
+    await figure.getByRole('slider').press('Home');
+    await expect(figure.getByRole('switch')).toBeChecked();
+    await expect(figure.getByRole('switch')).toBeDisabled();
+    await figure.getByRole('slider').press('End');
+    await expect(figure.locator(DOT).first()).toBeAttached();
+
     await figure.getByLabel('More').click();
     await figure.getByRole('button', { name: 'Pause' }).click();
     const listStates = (): string[] => document.getAnimations().map(({ playState }) => playState);

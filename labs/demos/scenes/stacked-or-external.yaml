@@ -278,7 +278,7 @@ figure:
           {
             "atMs": 0,
             "patch": {
-              "text": "**cp-1 and cp-2 are starting.** The stacked cluster’s API returns once etcd has a quorum.",
+              "text": "**cp-1 and cp-2 are starting.** The stacked API returns once etcd has a quorum and the health checks pass.",
               "speed": 2,
               "isGoalMet": false,
               "panels": [

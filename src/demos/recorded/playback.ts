@@ -5,8 +5,8 @@ import { applyPatch } from '../../../labs/host/protocol/scene-patch.ts';
 
 /** A real request takes milliseconds, so its dot gets this long instead. */
 export const FLIGHT_MS = 2_400;
-/** A dot is halfway when its request is sent, so that it's seen with the state that routed it. */
-const LEAD_MS = FLIGHT_MS / 2;
+/** A dot is on its last wire when its request is sent, so it's seen in the state that routed it. */
+const LEAD_MS = FLIGHT_MS * 0.75;
 /** A whole round of the load balancer. */
 const STILL_REQUESTS = 3;
 

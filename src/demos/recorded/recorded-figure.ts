@@ -135,6 +135,7 @@ export class RecordedFigure {
         'strip',
         h(FigureStrip, { panel: now.frame.panels[0]!, atUs, onSeek: this.#seek }),
       );
+    this.#setSwitches(still);
     if (still === before) return;
 
     this.#drawn = still;
@@ -142,19 +143,19 @@ export class RecordedFigure {
     this.#render('drawing', h(FigureDrawing, { figure: this.#recording, still }));
     this.#render('text', h(Sentence, { text }));
     this.#part('action').textContent = playback.nextAction.label;
-    this.#setSwitches(still);
     this.#root.toggleAttribute('data-done', now.frame.isGoalMet);
     if (before && text !== this.#textOf(before))
       announce(text.replaceAll('**', ''), 'cluster', this.#root.id);
     this.#link(now);
   }
 
-  /** A switch is part of the picture, so it looks back too. */
+  /** A switch is part of the picture, so it looks back too. The past can't be changed. */
   #setSwitches({ frame }: Still): void {
     const { components } = frame.panels[0]!;
     for (const toggle of this.#root.querySelectorAll<HTMLElement>('[role=switch]')) {
       const { status } = components.find(({ host }) => host === toggle.dataset['control'])!;
       toggle.setAttribute('aria-checked', `${status !== 'off'}`);
+      toggle.setAttribute('aria-disabled', `${this.#lookBackUs !== undefined}`);
     }
   }
 

@@ -39,7 +39,13 @@ export function listWires({ routes }: TrafficDrawing, hops: readonly string[]): 
 /** A wire may leave a box on another side than the last one entered, so a dot turns inside. */
 export function joinWires(wires: readonly Route[]): Route {
   return wires.flatMap((wire, at) => {
-    const before = wires[at - 1]?.at(-1);
-    return before ? [{ x: wire[0]!.x, y: before.y }, ...wire] : wire;
+    const before = wires[at - 1];
+    if (before === undefined) return wire;
+
+    const end = before.at(-1)!;
+    const start = wire[0]!;
+    const entersSideways = before.at(-2)!.y === end.y;
+    const y = entersSideways ? end.y : (end.y + start.y) / 2;
+    return [{ x: end.x, y }, { x: start.x, y }, ...wire];
   });
 }
