@@ -19,7 +19,7 @@ const selected = chapters.filter(({ lab }) => isSelected(lab));
 
 // lessons.test.ts plays every solution back to back.
 const atOnePace = sampled(chapters, {
-  ci: ['quorum', 'kubelet', 'controllers', 'proxy', 'stacked', 'external', 'build-stacked'],
+  ci: ['quorum', 'kubelet', 'proxy', 'stacked'],
   name: ({ lab }) => lab,
 });
 const atOtherPaces = sampled(chapters, { deep: 7, name: ({ lab }) => lab });

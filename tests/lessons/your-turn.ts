@@ -6,6 +6,7 @@ import type { Session } from '../../labs/host/session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
 import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
+import { sampled } from '../sampling.ts';
 import { followText } from './chapter-reader.ts';
 
 /** How long the cluster gets to settle after an attempt, in virtual seconds. */
@@ -24,11 +25,17 @@ export interface Attempt {
 
 /**
  * Defines one test per attempt. Each starts in a new cluster that has been brought to the task's
- * `starts`, so the earlier steps aren't played.
+ * `starts`, so the earlier steps aren't played. CI tries every right attempt, and the first
+ * wrong one.
  */
 export function testAttempts(lesson: Lesson, attempts: readonly Attempt[]): void {
+  const firstWrong = attempts.find(({ refusal }) => refusal !== undefined);
+  const chosen = sampled(attempts, {
+    ci: (tried) => tried.refusal === undefined || tried === firstWrong,
+    name: () => lesson.words.id,
+  });
   // `test.each` would cut the titles off after 40 characters.
-  for (const { lines, needsCleanup, refusal, what } of attempts) {
+  for (const { lines, needsCleanup, refusal, what } of chosen) {
     test(`your turn: ${what}`, async () => {
       const { id, solution } = lesson.words.steps.find(({ isUnguided }) => isUnguided)!;
       const session = await openAtStart(lesson, id);
