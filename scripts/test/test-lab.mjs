@@ -64,6 +64,7 @@ function run(files, variables) {
   // A file that loops over the labs may have no test for this one.
   const options = [`--reporter=${report}`, '--passWithNoTests'];
   const args = ['node_modules/vitest/vitest.mjs', 'run', ...options, ...files];
-  const env = { ...process.env, ...variables };
+  // Inside another test run, Vitest would also pick up that run's shards of these files.
+  const env = { ...process.env, ...variables, QUORATE_SHARDS: '' };
   process.exitCode = spawnSync(process.execPath, args, { env, stdio: 'inherit' }).status ?? 1;
 }

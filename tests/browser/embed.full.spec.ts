@@ -106,6 +106,8 @@ test('a narrow embedded chapter returns from its lab to its text', async ({ page
   const frame = page.frameLocator('iframe');
   const open = frame.getByRole('navigation', { name: 'Lesson' }).getByText('Open the lab');
   await page.setViewportSize({ width: 1_366, height: 600 });
+  // Playwright can't scroll the wiki to a button that's fixed in the frame.
+  await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
   await open.click();
   await expect(open).toBeHidden();
   // The wiki had scrolled to the foot of the frame, which is taller than its window.

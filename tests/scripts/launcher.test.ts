@@ -54,7 +54,8 @@ test('each command is one entry in package.json, and starts with the launcher', 
   const others = Object.values(commands).filter((line) => !line.startsWith('node scripts/run.mjs'));
   expect(others).toEqual([]);
   const hooks = Object.keys(commands).filter((name) => /^(?:pre|post)/.test(name));
-  expect(hooks).toEqual(['preview', 'prepack']);
+  expect(hooks).toEqual(['preview', 'preversion', 'prepack']);
+  expect(commands.preversion, 'a release requires the deep set').toBe(commands['test:deep']);
   const scripts = Object.values(manifest.scripts).flatMap((line) => line.match(/\S+\/\S+/g) ?? []);
   expect(scripts.filter((path) => !fs.existsSync(path))).toEqual([]);
 });

@@ -20,7 +20,7 @@ test('a generated incident passes its test, and a mistake in it is reported', ()
     writeFileSync(`${team}/incidents/${name}.ts`, 'export const replicas = 2;\n');
   }
   const tested = run('scripts/test/test-lab.mjs', 'incident/team/checkout-down');
-  expect(tested.output).toMatch(/^2 passed, 0 failed$/m);
+  expect(tested.output).toMatch(/^3 passed, 0 failed$/m);
   expect(run('labs/host/node/node.ts', 'list').output).toContain('incident/team/checkout-down');
 
   const file = `${team}/incidents/checkout-down.ts`;

@@ -10,7 +10,7 @@ function findCommand(words: string): string {
   const prose = upgrade.replaceAll(/^```.*?^```/gms, '');
   const command = prose.split('`').find((text, at) => at % 2 === 1 && text.includes(words));
   if (command === undefined) throw new Error(`no inline command has '${words}'`);
-  return command.replace('NODE', 'cp-1');
+  return command.replace('NAME', 'cp-1');
 }
 
 test('the upgrade’s checks tell a cluster that’s ready from one that isn’t', () => {
