@@ -59,7 +59,14 @@ const oneOfEachKind = [
   '/start/',
   '/your-manifests/',
 ];
-const scannedWhole = only ? addresses : sampled(addresses, { ci: oneOfEachKind, deep: 20 });
+const drawn = sampled(addresses, { ci: only ? addresses : oneOfEachKind, deep: 20 });
+// The cheaper scan can't open a lab.
+const scannedWhole = [
+  ...new Set([
+    ...drawn,
+    ...sampled(opened.filter((lab) => addresses.includes(lab) && !oneOfEachKind.includes(lab))),
+  ]),
+];
 const isScannedWhole = (address: string): boolean => scannedWhole.includes(address);
 
 /** This page repeats the other pages' text, and axe would take a minute to scan it. */
