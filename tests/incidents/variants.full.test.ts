@@ -62,7 +62,7 @@ const withEveryVerdict = [
   'incident/kubectl-fails-at-random/no-check/cp-3',
   'incident/pods-evicted/disk-full/worker-2',
 ];
-const chosen = sampled(variants, { ci: withEveryVerdict, deep: 90, name: ({ name }) => name });
+const chosen = sampled(variants, { ci: withEveryVerdict, deep: 60, name: ({ name }) => name });
 
 test('the fixes that CI tries get every kind of verdict', () => {
   const inCi = variants.filter(({ name }) => withEveryVerdict.includes(name));

@@ -1,54 +1,15 @@
 /* Helpers for testing the unguided task that ends each chapter. */
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { SECOND } from '../../labs/cluster/kernel/index.ts';
 import { openSession } from '../../labs/host/open-session.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
 import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
-import { sampled } from '../sampling.ts';
 import { followText } from './chapter-reader.ts';
 
 /** How long the cluster gets to settle after an attempt, in virtual seconds. */
 const SETTLE_S = 20;
-
-/** One way a reader might tackle a task. */
-export interface Attempt {
-  readonly what: string;
-  /** Command lines, which may fail, and faults. */
-  readonly lines: StepText['solution'];
-  /** Part of the check's message. Omit it for an attempt that must pass. */
-  readonly refusal?: string;
-  /** Set where the attempt leaves something behind that *Solve this step* has to clean up. */
-  readonly needsCleanup?: true;
-}
-
-/**
- * Defines one test per attempt. Each starts in a new cluster that has been brought to the task's
- * `starts`, so the earlier steps aren't played. CI tries every right attempt, and the first
- * wrong one.
- */
-export function testAttempts(lesson: Lesson, attempts: readonly Attempt[]): void {
-  const firstWrong = attempts.find(({ refusal }) => refusal !== undefined);
-  const chosen = sampled(attempts, {
-    ci: (tried) => tried.refusal === undefined || tried === firstWrong,
-    name: () => lesson.words.id,
-  });
-  // `test.each` would cut the titles off after 40 characters.
-  for (const { lines, needsCleanup, refusal, what } of chosen) {
-    test(`your turn: ${what}`, async () => {
-      const { id, solution } = lesson.words.steps.find(({ isUnguided }) => isUnguided)!;
-      const session = await openAtStart(lesson, id);
-      expect(session.isDone(id), 'the task is done before the attempt').toBe(false);
-      const verdict = attempt(session, id, lines);
-      if (refusal === undefined) expect(verdict).toBeUndefined();
-      else expect(verdict ?? 'The check passed.').toContain(refusal);
-      if (!needsCleanup) return;
-      playStep(session, id);
-      expect(attempt(session, id, solution)).toBeUndefined();
-    });
-  }
-}
 
 /**
  * Opens a lab at its unguided task, for an attempt in several stages. The returned function types
@@ -85,7 +46,7 @@ export function attempt(
   return step.why ?? 'An earlier step is not done.';
 }
 
-async function openAtStart(lesson: Lesson, id: string): Promise<Session> {
+export async function openAtStart(lesson: Lesson, id: string): Promise<Session> {
   // With an empty solution, the solver stops once it has reached the starting state.
   const steps = lesson.words.steps.map((step) => ({ ...step, solution: [] }));
   const passed = steps.map((step) => step.id).filter((other) => other !== id);

@@ -10,7 +10,7 @@ import {
   testWrongSolutions,
   type,
 } from '../../../tests/lessons/step-cases.ts';
-import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
 import { lesson } from './lesson.ts';
 
 const STOP_NGINX = "ssh worker-1 'crictl stop $(crictl ps --name nginx -q)'";

@@ -5,7 +5,8 @@ import { MANIFESTS, powerOff, powerOn } from '../../../tests/lessons/commands.ts
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
 import { explainUnpassedStep } from '../../../tests/lessons/selected-lessons.ts';
 import { openAt, stateOf, testNearMisses, type } from '../../../tests/lessons/step-cases.ts';
-import { startTask, testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
+import { startTask } from '../../../tests/lessons/your-turn.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep, playUpTo } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';

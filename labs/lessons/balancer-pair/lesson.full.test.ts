@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { GET_NODES, MANIFESTS } from '../../../tests/lessons/commands.ts';
 import { openLab } from '../../../tests/lessons/step-cases.ts';
-import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
 import { lesson } from './lesson.ts';
 
 test('powering off the standby load balancer doesn’t count as a failover', async () => {

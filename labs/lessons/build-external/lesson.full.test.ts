@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
-import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
+import { attempt } from '../../../tests/lessons/your-turn.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep, playUpTo } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';

@@ -14,7 +14,7 @@ import {
   testWrongSolutions,
   type,
 } from '../../../tests/lessons/step-cases.ts';
-import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
 import { lesson } from './lesson.ts';
 
 testWrongSolutions(lesson, [

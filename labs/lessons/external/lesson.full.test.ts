@@ -1,6 +1,6 @@
 import { powerOff } from '../../../tests/lessons/commands.ts';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
-import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
 import { lesson } from './lesson.ts';
 
 const removeMember = (n: number): string =>

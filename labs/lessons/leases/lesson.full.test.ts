@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { MANIFESTS } from '../../../tests/lessons/commands.ts';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
 import { testNearMisses } from '../../../tests/lessons/step-cases.ts';
-import { startTask, testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
+import { startTask } from '../../../tests/lessons/your-turn.ts';
 import { lesson } from './lesson.ts';
 
 testNearMisses(lesson, [

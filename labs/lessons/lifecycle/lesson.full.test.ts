@@ -1,7 +1,7 @@
 import { createDeployment, patchPodSpec } from '../../../tests/lessons/commands.ts';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
 import { testNearMisses } from '../../../tests/lessons/step-cases.ts';
-import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
 import { lesson } from './lesson.ts';
 
 testNearMisses(lesson, [

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { startTask, testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
+import { startTask } from '../../../tests/lessons/your-turn.ts';
 import { lesson } from './lesson.ts';
 
 const REQUEST = 'kubectl exec -n billing client -- wget -qO- http://shop/';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openAt, openLab } from '../../../tests/lessons/step-cases.ts';
-import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { run as runLine } from '../../../tests/host/records/terminal.ts';
 import { lesson } from './lesson.ts';

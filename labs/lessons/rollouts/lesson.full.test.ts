@@ -4,7 +4,7 @@ import { DEPLOY_SHOP } from '../../../tests/lessons/commands.ts';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
 import { explainUnpassedStep } from '../../../tests/lessons/selected-lessons.ts';
 import { openLab } from '../../../tests/lessons/step-cases.ts';
-import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';

@@ -15,7 +15,7 @@ import {
   testWrongSolutions,
   type,
 } from '../../../tests/lessons/step-cases.ts';
-import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { objectAt, objectsAt } from '../../observers/objects.ts';

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { GET_NODES, MANIFESTS, powerOn } from '../../../tests/lessons/commands.ts';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
 import { openLab } from '../../../tests/lessons/step-cases.ts';
-import { startTask, testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
+import { startTask } from '../../../tests/lessons/your-turn.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
 

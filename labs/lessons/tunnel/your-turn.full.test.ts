@@ -1,4 +1,4 @@
-import { testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
 import { lesson } from './lesson.ts';
 
 const rule = (options: string): string => `ssh worker-1 iptables ${options}`;

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { run } from '../../../tests/host/records/terminal.ts';
 import { openAt } from '../../../tests/lessons/step-cases.ts';
-import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
+import { attempt } from '../../../tests/lessons/your-turn.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
 import { words } from './steps.ts';

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { openAt } from '../../../tests/lessons/step-cases.ts';
-import { attempt, startTask, testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
+import { attempt, startTask } from '../../../tests/lessons/your-turn.ts';
 import { lesson } from './lesson.ts';
 
 const RESTART =

@@ -2,7 +2,8 @@
 import { beforeAll, expect, test } from 'vitest';
 import { readCatchUp } from '../../../tests/lessons/chapter-text.ts';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
-import { attempt, testAttempts } from '../../../tests/lessons/your-turn.ts';
+import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
+import { attempt } from '../../../tests/lessons/your-turn.ts';
 import { openSession } from '../../host/open-session.ts';
 import type { Session } from '../../host/session.ts';
 import { fillIn } from '../write-scheduler/reader-program.ts';

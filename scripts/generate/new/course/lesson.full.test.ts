@@ -1,5 +1,5 @@
 // Solutions other than the printed one, which the shared tests cover. See docs/testing.md.
-import { testAttempts } from '../../../../tests/lessons/your-turn.ts';
+import { testAttempts } from '../../../../tests/lessons/test-attempts.ts';
 import { lesson } from './lesson.ts';
 
 testAttempts(lesson, [
