@@ -123,7 +123,7 @@ function findApiMonitor({ monitors }: DemoFrame): MonitorReport {
 
 /**
  * A monitor needs several results to judge a moment, and a request takes time to fail. A recording
- * knows those results already, so its label for kubectl doesn't have to lag behind the picture.
+ * knows those results already, so its label for kubectl doesn't have to lag behind the diagram.
  */
 function withHindsight(panel: PanelFrame, levels: readonly LevelChange[]): PanelFrame {
   const changes = levels.filter(({ atUs }) => atUs <= panel.atUs);

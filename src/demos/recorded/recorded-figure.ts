@@ -149,7 +149,7 @@ export class RecordedFigure {
     this.#link(now);
   }
 
-  /** A switch is part of the picture, so it looks back too. The past can't be changed. */
+  /** A switch is part of the diagram, so it looks back too. The past can't be changed. */
   #setSwitches({ frame }: Still): void {
     const { components } = frame.panels[0]!;
     for (const toggle of this.#root.querySelectorAll<HTMLElement>('[role=switch]')) {
