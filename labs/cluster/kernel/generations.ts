@@ -226,6 +226,8 @@ const eighth: Generation = {
   hasHostTools: true,
 };
 
+const ninth: Generation = { ...eighth };
+
 /** Numbered from 1. */
 export const generations: readonly Generation[] = [
   first,
@@ -236,4 +238,5 @@ export const generations: readonly Generation[] = [
   sixth,
   seventh,
   eighth,
+  ninth,
 ];

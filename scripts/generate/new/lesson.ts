@@ -10,7 +10,7 @@ export const lesson: Lesson = {
   // One control plane node and two workers.
   topology: stackedTopology(1, 2),
   // Keeps the cluster's versions and behavior when you upgrade. Without it, you get generation 1.
-  clusterGeneration: 8,
+  clusterGeneration: 9,
   checks: { silent: checkSilent, back: checkBack },
   // Each step starts from a healthy cluster, apart from the faults listed here.
   starts: { back: [stopped('worker-1', 'kubelet')] },
