@@ -1,13 +1,16 @@
 /* Saves, updates and removes the offline copy, and decides what the footer says about it. */
 import { CopyStore, type OfflineCopy } from './copy-store.ts';
 import { saveSite } from './save-site.ts';
-import { DownloadError, UNREACHABLE } from './site-files.ts';
+import { DownloadError, fetchManifest, UNREACHABLE } from './site-files.ts';
 
 /** A press swaps the buttons, so the second half of a double tap would undo the first. */
 const DOUBLE_TAP_MS = 500;
 const BLOCKED = 'Browser storage is blocked or isn’t working.';
+const EVICTABLE =
+  'This browser hasn’t agreed to keep the site’s data, so it may delete the copy and your progress if space runs low.';
 
-export type OfflineAction = 'save' | 'cancel' | 'remove' | 'retry';
+/** `measure` shows the size, and only then is `save` on offer. */
+export type OfflineAction = 'measure' | 'save' | 'cancel' | 'remove' | 'retry';
 
 export interface OfflineView {
   readonly status: string;
@@ -17,7 +20,8 @@ export interface OfflineView {
 }
 
 type Activity =
-  | { readonly kind: 'idle' | 'removed' }
+  | { readonly kind: 'idle' | 'measuring' | 'removed' }
+  | { readonly kind: 'measured'; readonly bytes: number }
   | { readonly kind: 'saving'; readonly progress?: string }
   | { readonly kind: 'failed'; readonly why: string; readonly verb: 'save' | 'remove' };
 
@@ -27,6 +31,7 @@ export class OfflineControl {
   readonly #onChange: (view: OfflineView) => void;
   #copy: OfflineCopy | undefined;
   #hasFiles = false;
+  #isPersistent = false;
   #activity: Activity = { kind: 'idle' };
   #saving: AbortController | undefined;
   #pressedAtMs = -Infinity;
@@ -41,7 +46,9 @@ export class OfflineControl {
   async press(action: OfflineAction, atMs: number): Promise<void> {
     if (atMs - this.#pressedAtMs < DOUBLE_TAP_MS) return;
     this.#pressedAtMs = atMs;
-    await (action === 'save' || action === 'retry' ? this.#save(true) : this.#remove());
+    if (action === 'measure') await this.#measure();
+    else if (action === 'save' || action === 'retry') await this.#save(true);
+    else await this.#remove();
   }
 
   /** Continues an unfinished download, or fetches a newer build. */
@@ -58,6 +65,7 @@ export class OfflineControl {
       this.#hasFiles = copy !== undefined || (await this.#store.listCaches()).length > 0;
       // The files are no use without the worker.
       this.#copy = (await this.#store.findWorker()) && copy;
+      this.#isPersistent = await navigator.storage.persisted();
     } catch {
       this.#copy = undefined;
     }
@@ -65,12 +73,23 @@ export class OfflineControl {
     this.#become(next ?? (isOutdated ? { kind: 'idle' } : this.#activity));
   }
 
+  async #measure(): Promise<void> {
+    if (this.#activity.kind === 'measuring') return;
+    this.#become({ kind: 'measuring' });
+    try {
+      const { bytes } = await fetchManifest(this.#root, new AbortController().signal);
+      this.#become({ kind: 'measured', bytes });
+    } catch (error) {
+      this.#become({ kind: 'failed', why: (error as DownloadError).message, verb: 'save' });
+    }
+  }
+
   async #save(isRequested: boolean): Promise<void> {
     this.#saving?.abort();
     const saving = (this.#saving = new AbortController());
     const { signal } = saving;
     const onProgress = (saved: number, bytes: number): void => {
-      const progress = `${Math.floor(saved / 1e6)} of ${Math.ceil(bytes / 1e6)} MB`;
+      const progress = `${Math.floor(saved / 1e6)} of ${formatSize(bytes)}`;
       this.#become({ kind: 'saving', progress });
     };
     this.#become({ kind: 'saving' });
@@ -106,18 +125,32 @@ export class OfflineControl {
 
   #become(activity: Activity): void {
     this.#activity = activity;
-    const isBegun = this.#hasFiles || activity.kind === 'saving';
     const isFailed = activity.kind === 'failed' && activity.verb === 'save';
     this.#onChange({
-      status: formatStatus(activity, this.#copy, this.#hasFiles),
-      action: this.#copy ? 'remove' : isBegun ? 'cancel' : 'save',
+      status: formatStatus(activity, this.#copy, this.#hasFiles, this.#isPersistent),
+      action: this.#nextAction(),
       canRetry: this.#hasFiles && (isFailed || (!this.#copy && activity.kind !== 'saving')),
       isOffline: isFailed && activity.why === UNREACHABLE && this.#copy !== undefined,
     });
   }
+
+  #nextAction(): OfflineView['action'] {
+    if (this.#copy) return 'remove';
+    if (this.#hasFiles || this.#activity.kind === 'saving') return 'cancel';
+    return this.#activity.kind === 'measured' ? 'save' : 'measure';
+  }
 }
 
-function formatStatus(now: Activity, copy: OfflineCopy | undefined, hasFiles: boolean): string {
+function formatSize(bytes: number): string {
+  return `${Math.ceil(bytes / 1e6)} MB`;
+}
+
+function formatStatus(
+  now: Activity,
+  copy: OfflineCopy | undefined,
+  hasFiles: boolean,
+  isPersistent: boolean,
+): string {
   const day =
     copy?.since && new Date(copy.since).toLocaleDateString('en-GB', { dateStyle: 'long' });
   const saved = copy && (day ? `Saved for offline use on ${day}.` : 'Saved for offline use.');
@@ -129,6 +162,9 @@ function formatStatus(now: Activity, copy: OfflineCopy | undefined, hasFiles: bo
     if (now.progress === undefined) return saved ?? 'Saving…';
     return saved ? `${saved} Downloading a newer version…` : `Saved ${now.progress}…`;
   }
-  if (hasFiles) return saved ?? 'The offline copy isn’t complete yet.';
+  if (saved) return isPersistent ? saved : `${saved} ${EVICTABLE}`;
+  if (hasFiles) return 'The offline copy isn’t complete yet.';
+  if (now.kind === 'measuring') return 'Checking the size…';
+  if (now.kind === 'measured') return `The course takes ${formatSize(now.bytes)} on this device.`;
   return now.kind === 'removed' ? 'Offline copy removed. Your lab progress is still here.' : '';
 }

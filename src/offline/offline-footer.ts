@@ -5,7 +5,12 @@ import { OfflineControl, type OfflineView } from './offline-control.ts';
 
 const footer = document.querySelector('q-offline')!;
 const [retry, toggle] = footer.querySelectorAll('button');
-const labels = { save: toggle!.textContent, cancel: 'Cancel', remove: 'Remove offline copy' };
+const labels = {
+  measure: toggle!.textContent,
+  save: 'Download it',
+  cancel: 'Cancel',
+  remove: 'Remove offline copy',
+};
 
 function show({ status, action, canRetry, isOffline }: OfflineView): void {
   // Saving reports after every file, and a screen reader speaks each write.

@@ -8,6 +8,14 @@ import { previewServer } from './servers.ts';
 // With the other server, the HTTP cache could supply a file that the offline copy lacks.
 test.use({ baseURL: previewServer.url, canPrefetch: true });
 
+async function startSaving(panel: Locator): Promise<void> {
+  await panel.getByRole('button', { name: 'Save for offline use' }).click();
+  await expect(panel.getByRole('status')).toHaveText(/^The course takes \d\d MB on this device\.$/);
+  expect(await panel.evaluate(() => caches.keys())).toEqual([]);
+  // The control ignores a press that could be the second half of a double tap.
+  await panel.getByRole('button', { name: 'Download it' }).click({ delay: 600 });
+}
+
 /** The time that saving takes depends on the machine's load, so this fails only if it stalls. */
 async function expectSaved(status: Locator): Promise<void> {
   await expect(status).toContainText('Saved');
@@ -23,7 +31,7 @@ test('a saved course works offline, including its figures and labs', async ({ co
   await page.goto('/start/');
   const offlinePanel = page.locator('q-offline');
   expect(await page.evaluate(() => navigator.serviceWorker.getRegistrations())).toEqual([]);
-  await offlinePanel.getByRole('button', { name: 'Save for offline use' }).click();
+  await startSaving(offlinePanel);
   await expectSaved(offlinePanel.getByRole('status'));
   await page.evaluate(() => navigator.serviceWorker.ready);
 
@@ -71,7 +79,7 @@ test.describe('after a deploy', () => {
       expect(page.locator('html')).toHaveAttribute('data-deploy', name);
     site.deploy('first');
     await page.goto(`${site.url}/glossary/`);
-    await page.getByRole('button', { name: 'Save for offline use' }).click();
+    await startSaving(page.locator('q-offline'));
     await expectSaved(status);
     await page.evaluate(() => navigator.serviceWorker.ready);
 

@@ -32,6 +32,9 @@ export class FakeOrigin {
   /** Answers in place of the server, if it returns anything. */
   fault: Fault | undefined;
   entriesMax = Infinity;
+  /** The browser's answer to a request for persistent storage. */
+  grantsPersistence: Promise<boolean> = Promise.resolve(true);
+  isPersistent = false;
 
   constructor() {
     vi.stubGlobal('fetch', async (input: string | Request, init: RequestInit = {}) => {
@@ -51,7 +54,11 @@ export class FakeOrigin {
         return scope && { scope, update, unregister: () => this.scopes.delete(scope) };
       },
     };
-    vi.stubGlobal('navigator', { locks: new FakeLocks(), serviceWorker });
+    const storage = {
+      persist: async () => (this.isPersistent = await this.grantsPersistence),
+      persisted: async () => this.isPersistent,
+    };
+    vi.stubGlobal('navigator', { locks: new FakeLocks(), serviceWorker, storage });
     vi.stubGlobal('caches', {
       keys: async () => [...this.caches.keys()],
       has: async (name: string) => this.caches.has(name),

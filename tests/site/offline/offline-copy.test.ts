@@ -19,6 +19,51 @@ async function expectCopy(build: Map<string, string>, base = '/'): Promise<void>
   expect(await origin.readOffline(build, base)).toEqual(build);
 }
 
+describe('before the first download', () => {
+  it('shows the size, and stores nothing until the reader agrees', async () => {
+    const build = origin.deploy('1');
+    const tab = origin.openTab();
+    const first = await tab.press((await tab.load()).action);
+    expect(first).toMatchObject({
+      status: 'The course takes 1 MB on this device.',
+      action: 'save',
+    });
+    expect(origin.requests).toEqual(['/offline.json']);
+    expect(origin.caches.size).toBe(0);
+    expect((await tab.press(first.action)).status).toMatch(SAVED);
+    await expectCopy(build);
+  });
+
+  it('says why it can’t get the size, and can be asked again', async () => {
+    origin.fault = disconnect;
+    const { status, action } = await origin.openTab().press('measure');
+    expect(status).toContain('You’re offline');
+    expect(action).toBe('measure');
+  });
+});
+
+describe('persistent storage', () => {
+  it('is requested for a first copy, and for the update of one that lacks it', async () => {
+    await save('1');
+    expect(origin.isPersistent).toBe(true);
+    origin.isPersistent = false;
+    origin.deploy('2');
+    await origin.openTab().load();
+    expect(origin.isPersistent).toBe(true);
+  });
+
+  it.each([
+    ['refuses', Promise.resolve(false)],
+    ['is still asking the reader', new Promise<boolean>(() => undefined)],
+  ])('doesn’t hold up the copy if the browser %s, which the footer says', async (_, answer) => {
+    origin.grantsPersistence = answer;
+    const build = origin.deploy('1');
+    const { status } = await origin.openTab().press('save');
+    expect(status).toMatch(/^Saved for offline use on .* may delete the copy and your progress/);
+    await expectCopy(build);
+  });
+});
+
 const redirect = (response: Response, to: string): Response =>
   Object.defineProperties(response, { redirected: { value: true }, url: { value: ORIGIN + to } });
 
@@ -130,7 +175,8 @@ describe('an update', () => {
     await stallAt('/404.html');
     expect((await origin.openTab().press('remove')).status).toContain('removed');
     await loading;
-    for (const tab of tabs) expect(await tab.focus()).toMatchObject({ status: '', action: 'save' });
+    for (const tab of tabs)
+      expect(await tab.focus()).toMatchObject({ status: '', action: 'measure' });
     expect([...origin.caches, ...origin.scopes]).toEqual([]);
   });
 });
@@ -166,7 +212,7 @@ describe('saving', () => {
     await origin.openTab().load();
     await expectCopy(build);
     origin.caches.clear();
-    expect(await origin.openTab().load()).toMatchObject({ status: '', action: 'save' });
+    expect(await origin.openTab().load()).toMatchObject({ status: '', action: 'measure' });
   });
 });
 
@@ -179,7 +225,7 @@ describe.each([
     const build = format === 1 ? origin.restore(1, base) : await save('1', base);
     const stored = new Map(origin.stored);
     origin.deploy('2', other);
-    expect(await origin.openTab(other).load()).toMatchObject({ status: '', action: 'save' });
+    expect(await origin.openTab(other).load()).toMatchObject({ status: '', action: 'measure' });
     await origin.openTab(other).press('remove');
     await expectCopy(await save('2', other), other);
     await origin.openTab(other).press('remove');
