@@ -10,6 +10,9 @@ publish-course:
     - export QUORATE_BASE="/$(echo "$CI_PAGES_URL" | cut -d/ -f4-)"
     # The build installs its own dependencies from the lockfile.
     - npm run build
+    # A self-managed GitLab refuses a site over 100 MiB by default, and counts every copy of a file.
+    # Keep the gzip copies, because browsers accept Brotli only over HTTPS.
+    - find dist -name '*.br' -delete
     # GitLab Pages serves a compressed file if there is one next to the original. The build has
     # already written some, which -f replaces.
     - find dist -type f -regex '.*\.\(html\|js\|css\|json\|svg\|txt\)' -exec gzip -kf {} +

@@ -1,5 +1,5 @@
 /**
- * Messages between the page and the comparison worker: which failures to inject into the two
+ * Messages between the page and the drill's worker: which failures to inject into the two
  * clusters, and what a client saw in each. See comparison/comparison.ts.
  */
 import type { Scene } from '../../observers/scene-shape.ts';

@@ -1,10 +1,11 @@
 // Bundles the two programs that a WebContainer runs, the lab and the runner for the reader's code,
 // from labs/host/webcontainer/. The page only copies them into the container, so the build emits
-// them as a text asset rather than as scripts:
+// them as one gzip file rather than as scripts:
 //
 //     import loadPrograms from 'virtual:lab-program';
 import { createHash } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
+import { gzipSync } from 'node:zlib';
 import { build } from 'vite';
 import { teamAlias } from '../team-alias.mjs';
 
@@ -27,9 +28,9 @@ export function labProgram(plugins) {
       const source = JSON.stringify(programs);
       if (command === 'serve') return `export default async () => (${source});`;
       const hash = createHash('sha256').update(source).digest('hex').slice(0, 8);
-      // command/offline.mjs leaves out files with this prefix.
-      const fileName = `_astro/container-run-program.${hash}.txt`;
-      this.emitFile({ type: 'asset', fileName, source });
+      // command/offline.mjs leaves out files with this prefix. Some servers would decode a `.gz`.
+      const fileName = `_astro/container-run-program.${hash}.bin`;
+      this.emitFile({ type: 'asset', fileName, source: gzipSync(source) });
       return formatLoader(base.replace(/\/?$/, '/') + fileName);
     },
   };
@@ -39,7 +40,9 @@ export function labProgram(plugins) {
 function formatLoader(url) {
   return `export default async function loadPrograms() {
     const response = await fetch(${JSON.stringify(url)});
-    if (response.ok) return response.json();
+    if (response.ok) {
+      return new Response(response.body.pipeThrough(new DecompressionStream('gzip'))).json();
+    }
     throw new Error('The lab program could not be downloaded (HTTP ' + response.status + ').');
   }`;
 }

@@ -1,5 +1,5 @@
 /* The form in SideBySide.astro. It runs the comparison in a worker and shows the results. */
-import comparisonWorker from '../../../labs/host/worker/comparison-worker.ts?worker&url';
+import drillWorker from '../../../labs/host/worker/drill-worker.ts?worker&url';
 import {
   layouts,
   type ComparisonReply,
@@ -56,7 +56,7 @@ class SideBySide extends HTMLElement {
     bar.removeAttribute('value');
     bar.hidden = false;
     this.#bar.replaceWith(bar);
-    const worker = new Worker(comparisonWorker, { type: 'module' });
+    const worker = new Worker(drillWorker, { type: 'module' });
     this.#worker = worker;
     const drawing = load('The comparison', import('./draw-scene.ts'));
     const fail = (message: string): void => {
@@ -65,7 +65,7 @@ class SideBySide extends HTMLElement {
       this.#showStatus(`The comparison failed. ${message}`);
     };
     const crash = (message: string): void =>
-      fail(explainWorkerError('The simulator', comparisonWorker, message));
+      fail(explainWorkerError('The simulator', drillWorker, message));
     void drawing.then((loaded) => loaded ?? fail('Its diagram couldn’t be loaded.'));
     worker.onmessage = async ({ data }: MessageEvent<ComparisonReply>) => {
       if (data.type === 'progress') return void (bar.value = data.share);
