@@ -1,6 +1,7 @@
+import { isUtf8 } from 'node:buffer';
 import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { rmSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, extname, join } from 'node:path';
 import { EDIT_SIZE_MAX } from '../protocol/files.ts';
 import type { FileResult, ReadRequest, SaveRequest } from '../protocol/files.ts';
 
@@ -10,15 +11,19 @@ type Files = Map<string, string>;
 
 const MACHINE = 'workstation';
 const HOME = '/root';
-/** Only source files are mirrored. A growing log would exceed the size limit for saved files. */
 const SOURCE_FILE = /\.(m?[jt]s|ya?ml)$/;
-const IGNORED = /^(\..*|node_modules|lab\.mjs|run\.mjs)$/;
+/**
+ * Each save adds the whole file to the record. Any other file that has added this much is a
+ * program's output, and would use up the room for the reader's own saves.
+ */
+const OUTPUT_SAVED_MAX_CHARS = 1024 * 1024;
+const IGNORED = /^(\..*|.*\.log|node_modules|lab\.mjs|run\.mjs)$/;
 const DEPTH_MAX = 3;
 /** This file lists the mirrored paths, for the new lab process after a rewind or a restart. */
 const INDEX = '.mirrored.json';
 
 /**
- * Mirrors the source files in the workstation's home directory to a folder of the WebContainer.
+ * Mirrors the text files in the workstation's home directory to a folder of the WebContainer.
  *
  * The lab holds the real files. An edit in the folder becomes a save in the lab, like one from the
  * Files pane, so it is in the record and survives a reload and the move back to the page.
@@ -29,6 +34,7 @@ export class FileMirror {
   /** The files in the lab and on disk, as of the last sync. */
   #inLab: Files | undefined;
   #onDisk: Files = new Map();
+  readonly #savedChars = new Map<string, number>();
 
   constructor(folder: string, access: FileAccess) {
     this.#folder = folder;
@@ -71,8 +77,8 @@ export class FileMirror {
 
   #copyToDisk(path: string, text: string | undefined): void {
     const file = join(this.#folder, path);
-    // Don't overwrite a directory or large file made in the shell: the lab has no copy of it.
-    if (existsSync(file) && !isSmallFile(file)) return;
+    // Don't overwrite a directory, or a large or binary file, made in the shell: the lab has no copy of it.
+    if (existsSync(file) && !isSmallText(file)) return;
     if (text === undefined) {
       rmSync(file, { force: true });
       this.#inLab!.delete(path);
@@ -85,10 +91,14 @@ export class FileMirror {
 
   /** A refused save is tried again at the next sync. */
   async #saveInLab(path: string, text: string): Promise<void> {
+    const savedChars = this.#savedChars.get(path) ?? 0;
+    if (savedChars > OUTPUT_SAVED_MAX_CHARS && !SOURCE_FILE.test(path)) return;
     const expected = this.#inLab!.get(path) ?? null;
     const location = { machine: MACHINE, path: `${HOME}/${path}` };
     const { kind } = await this.#access({ type: 'save-file', ...location, text, expected });
-    if (kind === 'saved') this.#remember(path, text);
+    if (kind !== 'saved') return;
+    this.#remember(path, text);
+    this.#savedChars.set(path, savedChars + text.length);
   }
 
   #remember(path: string, text: string): void {
@@ -122,7 +132,7 @@ export class FileMirror {
       if (child === undefined) continue;
       const file = join(this.#folder, child);
       if (entry.isDirectory()) yield* this.#readDisk(child);
-      else if (isSmallFile(file)) yield [child, readFileSync(file, 'utf8')];
+      else if (isSmallText(file)) yield [child, readFileSync(file, 'utf8')];
     }
   }
 }
@@ -130,18 +140,17 @@ export class FileMirror {
 /** Undefined for an entry that isn't mirrored. */
 function mirroredPath(parent: string, name: string, isDirectory: boolean): string | undefined {
   const path = parent === '' ? name : `${parent}/${name}`;
-  const isWanted = isDirectory ? path.split('/').length <= DEPTH_MAX : SOURCE_FILE.test(name);
+  const isWanted = !isDirectory || path.split('/').length <= DEPTH_MAX;
   return isWanted && !IGNORED.test(name) ? path : undefined;
 }
 
-/**
- * The name for a conflicting version. It keeps the extension, so that this file is mirrored too.
- */
+/** The name for a conflicting version. It keeps the extension, so that it still runs. */
 function conflictPath(path: string): string {
-  return path.replace(SOURCE_FILE, '.conflict$&');
+  const extension = extname(path);
+  return `${path.slice(0, path.length - extension.length)}.conflict${extension}`;
 }
 
-function isSmallFile(file: string): boolean {
+function isSmallText(file: string): boolean {
   const stats = statSync(file, { throwIfNoEntry: false });
-  return stats?.isFile() === true && stats.size <= EDIT_SIZE_MAX;
+  return stats?.isFile() === true && stats.size <= EDIT_SIZE_MAX && isUtf8(readFileSync(file));
 }

@@ -4,7 +4,7 @@
  *
  * It exchanges protocol frames (frames.ts) over the process's terminal, in raw mode, and exits when
  * its input ends. It also serves the lab's API over plain HTTP to other programs in the container
- * (api-port.ts), and mirrors the workstation's source files to its working directory
+ * (api-port.ts), and mirrors the workstation's text files to its working directory
  * (file-mirror.ts). `run.ts` is a separate program that runs those files.
  *
  *     page ══ frames ══ LabServer ── Session ── Gateway ══ kubectl proxy ══ API server

@@ -58,6 +58,32 @@ test('an edit in the shell is saved in the lab once, unless it is a log or too l
   expect(onDisk('big.js')).toHaveLength(EDIT_SIZE_MAX + 1);
 });
 
+test('any text file made in the shell is saved in the lab, but not a binary one', async () => {
+  const names = ['notes.md', 'package.json', 'Makefile'];
+  for (const name of names) edit(name, 'mine');
+  writeFileSync(join(folder, 'image.png'), Buffer.from([0x89, 0x50, 0xff]));
+  await mirror.sync();
+  expect(names.map(inLab)).toEqual(['mine', 'mine', 'mine']);
+  expect(session.record).toHaveLength(4);
+
+  edit('Makefile', 'from the shell');
+  saveInLab('Makefile', 'from the pane');
+  await mirror.sync();
+  await mirror.sync();
+  expect(inLab('Makefile.conflict')).toBe('from the shell');
+});
+
+test('a program’s growing output doesn’t use up the room for the reader’s saves', async () => {
+  for (let lines = 1; lines <= 30; lines++) {
+    edit('out.txt', 'x'.repeat(100_000 + lines));
+    edit('a.ts', 'x'.repeat(100_000 + lines));
+    await mirror.sync();
+  }
+  expect(inLab('out.txt')).toHaveLength(100_011);
+  expect(onDisk('out.txt')).toHaveLength(100_030);
+  expect(inLab('a.ts')).toHaveLength(100_030);
+});
+
 test('when both sides change, the lab wins and the other version is kept', async () => {
   edit('a.ts', 'from the shell');
   saveInLab('a.ts', 'from the pane');
