@@ -53,6 +53,8 @@ function showEmbedded(roots: readonly HTMLElement[]): void {
   const named = document.getElementById(wanted);
   const root = named?.closest<HTMLElement>('[data-demo]') ?? roots[0]!;
   root.classList.add('is-embedded');
+  for (let holder = root.parentElement!; holder !== document.body; holder = holder.parentElement!)
+    holder.classList.add('holds-embed');
   if (named?.dataset['panelAnchor']) root.dataset['only'] = named.dataset['panelAnchor'];
   void loadRest().then((loaded) => loaded?.reportHeight(root));
 }
