@@ -2,6 +2,9 @@
 import { closeMenus } from './close-menus.ts';
 
 export { openFigure } from './play/figures.ts';
-export { reportHeight, shareDemo } from './share-demo.ts';
+export { shareDemo } from './share-demo.ts';
+
+/** For load-player.ts. */
+export const url: string = import.meta.url;
 
 closeMenus();

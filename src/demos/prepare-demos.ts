@@ -3,9 +3,12 @@
  * player and a recording once a figure is near. Clicks wait for those in order.
  */
 import type { FigureRecording } from '../../labs/host/protocol/figure.ts';
-import { load } from '../ui/loading/report.ts';
+import { load, loading } from '../ui/loading/report.ts';
 import { setText } from '../ui/translation/original-text.ts';
-import type * as openDemos from './open-demos.ts';
+import { forgetPlayer, loadPlayer } from './load-player.ts';
+import type { PageFigures } from './play/figures.ts';
+import { reportFailure, withdrawFailure } from './report-failure.ts';
+import { showEmbedded } from './show-embedded.ts';
 
 /** A control in the drawing, or one of the buttons below it. */
 export interface Choice {
@@ -17,13 +20,9 @@ const NEAR = '600px';
 /** The page's scroll padding is the sticky header's height plus this. */
 const HEADER_GAP_PX = 24;
 
-/** One promise keeps the clicks in order. Separate imports can resolve in any order. */
-let rest: Promise<typeof openDemos | undefined> | undefined;
 const recordings = new Map<HTMLElement, Promise<FigureRecording>>();
-
-function loadRest(): Promise<typeof openDemos | undefined> {
-  return (rest ??= load('The figure', import('./open-demos.ts')));
-}
+/** It's kept here, because a retry can load a second instance of the player's modules. */
+const figures: PageFigures = { players: new Map(), isPaused: false, isSlow: false };
 
 export function prepareDemos(): void {
   const roots = [...document.querySelectorAll<HTMLElement>('[data-demo]')];
@@ -47,27 +46,16 @@ export function prepareDemos(): void {
   }
 }
 
-function showEmbedded(roots: readonly HTMLElement[]): void {
-  const wanted = new URLSearchParams(location.search).get('embed');
-  if (!wanted?.startsWith('demo-')) return;
-  const named = document.getElementById(wanted);
-  const root = named?.closest<HTMLElement>('[data-demo]') ?? roots[0]!;
-  root.classList.add('is-embedded');
-  for (let holder = root.parentElement!; holder !== document.body; holder = holder.parentElement!)
-    holder.classList.add('holds-embed');
-  if (named?.dataset['panelAnchor']) root.dataset['only'] = named.dataset['panelAnchor'];
-  void loadRest().then((loaded) => loaded?.reportHeight(root));
-}
-
 function handleClick(root: HTMLElement, event: Event): void {
   const button = (event.target as Element).closest<HTMLElement>('button, [data-playground]');
   if (!button || button.getAttribute('aria-disabled') === 'true') return;
   const { control, playground, share, tool } = button.dataset;
-  if (share !== undefined) return void loadRest().then((loaded) => loaded?.shareDemo(root, share));
+  if (tool === 'retry') return retryFailed();
+  if (share !== undefined)
+    return void load('The figure', loadPlayer()).then((player) => player?.shareDemo(root, share));
   if (playground !== undefined) {
     // The latest clicks aren't in the link yet, so figure-view.ts follows it once they are.
-    if (!root.matches(':is([data-queued], [data-behind], [data-linking]):not([data-state=failed])'))
-      return;
+    if (!root.matches('[data-queued], [data-behind], [data-linking]')) return;
     event.preventDefault();
     return void button.toggleAttribute('data-wanted', true);
   }
@@ -95,15 +83,36 @@ function revealPicture(root: HTMLElement): void {
 
 function openDemo(root: HTMLElement, choice?: Choice): void {
   if (!recordings.has(root)) recordings.set(root, download(root.dataset['recording']!));
-  const recording = recordings.get(root)!;
-  const fail = (): void => {
-    unpackOutcome(root);
-    root.dataset['state'] = 'failed';
-  };
-  recording.catch(fail);
-  // A live cluster can fail later, and so can the download of the steps' drawings.
-  if (choice?.control !== undefined || root.hasAttribute('data-steps')) unpackOutcome(root);
-  void loadRest().then((loaded) => (loaded ? loaded.openFigure(root, recording, choice) : fail()));
+  Promise.all([loadPlayer(), recordings.get(root)!])
+    .then(([player, recording]) =>
+      player.openFigure(figures, root, recording, choice).catch((error: unknown) => {
+        forgetPlayer();
+        throw error;
+      }),
+    )
+    .finally(loading()?.expect('The figure'))
+    .catch((error: unknown) => showFailure(root, error));
+}
+
+function showFailure(root: HTMLElement, error: unknown): void {
+  if (root.dataset['state'] === 'failed') return;
+  recordings.delete(root);
+  unpackOutcome(root);
+  root.dataset['state'] = 'failed';
+  root.removeAttribute('data-queued');
+  root.querySelector('[data-wanted]')?.removeAttribute('data-wanted');
+  reportFailure('The figure', error, root.dataset['recording']!, retryFailed);
+}
+
+function retryFailed(): void {
+  withdrawFailure();
+  for (const root of document.querySelectorAll<HTMLElement>('[data-demo][data-state=failed]')) {
+    const hadFocus = root.contains(document.activeElement);
+    root.removeAttribute('data-state');
+    setText(root.querySelector('.q-demo-clock')!, 'Loading…');
+    if (hadFocus) root.querySelector<HTMLElement>('[data-tool=action]')!.focus();
+    openDemo(root);
+  }
 }
 
 async function download(url: string): Promise<FigureRecording> {

@@ -1,4 +1,4 @@
-/* A demo's link and embed code, and the embedded page's side of public/embed.js. */
+/* A demo's link and embed code. */
 import { formatIframe } from '../ui/iframe-code.ts';
 import { copyText } from '../ui/copy-text.ts';
 
@@ -26,18 +26,4 @@ function formatEmbed(root: HTMLElement, page: string): string {
   const height = root.offsetHeight + SPARE_HEIGHT_PX;
   const frame = formatIframe(`${page}?embed=${root.id}`, root.getAttribute('aria-label')!, height);
   return `${frame}<script src="${location.origin}${script}" async></script>`;
-}
-
-/** Tells the parent page the height of an embedded demo. */
-export function reportHeight(root: HTMLElement): void {
-  const post = (): void => {
-    const height = Math.ceil(root.getBoundingClientRect().bottom + scrollY);
-    // A height is no secret, and the parent may hide its origin.
-    parent.postMessage({ type: 'quorate:resize', height }, '*');
-  };
-  new ResizeObserver(post).observe(root);
-  // The parent's script may load after this page has.
-  addEventListener('message', ({ data, source }) => {
-    if (source === parent && data?.type === 'quorate:measure') post();
-  });
 }

@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { sampled } from '../sampling.ts';
 import { actionOf, BOOT, chooseFromMenu, finishMove, PHONE } from './demo-page.ts';
-import { textOf, watchSimulator } from './demo-page.ts';
+import { textOf, watchSimulator, toolOf } from './demo-page.ts';
 import { dragHandle } from './drag-handle.ts';
 import { expect, test } from './fixtures.ts';
 import { expectZoomedText } from './zoom.ts';
@@ -46,7 +46,7 @@ test('an early click is answered at once, and the playground continues the recor
   await expect(deadHost).toBeVisible();
   await handle.press('Home');
   await expect(deadHost).toHaveCount(0);
-  await chooseFromMenu(demo, 'Play');
+  await toolOf(demo, 'Play').click();
   await expect(deadHost).toBeVisible();
   await expect(demo).not.toContainText('Looking back');
 
@@ -113,7 +113,7 @@ test('with Save-Data, the cluster waits for a switch, and runs only in view', as
   await expect.poll(isQuiet).toBe(true);
   await demo.scrollIntoViewIfNeeded();
   await expect.poll(isQuiet).toBe(false);
-  await chooseFromMenu(demo, 'Pause');
+  await toolOf(demo, 'Pause').click();
   await expect.poll(isQuiet).toBe(true);
 
   await actionOf(demo).click();
@@ -167,12 +167,12 @@ test('a figure works by keyboard, and its switches show in forced colors', async
   await page.keyboard.press('Tab');
   await expect(actionOf(demo)).toBeFocused();
   await page.keyboard.press('Tab');
-  await page.keyboard.press('Enter');
-  await page.keyboard.press('Tab');
-  await expect(demo.getByRole('button', { name: 'Pause' })).toBeFocused();
+  await expect(toolOf(demo, 'Pause')).toBeFocused();
+  for (const key of ['Tab', 'Enter', 'Tab']) await page.keyboard.press(key);
+  await expect(demo.getByRole('button', { name: 'Slow motion' })).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(more).toBeFocused();
-  await expect(demo.getByRole('button', { name: 'Pause' })).toBeHidden();
+  await expect(demo.getByRole('button', { name: 'Slow motion' })).toBeHidden();
   for (const key of ['Enter', 'Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
   await expect(power, 'after Reset').toBeChecked();
   await expect(more).toBeFocused();
@@ -237,9 +237,8 @@ test('print, a reader without JavaScript and a failed download all get the outco
   const plain = await (await browser.newContext({ javaScriptEnabled: false })).newPage();
   await expectOutcome(await openDemo(plain, 'two-control-plane-nodes', 'two-nodes'));
 
-  await page.route('**/kubernetes-worker*', (route) => route.abort());
+  await page.route('**/figure-recordings/two-nodes.json', (route) => route.abort());
   const demo = await openDemo(page, 'two-control-plane-nodes', 'two-nodes');
-  await demo.getByRole('switch', { name: 'Power of cp-1' }).click();
   await expect(demo.getByRole('alert')).toContainText('couldn’t');
   await expectOutcome(demo);
 

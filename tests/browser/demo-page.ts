@@ -2,6 +2,11 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 
 export const PHONE = { width: 390, height: 844 };
+/** A small Android phone, and an iPhone SE between Safari's bars. */
+export const SHORT_PHONES = [
+  { width: 360, height: 640 },
+  { width: 375, height: 553 },
+];
 export const LAPTOP = { width: 1366, height: 768 };
 /** For a result that needs the live cluster. */
 export const BOOT = { timeout: 60_000 };
@@ -14,6 +19,9 @@ const MOVE_MS_MAX = 60_000;
 export const textOf = (demo: Locator): Locator => demo.locator('[data-part=text]');
 export const actionOf = (demo: Locator): Locator => demo.locator('[data-tool=action]');
 export const dotsOf = (demo: Locator): Locator => demo.locator('.q-dots > .q-dot');
+
+export const toolOf = (demo: Locator, name: 'Pause' | 'Play'): Locator =>
+  demo.getByRole('button', { name, exact: true });
 
 export async function chooseFromMenu(demo: Locator, name: string): Promise<void> {
   await demo.getByLabel('More').click();

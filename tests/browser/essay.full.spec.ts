@@ -3,7 +3,7 @@ import type { Locator } from '@playwright/test';
 import type { FigureRecording } from '../../labs/host/protocol/figure.ts';
 import { sampled } from '../sampling.ts';
 import { actionOf, chooseFromMenu, dotsOf, findPhoneFlaws, finishMove } from './demo-page.ts';
-import { LAPTOP, PHONE, textOf, watchSimulator } from './demo-page.ts';
+import { LAPTOP, PHONE, textOf, watchSimulator, toolOf } from './demo-page.ts';
 import { expect, test } from './fixtures.ts';
 
 /** The distinct states of a figure's dots. */
@@ -45,7 +45,9 @@ test.describe('with motion', () => {
     expect(simulator).toEqual([]);
   });
 
-  test('a figure stops out of view, and Pause stops every figure', async ({ page }) => {
+  test('a figure stops out of view, and Pause and slow motion affect every figure', async ({
+    page,
+  }) => {
     await page.setViewportSize({ width: 1400, height: 2_000 });
     await page.goto('/start/#demo-single-control-plane');
     const first = page.locator('#demo-single-control-plane');
@@ -59,11 +61,20 @@ test.describe('with motion', () => {
     await first.evaluate((one) => one.scrollIntoView({ behavior: 'instant' }));
     await expectBoth('running');
 
-    await chooseFromMenu(first, 'Pause');
+    await toolOf(first, 'Pause').click();
     await expect(second).toBeInViewport();
     await expectBoth('paused');
-    await chooseFromMenu(second, 'Play');
+    await toolOf(second, 'Play').click();
     await expectBoth('running');
+
+    const listRates = (): Promise<number[]> =>
+      dotsOf(second).evaluateAll((dots) => [
+        ...new Set(dots.flatMap((dot) => dot.getAnimations().map((one) => one.playbackRate))),
+      ]);
+    await chooseFromMenu(first, 'Slow motion');
+    await expect.poll(listRates).toEqual([0.25]);
+    await chooseFromMenu(second, 'Normal speed');
+    await expect.poll(listRates).toEqual([1]);
   });
 });
 
@@ -104,6 +115,23 @@ test.describe('on a phone that doesn’t save data', () => {
     expect(simulator).toEqual([]);
     expect([...new Set(flaws)]).toEqual([]);
   });
+});
+
+test('the summary’s cells have room and a label on a narrow phone', async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await page.goto('/start/#summary');
+  const cells = await page.locator('#summary td').evaluateAll((all) =>
+    all.map((cell) => ({
+      width: cell.clientWidth - parseFloat(getComputedStyle(cell).paddingLeft),
+      right: cell.getBoundingClientRect().right,
+      isNamed:
+        !cell.previousElementSibling || getComputedStyle(cell, '::before').content !== 'none',
+    })),
+  );
+  expect(cells.length).toBeGreaterThan(0);
+  expect(
+    cells.filter(({ isNamed, right, width }) => width < 180 || right > 360 || !isNamed),
+  ).toEqual([]);
 });
 
 test('one button fails both topologies within a phone’s screen, as a still', async ({ page }) => {

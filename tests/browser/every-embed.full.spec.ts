@@ -32,8 +32,8 @@ function choose(embeds: readonly Embed[], deep: number): Embed[] {
 
 const demos = pages.flatMap(({ address, html }) =>
   [...html.matchAll(/<section id="(demo-[^"]+)"[^>]* data-layout="(\w+)"[^>]*>/g)].map(
-    ([tag, embed]) => {
-      const kind = tag.includes('data-steps') ? /data-layout="\w+"/.exec(tag)![0] : 'traffic';
+    ([tag, embed, view]) => {
+      const kind = tag.includes('data-steps') ? view! : 'traffic';
       return { address, embed: embed!, traits: [layoutOf(address), kind] };
     },
   ),
@@ -45,7 +45,7 @@ const labs = pages
     ['lab', 'chapter'].map((embed) => ({
       address,
       embed,
-      traits: [`${embed} ${layoutOf(address)}`],
+      traits: [embed, layoutOf(address)],
     })),
   );
 

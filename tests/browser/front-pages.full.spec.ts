@@ -3,8 +3,8 @@ import { words as kubelet } from '../../labs/lessons/kubelet/steps.ts';
 import { findViolations } from './accessibility.ts';
 import type { Course } from '../../src/progress/course.ts';
 import { recordAnnouncements } from './announcements.ts';
-import { actionOf, BOOT, chooseFromMenu, findPhoneFlaws, finishMove } from './demo-page.ts';
-import { LAPTOP, PHONE, textOf, watchSimulator } from './demo-page.ts';
+import { actionOf, BOOT, findPhoneFlaws, finishMove } from './demo-page.ts';
+import { LAPTOP, PHONE, SHORT_PHONES, textOf, toolOf, watchSimulator } from './demo-page.ts';
 import { expect, test } from './fixtures.ts';
 
 test('the front page’s three presses are in the first screen, and are heard', async ({ page }) => {
@@ -13,7 +13,7 @@ test('the front page’s three presses are in the first screen, and are heard', 
   await page.clock.install();
   const demo = page.locator('#live [data-demo]');
   const switchedOff = demo.getByRole('switch', { checked: false });
-  for (const viewport of [LAPTOP, PHONE]) {
+  for (const viewport of [LAPTOP, ...SHORT_PHONES, PHONE]) {
     await page.setViewportSize(viewport);
     await page.goto('/');
     for (const part of [demo.getByRole('img'), textOf(demo), actionOf(demo)])
@@ -75,7 +75,7 @@ test('the live cluster takes over the front page, and the playground continues',
   await expect(demo.getByRole('img')).toHaveAccessibleName(/worker-2[^.]* off/);
   expect(await demo.boundingBox()).toEqual(before);
   expect(page.workers()).toHaveLength(1);
-  await chooseFromMenu(demo, 'Pause');
+  await toolOf(demo, 'Pause').click();
   expect(await findViolations(page, '#live')).toEqual([]);
 
   const link = demo.getByRole('link', { name: /^See why/ });

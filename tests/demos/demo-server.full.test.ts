@@ -11,7 +11,7 @@ const id = 'short-toleration';
 const recording = await demoFigure(id);
 const atRest: DemoAction = { action: 'follow', log: new Playback(recording).log };
 const flip: DemoAction = { action: 'use', control: 'worker-2' };
-const play = (isPlaying: boolean): DemoAction => ({ action: 'play', isPlaying });
+const play = (isPlaying: boolean): DemoAction => ({ action: 'play', rate: Number(isPlaying) });
 
 test('a demo queues an early click, speeds up waits, and has no timer at rest', async () => {
   const page = new DemoPage(id);
@@ -52,6 +52,16 @@ test('a demo queues an early click, speeds up waits, and has no timer at rest', 
   await page.send(play(true));
   await page.pass(1_000);
   expect(page.last.isIdle, 'Play restarts the clock').toBe(false);
+});
+
+test('slow motion slows the cluster’s clock', async () => {
+  const page = new DemoPage(id);
+  await page.send(atRest, flip);
+  const usedUs = timeOf(page.last.frame);
+  await page.send({ action: 'play', rate: 0.25 });
+  await page.pass(3_000);
+  expect(page.last.frame.speed).toBe(8);
+  expect((timeOf(page.last.frame) - usedUs) / SECOND).toBeCloseTo(5.6, 0);
 });
 
 test('a cluster follows in silence, and starts again only to go back', async () => {

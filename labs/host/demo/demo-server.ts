@@ -37,7 +37,7 @@ export class DemoServer {
   /** Those that the next frame will carry. It's undefined while the cluster only follows. */
   #requests: ClientRequest[] | undefined;
   #handled = 0;
-  #isPlaying = false;
+  #rate = 0;
   /** Simulated time that is due, but is less than a tick. */
   #owedUs = 0;
   #isLooping = false;
@@ -62,7 +62,7 @@ export class DemoServer {
   }
 
   get #isTicking(): boolean {
-    return this.#isPlaying && this.#requests !== undefined && this.#run!.speed > 0;
+    return this.#rate > 0 && this.#requests !== undefined && this.#run!.speed > 0;
   }
 
   async #loop(): Promise<void> {
@@ -86,8 +86,8 @@ export class DemoServer {
   async #handle(request: DemoRequest): Promise<void> {
     if (request.action === 'follow') return this.#follow(request.log);
     if (request.action === 'play') {
-      this.#isPlaying = request.isPlaying;
-      if (request.isPlaying) this.#run?.wake();
+      this.#rate = request.rate;
+      if (request.rate > 0) this.#run?.wake();
       return;
     }
 
@@ -121,7 +121,7 @@ export class DemoServer {
   async #advance(run: DemoRun, elapsedMs: number): Promise<void> {
     const { clock, modules } = this.#host;
     const { speed } = run;
-    this.#owedUs += elapsedMs * MILLISECOND * speed;
+    this.#owedUs += elapsedMs * MILLISECOND * speed * this.#rate;
     if (this.#owedUs < TICK_US) return;
     const endMs = clock.now() + SLICE_MS;
     do {

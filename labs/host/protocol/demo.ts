@@ -16,8 +16,8 @@ export type DemoAction =
     { readonly action: 'follow'; readonly log: DemoLog }
     /** Takes over from that moment. */
   | { readonly action: 'use'; readonly control: string }
-  /** A cluster that has taken over uses no CPU unless `isPlaying`. */
-  | { readonly action: 'play'; readonly isPlaying: boolean };
+  /** A cluster that has taken over plays at this share of its speed. At 0, it uses no CPU. */
+  | { readonly action: 'play'; readonly rate: number };
 
 export interface LiveFrame {
   readonly type: 'demo-frame';

@@ -84,7 +84,7 @@ export const features: readonly Feature[] = [
   },
   {
     folders: ['demos', 'diagram/traffic'],
-    specs: ['answers', 'essay', 'every-embed', 'front-pages', 'upgrade-wiki'],
+    specs: ['answers', 'essay', 'every-embed', 'figure-limits', 'front-pages', 'upgrade-wiki'],
     pages: ['/', '/start/', '/answers/dead-node/'],
   },
   { folders: ['designer'], specs: ['designer'], pages: ['/designer/'] },

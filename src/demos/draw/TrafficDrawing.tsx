@@ -1,11 +1,9 @@
 import type { FigureRequest } from '../../../labs/host/protocol/figure.ts';
 import { CROSS, DOT_RADIUS } from '../../diagram/dots.ts';
 import Shapes from '../../diagram/render/Shapes.tsx';
-import { lengthOf, pointAlong, type Point } from '../../diagram/ring/geometry.ts';
-import { bottom, right } from '../../diagram/shapes/geometry.ts';
 import type { Drawing } from '../../diagram/shapes/shapes.ts';
-import { listWires, stopShort } from '../../diagram/traffic/index.ts';
 import { drawPanel, listWidths, type Declared, type Still } from './layouts.ts';
+import { placeStillMarks } from './still-dots.ts';
 
 export interface DrawingProps {
   figure: Declared;
@@ -13,9 +11,6 @@ export interface DrawingProps {
   /** For print, which needs only the widest layout. */
   isWideOnly?: boolean;
 }
-
-/** Where the still dots of one kind are on their wires. */
-const SHARES = [0.8, 0.55, 0.3];
 
 /** Has no state, so the build can render it. flights.ts fills its two empty layers. */
 export default function TrafficDrawing({ figure, isWideOnly, still }: DrawingProps) {
@@ -59,41 +54,18 @@ export function classOfDot({ kind }: Pick<FigureRequest, 'kind'>): string {
   return kind === 'app' || kind === 'name' || kind === 'ip' ? 'is-app' : '';
 }
 
-function isInBox({ boxes }: Drawing, { x, y }: Point): boolean {
-  return boxes.some(
-    (box) => box.kind !== 'card' && x > box.x && x < right(box) && y > box.y && y < bottom(box),
-  );
-}
-
-/** A request is on its longest wire, and has a cross at its end if it failed. */
 function StillDots({ drawing, requests }: { drawing: Drawing; requests: Still['requests'] }) {
-  const marks = requests.flatMap((request, at) => {
-    const share = SHARES[requests.slice(0, at).filter(({ kind }) => kind === request.kind).length]!;
-    const paths = [request, ...(request.followUps?.[0] ?? [])];
-    return paths.flatMap(({ error, hops }) => {
-      const wires = listWires(drawing, hops);
-      if (wires.length === 0) return [];
-      const longest = wires.reduce((best, wire) => (lengthOf(wire) > lengthOf(best) ? wire : best));
-      const part = error === undefined ? share : share / 2;
-      // A wire may pass under a box, whose text the dot would cover.
-      const places = [part, 0.94].map((along) => pointAlong(longest, along));
-      const dot = places.find((place) => !isInBox(drawing, place)) ?? places[0]!;
-      const cross = error === undefined ? undefined : stopShort(wires.at(-1)!).at(-1)!;
-      return { className: classOfDot(request), cross, dot };
-    });
-  });
+  const { crosses, dots } = placeStillMarks(drawing, requests);
   return (
     <g class="q-still-dots">
-      {marks.map(({ className, cross, dot }) => (
-        <>
-          <circle class={`q-dot ${className}`} cx={dot.x} cy={dot.y} r={DOT_RADIUS} />
-          {cross && (
-            <g class="q-cross" transform={`translate(${cross.x} ${cross.y})`}>
-              <circle r={CROSS.radius} />
-              <path d={CROSS.path} />
-            </g>
-          )}
-        </>
+      {dots.map((dot, at) => (
+        <circle key={at} class={`q-dot ${classOfDot(dot)}`} cx={dot.x} cy={dot.y} r={DOT_RADIUS} />
+      ))}
+      {crosses.map(({ x, y }) => (
+        <g key={`${x} ${y}`} class="q-cross" transform={`translate(${x} ${y})`}>
+          <circle r={CROSS.radius} />
+          <path d={CROSS.path} />
+        </g>
       ))}
     </g>
   );

@@ -20,7 +20,9 @@ export interface Shown {
   /** The button is amber only when there's nothing left to watch, and more to try. */
   readonly isActionDue: boolean;
   readonly progress: Progress;
-  readonly isPlaying: boolean;
+  /** A share of the normal speed, or 0 unless it's playing. */
+  readonly rate: number;
+  readonly isSlow: boolean;
   readonly clock: string;
   readonly isStopped: boolean;
   /** The switches are ahead of the drawing, which waits for the live cluster. */
@@ -89,11 +91,13 @@ export class FigureView {
     root.toggleAttribute('data-stepping', canStep.next);
     root.toggleAttribute('data-looking-back', past !== undefined);
     root.toggleAttribute('data-behind', isBehind);
+    root.toggleAttribute('data-stopped', isStopped);
     const action = root.querySelector<HTMLElement>('[data-tool=action]')!;
     action.classList.toggle('primary', isActionDue);
-    showProgress(action, shown.progress, shown.isPlaying);
+    showProgress(action, shown.progress, shown.rate);
     this.#setText('.q-demo-clock', clock);
-    this.#setText('[data-tool=play]', isStopped ? 'Play' : 'Pause');
+    this.#setText('[data-tool=play] span', isStopped ? 'Play' : 'Pause');
+    this.#setText('[data-tool=slow]', shown.isSlow ? 'Normal speed' : 'Slow motion');
     for (const [tool, can] of Object.entries(canStep))
       root.querySelector(`[data-tool=${tool}]`)?.setAttribute('aria-disabled', `${!can}`);
 

@@ -1,6 +1,5 @@
-/* Downloads a page's recordings, and passes on the reader's choices. */
+/* Gives each of a page's figures a player, and passes on the reader's choices. */
 import type { FigureRecording } from '../../../labs/host/protocol/figure.ts';
-import { load } from '../../ui/loading/report.ts';
 import TrafficDrawing from '../draw/TrafficDrawing.tsx';
 import type { Choice } from '../prepare-demos.ts';
 import { Player } from './player.ts';
@@ -8,36 +7,43 @@ import { Player } from './player.ts';
 /** A page where people play freely starts a cluster once its figure has been in view this long. */
 const EAGER_AFTER_MS = 1_000;
 
-/** A figure's one promise keeps its clicks in order. It's undefined if the download failed. */
-const players = new Map<HTMLElement, Promise<Player | undefined>>();
-let isPaused = false;
+/** Slow motion's share of the normal speed. */
+const SLOW_RATE = 0.25;
 
-export function openFigure(
+/** What a page's figures share. */
+export interface PageFigures {
+  /** A figure's one promise keeps its clicks in order. */
+  readonly players: Map<HTMLElement, Promise<Player>>;
+  isPaused: boolean;
+  isSlow: boolean;
+}
+
+/** @throws if the code that draws steps fails to download */
+export async function openFigure(
+  page: PageFigures,
   root: HTMLElement,
-  recording: Promise<FigureRecording>,
+  figure: FigureRecording,
   choice?: Choice,
-): void {
-  if (!players.has(root)) players.set(root, open(root, recording));
-  void players.get(root)!.then((player) => {
-    root.removeAttribute('data-queued');
-    if (player && choice) choose(player, choice);
-    else player?.update();
-  });
+): Promise<void> {
+  if (!page.players.has(root)) page.players.set(root, open(page, root, figure));
+  const player = await page.players.get(root)!;
+  root.removeAttribute('data-queued');
+  if (choice) choose(page, player, choice);
+  else player.update();
 }
 
 async function open(
+  page: PageFigures,
   root: HTMLElement,
-  recording: Promise<FigureRecording>,
-): Promise<Player | undefined> {
-  const drawing = root.hasAttribute('data-steps')
-    ? import('../draw/StepDrawing.tsx').then((module) => module.default)
-    : TrafficDrawing;
-  const [figure, Drawing] = (await load('The figure', Promise.all([recording, drawing]))) ?? [];
-  if (!figure || !Drawing) {
-    root.dataset['state'] = 'failed';
-    return undefined;
-  }
-  const player = new Player(root, figure, { Drawing, isPaused: () => isPaused });
+  figure: FigureRecording,
+): Promise<Player> {
+  const steps = root.hasAttribute('data-steps') ? import('../draw/StepDrawing.tsx') : undefined;
+  steps?.catch(() => page.players.delete(root));
+  const player = new Player(root, figure, {
+    Drawing: (await steps)?.default ?? TrafficDrawing,
+    isPaused: () => page.isPaused,
+    rate: () => (page.isSlow ? SLOW_RATE : 1),
+  });
   prepareInTime(root, player);
   return player;
 }
@@ -59,14 +65,20 @@ function prepareInTime(root: HTMLElement, player: Player): void {
   root.addEventListener('click', prepareAll);
 }
 
-function choose(player: Player, choice: Choice): void {
+function choose(page: PageFigures, player: Player, choice: Choice): void {
   const { control, tool } = choice;
   // A reader who acts wants to see what happens.
-  isPaused = tool === 'play' && !player.isStopped;
+  page.isPaused = tool === 'play' && !player.isStopped;
   if (control !== undefined) player.use(control);
   else if (tool === 'action') player.press();
   else if (tool === 'reset') player.reset();
+  else if (tool === 'slow') page.isSlow = !page.isSlow;
   else if (tool !== 'play') player.step(tool === 'next' ? 1 : -1);
-  else if (!isPaused) player.resume();
-  for (const other of players.values()) void other.then((opened) => opened?.update());
+  else if (!page.isPaused) player.resume();
+  // One that fails to open is reported by its own caller.
+  for (const other of page.players.values())
+    other.then(
+      (opened) => opened.update(),
+      () => undefined,
+    );
 }

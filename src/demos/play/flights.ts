@@ -39,10 +39,16 @@ export function launch(stage: Element, figure: Declared, { frame, lateMs, reques
   for (const paths of [[request], ...followUps]) delayMs += Math.max(...paths.map(fly));
 }
 
-export function setDotsPlaying(stage: Element, isPlaying: boolean): void {
+/** @param rate a share of the normal speed, or 0 to stop */
+export function setDotsRate(stage: Element, rate: number): void {
   for (const dot of stage.querySelectorAll('.q-dots > *, .q-crosses > *')) {
-    const [animation] = dot.getAnimations();
-    if (!isPlaying) animation?.pause();
-    else if (animation?.playState === 'paused') animation.play();
+    for (const animation of dot.getAnimations()) {
+      if (rate === 0) {
+        animation.pause();
+        continue;
+      }
+      if (animation.playbackRate !== rate) animation.playbackRate = rate;
+      if (animation.playState === 'paused') animation.play();
+    }
   }
 }

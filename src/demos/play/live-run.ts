@@ -2,7 +2,7 @@
 import type { DemoLog, DemoReply, LiveFrame } from '../../../labs/host/protocol/demo.ts';
 import type { DemoRecord } from '../../../labs/host/protocol/figure.ts';
 import { timeOf, type Still } from '../draw/layouts.ts';
-import { connectDemo, explainFailure, type Send } from './demo-worker.ts';
+import { connectDemo, type Send } from './demo-worker.ts';
 import { chooseStillRequests, type Launch, type Source } from './playback.ts';
 
 /** Beyond this many, the oldest can't be looked back at. */
@@ -12,7 +12,8 @@ const RECENT_MAX = 16;
 
 export interface LiveEvents {
   readonly onFrame: () => void;
-  readonly onFailure: () => void;
+  /** The run is over, and gets no more frames. */
+  readonly onFailure: (message: string) => void;
 }
 
 export class LiveRun implements Source {
@@ -29,8 +30,7 @@ export class LiveRun implements Source {
   #sent = 0;
   #handled = 0;
   #followed = '';
-  #isPlaying = false;
-  #failure: string | undefined;
+  #rate = 0;
 
   constructor(id: string, events: LiveEvents) {
     this.#events = events;
@@ -69,17 +69,18 @@ export class LiveRun implements Source {
     this.#recent = this.#due = [];
     this.isIdle = false;
     this.#sent++;
-    if (this.#failure === undefined) this.#send({ action: 'use', control });
-    else this.#reportFailure();
+    this.#send({ action: 'use', control });
   }
 
-  setPlaying(isPlaying: boolean): void {
-    if (isPlaying !== this.#isPlaying) this.#send({ action: 'play', isPlaying });
-    this.#isPlaying = isPlaying;
+  /** @param rate a share of the normal speed, or 0 to stop */
+  setRate(rate: number): void {
+    if (rate !== this.#rate) this.#send({ action: 'play', rate });
+    this.#rate = rate;
   }
 
   wake(): void {
-    this.isIdle = this.#isPlaying = false;
+    this.isIdle = false;
+    this.#rate = 0;
   }
 
   advance(): Launch[] {
@@ -95,19 +96,9 @@ export class LiveRun implements Source {
   }
 
   #receive(reply: DemoReply): void {
-    if (reply.type === 'demo-failed') {
-      // The recording still plays, so a failure matters only once the cluster is needed.
-      this.#failure = reply.message;
-      return this.#reportFailure();
-    }
+    if (reply.type === 'demo-failed') return this.#events.onFailure(reply.message);
     this.#handled = reply.handled;
     if (this.hasTakenOver && !this.isBehind) this.#show(reply);
-  }
-
-  #reportFailure(): void {
-    if (this.#failure === undefined || !this.hasTakenOver) return;
-    explainFailure(this.#failure);
-    this.#events.onFailure();
   }
 
   #show({ frame, isIdle, requests, run }: LiveFrame): void {

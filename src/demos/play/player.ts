@@ -4,8 +4,10 @@ import type { FigureRecording } from '../../../labs/host/protocol/figure.ts';
 import { clearDots } from '../../diagram/dots.ts';
 import { prefersReducedMotion } from '../../ui/motion.ts';
 import type { DrawingProps } from '../draw/TrafficDrawing.tsx';
+import { withdrawFailure } from '../report-failure.ts';
+import { explainFailure } from './demo-worker.ts';
 import { FigureView } from './figure-view.ts';
-import { launch, setDotsPlaying } from './flights.ts';
+import { launch, setDotsRate } from './flights.ts';
 import { LiveRun } from './live-run.ts';
 import { Playback, START_AGAIN, type Launch, type Source } from './playback.ts';
 
@@ -13,6 +15,14 @@ export interface PlayerOptions {
   readonly Drawing: ComponentType<DrawingProps>;
   /** One setting for the whole page. */
   readonly isPaused: () => boolean;
+  /** The same, as a share of the normal speed. */
+  readonly rate: () => number;
+}
+
+interface Clock {
+  readonly timer?: ReturnType<typeof setTimeout>;
+  readonly sinceMs: number;
+  readonly rate: number;
 }
 
 export class Player {
@@ -20,20 +30,24 @@ export class Player {
   readonly #figure: FigureRecording;
   readonly #playback: Playback;
   readonly #view: FigureView;
-  readonly #isPaused: () => boolean;
+  readonly #options: PlayerOptions;
   #live: LiveRun | undefined;
+  /** The latest control that needed the live cluster. */
+  #liveControl = '';
+  /** Until the reader's next action. */
+  #hasLiveFailed = false;
   #isInView = false;
   /** The reader has chosen a step, or a time on the strip. */
   #held: 'step' | { readonly atUs: number } | undefined;
   /** Set while it plays. */
-  #clock: { readonly timer?: ReturnType<typeof setTimeout>; readonly sinceMs: number } | undefined;
+  #clock: Clock | undefined;
 
-  constructor(root: HTMLElement, figure: FigureRecording, { Drawing, isPaused }: PlayerOptions) {
+  constructor(root: HTMLElement, figure: FigureRecording, options: PlayerOptions) {
     this.#root = root;
     this.#figure = figure;
     this.#playback = new Playback(figure);
-    this.#isPaused = isPaused;
-    this.#view = new FigureView(root, figure, Drawing, (atUs) => {
+    this.#options = options;
+    this.#view = new FigureView(root, figure, options.Drawing, (atUs) => {
       this.#held = atUs === undefined ? undefined : { atUs };
       this.update();
     });
@@ -45,9 +59,9 @@ export class Player {
     root.dataset['state'] = 'open';
   }
 
-  /** Whether the menu offers Play instead of Pause. */
+  /** Whether it offers Play instead of Pause. */
   get isStopped(): boolean {
-    return this.#isPaused() || this.#held !== undefined || this.#takenOver?.isIdle === true;
+    return this.#options.isPaused() || this.#held !== undefined || this.#takenOver?.isIdle === true;
   }
 
   /** The one button. After a live run, it goes back to the start of the recording. */
@@ -65,6 +79,8 @@ export class Player {
 
   use(control: string): void {
     if (this.#isRecorded(control)) return this.press();
+    withdrawFailure();
+    this.#liveControl = control;
     this.prepare(control);
     this.#restart(() => this.#live!.use(control, this.#playback));
   }
@@ -74,7 +90,7 @@ export class Player {
     if (this.#live || this.#isRecorded(control)) return;
     this.#live = new LiveRun(this.#figure.panels[0]!.id, {
       onFrame: () => this.update(),
-      onFailure: () => (this.#root.dataset['state'] = 'failed'),
+      onFailure: (message) => this.#handleLiveFailure(message),
     });
     this.#live.follow(this.#playback.log);
   }
@@ -99,16 +115,17 @@ export class Player {
     const source: Source = live ?? this.#playback;
     const isWatched = this.#isInView && !document.hidden;
     const isPlaying = isWatched && !this.isStopped;
+    const rate = isPlaying ? this.#options.rate() : 0;
     const launches = isPlaying || elapsedMs > 0 ? source.advance(elapsedMs) : [];
     if (!live) this.#live?.follow(this.#playback.log);
-    if (!live?.isIdle) this.#live?.setPlaying(isPlaying);
-    this.#show(source, isPlaying);
-    this.#moveDots(launches, isPlaying);
+    if (!live?.isIdle) this.#live?.setRate(rate);
+    this.#show(source, rate);
+    this.#moveDots(launches, rate);
     if (!isPlaying) return;
 
-    const { waitMs } = source;
+    const waitMs = source.waitMs / rate;
     const next = waitMs < Infinity && { timer: setTimeout(() => this.update(), Math.ceil(waitMs)) };
-    this.#clock = { ...next, sinceMs: performance.now() };
+    this.#clock = { ...next, sinceMs: performance.now(), rate };
   }
 
   get #takenOver(): LiveRun | undefined {
@@ -119,24 +136,34 @@ export class Player {
     return !this.#takenOver && this.#playback.nextMove?.uses.join() === control;
   }
 
+  /** The recording plays on from where the cluster took over. The next use starts a new one. */
+  #handleLiveFailure(message: string): void {
+    const wasNeeded = this.#takenOver !== undefined;
+    this.#live = undefined;
+    if (!wasNeeded) return;
+    this.#restart(() => (this.#hasLiveFailed = true));
+    explainFailure(message, () => this.use(this.#liveControl));
+  }
+
   #restart(change: () => void, held?: 'step'): void {
     this.#stopClock();
     this.#held = held;
+    this.#hasLiveFailed = false;
     clearDots(this.#root);
     change();
     this.update();
   }
 
-  /** Returns how long it ran. */
+  /** Returns how much playing time has passed. */
   #stopClock(): number {
     if (this.#clock === undefined) return 0;
-    const { sinceMs, timer } = this.#clock;
+    const { rate, sinceMs, timer } = this.#clock;
     clearTimeout(timer);
     this.#clock = undefined;
-    return performance.now() - sinceMs;
+    return (performance.now() - sinceMs) * rate;
   }
 
-  #show(source: Source, isPlaying: boolean): void {
+  #show(source: Source, rate: number): void {
     const playback = this.#playback;
     const live = this.#takenOver;
     const held = this.#held;
@@ -151,7 +178,8 @@ export class Player {
       action: live ? START_AGAIN : playback.action,
       isActionDue: !live && playback.nextMove !== undefined && playback.isSettled,
       progress: live ? { elapsedMs: 0, totalMs: 0 } : playback.progress,
-      isPlaying,
+      rate,
+      isSlow: this.#options.rate() < 1,
       clock: this.#describeClock(source),
       isStopped: this.isStopped,
       isBehind: live?.isBehind === true,
@@ -168,10 +196,14 @@ export class Player {
     if (this.#takenOver?.isBehind) return 'Starting the live cluster…';
     if (typeof this.#held === 'object') return 'Looking back';
     if (this.isStopped) return 'Paused';
-    return frame.speed >= 1.5 ? `${Math.round(frame.speed)}× speed` : '';
+    if (this.#hasLiveFailed) return 'The live cluster isn’t available';
+    const rate = this.#options.rate();
+    const speed = frame.speed * rate;
+    if (speed >= 1.5) return `${Math.round(speed)}× speed`;
+    return rate < 1 ? 'Slow motion' : '';
   }
 
-  #moveDots(launches: readonly Launch[], isPlaying: boolean): void {
+  #moveDots(launches: readonly Launch[], rate: number): void {
     const root = this.#root;
     const { stage } = this.#view;
     if (this.#held !== undefined || this.#takenOver?.isIdle || prefersReducedMotion.value) {
@@ -179,8 +211,8 @@ export class Player {
       return clearDots(stage);
     }
     // A figure that has never moved keeps its still dots.
-    if (isPlaying) root.setAttribute('data-moving', '');
+    if (rate > 0) root.setAttribute('data-moving', '');
     for (const dot of launches) launch(stage, this.#figure, dot);
-    setDotsPlaying(stage, isPlaying);
+    setDotsRate(stage, rate);
   }
 }

@@ -1,10 +1,14 @@
 // Draws every recorded frame of every figure, at each of its widths.
+import { h } from 'preact';
+import { render } from 'preact-render-to-string';
 import { describe, expect, test } from 'vitest';
 import { figures } from '../../../labs/demos/index.ts';
 import type { FigureFrame, FigureRecording } from '../../../labs/host/protocol/figure.ts';
 import { drawPanel, listWidths } from '../../../src/demos/draw/layouts.ts';
 import { drawHop } from '../../../src/demos/draw/StepDrawing.tsx';
+import TrafficDrawing from '../../../src/demos/draw/TrafficDrawing.tsx';
 import { listStills } from '../../../src/demos/play/playback.ts';
+import { CROSS, DOT_RADIUS } from '../../../src/diagram/dots.ts';
 import type { Drawing } from '../../../src/diagram/shapes/shapes.ts';
 import { listWires } from '../../../src/diagram/traffic/index.ts';
 import { demoFigure } from '../../../src/figures/scenes/scenes.ts';
@@ -29,6 +33,17 @@ function listDots({ clips }: FigureRecording) {
       ...clip.loop.map((request) => ({ request, frame: frames.at(-1)! })),
     ];
   });
+}
+
+/** The dots and crosses of one SVG's still layer. */
+function readMarks(svg: string): { x: number; y: number; radius: number }[] {
+  const layer = svg.slice(svg.indexOf('q-still-dots'));
+  const read = (pattern: RegExp, radius: number) =>
+    [...layer.matchAll(pattern)].map(([, x, y]) => ({ x: Number(x), y: Number(y), radius }));
+  return [
+    ...read(/cx="(.+?)" cy="(.+?)"/g, DOT_RADIUS),
+    ...read(/translate\((\S+) (\S+?)\)/g, CROSS.radius),
+  ];
 }
 
 // The Inside views have their own tests.
@@ -56,6 +71,25 @@ describe.each(recordings.filter(({ recording }) => recording.draws.type !== 'ins
     });
 
     if (recording.draws.type === 'trace') return;
+
+    test('keeps its still dots apart, and shows a cross if a request failed', () => {
+      const flaws = new Set<string>();
+      for (const still of recording.clips.flatMap(listStills)) {
+        const html = render(h(TrafficDrawing, { figure: recording, still }));
+        const layers = html.split('<svg').slice(1).map(readMarks);
+        for (const marks of layers) {
+          for (const [at, { radius, x, y }] of marks.entries()) {
+            const touches = (other: (typeof marks)[number]): boolean =>
+              Math.hypot(other.x - x, other.y - y) < other.radius + radius;
+            if (marks.slice(0, at).some(touches)) flaws.add(`two overlap at ${x}, ${y}`);
+          }
+        }
+        if (still.requests.length > 0 && layers.flat().length === 0) flaws.add('nothing is drawn');
+        if (still.requests.some(({ error }) => error) && !html.includes('class="q-cross"'))
+          flaws.add('a failure has no cross');
+      }
+      expect([...flaws]).toEqual([]);
+    });
 
     test('has a wire for each dot, which takes a failed one as far as it got', () => {
       const flaws = new Set<string>();

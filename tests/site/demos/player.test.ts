@@ -15,7 +15,7 @@ const page = vi.hoisted(() => ({
   reply: undefined as unknown as (reply: DemoReply) => void,
   shown: undefined as unknown as Shown,
   launch: vi.fn<() => void>(),
-  explainFailure: vi.fn<(message: string) => void>(),
+  explainFailure: vi.fn<(message: string, retry: () => void) => void>(),
 }));
 vi.mock('../../../src/demos/play/demo-worker.ts', () => ({
   explainFailure: page.explainFailure,
@@ -26,7 +26,7 @@ vi.mock('../../../src/demos/play/demo-worker.ts', () => ({
 }));
 vi.mock('../../../src/demos/play/flights.ts', () => ({
   launch: page.launch,
-  setDotsPlaying: () => undefined,
+  setDotsRate: () => undefined,
 }));
 vi.mock('../../../src/demos/play/figure-view.ts', () => ({
   FigureView: class {
@@ -52,7 +52,7 @@ afterEach(() => {
 });
 
 /** Opens the figure, and scrolls it into view. */
-function open(isPaused = () => false) {
+function open(isPaused = () => false, rate = () => 1) {
   let observe: (entries: { isIntersecting: boolean }[]) => void;
   vi.stubGlobal('document', { hidden: false, addEventListener: () => undefined });
   vi.stubGlobal('IntersectionObserver', function (callback: typeof observe) {
@@ -65,7 +65,7 @@ function open(isPaused = () => false) {
     setAttribute: () => undefined,
     removeAttribute: () => undefined,
   };
-  const options = { Drawing: () => null, isPaused };
+  const options = { Drawing: () => null, isPaused, rate };
   const player = new Player(root as unknown as HTMLElement, recording, options);
   const scroll = (isIntersecting: boolean): void => observe([{ isIntersecting }]);
   scroll(true);
@@ -133,7 +133,7 @@ test('another switch hands over at the frame that’s showing, until the button 
   expect(page.sent).toEqual([
     { action: 'follow', log: { uses: recording.clips[1]!.uses, endUs: timeOf(now.frame) } },
     { action: 'use', control: 'worker-1' },
-    { action: 'play', isPlaying: true },
+    { action: 'play', rate: 1 },
   ]);
   expect(page.shown).toMatchObject({ now, isBehind: true });
 
@@ -143,7 +143,7 @@ test('another switch hands over at the frame that’s showing, until the button 
   player.use(recording.experiment[1]!.uses[0]!);
   expect(listActions().at(-1), 'the recording no longer applies').toBe('use');
   scroll(false);
-  expect(page.sent.at(-1)).toEqual({ action: 'play', isPlaying: false });
+  expect(page.sent.at(-1)).toEqual({ action: 'play', rate: 0 });
 
   player.press();
   expect(page.sent.at(-1)).toEqual({ action: 'follow', log: new Playback(recording).log });
@@ -183,21 +183,56 @@ test('an idle cluster offers Play, which wakes it', () => {
   page.sent = [];
   player.resume();
   player.update();
-  expect([player.isStopped, page.sent]).toEqual([false, [{ action: 'play', isPlaying: true }]]);
+  expect([player.isStopped, page.sent]).toEqual([false, [{ action: 'play', rate: 1 }]]);
 });
 
-test('a failed cluster is reported only when it’s needed', () => {
-  const { player, root } = open();
+test('a cluster that fails before it’s needed isn’t reported, and is tried again', () => {
+  const { player } = open();
   player.prepare('worker-1');
   page.reply({ type: 'demo-failed', id, message: 'offline' });
   player.press();
-  expect([root.dataset['state'], page.explainFailure.mock.calls]).toEqual(['open', []]);
+  expect(page.explainFailure).not.toHaveBeenCalled();
+  page.sent = [];
   player.use('worker-1');
-  expect([root.dataset['state'], page.explainFailure.mock.calls]).toEqual([
-    'failed',
-    [['offline']],
-  ]);
-  expect(listActions()).not.toContain('use');
+  expect(listActions()).toEqual(['follow', 'use', 'play']);
+});
+
+test('a cluster that fails when it’s needed is reported, and the recording plays on', () => {
+  const { player, root } = open();
+  player.press();
+  const { now } = page.shown;
+  player.use('worker-1');
+  page.reply({ type: 'demo-failed', id, message: 'offline' });
+  expect(root.dataset).toEqual({ state: 'open', moves: '1' });
+  expect(page.shown).toMatchObject({
+    now,
+    isBehind: false,
+    clock: 'The live cluster isn’t available',
+  });
+  player.press();
+  vi.advanceTimersByTime(recording.clips[2]!.durationMs);
+  expect(page.shown.now.frame.isGoalMet).toBe(true);
+
+  const [[message, retry]] = page.explainFailure.mock.calls as [[string, () => void]];
+  expect(message).toBe('offline');
+  page.sent = [];
+  retry();
+  expect(page.sent).toContainEqual({ action: 'use', control: 'worker-1' });
+  expect(sendFrame(1)).toBe(page.shown.now.frame);
+});
+
+test('slow motion stretches the recording and the live cluster, from the moment it’s chosen', () => {
+  let rate = 1;
+  const { player } = open(undefined, () => rate);
+  player.press();
+  vi.advanceTimersByTime(400);
+  rate = 0.25;
+  player.update();
+  vi.advanceTimersByTime(400);
+  player.update();
+  expect(page.shown).toMatchObject({ progress: { elapsedMs: 500 }, isSlow: true });
+  player.use('worker-1');
+  expect(page.sent.at(-1)).toEqual({ action: 'play', rate: 0.25 });
 });
 
 test('a live run looks back through its own frames, and then through the recording', () => {
