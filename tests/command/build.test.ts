@@ -47,8 +47,9 @@ test('every page names a preview image that exists, and nothing sets a referrer 
 test('the WebContainer program is an asset that is not saved for offline use', () => {
   const files = listFiles(dist, '_astro/');
   const program = files.find((file) => file.includes('container-run-program'));
-  const loader = files.find((file) => /container-run\..*\.js$/.test(file));
-  expect(readFileSync(dist + loader, 'utf8')).toContain(`/${program}`);
+  const scripts = files.filter((file) => file.endsWith('.js'));
+  const loaders = scripts.filter((file) => readFileSync(dist + file).includes(`/${program}`));
+  expect(loaders).toHaveLength(1);
   expect(readFileSync(`${dist}offline.json`, 'utf8')).not.toContain(program);
 });
 

@@ -12,7 +12,9 @@ export interface Feature {
   readonly pages?: readonly string[];
 }
 
-const webContainer = ['failures', 'moves', 'reader-code'].map((name) => `webcontainer/${name}`);
+const webContainer = ['check', 'failures', 'moves', 'reader-code'].map(
+  (name) => `webcontainer/${name}`,
+);
 
 export const features: readonly Feature[] = [
   {

@@ -1,5 +1,6 @@
 import type { Signal } from '@preact/signals';
 import type { ContainerState } from './container-state.ts';
+import { linkTo } from '../../link-to.ts';
 import { loading } from '../../ui/loading/report.ts';
 import { useAnnounced } from '../../ui/use-announced.ts';
 
@@ -23,7 +24,7 @@ export default function ContainerNote({ state }: { state: Signal<ContainerState>
       </p>
     );
   }
-  const { advice, detail, what } = now.failure;
+  const { advice, detail, needsReload, what } = now.failure;
   const isSlow = now.kind === 'slow';
   const meanwhile = isSlow
     ? 'You can keep using the lab while you wait.'
@@ -34,13 +35,16 @@ export default function ContainerNote({ state }: { state: Signal<ContainerState>
       <p ref={note}>
         <strong>{what}</strong> {meanwhile} {advice}
       </p>
+      <a href={linkTo('/webcontainer/#check-that-it-works')} target="_blank">
+        Find the cause with a one-minute check
+      </a>
       {detail !== undefined && (
         <details>
           <summary>Error details</summary>
           <code>{detail}</code>
         </details>
       )}
-      {advice.includes('Reload the page') && (
+      {needsReload && (
         <button type="button" onClick={() => void loading()?.reload()}>
           Reload
         </button>

@@ -3,6 +3,7 @@
  * answer. So a slow boot and a failed one look alike, and the reader decides how long to wait.
  */
 import { configureAPIKey, WebContainer } from '@webcontainer/api';
+import { BootError, describe, failures, findPageFailure } from './failures.ts';
 import { settings } from './settings.ts';
 import type { Failure } from '../session/lab-failure.ts';
 
@@ -14,23 +15,24 @@ const PROBE_LIMIT_MS = 3_000;
  */
 const VIOLATION_DELAY_MS = 100;
 
-export class BootError extends Error {
-  readonly failure: Failure;
+const blocked = new BootError(failures.blocked);
+const stuck = new BootError(failures.stuck);
 
-  constructor(failure: Failure) {
-    super(failure.what);
-    this.failure = failure;
-  }
+interface Boot {
+  readonly result: Promise<WebContainer | BootError>;
+  /** False while nobody waits for it. */
+  isWanted: boolean;
 }
 
 /**
- * The boot in progress. It continues if the reader cancels, and is reused because a second boot
- * would only queue behind it.
+ * The boot in progress. It can't be cancelled, and is reused because a second boot would only queue
+ * behind it.
  */
-let booting: Promise<WebContainer | BootError> | undefined;
+let booting: Boot | undefined;
 
 /**
- * Returns undefined once `signal` is aborted. After ten seconds, `onSlow` gets the likely reason.
+ * Returns undefined once `signal` is aborted, and tears the container down if it still boots. After
+ * ten seconds, `onSlow` gets the likely reason.
  *
  * @throws BootError
  */
@@ -38,11 +40,10 @@ export async function bootContainer(
   signal: AbortSignal,
   onSlow: (reason: Failure) => void,
 ): Promise<WebContainer | undefined> {
-  if (!crossOriginIsolated) throw new BootError(failures.notIsolated);
-  if (!('serviceWorker' in navigator) || typeof SharedArrayBuffer === 'undefined') {
-    throw new BootError(failures.unsupported);
-  }
-  booting ??= Promise.race([whenFrameBlocked(), boot()]);
+  const failure = findPageFailure();
+  if (failure) throw new BootError(failure);
+  const current = (booting ??= startBoot());
+  current.isWanted = true;
   const cancelled = new Promise<undefined>((resolve) => {
     signal.addEventListener('abort', () => resolve(undefined));
   });
@@ -50,19 +51,27 @@ export async function bootContainer(
   let timer: ReturnType<typeof setTimeout> | undefined;
   const givenUp = new Promise<BootError>((resolve) => {
     timer = setTimeout(async () => {
-      if (isTearingDown()) return resolve(stuck);
+      if (lastTeardown()) return resolve(stuck);
       const reason = await findReason();
       if (isWaiting) onSlow(withLocalhostHint(reason));
     }, SLOW_AFTER_MS);
   });
-  const result = await Promise.race([booting, cancelled, givenUp]);
-  isWaiting = false;
+  const result = await Promise.race([current.result, cancelled, givenUp]);
+  isWaiting = current.isWanted = false;
   clearTimeout(timer);
-  // Allow a retry unless the frame was blocked. The client never retries that until the page
-  // reloads. A stuck boot is kept too, since it goes on if the teardown ever ends.
-  if (result !== undefined && result !== blocked && result !== stuck) booting = undefined;
   if (result instanceof BootError) throw result;
   return result;
+}
+
+function startBoot(): Boot {
+  const started: Boot = { result: Promise.race([whenFrameBlocked(), boot()]), isWanted: true };
+  void started.result.then((result) => {
+    // The client never retries a blocked frame until the page reloads.
+    if (result !== blocked) booting = undefined;
+    // Otherwise, it would hold its memory for as long as the page is open.
+    if (!started.isWanted && !(result instanceof BootError)) result.teardown();
+  });
+  return started;
 }
 
 async function boot(): Promise<WebContainer | BootError> {
@@ -70,8 +79,7 @@ async function boot(): Promise<WebContainer | BootError> {
     configureOnce();
     return await WebContainer.boot({ coep: await readEmbedderPolicy(), workdirName: 'lab' });
   } catch (error) {
-    const detail = error instanceof Error ? error.message : String(error);
-    return new BootError({ ...failures.crashed, detail });
+    return new BootError({ ...failures.crashed, detail: describe(error) });
   }
 }
 
@@ -91,11 +99,11 @@ async function readEmbedderPolicy(): Promise<'require-corp' | 'credentialless'> 
 }
 
 /**
- * A boot first waits for the last container's teardown, which a hung container never confirms. The
- * client has no public way to ask, so a test checks this field against the pinned version.
+ * The last container's teardown. A boot first waits for it, and a hung container never confirms it.
+ * The client has no public way to ask, so a test checks this field against the pinned version.
  */
-function isTearingDown(): boolean {
-  return Boolean(Reflect.get(WebContainer, '_teardownPromise'));
+export function lastTeardown(): Promise<void> | null {
+  return Reflect.get(WebContainer, '_teardownPromise') as Promise<void> | null;
 }
 
 /** `npm start` prints 127.0.0.1, but use without a key is only known to work on localhost. */
@@ -156,51 +164,3 @@ async function findReason(): Promise<Failure> {
     return Promise.race([unknown, unreachable]);
   }
 }
-
-/** StackBlitz identifies a site by its referrer, and ignores one that the key doesn't list. */
-const siteCauses =
-  'If you host this site, check that it’s among the allowed sites of your StackBlitz API key, and' +
-  ' that it doesn’t send “Referrer-Policy: same-origin” or “no-referrer”.';
-
-const failures = {
-  notIsolated: {
-    what: 'This page isn’t cross-origin isolated, which a WebContainer requires.',
-    advice: 'The site’s web server must send the COOP and COEP headers.',
-  },
-  unsupported: {
-    what: 'This browser doesn’t support WebContainers.',
-    advice: 'Try a recent desktop version of Chrome, Edge or Firefox, outside private browsing.',
-  },
-  unreachable: {
-    what: 'The WebContainer hasn’t started yet: StackBlitz is unreachable.',
-    advice:
-      'You may be offline, or behind a firewall, VPN or content blocker. Reload the page to' +
-      ' try again.',
-  },
-  refused: {
-    what: 'The WebContainer hasn’t started yet, although StackBlitz is reachable.',
-    advice:
-      'Your connection may be slow, this site may need a StackBlitz licence, or your browser may' +
-      ` be blocking third-party storage. ${siteCauses}`,
-  },
-  unknown: {
-    what: 'The WebContainer hasn’t started yet.',
-    advice:
-      'StackBlitz may be slow or unreachable from your network, this site may need a licence, or' +
-      ` your browser may be blocking third-party storage. ${siteCauses}`,
-  },
-  crashed: {
-    what: 'The WebContainer crashed during startup.',
-    advice: 'Reload the page to try again.',
-  },
-} satisfies Record<string, Failure>;
-
-const blocked = new BootError({
-  what: 'This site’s Content Security Policy blocks the WebContainer.',
-  advice: 'Whoever hosts the site needs to add https://stackblitz.com to frame-src.',
-});
-
-const stuck = new BootError({
-  what: 'The previous WebContainer hasn’t shut down, so a new one can’t start.',
-  advice: 'Reload the page to try again.',
-});

@@ -4,7 +4,6 @@
  */
 import type { Signal } from '@preact/signals';
 import type { WebContainer } from '@webcontainer/api';
-import loadPrograms from 'virtual:lab-program';
 import type { LabHost, Recording } from '../../../labs/host/protocol/protocol.ts';
 import type { Failure } from '../session/lab-failure.ts';
 import type { LabSession } from '../session/lab-session.ts';
@@ -12,10 +11,10 @@ import { formatOverflow } from '../session/records/record-notes.ts';
 import type { Relay } from '../session/relay.ts';
 import { workerHost } from '../session/worker-host.ts';
 import { focusTerminalSoon } from '../session/terminal/ids.ts';
-import { bootContainer, BootError } from './boot.ts';
+import { bootContainer } from './boot.ts';
+import { loadFiles } from './container-files.ts';
 import { unloaded, type ContainerState } from './container-state.ts';
-import readme from './files/readme.md?raw';
-import watchNodes from './files/watch-nodes.mjs?raw';
+import { BootError, describe, failures } from './failures.ts';
 import { RecordingMirror } from './recording-mirror.ts';
 import { mountFiles } from './mount-files.ts';
 import { moveLab, reviveLab } from './move.ts';
@@ -28,8 +27,6 @@ const SHELL = 'WebContainer';
 
 /** How many characters of the container's diagnostic output to keep. */
 const NOTES_MAX = 8_192;
-
-const examples = { 'README.md': readme, 'watch-nodes.mjs': watchNodes };
 
 export class ContainerRun {
   readonly #session: LabSession;
@@ -52,15 +49,15 @@ export class ContainerRun {
   async start(): Promise<void> {
     try {
       this.#state.value = { kind: 'booting' };
-      const programs = await load('The WebContainer option', loadPrograms());
-      if (!programs) throw new BootError(unloaded);
+      const files = await load('The WebContainer option', loadFiles());
+      if (!files) throw new BootError(unloaded);
       const container = await this.#boot();
       if (container === undefined) return;
       this.#container = container;
       container.on('error', ({ message }) => this.#lose(message));
       this.#state.value = { kind: 'moving' };
       this.#relay.isElsewhere.value = true;
-      await mountFiles(container, { ...programs, ...examples });
+      await mountFiles(container, files);
       const host = processHost(container, (text) => this.#note(text));
       const recording = await moveLab(this.#relay, host);
       this.#settle(container, recording);
@@ -155,22 +152,18 @@ export class ContainerRun {
 
   #failureOf(error: unknown): Failure {
     if (error instanceof BootError) return error.failure;
-    return {
-      what: 'The lab didn’t start in the WebContainer.',
-      advice: this.#overflow || 'Reload the page to try again.',
-      detail: `${describe(error)}\n${this.#notes}`.trim(),
-    };
+    const detail = `${describe(error)}\n${this.#notes}`.trim();
+    const failure = { ...failures.notStarted, detail };
+    return this.#overflow ? { ...failure, advice: this.#overflow, needsReload: false } : failure;
   }
 
   #lost(why: string): Failure {
     return {
       what: 'The WebContainer stopped.',
-      advice: this.#overflow || 'None of your work was lost.',
+      advice:
+        this.#overflow ||
+        'None of your work was lost. To start another, choose WebContainer under +.',
       detail: `${why}\n${this.#notes}`.trim(),
     };
   }
-}
-
-function describe(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -8,7 +8,8 @@ export type ContainerState =
   /** The lab is running in the page instead. */
   | { readonly kind: 'failed'; readonly failure: Failure };
 
-export const unloaded = {
+export const unloaded: Failure = {
   what: 'The WebContainer’s files couldn’t be loaded from this site.',
-  advice: 'Reload the page to try again.',
+  advice: 'Check your connection, then reload the page.',
+  needsReload: true,
 };

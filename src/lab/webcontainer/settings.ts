@@ -17,7 +17,7 @@ export interface Settings {
   readonly firstHost: 'worker' | 'webcontainer';
   /** `off` removes the option, whatever `firstHost` says. */
   readonly webContainer: 'on' | 'off';
-  /** The WebContainer API key. Commercial production use requires a licence. */
+  /** The WebContainer API key. Commercial production use requires a license. */
   readonly webContainerKey: string | undefined;
 }
 

@@ -66,6 +66,10 @@ test.describe('with a service that refuses the site', () => {
     await openAndAsk(lab);
     await expectWaitThenTimeout(lab, /^The WebContainer is booting\./);
     await expectLabIntact(lab, /hasn’t started yet, although StackBlitz is reachable/);
+    await expect(lab.state).toContainText('Allow third-party cookies');
+    await expect(lab.state.getByRole('button', { name: 'Reload' })).toBeVisible();
+    const check = lab.state.getByRole('link', { name: 'one-minute check' });
+    await expect(check).toHaveAttribute('href', '/webcontainer/#check-that-it-works');
     await expect(lab.state).toContainText(siteCauses);
     expect(double.running).toEqual([]);
   });

@@ -37,6 +37,32 @@ test('a retry after a hung container fails with that cause', async () => {
 });
 
 test.each([
+  ['is torn down', false],
+  ['is handed over if the reader has asked again', true],
+])('a boot that ends after *Stop waiting* %s', async (_, asksAgain) => {
+  const { bootContainer } = await import('../../../../src/lab/webcontainer/boot.ts');
+  vi.useFakeTimers().stubGlobal('location', { href: 'https://learn.example/' });
+  const late = Promise.withResolvers<WebContainer>();
+  const container = { teardown: vi.fn() };
+  const boot = vi.spyOn(WebContainer, 'boot').mockReturnValue(late.promise);
+  const waiting = new AbortController();
+  const first = bootContainer(waiting.signal, () => waiting.abort());
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(await first).toBeUndefined();
+
+  const second = asksAgain ? bootContainer(new AbortController().signal, vi.fn()) : undefined;
+  late.resolve(container as unknown as WebContainer);
+  await vi.advanceTimersByTimeAsync(0);
+  expect(await second).toBe(asksAgain ? container : undefined);
+  expect(container.teardown).toHaveBeenCalledTimes(asksAgain ? 0 : 1);
+
+  // Neither container is handed out again.
+  void bootContainer(new AbortController().signal, vi.fn());
+  await vi.advanceTimersByTimeAsync(0);
+  expect(boot).toHaveBeenCalledTimes(2);
+});
+
+test.each([
   ['http://127.0.0.1:4321/quorum/', true],
   ['http://localhost:4321/quorum/', false],
 ])('a slow boot at %s suggests localhost: %s', async (href, isSuggested) => {
