@@ -53,11 +53,11 @@ test('a prediction’s answer is veiled until the reader answers, taps or moves 
   await pointOf('mirror').dispatchEvent('click');
   await expect(pointOf('mirror')).toHaveCSS('filter', 'none');
 
-  await expect(pointOf('silent')).toHaveCSS('filter', /blur/);
-  await pointOf('silent').evaluate((point) => point.scrollIntoView());
-  await expect(pointOf('silent')).toHaveCSS('filter', 'none');
+  await expect(pointOf('given-up')).toHaveCSS('filter', /blur/);
+  await pointOf('given-up').evaluate((point) => point.scrollIntoView());
+  await expect(pointOf('given-up')).toHaveCSS('filter', 'none');
   await page.evaluate(() => scrollTo(0, 0));
-  await expect(pointOf('silent')).toHaveCSS('filter', 'none');
+  await expect(pointOf('given-up')).toHaveCSS('filter', 'none');
 });
 
 test('resizing a page that has lost its menu throws nothing', async ({ page }) => {

@@ -2,7 +2,8 @@
 import { globSync, readFileSync } from 'node:fs';
 import { parse, type HTMLElement } from 'node-html-parser';
 import { describe, expect, test } from 'vitest';
-import { readPages } from '../../scripts/build/built-site.mjs';
+import { dist, readPages } from '../../scripts/build/built-site.mjs';
+import { TOLD_PREDICTIONS } from './told-predictions.ts';
 
 /** What fits in the terminal block of a phone that's 390 px wide. */
 const LINE_CHARACTERS_MAX = 46;
@@ -110,6 +111,23 @@ describe.each(chapters)('the article of $file', ({ file }) => {
       const long = rows.filter((row) => row.length > LINE_CHARACTERS_MAX);
       expect.soft(long, `${placeOf(part)}: these rows need scrolling`).toEqual([]);
     }
+  });
+});
+
+describe.each(Object.entries(TOLD_PREDICTIONS))('the predictions of %s', (chapter, told) => {
+  const read = (address: string) => readMain(pages.find((one) => one.address === address)!.html);
+
+  test.each(Object.entries(told))('only the lab asks that of the step %s', (step, words) => {
+    const [lab, article] = [read(chapter), read(`${chapter}read/`)];
+    const parts = article.querySelectorAll('.q-opening, .q-section');
+    const at = parts.findIndex(({ id }) => id === `step-${step}`);
+    const demo = article.querySelector('[data-recording]')?.getAttribute('data-recording');
+    const earlier = parts.slice(0, at).map(({ text }) => text.replace(/\s+/g, ' '));
+    const seen = [...earlier, demo ? readFileSync(dist + demo, 'utf8') : ''].join(' ');
+    const advice = `Nothing says “${words}” now. Update told-predictions.ts, or ask it again`;
+    expect(seen.includes(words), advice).toBe(true);
+    expect(parts[at]!.querySelectorAll('.predict').length, 'Put it in LabOnly').toBe(0);
+    expect(lab.querySelectorAll(`#step-${step} .predict`).length).toBe(1);
   });
 });
 

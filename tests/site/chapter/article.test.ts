@@ -6,6 +6,7 @@ import { countReadingMinutes, toArticleLink } from '../../../src/chapter/article
 import { findOpeningFigure } from '../../../src/chapter/article/opening-figure.ts';
 import { withoutArticle } from '../../../src/curriculum/article-path.ts';
 import { INDEX_FILE, type SearchDocument } from '../../../src/search/documents.ts';
+import { TOLD_PREDICTIONS } from '../../content/told-predictions.ts';
 
 const pages = new Map(readPages().map((page) => [page.address, page]));
 const chapters = [...pages.values()].filter(({ html }) => html.includes('class="q-stepper"'));
@@ -31,7 +32,12 @@ describe.each(chapters)('the article of $address', (chapter) => {
     const anchors = [...chapter.headings, ...steps, ...allOf(chapter.html, /(?<=<a id=")[^"]+/g)];
     expect(anchors.filter((id) => !ids.has(id))).toEqual([]);
     const questions = /<q-choice[^>]*>|<input type="radio" name="choice[^>]*>/g;
-    expect(allOf(html, questions)).toEqual(allOf(chapter.html, questions));
+    const asked = Object.keys(TOLD_PREDICTIONS[chapter.address] ?? {}).reduce(
+      (lab, step) =>
+        lab.replace(new RegExp(`(?<=id="step-${step}")(.*?)<q-choice.*?</q-choice>`, 's'), '$1'),
+      chapter.html,
+    );
+    expect(allOf(html, questions)).toEqual(allOf(asked, questions));
     const toLabs = allOf(text, /(?<= href=")[^"]+/g).filter((href) =>
       chapters.some((one) => one.address === href.split('#')[0]),
     );
