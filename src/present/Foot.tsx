@@ -1,5 +1,6 @@
 import type { Signal } from '@preact/signals';
 import CodeText from '../ui/CodeText.tsx';
+import { exitUrl, setFullScreen } from './leave.ts';
 import type { Presentation } from './presentation.ts';
 
 interface Props {
@@ -9,23 +10,6 @@ interface Props {
   /** Undefined on a page without a lab. */
   isTerminalOpen?: Signal<boolean> | undefined;
   go: (direction: 'forward' | 'back') => void;
-}
-
-/** The same page and step, for reading. */
-function exitUrl(): string {
-  const url = new URL(location.href);
-  url.searchParams.delete('present');
-  // A step's link would open a lab of its own.
-  const page = url.hash.startsWith('#step-') ? document.getElementById(url.hash.slice(1)) : null;
-  url.hash = page?.querySelector('h2')?.id ?? url.hash;
-  return url.href;
-}
-
-function toggleFullScreen(): void {
-  const change = document.fullscreenElement
-    ? document.exitFullscreen()
-    : document.documentElement.requestFullscreen();
-  change.catch(() => undefined);
 }
 
 /** The presenter's place and controls, and the notice when a step can't go on. */
@@ -62,11 +46,17 @@ export default function Foot({ go, isTerminalOpen, presentation, title }: Props)
           </button>
         )}
         {document.fullscreenEnabled && (
-          <button type="button" class="q-present-full" onClick={toggleFullScreen}>
+          <button
+            type="button"
+            class="q-present-full"
+            onClick={() => setFullScreen(!document.fullscreenElement)}
+          >
             Full screen
           </button>
         )}
-        <a href={exitUrl()}>Exit</a>
+        <a href={exitUrl()} aria-keyshortcuts="Escape">
+          Exit
+        </a>
         {presentation && (
           <button type="button" aria-keyshortcuts="PageUp" onClick={() => go('back')}>
             {trouble === undefined ? 'Back' : 'Restart the step'}

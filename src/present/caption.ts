@@ -11,12 +11,13 @@ export interface Caption {
    * What happens if it doesn't fit above the diagram.
    *
    * - `text` takes more pages.
+   * - `last` shows only the last of those pages.
    * - `grow` first takes room from the diagram.
    * - `output` does too, and if that isn't enough, takes all of the diagram's room.
    * - `running` shows only its end, so that the room can watch the diagram.
    * - `alone` always takes the diagram's room.
    */
-  readonly fit: 'text' | 'grow' | 'output' | 'running' | 'alone';
+  readonly fit: 'text' | 'last' | 'grow' | 'output' | 'running' | 'alone';
 }
 
 const UNIT = 'data-unit';
@@ -56,6 +57,7 @@ export function layOut(
   if (fit === 'output' && !fits([0, units.length])) place.dataset['fit'] = 'alone';
   let pages = fit === 'running' ? [findLastPage(units.length, fits)] : paginate(starts, fits);
   if (fit === 'output') pages = fillShortPages(pages, fits);
+  if (fit === 'last') pages = pages.slice(-1);
   place.removeAttribute('data-measuring');
   return pages.map((page) => () => show(page));
 }

@@ -40,6 +40,7 @@ export function captionOf(
     case 'end':
       return { ...describeEnd(), isFull, fit: 'alone' };
     default: {
+      if (step.isFigure) return describeFigure(step, screen.task);
       const task = step.tasks[screen.task]!;
       const heading = create('h1', 'is-task', ...formatCode(task.text));
       const outcome = screen.kind === 'result' ? outcomes[screen.task] : undefined;
@@ -47,6 +48,14 @@ export function captionOf(
       return { heading, blocks, fit: isRunning ? 'running' : 'output' };
     }
   }
+}
+
+/** The page of text that the room last saw. */
+function describeFigure(step: Step, task: number): Caption {
+  const { explainedTask = task, explanation, parts, title } = step;
+  const introduction = parts.flatMap((part) => ('text' in part ? part.text : []));
+  const blocks = (task > explainedTask && explanation) || introduction;
+  return { heading: create('h1', '', title), blocks, fit: 'last' };
 }
 
 const readTitle = (): string => document.querySelector('h1:not(.q-present *)')!.textContent;

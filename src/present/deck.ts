@@ -19,12 +19,16 @@ export interface Stage {
   rewind(task?: number): Promise<void>;
   /** Adapts the view to how many tasks the room has seen, and to the screen that it's on. */
   show(tasksDone: number, kind: Screen['kind']): void;
+  /** For a result that's a story told in steps: a function for each, which shows that step. */
+  listPages?(task: number): readonly (() => void)[];
 }
 
 export interface Step extends StepOutline<readonly Element[], HTMLElement> {
   readonly title: string;
   /** Undefined for a step that's only text, which then has the whole window. */
   readonly stage?: Stage | undefined;
+  /** The stage is a figure, which speaks for itself, so the text stays while a task runs. */
+  readonly isFigure?: boolean;
 }
 
 export interface Deck {

@@ -5,18 +5,19 @@ import { focusTerminal } from '../chapter/frame/shortcuts.ts';
 import { pageLab } from '../lab/loader.ts';
 import { readChapter } from './chapter-deck.ts';
 import type { Deck } from './deck.ts';
+import type { Focus } from './key-actions.ts';
 import { opened } from './opened-lab.ts';
 
 export interface PresentedLab {
   readDeck(): Deck;
-  /** Uncovers the diagram. */
-  closePanels(): void;
-  /** Whether the shown terminal has a full-screen program, such as an editor or a pager. */
-  isProgramOpen(): boolean;
+  /** Uncovers the diagram. Returns false if nothing covered it. */
+  closePanels(): boolean;
+  /** Which keys the shown terminal needs. */
+  readTerminal(): Focus;
 }
 
-const ENTER_ALTERNATE_SCREEN = '\x1b[?1049h';
-const LEAVE_ALTERNATE_SCREEN = '\x1b[?1049l';
+// oxlint-disable-next-line no-control-regex
+const COLORS = /\x1b\[[\d;]*m/g;
 
 /** `onLeave` is called when the browser's history or a link selects another step. */
 export async function openLab(
@@ -24,13 +25,6 @@ export async function openLab(
   onLeave: (step: number) => void,
 ): Promise<PresentedLab> {
   const session = await pageLab.open!();
-  const withProgram = new Set<string>();
-  session.run.subscribe(() => withProgram.clear());
-  session.onOutput.add((terminal, text) => {
-    const order =
-      text.lastIndexOf(ENTER_ALTERNATE_SCREEN) - text.lastIndexOf(LEAVE_ALTERNATE_SCREEN);
-    if (order !== 0) withProgram[order > 0 ? 'add' : 'delete'](terminal);
-  });
   isTerminalOpen.subscribe((isOpen) => isOpen && focusTerminal());
   // The inspector's buttons may run a command.
   document.addEventListener(
@@ -57,9 +51,18 @@ export async function openLab(
       return { ...deck, turnTo };
     },
     closePanels() {
+      const wasOpen = document.querySelector('.q-inspector, .q-why-panel') !== null;
       session.diagram.selected.value = undefined;
       session.why.close();
+      return wasOpen;
     },
-    isProgramOpen: () => withProgram.has(session.shownTerminal.value),
+    readTerminal() {
+      const name = session.shownTerminal.value;
+      const screen = session.feed(name).terminal.value?.buffer.active;
+      if (screen?.type === 'alternate') return 'program';
+      const prompt = session.shells.promptOf(name)?.text.replace(COLORS, '').trim() ?? '';
+      const line = screen?.getLine(screen.baseY + screen.cursorY)?.translateToString(true);
+      return line?.trimEnd().endsWith(prompt) ? 'prompt' : 'field';
+    },
   };
 }

@@ -13,8 +13,14 @@ export type Display = (
   isRunning: boolean,
 ) => readonly (() => void)[];
 
+export interface Place {
+  readonly step: number;
+  readonly screen: number;
+  readonly page: number;
+}
+
 export class Presentation {
-  readonly place = signal({ step: 0, screen: 0, page: 0 });
+  readonly place = signal<Place>({ step: 0, screen: 0, page: 0 });
   /** The label of the forward button, or undefined at the end. */
   readonly forwardLabel = signal<string | undefined>(undefined);
   /** How many key presses have yet to take effect. */
@@ -65,6 +71,17 @@ export class Presentation {
     });
   }
 
+  /** Returns to a place after a reload, by running the step's tasks up to there again. */
+  resume({ page, screen, step }: Place): Promise<void> {
+    return this.#enqueue(async () => {
+      // The page may have changed since.
+      if (this.#screens[step]?.[screen] === undefined) return;
+      if (step !== this.place.peek().step) this.#enter(step, false);
+      while (this.place.peek().screen < screen) await this.#leaveScreen();
+      this.#show(step, screen, page);
+    });
+  }
+
   /** Repairs the cluster, and returns to the screen before the step's first task. */
   setUp(): Promise<void> {
     return this.#enqueue(async () => {
@@ -106,6 +123,11 @@ export class Presentation {
   async #goForward(): Promise<void> {
     const { page, screen, step } = this.place.peek();
     if (page + 1 < this.#pages.length) return this.#turn(step, screen, page + 1);
+    await this.#leaveScreen();
+  }
+
+  async #leaveScreen(): Promise<void> {
+    const { page, screen, step } = this.place.peek();
     const next = this.#screens[step]![screen + 1];
     const outcomes = this.#outcomes[step]!;
     const stuck = this.trouble.peek();
@@ -186,8 +208,13 @@ export class Presentation {
 
   #show(step: number, screen: number, page: number): void {
     const [shown, outcomes] = [this.deck.steps[step]!, this.#outcomes[step]!];
-    this.#pages = this.#display(shown, this.#screens[step]![screen]!, outcomes, false);
-    shown.stage?.show(outcomes.length, this.#screens[step]![screen]!.kind);
+    const one = this.#screens[step]![screen]!;
+    // The text gets the room that a figure leaves, so the figure comes first.
+    shown.stage?.show(outcomes.length, one.kind);
+    const pages = this.#display(shown, one, outcomes, false);
+    const story = (one.kind === 'result' && shown.stage?.listPages?.(one.task)) || [];
+    if (story.length > 0) pages[0]!();
+    this.#pages = story.length > 0 ? story : pages;
     this.#turn(step, screen, Math.min(page, this.#pages.length - 1));
   }
 

@@ -29,6 +29,8 @@ export interface StepOutline<Text, Question> {
   /** As HTML. */
   readonly point?: string | undefined;
   readonly explanation?: Text | undefined;
+  /** The explanation follows this task, because the later ones undo what it describes. */
+  readonly explainedTask?: number;
 }
 
 export type Screen<Text = unknown, Question = unknown> =
@@ -58,7 +60,7 @@ export function listScreens<Text, Question>(
     if (!('quiz' in part)) continue;
     screens.push({ kind: 'ask', question: part.quiz }, { kind: 'answer', question: part.quiz });
   }
-  const { explanation: text, isPictureLive, point, showsOneRequest, tasks } = step;
+  const { explainedTask, explanation: text, isPictureLive, point, showsOneRequest, tasks } = step;
   const questions = predictions.map((question) => ({ kind: 'ask', question }) as const);
   const answers = predictions.map((question) => ({ kind: 'answer', question }) as const);
   const [asked, answering] = [findAskedTask(tasks), findAnsweringTask(tasks)];
@@ -74,8 +76,10 @@ export function listScreens<Text, Question>(
     screens.push({ kind: 'result', task });
     if (task === answering) screens.push(...answers.splice(0));
     if (task === key && isPointEarly) screens.push({ kind: 'point', text: undefined });
+    if (task === explainedTask && text) screens.push({ kind: 'text', text });
   }
   screens.push(...questions, ...answers);
+  if (explainedTask !== undefined) return screens;
   if (!isPointEarly && (point || text)) screens.push({ kind: 'point', text });
   else if (text) screens.push({ kind: 'text', text });
   return screens;

@@ -6,6 +6,7 @@ import { captionOf } from './captions.ts';
 import type { Deck } from './deck.ts';
 import Foot from './Foot.tsx';
 import { listenForKeys } from './keys.ts';
+import { exitUrl, keepCluster, keepPlace, setFullScreen } from './leave.ts';
 import type { PresentedLab } from './open-lab.ts';
 import { Presentation } from './presentation.ts';
 // Astro would add a plain import of these to every page.
@@ -17,6 +18,7 @@ import { loading } from '../ui/loading/report.ts';
 const title = document.querySelector('h1')!.textContent;
 const labRoot = document.querySelector<HTMLElement>('#lab .q-lab');
 const isChapter = document.querySelector('.q-stepper') !== null;
+const isPlayground = labRoot !== null && !isChapter;
 const root = document.body.appendChild(document.createElement('main'));
 const [caption, stage, foot] = ['caption', 'stage', 'foot'].map((name) =>
   root.appendChild(
@@ -30,8 +32,19 @@ let presentation: Presentation | undefined;
 function go(direction: 'forward' | 'back'): void {
   isTerminalOpen.value = false;
   lab?.closePanels();
+  document.querySelector<HTMLDialogElement>('dialog:modal')?.close();
   // Keys that are pressed while the lab loads take effect in order.
   void started.then(() => presentation?.[direction]());
+}
+
+/** Each press closes one thing, and the last leaves. */
+function escape(): void {
+  const fold = document.activeElement?.closest('details[open]');
+  if (fold) return fold.removeAttribute('open');
+  if (lab?.closePanels()) return;
+  if (isTerminalOpen.value) isTerminalOpen.value = false;
+  else if (document.fullscreenElement) setFullScreen(false);
+  else location.assign(exitUrl());
 }
 
 function drawFoot(): void {
@@ -58,22 +71,34 @@ async function start(): Promise<void> {
   await document.fonts.ready;
   if (!deck) return;
   presentation = new Presentation(deck, (...screen) => layOut(caption, captionOf(...screen)));
+  // A chapter's URL decides which step is open, and which cluster.
+  keepPlace(presentation, ({ step }) => !isChapter || step === deck.first);
   // A screen reader then speaks the result once, and not at each new line.
   presentation.running.subscribe((task) => (caption.ariaBusy = String(task !== undefined)));
   // The code font only loads once a screen uses it.
   document.fonts.addEventListener('loadingdone', fit);
+  // A figure's height is known only once its script has drawn it.
+  if (!labRoot) new ResizeObserver(fit).observe(caption);
   drawFoot();
 }
 
 document.head.appendChild(document.createElement('style')).textContent = styles + stageStyles;
 root.className = 'q-present';
-root.dataset['kind'] = isChapter ? 'chapter' : labRoot ? 'playground' : 'answer';
+root.dataset['kind'] = isChapter ? 'chapter' : isPlayground ? 'playground' : 'answer';
 caption.ariaLive = 'polite';
 isTerminalOpen.subscribe((isOpen) => root.toggleAttribute('data-terminal-open', isOpen));
 fit();
 addEventListener('resize', fit);
 drawFoot();
-if (isChapter || !labRoot) listenForKeys(go, () => lab?.isProgramOpen() === true);
+if (isPlayground) keepCluster();
+listenForKeys({
+  actions: {
+    ...(!isPlayground && { forward: () => go('forward'), back: () => go('back') }),
+    'full-screen': () => setFullScreen(true),
+    escape,
+  },
+  readTerminal: () => (isTerminalOpen.value && lab?.readTerminal()) || 'page',
+});
 // Following a link in this tab would end the presentation, and lose its cluster.
 caption.addEventListener('click', ({ target }) => {
   (target as Element).closest('a')?.setAttribute('target', '_blank');

@@ -21,7 +21,9 @@ function findFlaws(): string[] {
     const size = Number.parseFloat(getComputedStyle(one).fontSize) * (zoom ?? 1);
     return hasText && one.checkVisibility() && size < 17.9;
   });
-  const boxes = root.querySelectorAll('.q-present-caption, .q-present-lines, .q-demo, nav');
+  const boxes = root.querySelectorAll(
+    '.q-present-caption, .q-present-lines, .q-present-stage:has(> :not(.q-lab)), .q-demo, nav',
+  );
   const overflowing = [root, ...boxes].filter(
     (one) => one.scrollHeight > one.clientHeight + 1 || one.scrollWidth > one.clientWidth + 1,
   );
@@ -118,6 +120,8 @@ test('two keys present a step, and the presenter’s storage stays as it was', a
   await expect(page.locator('.q-present [data-target="host/worker-2"]')).toBeInViewport({
     ratio: 1,
   });
+  await page.keyboard.type('echo b. c');
+  await expect(page.locator('.q-screen:not([hidden])')).toContainText('echo b. c');
   await press(page, 'ArrowRight');
   await expect(forward(page)).toHaveText('Run kubectl get pods -o wide');
   await press(page, 'PageDown', 2);
@@ -221,9 +225,10 @@ test('a quick answer runs its demo, and an embed ignores ?present', async ({ pag
   await page.goto('/answers/dead-node/?present');
   await expect(caption(page)).toContainText('minutes');
   while ((await forward(page).textContent()) === 'More') await press(page, 'PageDown');
-  await press(page, 'PageDown', 2);
+  await press(page, 'PageDown');
   await expect(page.getByRole('switch')).toHaveAttribute('aria-checked', 'false');
   expect(await page.locator('[data-demo][data-done]').count(), 'it waits for the goal').toBe(1);
+  await page.keyboard.press('Tab');
   await page.getByRole('slider').press('ArrowLeft');
   await expect(page.getByText('Looking back')).toBeVisible();
   await expectIdle(page);
@@ -235,4 +240,81 @@ test('a quick answer runs its demo, and an embed ignores ?present', async ({ pag
   await page.goto('/answers/dead-node/?present&embed=chapter');
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
   await expect(page.locator('.q-present, [data-present-link]:visible')).toHaveCount(0);
+});
+
+test('a clicker reaches a demo’s last action, below its text, and survives a reload', async ({
+  page,
+}) => {
+  const demo = page.locator('.q-present [data-demo=controllers-off]');
+  await page.goto('/start/?present#controllers-replace-whats-missing');
+  await expect(caption(page)).toContainText('Instead of creating pods yourself');
+  await expect(demo).toBeInViewport({ ratio: 1 });
+  while ((await forward(page).textContent()) === 'More') await press(page, 'Space');
+  await forward(page).click();
+  await expectIdle(page);
+  await press(page, 'Space');
+  await expect(demo, 'Space doesn’t also click the focused button').toHaveAttribute('data-done');
+  await expect(forward(page)).toHaveText('Next');
+  await press(page, 'ArrowDown');
+  await expect(caption(page)).toContainText('While the controller manager is stopped');
+
+  await page.reload();
+  await expect(caption(page)).toContainText('While the controller manager is stopped', {
+    timeout: 60_000,
+  });
+  await expect(demo).toHaveAttribute('data-done');
+  const text = await caption(page).innerText();
+  await press(page, '.');
+  await expect(page.locator('html')).toHaveAttribute('data-blank');
+  await press(page, 'PageDown');
+  await expect(page.locator('html')).not.toHaveAttribute('data-blank');
+  expect(await caption(page).innerText()).toBe(text);
+  while ((await forward(page).textContent()) === 'More') await press(page, 'ArrowRight');
+  await expect(forward(page)).toHaveText('Start the controller manager');
+  await press(page, 'ArrowRight');
+  await expect(demo).toContainText('The Deployment has 2 pods again');
+  await page.keyboard.press('Escape');
+  await expect(page).toHaveURL('/start/#controllers-replace-whats-missing');
+});
+
+test('a clicker gets out of a terminal, and a chapter survives a reload', async ({ page }) => {
+  const openTerminal = async (): Promise<void> => {
+    await page.getByRole('button', { name: 'Terminal', exact: true }).click();
+    await expect(page.locator('.q-screen:not([hidden]) textarea')).toBeFocused();
+    await expect(page.locator('.q-screen:not([hidden])')).toContainText('$');
+  };
+  await page.goto(STEP);
+  await expect(forward(page)).toHaveText('Ask the room', { timeout: 60_000 });
+  await openTerminal();
+  await press(page, 'ArrowRight');
+  await expect(forward(page)).toHaveText('Find out');
+  await press(page, 'Space', 2);
+  await page.reload();
+  await expect(caption(page)).toContainText('pod/test created', { timeout: 60_000 });
+  await expectIdle(page);
+  await diagram(page).locator('[data-target="component/cp-1/kube-scheduler"]').click();
+  await press(page, 'ArrowRight');
+  await expect(caption(page)).toContainText(/test +0\/1 +Pending/);
+});
+
+test('Escape closes one thing at a time, and a playground keeps its cluster', async ({ page }) => {
+  const terminal = page.locator('.q-screen:not([hidden])');
+  const pod = diagram(page).locator('[data-target$="/kept"]');
+  await page.goto('/playground/?present');
+  await expect(diagram(page)).toBeVisible({ timeout: 60_000 });
+  await page.getByRole('button', { name: 'Terminal', exact: true }).click();
+  await expect(terminal).toContainText('$', { timeout: 60_000 });
+  await page.keyboard.type('kubectl run kept --image=nginx\n');
+  await pod.click({ timeout: 60_000 });
+  await expect(page.locator('.q-inspector')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.q-inspector')).toBeHidden();
+  await expect(terminal).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(terminal).toBeHidden();
+  await page.keyboard.press('Escape');
+  await expect(page).not.toHaveURL(/present/);
+  await page.goBack();
+  await page.reload();
+  await expect(pod).toBeVisible({ timeout: 60_000 });
 });

@@ -170,6 +170,8 @@ export class Player {
     const { frameIndex } = playback;
     const hasSteps = source.still.frame.step !== undefined;
     this.#root.dataset['moves'] = live ? 'live' : `${playback.moves}`;
+    if (hasSteps) this.#root.dataset['frame'] = `${frameIndex}`;
+    this.#root.toggleAttribute('data-settled', live !== undefined || playback.isSettled);
     this.#view.show({
       now: source.still,
       past: typeof held === 'object' ? { ...held, still: source.lookBack(held.atUs) } : undefined,

@@ -194,6 +194,21 @@ test('going back across an action rewinds it, and going forward runs it again', 
   expect(log.slice(-3)).toEqual(['rewind b', 'rewind a1', 'run a1']);
 });
 
+test('a reload returns to the same page, with the tasks before it run again', async () => {
+  const { log, show } = present();
+  await show.resume({ step: 1, screen: 5, page: 1 });
+  expect(show.place.value).toEqual({ step: 1, screen: 5, page: 1 });
+  expect(log.slice(-3)).toEqual(['set up b', 'run b0', 'run b1']);
+  const changed = present();
+  await changed.show.resume({ step: 2, screen: 0, page: 0 });
+  expect(changed.show.place.value).toEqual({ step: 0, screen: 0, page: 0 });
+});
+
+test('a demo is explained before the action that repairs it', () => {
+  const demo = { ...outline, parts: [{ text: [] }], explainedTask: 0 };
+  expect(kinds(demo)).toBe('text result text result');
+});
+
 test('going back to a step that wasn’t presented opens its start', async () => {
   const { log, press, show } = present(1);
   await press('back');
