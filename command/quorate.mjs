@@ -20,7 +20,8 @@ const usage = `Usage: quorate [serve]          Serve the course
        quorate new FILE.md      Write a working Markdown lab to start from
        quorate new incident FILE.md
                                 The same, for an outage that readers diagnose
-       quorate adapt FILE.md    Print a runbook with the settings that make it run as a lab
+       quorate adapt FILE.md NEW.md
+                                Copy a runbook, with the settings that make it run as a lab
        quorate test FILE.md...  Test Markdown labs on a simulated cluster
        quorate link FILE.md     Print a link that carries a Markdown lab
        quorate lab FILE.md      Open a Markdown lab in this terminal

@@ -15,6 +15,7 @@ import { addSettings, copyStraySettings } from './edit-frontmatter.ts';
 import { Guesses, type Guess } from './guesses.ts';
 import { planSettings } from './plan.ts';
 
+export { cutAtCredential } from './credentials.ts';
 export type { Guess };
 
 /**

@@ -2,6 +2,7 @@
 import { isBlankOrComment } from '../markdown/commands.ts';
 import { readPrompt, withRootPrompts } from '../markdown/settings/rules.ts';
 import type { Block } from './blocks.ts';
+import { cutAtCredential } from './credentials.ts';
 import type { PlannedCommand } from './entry.ts';
 
 type Decision = Pick<PlannedCommand, 'line' | 'text' | 'manual' | 'on' | 'waitSeconds'>;
@@ -26,7 +27,8 @@ export function makeRules(
     .map((line) => ({ ...line, key: JSON.stringify(line.effect) }));
   const rules = new Map<string, Effect>();
   for (const line of lines.filter(({ key }) => key !== '{}')) {
-    const { effect, key, text } = line;
+    const { effect, key } = line;
+    const text = cutAtCredential(line.text);
     const matching = (start: string): typeof lines =>
       lines.filter((other) => other.text.startsWith(start));
     const short =

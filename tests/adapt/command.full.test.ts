@@ -1,5 +1,13 @@
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  mkdtempSync,
+  openSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
@@ -26,13 +34,15 @@ test('prints the runbook on stdout and the guesses on stderr', () => {
 }, 60_000);
 
 test('counts the manual steps, and the test says that they weren’t run', () => {
-  writeFileSync(path, fence('sh', 'terraform apply'));
+  writeFileSync(path, fence('sh', 'true', 'terraform apply'));
   const adapted = run([path]);
   expect(adapted.stderr).toContain('1 command is manual, and won’t be tested.');
   writeFileSync(path, adapted.stdout);
   const args = ['labs/host/node/node.ts', '--test', path];
   const { status, stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
-  expect(stdout).toMatch(/0 of 1 command passed, and 1 is manual.*\n  The procedure wasn’t tested/);
+  expect(stdout).toMatch(
+    /1 of 2 commands passed, and 1 is manual.*\n  The procedure wasn’t tested/,
+  );
   expect(stdout).toContain(`\nNo errors, but not shown to work: ${path}\n1 passed, 0 failed\n`);
   expect(status).toBe(0);
 }, 60_000);
@@ -45,6 +55,17 @@ test('explains a redirection to the file itself', () => {
   expect([status, readFileSync(path, 'utf8')]).toEqual([1, '']);
 }, 60_000);
 
-test('takes only one file', () => {
-  expect(run([path, path])).toMatchObject({ status: 2, stdout: '' });
+test('writes a new file that is as private as the original, and never overwrites one', () => {
+  const [original, target] = [join(folder, 'private.md'), join(folder, 'new.md')];
+  writeFileSync(original, fence('sh', 'PGPASSWORD=hunter2 psql'), { mode: 0o600 });
+  const { status, stderr, stdout } = run([original, target]);
+  expect([status, stdout, statSync(target).mode]).toEqual([0, '', statSync(original).mode]);
+  expect(readFileSync(target, 'utf8')).toContain('match: PGPASSWORD=\n');
+  expect(stderr).toContain('manual: `PGPASSWORD=…`');
+  expect(run([path, path])).toMatchObject({ status: 1, stderr: expect.stringContaining('exists') });
+  expect(readFileSync(path, 'utf8')).toBe(`\ufeff${body}`);
+}, 120_000);
+
+test('takes only one runbook', () => {
+  expect(run([path, path, path])).toMatchObject({ status: 2, stdout: '' });
 }, 60_000);

@@ -18,6 +18,28 @@ test.each([
   expect([lab.manualSteps, commandsOf(lab)]).toMatchObject([[{ text }], ['date']]);
 });
 
+test.each([
+  'PGPASSWORD=hunter2 psql -h db',
+  'mysql -u root -phunter2 shop',
+  'psql postgres://shop:hunter2@db/shop',
+  'curl -H "Authorization: Bearer hunter2" https://example.com',
+  'curl -u admin:hunter2 https://example.com',
+  'consul members --token hunter2',
+  'vault login --password hunter2',
+])('the frontmatter gets no copy of the credential in %j', (command) => {
+  const body = sh(command, 'date');
+  const { text } = adaptRunbook(body);
+  expect(text.replace(body, '')).not.toContain('hunter2');
+  // The rule still applies once the author has removed the credential.
+  expect(read(text.replace('hunter2', 'removed')).manualSteps).toHaveLength(1);
+});
+
+test('commands that differ only after a credential keep their own rules', () => {
+  const lab = adapt(sh('TOKEN=hunter2 date', 'TOKEN=hunter2 terraform apply'));
+  expect(lab.manualSteps).toMatchObject([{ text: 'TOKEN=hunter2 terraform apply' }]);
+  expect(commandsOf(lab)).toEqual(['TOKEN=hunter2 date']);
+});
+
 describe('a command', () => {
   test.each([
     ['See the output of each:', 'kubectl get nodes\nNAME  STATUS', 'kubectl cordon worker-1'],
