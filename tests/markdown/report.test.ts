@@ -108,9 +108,12 @@ test('a step in inline code is a note', async () => {
   );
 });
 
-test('a file with only manual steps passes with a warning', async () => {
+test('a file with only manual steps fails, since nothing was tested', async () => {
   const settings = frontmatter('quorate: { commands: [{ match: top, manual: No top. }] }');
-  await expectReport([settings, fence('sh', 'top')], [/note/, /warning: .*nothing to/, /^Passed/]);
+  await expectReport(
+    [settings, fence('sh', 'top')],
+    [/note/, /^1: There is nothing to/, /^Failed/],
+  );
 });
 
 test.each(['su', 'sudo su', 'sudo su -', 'sudo -i', 'sudo -s'])(

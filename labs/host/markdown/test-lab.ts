@@ -42,12 +42,11 @@ export async function testLab(
   for (const note of listNotes(file)) report.note(note);
   const total = countCommands([...steps.flatMap((step) => step.blocks), ...closingBlocks]);
   if (steps.length === 0 && total === 0 && setup.length === 0) {
-    const message = 'There is nothing to test.';
-    if (file.manualSteps.length > 0) {
-      report.warn({ line: 1, message: `${message} Every command is a manual step.` });
-    } else {
-      report.fail(new LabFileError(1, `${message} Put the commands in a \`\`\`sh block.`));
-    }
+    const why =
+      file.manualSteps.length > 0
+        ? 'Every command is a manual step.'
+        : 'Put the commands in a ```sh block.';
+    report.fail(new LabFileError(1, `There is nothing to test. ${why}`));
     return report.summarize(total);
   }
   const run = await startRun(file, report, openSession);
