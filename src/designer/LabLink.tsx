@@ -4,7 +4,7 @@ import { URL_LENGTH_MAX } from '../../labs/host/protocol/compressed-text.ts';
 import type { LabSource } from '../../labs/host/protocol/lab-file.ts';
 import { linkToLab } from '../document/markdown/lab-urls.ts';
 
-/** Opens in a new tab, because leaving the page would lose the results. */
+/** Opens in a new tab, because leaving the page would end a run. */
 export default function LabLink({ file, label }: { file: LabSource; label: string }) {
   const encoded = useSignal({ text: '', href: '' });
   useEffect(() => {

@@ -15,6 +15,7 @@ import {
 import type { FailureReply } from '../../labs/host/protocol/drill.ts';
 import { runInPool } from './drill-pool.ts';
 import { ManifestsState } from './manifests/manifests-state.ts';
+import { readReplies, storeReplies, type Replies } from './stored-replies.ts';
 
 export type Slot = keyof DesignQuery;
 
@@ -38,6 +39,8 @@ export class DesignerState {
   readonly isRunning = signal(false);
   /** Why the last run ended early, or why its results are gone. */
   readonly notice = signal('');
+  /** True if the browser refused to keep the results for a reload. */
+  readonly isUnsaved = signal(false);
   readonly manifests = new ManifestsState(() => this.#discardResults());
   readonly sides = computed((): Side[] => {
     const { design, compared } = this.query.value;
@@ -45,7 +48,7 @@ export class DesignerState {
     return compared ? [first, this.#sideOf('compared', compared)] : [first];
   });
 
-  readonly #replies = signal<ReadonlyMap<string, FailureReply>>(new Map());
+  readonly #replies = signal(readReplies(this.manifests.workloads.value));
   #cancel: (() => void) | undefined;
 
   /** The page's absolute URL, with the designs spelled out. */
@@ -92,7 +95,7 @@ export class DesignerState {
     });
     this.#cancel = runInPool([...requests.values()], {
       onReply: ({ design, failure }, reply) => {
-        this.#replies.value = new Map(this.#replies.value).set(keyOf(design, failure), reply);
+        this.#setReplies(new Map(this.#replies.value).set(keyOf(design, failure), reply));
       },
       onEnd: (error) => this.stop(error === undefined ? '' : `The run failed. ${error}`),
     });
@@ -118,7 +121,18 @@ export class DesignerState {
 
   #discardResults(): void {
     this.stop(this.#hasRun() ? 'The manifests changed.' : '');
-    this.#replies.value = new Map();
+    this.#setReplies(new Map());
+  }
+
+  #setReplies(replies: Replies): void {
+    batch(() => {
+      this.#replies.value = replies;
+      // Storing only the designs on the page bounds the size.
+      const shown = this.sides.value.flatMap(({ drill: { design, results } }) =>
+        results.map((result) => [keyOf(design, result.failure), { result }] as const),
+      );
+      this.isUnsaved.value = !storeReplies(new Map(shown), this.manifests.workloads.value);
+    });
   }
 
   #hasRun(): boolean {

@@ -76,6 +76,8 @@ test('failures are run, cancelled, compared, exported and opened as a lab', asyn
   await button(page, 'Run all failures').click();
   // Each failure is simulated with the workloads, which takes a while on busy cores.
   await expect(status(page)).toHaveText('All 4 failures simulated.', { timeout: 60_000 });
+  await page.reload();
+  await expect(status(page)).toHaveText('All 4 failures simulated.');
   await expect(row(page, 'Drain each worker')).toContainText('1 drain blocked');
   const survival = page.getByRole('table', { name: 'What each workload survives' });
   await expect(survival.getByRole('row', { name: /checkout/ })).toContainText('No');

@@ -2,6 +2,8 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { count } from '../../../labs/designer/phrases.ts';
 import type { DesignerState } from '../designer-state.ts';
 
+const UNSAVED = ' Browser storage is full or blocked, so a reload will discard the results.';
+
 export default function RunBar({ state }: { state: DesignerState }) {
   const sides = state.sides.value;
   const isRunning = state.isRunning.value;
@@ -41,6 +43,7 @@ export default function RunBar({ state }: { state: DesignerState }) {
       )}
       <p role="status">
         {isRunning ? 'Running…' : describeProgress(done, total, state.notice.value)}
+        {!isRunning && done > 0 && state.isUnsaved.value && UNSAVED}
       </p>
       {isRunning && (
         <>

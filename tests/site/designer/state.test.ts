@@ -3,9 +3,11 @@ import { resize } from '../../../labs/designer/design.ts';
 import { formatDesignQuery, STARTING_DESIGN } from '../../../labs/designer/url.ts';
 import type { FailureReply, FailureRequest } from '../../../labs/host/protocol/drill.ts';
 import { DesignerState } from '../../../src/designer/designer-state.ts';
+import { storeWorkloads } from '../../../src/designer/manifests/stored-workloads.ts';
 import { makeDrill, manifests } from '../../designer/fake-drill.ts';
 import { Storage } from '../lab/timeline/storage.ts';
 
+const RESULTS_KEY = 'quorate:designer-results:1';
 const larger = resize(STARTING_DESIGN, { controlPlanes: 5 });
 const workers = new Set<FakeWorker>();
 const history = { pushState: vi.fn(), replaceState: vi.fn() };
@@ -58,6 +60,7 @@ beforeEach(() => {
   workers.clear();
   vi.stubGlobal('Worker', FakeWorker);
   vi.stubGlobal('localStorage', new Storage());
+  vi.stubGlobal('sessionStorage', new Storage());
   vi.stubGlobal('history', history);
   visit('');
 });
@@ -126,6 +129,46 @@ test('the manifests are simulated, and changing them discards the results', () =
   state.manifests.remove();
   expect(state.sides.value[0]?.replies.size).toBe(0);
   expect(state.notice.value).toBe('The manifests changed.');
+});
+
+test('a reload keeps the results, and the rest of an unfinished run can follow', () => {
+  storeWorkloads(manifests);
+  const first = new DesignerState();
+  first.run();
+  answer(2);
+  first.stop('');
+  const second = new DesignerState();
+  expect(second.sides.value[0]?.drill.results).toHaveLength(2);
+  second.run();
+  expect(answer()).toHaveLength(second.sides.value[0]!.failures.length - 2);
+  expect(new DesignerState().sides.value).toEqual(second.sides.value);
+});
+
+test('stored results are shown only with the manifests and the simulator that made them', () => {
+  const countResults = (): number => new DesignerState().sides.value[0]!.replies.size;
+  finishedState();
+  const stored = sessionStorage.getItem(RESULTS_KEY)!;
+  expect(countResults()).toBeGreaterThan(0);
+  // Another tab has added manifests.
+  storeWorkloads(manifests);
+  expect(countResults()).toBe(0);
+  storeWorkloads(undefined);
+  for (const text of [stored.replace('drill-worker', 'older-worker'), '{', 'null']) {
+    sessionStorage.setItem(RESULTS_KEY, text);
+    expect(countResults()).toBe(0);
+  }
+});
+
+test('removing the manifests removes their stored results', () => {
+  storeWorkloads(manifests);
+  finishedState().manifests.remove();
+  expect(sessionStorage.getItem(RESULTS_KEY)).toBeNull();
+});
+
+test('results that can’t be stored stay on the page, which says so', () => {
+  vi.stubGlobal('sessionStorage', Object.assign(new Storage(), { room: 0 }));
+  const state = finishedState();
+  expect([state.sides.value[0]?.isComplete, state.isUnsaved.value]).toEqual([true, true]);
 });
 
 test('the URL follows the design, and only discarding one adds to the history', () => {
