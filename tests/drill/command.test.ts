@@ -2,7 +2,8 @@
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterAll, expect, test, vi } from 'vitest';
+import process from 'node:process';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { DEFAULT_DESIGN, moveHost, spread, type Design } from '../../labs/designer/design.ts';
 import { formatReport } from '../../labs/designer/report/index.ts';
 import type { Drill } from '../../labs/designer/results.ts';
@@ -82,6 +83,19 @@ test('a folder is read with its subfolders, but not its hidden or other files', 
   });
   await expect(read(dirname(write('text/a.txt', '')))).rejects.toThrow('has no .yaml');
   await expect(read('missing.yaml')).rejects.toThrow(/^missing\.yaml: There is no such file\.$/);
+});
+
+test('--fail-on refuses to pass without workloads, unless it’s told to', async () => {
+  const service = write('service.yaml', 'apiVersion: v1\nkind: Service\nmetadata: {name: a}');
+  await expect(read(service, '--fail-on=host')).rejects.toThrow('no workloads');
+  expect(await read(service)).toMatchObject({ names: [] });
+  vi.spyOn(process, 'stdin', 'get').mockReturnValue({ isTTY: true } as typeof process.stdin);
+  onTestFinished(() => void vi.restoreAllMocks());
+  await expect(read('--fail-on=host')).rejects.toThrow('needs manifests');
+  expect([await read(), await read('--fail-on=host', '--no-manifests')]).toEqual([
+    undefined,
+    undefined,
+  ]);
 });
 
 const down = { verdict: 'down', seconds: 0 } as const;

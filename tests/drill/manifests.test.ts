@@ -223,8 +223,7 @@ test('the pod budget is shared, and an invalid budget isn’t dropped silently',
 test.each([
   [join(WEB, WEB), `last definition was used: ${web} (app.yaml:1 and app.yaml:18).`],
   [join('Pulled: example.com/chart', WEB), 'were skipped: app.yaml:1.'],
-  [WEB.replace('replicas', 'replica'), `ignored: spec.replica in ${web}.`],
-  [withPod('volumes: [{name: a, hostPath: {path: /a}}]'), 'mount a `hostPath`'],
+  [withPod('securityContext: {new: 1}'), `securityContext.new in ${web}.`],
   [
     join(WEB, object('admissionregistration.k8s.io/v1', 'MutatingAdmissionPolicy', 'a')),
     'weren’t applied: a.',
@@ -234,9 +233,8 @@ test.each([
   [join(WEB, object('monitoring.coreos.com/v1', 'ServiceMonitor', 'a')), 'out: ServiceMonitor.'],
   [
     join(WEB, object('admissionregistration.k8s.io/v1', 'ValidatingWebhookConfiguration', 'a')),
-    'calls no admission webhooks',
+    'weren’t applied: a.',
   ],
-  [WEB.replace('{app: web}', '{app: web, sidecar.istio.io/inject: "true"}'), 'injected sidecar'],
 ])('case %# gets a warning', (text, warning) => {
   const { names, unjudged, warnings } = read(text);
   expect(warnings).toEqual([expect.stringContaining(warning)]);

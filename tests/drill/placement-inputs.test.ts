@@ -180,7 +180,7 @@ test('a StorageClass keeps its zones', () => {
     { spec: using('local-ssd') },
   ]);
   expect(gapsOf([stateful, ssd])).toEqual([]);
-  expect(read([stateful]).warnings).toEqual([expect.stringContaining('in every zone: ssd.')]);
+  expect(reasonFor([stateful])).toContain('`ssd` isn’t in the manifests');
 });
 
 test('a shared claim of an undefined class isn’t judged', () => {
@@ -254,13 +254,13 @@ test('allowing one object doesn’t hide another’s effect', () => {
 });
 
 test.for(['istio.io/rev', 'istio-injection', 'kuma.io/sidecar-injection', 'dapr.io/enabled'])(
-  'the label %s gets a sidecar warning',
+  'the label %s asks for a sidecar, which isn’t judged',
   (key) => {
     const labels = { app: 'web', [key]: 'stable' };
     const labeled = app({}, { template: { metadata: { labels }, spec: { containers } } });
     const namespace = object('v1', 'Namespace', 'default', {}, { labels });
     for (const objects of [[labeled], [app(), namespace]]) {
-      expect(read(objects).warnings).toEqual([expect.stringContaining('injected sidecar')]);
+      expect(reasonFor(objects)).toContain('injected sidecar');
     }
   },
 );

@@ -13,7 +13,7 @@ const running = (label: string): object =>
     'v1',
     'Pod',
     'a',
-    { spec: { containers, nodeName: 'n1' } },
+    { spec: { containers, nodeName: 'n1' }, status: { phase: 'Running' } },
     {
       labels: { app: label },
       ownerReferences: [{ kind: 'StatefulSet', name: 'web', controller: true }],
@@ -216,8 +216,8 @@ test.for<[string, object[], Design?]>([
   ['another workload’s pod', [app(), running('other')]],
   ['an ordinary StorageClass', [stateful(disk), storageClass({})]],
   ['a StorageClass that it doesn’t use', [stateful({}), storageClass(oneZone)]],
-  ['a volume of another class', [stateful(disk), volume({ nodeAffinity })]],
-  ['a volume that any node can mount', [stateful(disk), bound, volume({})]],
+  ['a volume of another class', [stateful(disk), storageClass({}), volume({ nodeAffinity })]],
+  ['a volume that any node can mount', [stateful(disk), storageClass({}), bound, volume({})]],
   ['a RuntimeClass with only a handler', runtime()],
   [
     'immediate binding over NFS',
@@ -234,7 +234,7 @@ test.for<[string, object[], Design?]>([
     'another namespace’s own budget',
     [app(), strayBudget, { ...app(), metadata: { name: 'web', namespace: 'shop' } }],
   ],
-  ['an attach limit that it can’t exceed', [stateful(disk), attachLimit(2)]],
+  ['an attach limit that it can’t exceed', [stateful(disk), storageClass({}), attachLimit(2)]],
   ['another driver’s attach limit', [stateful(disk), storageClass({}), attachLimit(1, 'other')]],
   ['an ephemeral volume', [mounting({ ephemeral: { volumeClaimTemplate: { spec: disk } } })]],
   ['a rule against Fargate', [demand(term('eks.amazonaws.com/compute-type', 'NotIn', 'fargate'))]],
@@ -265,7 +265,7 @@ test('every workload’s volumes count toward an attach limit', () => {
     { name: 'a', persistentVolumeClaim: { claimName: 'a' } },
     { name: 'b', ephemeral: { volumeClaimTemplate: { spec: disk } } },
   ];
-  const both = [stateful(disk), app({ volumes }, {}, 'other')];
+  const both = [stateful(disk), app({ volumes }, {}, 'other'), storageClass({})];
   expect([4, 5].map((count) => gapsOf([...both, attachLimit(count)]).length)).toEqual([2, 0]);
 });
 

@@ -235,8 +235,8 @@ export function assumptionsOf(drill: Drill): string[] {
       needsStorage,
       'A `ReadWriteOnce` volume is tied to its node, though a cloud disk can move within its ' +
         'zone. For a workload that was judged, a file share or `ReadWriteMany` volume is assumed ' +
-        'to stay available from every node. A StorageClass that isn’t in the manifests ' +
-        'uses `WaitForFirstConsumer` in every zone.',
+        'to stay available from every node. Unless the manifests define it, the default ' +
+        'StorageClass uses `WaitForFirstConsumer` in every zone.',
     ],
     [
       hasPods,

@@ -13,19 +13,26 @@ import { InputError, isAllowed, type Options } from './options.ts';
 type File = ManifestsRequest['files'][number];
 
 const STDIN = 'standard input';
+const ONLY_CLUSTER = 'To test only the cluster, pass --no-manifests and no files.';
 /** Some CI systems give every command a pipe that stays open and empty. */
 const PIPE_WAIT_MS = 5_000;
 
 /** Returns undefined if there are no manifests, so that only the cluster is tested. */
 export async function readWorkloads(
-  { allowed, failOn, hasNoManifests, paths }: Options,
+  options: Options,
   warn: (message: string) => void,
 ): Promise<Workloads | undefined> {
-  if (paths.length > 0) return reduce(await readPaths(paths), allowed);
+  const { failOn, hasNoManifests, paths } = options;
+  if (paths.length > 0) return reduce(await readPaths(paths), options);
+  if (hasNoManifests) return undefined;
   // A terminal and /dev/null are both character devices.
-  if (hasNoManifests || process.stdin.isTTY || fstatSync(0).isCharacterDevice()) return undefined;
+  if (process.stdin.isTTY || fstatSync(0).isCharacterDevice()) {
+    if (failOn === undefined) return undefined;
+    // A script's list of files may have expanded to nothing.
+    throw new InputError(`--fail-on needs manifests. ${ONLY_CLUSTER}`);
+  }
   const bytes = await readStream(process.stdin, MANIFEST_BYTES_MAX, PIPE_WAIT_MS);
-  if (bytes.length > 0) return reduce([{ name: STDIN, bytes }], allowed);
+  if (bytes.length > 0) return reduce([{ name: STDIN, bytes }], options);
   const problem = `No manifests arrived on ${STDIN}`;
   const advice = 'Pass - to wait for them, or --no-manifests to test only the cluster.';
   // The command before the pipe may be slow or have failed, and neither may pass a check.
@@ -34,9 +41,13 @@ export async function readWorkloads(
   return undefined;
 }
 
-function reduce(files: readonly File[], allowed: Options['allowed']): Workloads {
+function reduce(files: readonly File[], { allowed, failOn }: Options): Workloads {
   const reply = readManifests({ files }, (what) => isAllowed(what, allowed));
   if ('error' in reply) throw new InputError(reply.error);
+  const { names, unjudged } = reply.workloads;
+  if (failOn !== undefined && names.length + unjudged.length === 0) {
+    throw new InputError(`The manifests have no workloads for --fail-on to test. ${ONLY_CLUSTER}`);
+  }
   return reply.workloads;
 }
 

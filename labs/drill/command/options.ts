@@ -50,7 +50,7 @@ the API and your workloads. MANIFESTS are YAML or JSON files, folders, or - for 
                           maintenance. Anything that wasn't judged also fails.
   --accept LIST           Known findings that don't fail, such as host:Deployment/shop/admin. A
                           failing drill prints these ids.
-  --allow-unjudged LIST   What may go unjudged, such as Job,CronJob,Prometheus/monitoring/k8s
+  --allow-unjudged LIST   What may go unjudged, such as Job,Prometheus/monitoring/k8s,hostPath
   --no-manifests          Test only the cluster, and don't read standard input
 
 The exit code is 2 for invalid arguments or input, and 3 if a failure couldn't be simulated.

@@ -125,10 +125,10 @@ export function targetOf(reference: Json | undefined, { namespace }: WorkloadNam
   };
 }
 
-function fieldsOf(value: Json | undefined): JsonFields {
+export function fieldsOf(value: Json | undefined): JsonFields {
   return isFields(value) ? value : {};
 }
 
-function listOf(value: Json | undefined): JsonFields[] {
+export function listOf(value: Json | undefined): JsonFields[] {
   return Array.isArray(value) ? value.map(fieldsOf) : [];
 }

@@ -123,7 +123,9 @@ function parse(text: string, start: Place): readonly Json[] {
   const place = { ...start, line: start.line + Number(line) - (isFromZero ? 0 : 1) };
   const isTab = /^ *\t/.test(text.split('\n')[place.line - start.line] ?? '');
   const advice = isTab ? ' Indent with spaces, not tabs.' : '';
-  throw new ManifestError(place, `This isn’t valid YAML: ${printable(problem)}.${advice}`);
+  // An unquoted password that starts with `*` reads as an anchor, which the parser quotes.
+  const unquoted = problem.replace(/(?<=anchor )'.*' /s, '');
+  throw new ManifestError(place, `This isn’t valid YAML: ${printable(unquoted)}.${advice}`);
 }
 
 /** The parser limits the size of a document, so a long List is parsed one item at a time. */

@@ -20,6 +20,8 @@ import { selects } from './pod-rules.ts';
 export const ALREADY_PLACED =
   'Its pods are already on nodes, so the drill checks that placement, but not its recovery.';
 
+const NO_STATUS =
+  'Some of these pods have no `status`, and were counted as ready. Keep `status` in the dump.';
 const ZONE_LABELS = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone'];
 
 /** By the result of `formatWorkload`. */
@@ -95,10 +97,8 @@ function describe(entries: readonly Entry[], inventory: Inventory): RunningWorkl
   const root = findRoot(entries[0]!.object, inventory);
   const active = entries.filter((entry) => !isOver(entry));
   if (active.some(({ status }) => !status?.['phase'])) {
-    inventory.warn(
-      'These have pods without a status, which counted as ready',
-      formatWorkload(root),
-    );
+    // It has its own name, because allowing a dump's workload waives only its recovery.
+    inventory.skip({ ...root, kind: 'podStatus' }, NO_STATUS);
   }
   const ready = active.flatMap((entry) => {
     const { metadata, spec } = entry.object as Pod;

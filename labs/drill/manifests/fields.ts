@@ -11,14 +11,21 @@ const ALLOWED = new Map(
   ]),
 );
 /** Paths in a pod's spec where a misspelled or newer field is likely to be about placement. */
-const PLACEMENT = /^(?:(?:volumes\[\d+\]\.)?[^.]+$|affinity\.|topologySpread|tolerations\[)/;
+const PLACEMENT =
+  /^(?:(?:(?:volumes|\w*ontainers)\[\d+\]\.)?(?:resources\.)?[^.]+$|affinity\.|topologySpread|tolerations\[)/;
+/** The same for the rest of a workload or a claim. */
+const OWN_SPEC = /^spec\.(?:volumeClaimTemplates\[\d+\]\.spec\.)?[^.]+$/;
+/** Charts share one template between kinds, and the API server ignores another kind's fields. */
+const OTHER_KINDS = /^spec\.(?:replicas|serviceName|strategy|updateStrategy)$/;
 
 /** Returns the reason why one of the object's fields leaves a workload unjudged, if any. */
 export function explainFields({ object, unknown }: Entry): string | undefined {
   const { kind, metadata, spec } = object;
   const prefix = kind === 'Pod' ? 'spec.' : 'spec.template.spec.';
   const stray = unknown.find(
-    (path) => path.startsWith(prefix) && PLACEMENT.test(path.slice(prefix.length)),
+    (path) =>
+      (OWN_SPEC.test(path) && !OTHER_KINDS.test(path)) ||
+      (path.startsWith(prefix) && PLACEMENT.test(path.slice(prefix.length))),
   );
   if (stray !== undefined) {
     return (

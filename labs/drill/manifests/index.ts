@@ -7,9 +7,9 @@
  *
  * documents.ts parses the files, and inventory.ts sorts their objects by kind. workload.ts and
  * pod.ts reduce each workload, and this file adds the objects that they depend on.
- * admission.ts and claims.ts rewrite what the lab lacks in terms of what it has. omissions.ts and
- * other-pods.ts find the workloads that lose too much in the reduction to be judged, and dump.ts
- * reads where a running cluster's pods are. README.md lists what happens to each input.
+ * admission.ts and claims.ts rewrite what the lab lacks in terms of what it has. omissions.ts,
+ * doubts.ts and other-pods.ts find the workloads that lose too much in the reduction to be judged,
+ * and dump.ts reads where a running cluster's pods are. README.md lists what happens to each input.
  */
 import {
   isBudgetOf,
@@ -26,6 +26,7 @@ import { readDump } from './dump.ts';
 import { Inventory, nameOf, type IsAllowed } from './inventory.ts';
 import { GENERATED_LABEL } from './pod-rules.ts';
 import { pick } from './pod.ts';
+import { skipApiInterceptors } from './webhooks.ts';
 import { reduceWorkloads, type Workload } from './workload.ts';
 
 export const MANIFEST_BYTES_MAX = 16 * 1_024 * 1_024;
@@ -50,6 +51,7 @@ export function readManifests({ files }: ManifestsRequest, isAllowed?: IsAllowed
 
 function reduce(inventory: Inventory): Workloads {
   const running = readDump(inventory);
+  skipApiInterceptors(inventory);
   const workloads = reduceWorkloads(inventory, running);
   const namespaces = new Set(workloads.map(({ object }) => nameOf(object).namespace));
   const policies = ['LimitRange', 'ResourceQuota', 'PodDisruptionBudget']

@@ -31,6 +31,7 @@ import {
 } from './documents.ts';
 import type { Pods } from './pod-rules.ts';
 import { podlessKinds } from './podless-kind-table.ts';
+import { readInterceptors, type Interceptor } from './webhooks.ts';
 
 /** An object of a built-in kind, whose fields have the right types. */
 export interface Entry {
@@ -38,16 +39,22 @@ export interface Entry {
   readonly place: Place;
   /** The paths of the fields that its kind doesn't have. */
   readonly unknown: readonly string[];
+  /** Where a different definition was, which this one replaces. */
+  readonly replaced: Place | undefined;
   /** Unchecked, so that a newer cluster's status can't make the object invalid. */
   readonly status: JsonFields | undefined;
 }
 
 export const WORKLOAD_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'Pod'];
+/** These are simulated, and decide where the workloads run or when they're evicted. */
+const SETTING_KINDS = [
+  ...['PriorityClass', 'HorizontalPodAutoscaler', 'StorageClass', 'RuntimeClass'],
+  ...['LimitRange', 'ResourceQuota', 'PodDisruptionBudget', 'PersistentVolumeClaim'],
+];
 const USED_KINDS = [
   ...WORKLOAD_KINDS,
-  ...['Namespace', 'PriorityClass', 'HorizontalPodAutoscaler'],
-  ...['LimitRange', 'ResourceQuota', 'PodDisruptionBudget', 'PersistentVolumeClaim'],
-  ...['StorageClass', 'RuntimeClass'],
+  ...SETTING_KINDS,
+  'Namespace',
   // These aren't simulated, but decide whether a workload can be judged.
   ...['Node', 'PersistentVolume', 'CSINode', 'CSIStorageCapacity'],
 ];
@@ -74,6 +81,7 @@ export type IsAllowed = (what: string) => boolean;
 
 export class Inventory {
   readonly controls: Control[] = [];
+  readonly interceptors: Interceptor[] = [];
   /** Long-running pods that a real cluster would have, but the drill doesn't run. */
   readonly absent: Pods[] = [];
   /** Workloads that are scaled to zero, which a rule may select to no effect. */
@@ -109,7 +117,10 @@ export class Inventory {
     return this.#entries.get(formatName({ kind, namespace, name }));
   }
 
-  /** @param message a sentence without its full stop, which the subjects follow */
+  /**
+   * Only for what can't turn a failure into a pass. Anything else needs `skip`.
+   * @param message a sentence without its full stop, which the subjects follow
+   */
   warn(message: string, subject: string): void {
     const subjects = this.#warnings.get(message) ?? new Set();
     this.#warnings.set(message, subjects.add(printable(subject)));
@@ -125,6 +136,11 @@ export class Inventory {
   /** True if the command would fail `--fail-on` for leaving this object unjudged. */
   needsVerdict(name: WorkloadName): boolean {
     return this.#isAllowed?.(printable(formatName(name))) === false;
+  }
+
+  /** True if `--allow-unjudged` names this object. */
+  isWaived(name: WorkloadName): boolean {
+    return this.#isAllowed?.(printable(formatName(name))) === true;
   }
 
   /** True if the command may leave `cause` unjudged, but not the workload that it affects. */
@@ -150,8 +166,11 @@ export class Inventory {
   }
 
   notes(): Pick<Workloads, 'unjudged' | 'warnings'> {
+    // `--allow-unjudged` can match an object by name only if it's listed by name.
+    const isNamed = (kind: string, names: ReadonlySet<string>): boolean =>
+      this.#isAllowed?.(kind) === false && [...names].some(this.#isAllowed);
     const unjudged = [...this.#unjudged.values()].flatMap(({ kind, names, why }) =>
-      names.size > LISTED_MAX && !WORKLOAD_KINDS.includes(kind)
+      names.size > LISTED_MAX && !WORKLOAD_KINDS.includes(kind) && !isNamed(kind, names)
         ? [{ what: `${kind} (${names.size} objects)`, why }]
         : [...names].map((what) => ({ what, why })),
     );
@@ -179,12 +198,9 @@ export class Inventory {
     if (!isBuiltIn || NOT_SIMULATED.has(kind)) this.#addTemplate(name, fields);
     if (!isBuiltIn) return this.skip(name, CUSTOM);
     if (NOT_SIMULATED.has(kind)) return this.skip(name, NOT_SIMULATED.get(kind)!);
-    if (kind.endsWith('AdmissionPolicy')) {
-      return this.warn('These admission policies weren’t applied', name.name);
-    }
-    if (kind.endsWith('WebhookConfiguration')) {
-      const risk = 'one that is down can block API writes, including new pods';
-      return this.warn(`The drill calls no admission webhooks, but ${risk}`, name.name);
+    if (/(?:AdmissionPolicy|WebhookConfiguration)$/.test(kind)) {
+      this.interceptors.push(...readInterceptors(name, fields));
+      return this.warn('These admission webhooks and policies weren’t applied', name.name);
     }
     const known = listedKinds.find((one) => one.kind === kind);
     if (known === undefined) {
@@ -224,22 +240,28 @@ export class Inventory {
       return this.#refuse(name, place, decoded, isFields(spec) ? spec['replicas'] : undefined);
     }
     const what = formatName(name);
-    for (const field of name.kind === 'HorizontalPodAutoscaler' ? [] : decoded.unknown) {
-      this.warn('These unknown fields were ignored', `${field} in ${what}`);
-    }
+    const { kind, ...identity } = name;
+    const object = { ...decoded.value, kind, metadata: { ...decoded.value.metadata, ...identity } };
     const earlier = this.#entries.get(what);
-    if (earlier && name.kind !== 'Namespace') {
+    if (earlier && kind !== 'Namespace') {
       const places = [earlier.place, place].map(formatPlace).join(' and ');
       this.warn('These are defined twice, and the last definition was used', `${what} (${places})`);
     }
-    const { kind, ...identity } = name;
-    const metadata = { ...decoded.value.metadata, ...identity };
-    this.#entries.set(what, {
-      object: { ...decoded.value, kind, metadata },
+    const isChanged = earlier && formatSettings(earlier.object) !== formatSettings(object);
+    const entry: Entry = {
+      object,
       place,
-      unknown: decoded.unknown,
+      // Every version of an autoscaler is read as the current one, whose fields differ.
+      unknown: kind === 'HorizontalPodAutoscaler' ? [] : decoded.unknown.map(hideValue),
+      replaced: isChanged ? earlier.place : earlier?.replaced,
       status: isFields(status) ? status : undefined,
-    });
+    };
+    this.#entries.set(what, entry);
+    for (const field of entry.unknown) {
+      this.warn('These unknown fields were ignored', `${field} in ${what}`);
+    }
+    const doubt = SETTING_KINDS.includes(kind) ? explainSetting(entry) : undefined;
+    if (doubt !== undefined && !this.isSkipped(name)) this.skip(name, doubt);
   }
 
   /** @param value what the error is about, which may be a template's placeholder */
@@ -268,6 +290,25 @@ export function podsOf(
     labels: metadata?.labels ?? {},
     pod: spec,
   };
+}
+
+function formatSettings({ metadata: _metadata, ...settings }: KubeObject): string {
+  return JSON.stringify(settings);
+}
+
+/** In YAML's flow style, whatever follows a comma in an unquoted password becomes a field's name. */
+function hideValue(path: string): string {
+  return path.replace(/(\.(?:env|httpHeaders)\[\d+\]\.).*/s, '$1…');
+}
+
+function explainSetting({ place, replaced, unknown }: Entry): string | undefined {
+  if (replaced) {
+    const places = [replaced, place].map(formatPlace).join(' and ');
+    return `It has different definitions at ${places}, and only the last was tested.`;
+  }
+  const field = unknown.find((path) => !path.startsWith('metadata.'));
+  if (field === undefined) return undefined;
+  return `The drill doesn’t know its field \`${printable(field)}\`. Check the spelling and indentation.`;
 }
 
 /** Leaves out the namespace if there is none. */

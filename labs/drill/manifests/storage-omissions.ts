@@ -81,6 +81,28 @@ export function explainStorage(
   );
 }
 
+export function listClaims(
+  whole: KubeObject,
+  pod: PodSpec,
+  replicas: number,
+  inventory: Inventory,
+): Claim[] {
+  const volumes = (pod.volumes ?? []) as Volume[];
+  return listUses(whole, volumes, replicas, inventory).map(({ claim }) => claim);
+}
+
+/** One volume is simulated on one node, which is the worst that its class could do. */
+export function listUndefinedClasses(claims: readonly Claim[], inventory: Inventory): string[] {
+  if (claims.length < 2) return [];
+  const unbound = claims.filter((claim) => !claim.spec?.volumeName);
+  const names = unbound.filter((claim) => isUndefined(claim, inventory)).map(namedClassOf);
+  return [...new Set(names.flatMap((name) => name || []))];
+}
+
+function isUndefined(claim: Claim, inventory: Inventory): boolean {
+  return classesOf(claim, inventory).length + volumesOf(claim, inventory).length === 0;
+}
+
 function explainServers(
   volumes: readonly Volume[],
   claims: readonly Claim[],
@@ -151,7 +173,7 @@ function explainBinding(use: Use, isOnlyClaim: boolean, inventory: Inventory): s
   if (metadata.annotations?.[SELECTED_NODE] || (named === '' && candidates.length === 0)) {
     return `Its claim needs a volume or node that isn’t in the manifests. ${USE_DUMP}`;
   }
-  if (named && classes.length + candidates.length === 0) {
+  if (named && isUndefined(use.claim, inventory)) {
     if (BUILT_IN_SHARE.test(named)) {
       return (
         `Its StorageClass \`${named}\` may keep each file share in one zone. Add the output of ` +
@@ -164,8 +186,6 @@ function explainBinding(use: Use, isOnlyClaim: boolean, inventory: Inventory): s
         'may fail with a node. Add the output of `kubectl get storageclass -o yaml`.'
       );
     }
-    const assumption = 'so they were assumed to use `WaitForFirstConsumer` in every zone';
-    inventory.warn(`These StorageClasses aren’t defined, ${assumption}`, named);
   }
   return [
     ...candidates.map(explainVolume),

@@ -14,12 +14,14 @@ import {
   formatWorkload,
   UNDEFINED_PRIORITY,
   type RunningWorkload,
+  type WorkloadName,
 } from '../../designer/workloads.ts';
 import { admit } from './admission.ts';
 import { listScalers, warnAboutTargets } from './autoscalers.ts';
 import { findClaim, reduceClaim, reduceClass } from './claims.ts';
 import type { Control } from './controls.ts';
 import { ManifestError, printable, USE_KUSTOMIZE } from './documents.ts';
+import { explainDoubts, listDoubts } from './doubts.ts';
 import { ALREADY_PLACED, findRoot, isOver, isStatic } from './dump.ts';
 import {
   nameOf,
@@ -53,8 +55,6 @@ const TOO_MANY = `The simulation runs at most ${PODS_MAX} pods, and this would e
 const DAEMON_SET_PODS = 10;
 /** What the simulated cluster runs in kube-system. Replacing one would break the cluster. */
 const CLUSTER_OWN = /^(?:coredns|kube-proxy|lab-cni|lab-provisioner|(?:etcd|kube-[a-z-]+)-cp-\d+)$/;
-/** The labels and annotations that ask Istio, Linkerd, Vault and the like for a sidecar. */
-const INJECTION = /^istio\.io\/rev$|^dapr\.io\/enabled$|[/-]inject(?:ion)?$/;
 
 export function reduceWorkloads(inventory: Inventory, running: Running): Workload[] {
   const namespaces = listNamespaces(inventory);
@@ -95,9 +95,12 @@ export function reduceWorkloads(inventory: Inventory, running: Running): Workloa
       inventory.warn(`These ran with their autoscaler’s \`${setting}\``, what);
     }
     dropUndefinedPriority(workload, inventory);
-    warnAboutOmissions(entry.object, template, inventory);
-    const omission = isSimulated ? doubt : ALREADY_PLACED;
-    omissions.set(workload, omission ?? findOmission(entry, pod, replicas, isPlaced, inventory));
+    warnAboutHooks(name, pod, inventory);
+    const omission =
+      (isSimulated ? doubt : ALREADY_PLACED) ??
+      findOmission(entry, pod, replicas, isPlaced, inventory) ??
+      explainDoubts(name, listDoubts(entry, template, replicas, inventory), inventory);
+    omissions.set(workload, omission);
     podsLeft -= pods;
   }
   const workloads = [...omissions.keys()];
@@ -252,25 +255,11 @@ function withMatchLabels(selector: MetaSelector, labels: Record<string, string>)
   return { ...selector, matchLabels: { ...pick(labels, ...keys), ...selector.matchLabels } };
 }
 
-function warnAboutOmissions(whole: KubeObject, template: PodTemplate, inventory: Inventory): void {
-  const name = nameOf(whole);
-  const warn = (message: string): void => inventory.warn(message, formatWorkload(name));
-  const namespace = inventory.find('Namespace', '', name.namespace)?.object.metadata;
-  const marks = [namespace, template.metadata].flatMap((metadata) =>
-    Object.entries({ ...metadata?.labels, ...metadata?.annotations }),
+/** A hook can change a time in the report, but no verdict. */
+function warnAboutHooks(name: WorkloadName, pod: PodSpec, inventory: Inventory): void {
+  if (!pod.containers.some(({ lifecycle }) => lifecycle?.preStop)) return;
+  inventory.warn(
+    'These ran without their `preStop` hooks, which lengthen drains and a StatefulSet’s downtime',
+    formatWorkload(name),
   );
-  if (marks.some(([key, value]) => INJECTION.test(key) && !/^(?:false|disabled)$/.test(value))) {
-    warn('These may get an injected sidecar, whose requests weren’t counted');
-  }
-  if (template.spec.containers.some(({ lifecycle }) => lifecycle?.preStop)) {
-    warn(
-      'These ran without their `preStop` hooks, which lengthen drains and a StatefulSet’s downtime',
-    );
-  }
-  if (name.kind !== 'DaemonSet' && template.spec.volumes?.some(({ hostPath }) => hostPath)) {
-    warn('These mount a `hostPath`, whose contents don’t follow a pod to another node');
-  }
-  if (template.spec.readinessGates?.length) {
-    warn('These ran without their readiness gates, so they may take longer to become ready');
-  }
 }
