@@ -10,6 +10,7 @@ import etcdWorker from '../../../labs/host/worker/etcd-worker.ts?worker&url';
 import vipWorker from '../../../labs/host/worker/kubernetes-vip-worker.ts?worker&url';
 import kubernetesWorker from '../../../labs/host/worker/kubernetes-worker.ts?worker&url';
 import { early, takeWorker } from './early-worker.ts';
+import { StallWatch } from './stall-watch.ts';
 import { isSavingData } from '../../ui/device.ts';
 import { findFileUrl } from '../../ui/loading/diagnose.ts';
 import { loading } from '../../ui/loading/report.ts';
@@ -60,21 +61,19 @@ export const workerHost = (profile: ProfileName, first?: OpenRequest): LabHost =
     let hasFailed = false;
     let isClosed = false;
     const unloaded = new Set<string>();
-    let endWait = loading()?.expect('The lab');
-    const stopWaiting = (): void => (endWait = void endWait?.());
+    const stall = new StallWatch();
     const fail = async (crash: Crash): Promise<void> => {
       // A later error would overtake the diagnosis, and be taken for a bug.
       if (hasFailed) return;
       hasFailed = true;
-      stopWaiting();
+      stall.setDownloading(false);
       const isInDoubt = crash.cause !== undefined || !hasReplied;
       const explained = isInDoubt ? await withCause(crash, profile) : crash;
       if (!isClosed) receive(explained);
     };
     const handleReply = (data: LabReply): void => {
       hasReplied = true;
-      if (data.type === 'loading') endWait ??= loading()?.expect('The lab');
-      else stopWaiting();
+      stall.setDownloading(data.type === 'loading');
       if (data.type === 'boot' && data.state === 'ready' && !isSavingData())
         worker.postMessage({ type: 'prefetch' } satisfies PrefetchRequest);
       if (data.type === 'crash') void fail(data);
@@ -103,11 +102,14 @@ export const workerHost = (profile: ProfileName, first?: OpenRequest): LabHost =
     return {
       send(request) {
         if (request.type === 'open') early.quorateFetchLab?.(request.lesson);
+        // A replay with no end yet is Undo's standby, which nobody waits for until it gets one.
+        if (request.type === 'open' || request.type === 'extend-replay')
+          stall.setAwaited(request.replay?.isOpenEnded !== true);
         worker.postMessage(request);
       },
       close() {
         isClosed = true;
-        stopWaiting();
+        stall.setDownloading(false);
         worker.onmessage = worker.onerror = worker.onmessageerror = null;
         worker.terminate();
       },

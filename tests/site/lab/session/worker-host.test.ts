@@ -1,6 +1,7 @@
 import { afterAll, beforeEach, expect, it, vi } from 'vitest';
-import type { LabReply } from '../../../../labs/host/protocol/protocol.ts';
+import type { LabReply, OpenRequest } from '../../../../labs/host/protocol/protocol.ts';
 import { workerHost } from '../../../../src/lab/session/worker-host.ts';
+import { UndoStandby } from '../../../../src/lab/timeline/undo-standby.ts';
 
 const loading = { diagnose: vi.fn(), report: vi.fn(), expect: vi.fn() };
 
@@ -17,8 +18,9 @@ function start() {
     return Object.assign(worker, { postMessage });
   });
   const replies: LabReply[] = [];
-  workerHost('etcd')((reply) => replies.push(reply));
+  const connection = workerHost('etcd')((reply) => replies.push(reply));
   return {
+    connection,
     postMessage,
     reply: (...all: LabReply[]) => all.forEach((data) => worker.onmessage({ data })),
     raise: (message?: string) => worker.onerror({ message, preventDefault: () => undefined }),
@@ -67,6 +69,28 @@ it('watches for a stall for as long as the worker is downloading', () => {
   expect(end).not.toHaveBeenCalled();
   worker.reply({ type: 'boot', state: 'ready' });
   expect(end).toHaveBeenCalledOnce();
+});
+
+it('doesn’t report a slow standby until Undo waits for it', () => {
+  const waits = new Set<object>();
+  loading.expect.mockImplementation(() => {
+    const end = (): boolean => waits.delete(end);
+    waits.add(end);
+    return end;
+  });
+  const worker = start();
+  const host = () => worker.connection;
+  const request = { type: 'open', lesson: 'quorum' } as OpenRequest;
+  const standby = new UndoStandby();
+  standby.follow(host, request);
+  expect(waits.size).toBe(0);
+  worker.reply(hello, { type: 'loading' });
+  standby.follow(host, request);
+  expect(waits.size).toBe(0);
+  standby.take(host, request)!.arrival.catch(() => undefined);
+  expect(waits.size).toBe(1);
+  worker.reply({ type: 'boot', state: 'ready' });
+  expect(waits.size).toBe(0);
 });
 
 it.each([
