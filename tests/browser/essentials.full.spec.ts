@@ -245,14 +245,16 @@ sampled(test)('a phone and an embed show the current task in the lab', async ({ 
     await expect(card).toContainText(task, { timeout: 60_000 });
     await button(page, 'Run').click();
   }
-  await expect(card).toContainText('Swipe the terminal sideways');
+  const lab = new LabPage(page);
+  await expect(lab.screen).toContainText('READINESS GATES');
+  await lab.expectLastLine(/~#$/);
+  expect(await lab.terminalPanel.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
   await button(page, 'Read why').click();
   await expect(shown(page).locator('.q-why')).toBeFocused();
   await expect(picture(page)).toContainText('Your cluster now');
   await expect(shown(page).locator('.q-checklist ol')).toBeHidden();
   await expect(shown(page).locator('.q-why')).toBeVisible();
 
-  const lab = new LabPage(page);
   await page.getByRole('link', { name: 'Open the lab' }).click();
   await run(lab, 'seq 100');
   await lab.show('Diagram');

@@ -173,10 +173,11 @@ test('keeps the prompt visible above the on-screen keyboard', async ({ page }) =
     .toBeLessThanOrEqual(480);
   await expect(lab.screen).toContainText('root@workstation');
 
-  // The first task asks about a column that starts off the screen.
+  // The first task asks about a table that's several times as wide as the screen.
   await lab.terminal('workstation').focus();
   await page.keyboard.type('etcdctl endpoint status --cluster -w table\r');
-  await expect.poll(() => lab.terminalPanel.evaluate(showsText, 'IS LEADER')).toBe(true);
+  await expect.poll(() => lab.terminalPanel.evaluate(showsText, 'IS LEADER: true')).toBe(true);
+  expect(await lab.terminalPanel.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
   await page.keyboard.type('x');
   await expect.poll(() => lab.terminalPanel.evaluate((panel) => panel.scrollLeft)).toBe(0);
 });

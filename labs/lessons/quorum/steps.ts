@@ -54,7 +54,7 @@ export const lab = declareLab({
         {
           id: 'status',
           ...shown('Get each member’s status', 'etcdctl endpoint status --cluster -w table'),
-          hint: '`--cluster` asks every member. Scroll right to `IS LEADER`.',
+          hint: '`--cluster` asks every member. Find `IS LEADER`, scrolling right if you need to.',
           prints: 'IS LEADER',
           marks: ['IS LEADER', 'true'],
           isKeyMoment: true,

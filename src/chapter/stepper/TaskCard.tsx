@@ -17,9 +17,6 @@ import TaskHelp from './TaskHelp.tsx';
 import TaskText from './TaskText.tsx';
 import InsideButton from './InsideButton.tsx';
 
-/** Matches commands whose output is too wide for a phone to show the column that matters. */
-const WIDE = /-o wide|-w table|get services/;
-
 /** Whether the reader can close the lab, to get to the text and its checklist. */
 const hasText = (): boolean => isNarrow() && embedding() !== 'lab';
 
@@ -31,8 +28,6 @@ export default function TaskCard({ session }: { session: LabSession }) {
   const step = session.words.steps.find(({ id }) => id === session.shownStep.value)!;
   const isPhoneTerminal = isNarrow() && session.shownPart.value === 'terminal';
   const hasStages = isPhoneTerminal && step.showsApiStages;
-  const hasWideTable =
-    isPhoneTerminal && step.tasks!.some(({ command }) => WIDE.test(command ?? ''));
   return (
     <section class="q-task-card" aria-label="Current task" ref={card}>
       {isWaitingToBreak(session, step) ? (
@@ -41,7 +36,6 @@ export default function TaskCard({ session }: { session: LabSession }) {
         <CurrentTask session={session} step={step} />
       )}
       <StepSetup session={session} step={step} canRetry={!hasText()} />
-      {hasWideTable && <p class="q-swipe-note">Swipe the terminal sideways for more columns.</p>}
       {hasStages && <ApiStagesDock request={session.scene.value?.cluster?.apiRequest} />}
     </section>
   );

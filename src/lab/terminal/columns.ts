@@ -1,6 +1,7 @@
 /*
  * Sizes the terminal. At a prompt it is wider than its viewport, so that tables stay whole and
- * scroll sideways; line-wrapper.ts wraps everything else. A full-screen program gets the viewport.
+ * scroll sideways; line-wrapper.ts wraps everything else, and on a phone the tables too. A
+ * full-screen program gets the viewport.
  */
 import type { FitAddon } from '@xterm/addon-fit';
 import type { Terminal } from '@xterm/xterm';
@@ -13,6 +14,8 @@ import { TTY_COLUMNS } from './line-wrapper.ts';
  * table is that of `etcdctl endpoint status`, which needs about 280 columns during an alarm.
  */
 const BUFFER_COLUMNS = 300;
+/** Large type, as in Present, leaves a wide terminal with few columns, so this is in pixels. */
+const NARROW_BELOW_PX = 640;
 /** How many columns stay in view to the right of the cursor. */
 const MARGIN_COLUMNS = 8;
 /** For estimating the width of a terminal that hasn't been visible yet, as on a phone. */
@@ -29,6 +32,8 @@ export interface TerminalSize {
   readonly columns: number;
   readonly rows: number;
   readonly wrapColumns: number;
+  /** Too narrow to read a table by scrolling sideways. */
+  readonly isNarrow: boolean;
 }
 
 /**
@@ -62,7 +67,8 @@ export function autoFit(
     terminal.resize(isFilled ? columnsInView : BUFFER_COLUMNS, rows);
     // The last column is left for the cursor.
     const wrapColumns = Math.min(columnsInView, BUFFER_COLUMNS) - 1;
-    onFit({ columns: isFilled ? columnsInView : TTY_COLUMNS, rows, wrapColumns });
+    const isNarrow = (place.clientWidth || innerWidth) < NARROW_BELOW_PX;
+    onFit({ columns: isFilled ? columnsInView : TTY_COLUMNS, rows, wrapColumns, isNarrow });
     widen(terminal, columnsInView);
   };
   const fontSize = terminal.options.fontSize!;
@@ -142,7 +148,7 @@ function markCut(place: HTMLElement): void {
 }
 
 /** The width of a character, in pixels. */
-export function cellOf(terminal: Terminal): number {
+function cellOf(terminal: Terminal): number {
   const screen = terminal.element?.querySelector<HTMLElement>('.xterm-screen');
   return (screen?.offsetWidth ?? 0) / terminal.cols || 1;
 }

@@ -4,8 +4,10 @@
  * A terminal has only one width, so ours is wider than its viewport and this filter breaks every
  * line that isn't a table row. Programs still see the wide terminal. Their output doesn't depend on
  * the reader's screen, and the cursor movements of the shell's line editor are translated here.
+ * A narrow terminal would show too little of a table, so there table-folder.ts breaks those too.
  */
 /* oxlint-disable no-control-regex */
+import { TableFolder } from './table-folder.ts';
 import { isTableRow } from './table-row.ts';
 
 /** The terminal width reported to programs. `crictl ps` needs 188 columns. */
@@ -22,6 +24,7 @@ const TOKEN =
   /\x1b\[[0-?]*[ -/]*[@-~]|\x1b\][^\x07\x1b]*\x07|\x1b[ -/]*[0-~]|\r{0,2}\n|[^\0-\x1f]+|[^]/g;
 const UNFINISHED = /\x1b(?:\[[0-?]{0,32})?$/;
 const ESCAPES = /\x1b\[[0-?]*[ -/]*[@-~]/g;
+const PLAIN_LINE = /([^\0-\x1f]+)\r*\n/y;
 const ASCII = /^[ -~]*$/;
 const WIDE =
   /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff00-\uff60\u{20000}-\u{3fffd}]/u;
@@ -36,6 +39,9 @@ const SAMPLE_LENGTH = 400;
 export class LineWrapper {
   /** Where lines wrap. Must be less than the emulator's width. */
   width = 80;
+  /** Whether tables have to fit `width` too. */
+  foldsTables = false;
+  #folder = new TableFolder();
   /** For each line the cursor can reach, the columns at which its screen rows start. */
   #lines: number[][] = [[0]];
   #line = 0;
@@ -55,8 +61,14 @@ export class LineWrapper {
     this.#unfinished = UNFINISHED.exec(all.slice(-40))?.[0] ?? '';
     const text = all.slice(0, all.length - this.#unfinished.length);
     let output = '';
+    let tableEnd = 0;
     for (const { 0: token, index } of text.matchAll(TOKEN)) {
-      if (token.startsWith(`${CSI}?`)) output += this.#setMode(token);
+      if (index < tableEnd) continue;
+      const table = this.#canFold ? readTable(text, index) : undefined;
+      if (table) {
+        output += this.#printTable(table.lines);
+        tableEnd = table.end;
+      } else if (token.startsWith(`${CSI}?`)) output += this.#setMode(token);
       else if (this.#isFullScreen) output += token;
       else if (token < ' ') output += this.#control(token);
       else output += this.#print(token, text.slice(index, index + SAMPLE_LENGTH));
@@ -72,9 +84,28 @@ export class LineWrapper {
     return this.width - (this.#column - this.#starts[this.#row]!);
   }
 
+  get #canFold(): boolean {
+    return this.foldsTables && this.#column === 0 && !this.#isEditing && !this.#isFullScreen;
+  }
+
+  #printTable(lines: readonly string[]): string {
+    let output = '';
+    for (const rows of this.#folder.fold(lines, this.width)) {
+      for (const [at, row] of rows.entries()) {
+        if (at > 0) output += this.#breakRow();
+        output += this.#wrap(row);
+      }
+      if (rows.length > 0) output += this.#control('\r\n');
+    }
+    return output;
+  }
+
   #setMode(token: string): string {
     // The shell turns bracketed paste on for as long as it edits a line.
-    if (token.includes('?2004')) this.#isEditing = token.endsWith('h');
+    if (token.includes('?2004')) {
+      this.#isEditing = token.endsWith('h');
+      this.#folder = new TableFolder();
+    }
     if (token.includes('?1049')) this.#isFullScreen = token.endsWith('h');
     return token;
   }
@@ -148,7 +179,7 @@ export class LineWrapper {
     const erase = this.#eraseRest();
     if (this.#isEditing) return erase + this.#wrap(text);
     const fits = text.length <= this.#room && ASCII.test(text);
-    if (!fits) {
+    if (!fits && !this.foldsTables) {
       this.#isTable ??= isTableRow(this.#sample + ahead.split('\n', 1)[0]!.replace(ESCAPES, ''));
     }
     if (this.#sample.length < SAMPLE_LENGTH) this.#sample += text.slice(0, SAMPLE_LENGTH);
@@ -181,6 +212,20 @@ export class LineWrapper {
     this.#row = this.#starts.length - 1;
     return SOFT_WRAP;
   }
+}
+
+/** The whole table rows from `start` on. One with colors or tabs isn't read, and wraps as text. */
+function readTable(text: string, start: number): { lines: string[]; end: number } | undefined {
+  const lines: string[] = [];
+  let end = start;
+  for (;;) {
+    PLAIN_LINE.lastIndex = end;
+    const line = PLAIN_LINE.exec(text)?.[1];
+    if (line === undefined || !isTableRow(line)) break;
+    lines.push(line.trimEnd());
+    end = PLAIN_LINE.lastIndex;
+  }
+  return lines.length > 0 ? { lines, end } : undefined;
 }
 
 function widthOf(character: string): number {

@@ -10,7 +10,6 @@ import type { LabSession } from '../session/lab-session.ts';
 import { PROMPT, type MarkedText } from './find-marks.ts';
 import { chooseMarks, frameMarks, isButtonAtTop } from './frame-marks.ts';
 import { latestOutputOf, marksOf } from './mark-output.ts';
-import { hasPinnedPrompts } from './pin-prompts.ts';
 
 /** For a few frames after a resize, xterm.js scrolls by the old height. */
 const SETTLES_MS = 150;
@@ -89,7 +88,6 @@ function keepInView(terminal: Terminal, step: StepText, signal: AbortSignal): vo
     const marks = step.tasks?.flatMap((task) => marksOf(terminal, task)) ?? [];
     const isAtTop = isButtonAtTop(marks, { column, row }, size);
     back.style.insetBlock = isAtTop ? `${place.offsetTop - BUTTON_RISE_PX}px auto` : '';
-    back.hidden = row === baseY && hasPinnedPrompts(place);
     if (!back.isConnected) place.after(back);
   };
   let timer = setTimeout(update, SETTLES_MS);

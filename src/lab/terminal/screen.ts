@@ -12,8 +12,6 @@ import { helpId } from '../session/terminal/ids.ts';
 import { preventFocusTrap } from './prevent-focus-trap.ts';
 import { LineWrapper } from './line-wrapper.ts';
 import { bracketFullScreenPastes } from './paste.ts';
-import { pinPrompts } from './pin-prompts.ts';
-import { revealAskedColumns } from './reveal-columns.ts';
 import { watchSpaceNeeds, type SpaceListener } from './space-needs.ts';
 import { readScreenKeyboard } from './screen-keyboard.ts';
 import { onThemeChange, readTheme } from './theme.ts';
@@ -81,12 +79,10 @@ export async function openScreen(element: HTMLElement, options: ScreenOptions): 
   const stopFitting = autoFit(element, terminal, fit, (size) => {
     const { columns, rows, wrapColumns } = size;
     wrapper.width = wrapColumns;
+    wrapper.foldsTables = size.isNarrow;
     if (columns !== reported?.columns || rows !== reported.rows) options.onResize(columns, rows);
     reported = size;
   });
-  // This has to follow `autoFit`, which widens the terminal and scrolls to the cursor on a render.
-  const stopRevealing = revealAskedColumns(element, terminal, options.session);
-  pinPrompts(element, terminal);
   const detach = options.feed.attach((text, done) => terminal.write(wrapper.write(text), done));
   options.feed.readScreen = () => readRows(terminal);
   options.feed.terminal.value = terminal;
@@ -102,7 +98,6 @@ export async function openScreen(element: HTMLElement, options: ScreenOptions): 
     close() {
       stopKeyboard();
       stopFitting();
-      stopRevealing();
       stopThemes();
       detach();
       terminal.dispose();

@@ -12,7 +12,7 @@ const MESSAGES = [
   /^(?:error\b|warning:|\{)/i,
 ];
 
-/** Whether a line of output belongs to a table, and so should scroll instead of wrapping. */
+/** Whether a line of output belongs to a table, and so shouldn't wrap as text does. */
 export function isTableRow(line: string): boolean {
   if (/^(?:\+-|\| )/.test(line)) return true;
   const gaps = line.match(/\S(?: {2}|\t)\s*(?=\S)/g) ?? [];
