@@ -6,7 +6,6 @@
 import { render } from 'preact';
 import { useRef } from 'preact/hooks';
 import { pageLab } from '../../lab/loader.ts';
-import { linkTo } from '../../link-to.ts';
 import { useLoaded } from '../../ui/use-loaded.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { formatSeconds } from '../../ui/format-clock.ts';
@@ -16,9 +15,9 @@ import { frame, selectStep } from '../frame/frame.ts';
 import { tappedName } from '../names/pointing.ts';
 import { liveLab } from './live-lab.ts';
 import LivePicture from './LivePicture.tsx';
+import { loadStart } from './load-start.ts';
 import { canRestore, restoreLab } from './restore-lab.ts';
 import ScenePicture from './ScenePicture.tsx';
-import type { StepStart } from './step-scenes.ts';
 import { useIsNear } from './use-is-near.ts';
 
 /** @param pages the elements of the chapter's steps, in order */
@@ -73,17 +72,6 @@ function captionOf({ history }: LabSession): string {
   return pastUs === undefined
     ? 'Your cluster now. Tap to change it.'
     : `Your cluster earlier, at ${formatSeconds(pastUs)}. Tap to open it.`;
-}
-
-const downloads = new Map<string, Promise<readonly StepStart[]>>();
-
-async function loadStart(lab: string, id: string): Promise<StepStart> {
-  const download =
-    downloads.get(lab) ?? fetch(linkTo(`/step-scenes/${lab}.json`)).then((reply) => reply.json());
-  downloads.set(lab, download);
-  download.catch(() => downloads.delete(lab));
-  const starts: readonly StepStart[] = await download;
-  return starts.find(({ step }) => step.id === id)!;
 }
 
 /** The picture's boxes invite a tap, which leads to where they work. */

@@ -9,6 +9,7 @@ import Workspace, { type WorkspaceProps } from '../../lab/workspace/Workspace.ts
 import { hasActed } from '../../lab/session/has-acted.ts';
 import { whenSettled } from '../../lab/session/when-settled.ts';
 import { canShow } from '../../lab/session/opening/choose-opening.ts';
+import { isCourseChapter } from '../../lab/session/page/stepper-page.ts';
 import { withholdWhy } from '../frame/follow-chapter.ts';
 import { frame, onSelect } from '../frame/frame.ts';
 import { focusTerminal } from '../frame/shortcuts.ts';
@@ -84,10 +85,20 @@ export function createStepperWorkspace(props: WorkspaceProps): ComponentChild {
       prepareNextCluster(session.words.id, () => disconnect(follow, staticLists));
     });
   }
+  standInForLinkedStep(session);
   highlightTask(session);
   pointAtDiagram(session);
   liveLab.value = session;
   return h(Workspace, { ...props, card: withTerminal(h(TaskCard, { session })) });
+}
+
+function standInForLinkedStep(session: LabSession): void {
+  const step = session.words.steps.find(({ id }) => id === session.firstStep);
+  if (!step || session.preparation !== 'step' || !isCourseChapter()) return;
+  // Without it, the diagram only appears later.
+  import('../picture/step-stand-in.tsx')
+    .then(({ showStepStandIn }) => showStepStandIn(session, step))
+    .catch(() => undefined);
 }
 
 function followCovers(session: LabSession, page: Signal<HTMLElement>): void {

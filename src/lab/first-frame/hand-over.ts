@@ -76,7 +76,9 @@ export function handOver(
       () => (session.lastSteps.value = undefined),
     );
   }
-  coverDiagram(session, stage, frame);
+  const standIn = frame.querySelector<HTMLElement>('.q-stand-in[data-state]');
+  const steps = last ? undefined : frame.dataset['steps']!.split(' ');
+  if (standIn) coverDiagram(session, stage, standIn, steps);
   const screen = frame.querySelector<HTMLElement>('.q-stand-in-screen[data-state]');
   if (screen) coverTerminal(session, stage, screen, last);
 }
@@ -88,10 +90,15 @@ function selectTerminal({ shownTerminal, terminals }: LabSession, name: string |
   shownTerminal.value = name;
 }
 
-function coverDiagram(session: LabSession, stage: HTMLElement, frame: FrameElement): void {
-  const standIn = frame.querySelector<HTMLElement>('.q-stand-in[data-state]');
+/** Shows `standIn` until the lab has drawn itself, or the reader leaves `steps` or the view. */
+export function coverDiagram(
+  session: LabSession,
+  stage: HTMLElement,
+  standIn: HTMLElement,
+  steps?: readonly string[],
+): void {
   const place = stage.querySelector<HTMLElement>('.q-view-stage');
-  if (!standIn || !place) return;
+  if (!place) return;
   const uncover = cover(place, standIn);
   const { diagram, shownStep, story } = session;
   for (const type of ['click', 'keyup']) {
@@ -100,8 +107,7 @@ function coverDiagram(session: LabSession, stage: HTMLElement, frame: FrameEleme
       if (diagram.tab.peek() !== tab) uncover();
     });
   }
-  const steps = frame.dataset['steps']!.split(' ');
-  if (!frame.lastScreen) shownStep.subscribe((id) => id && !steps.includes(id) && uncover());
+  if (steps) shownStep.subscribe((id) => id && !steps.includes(id) && uncover());
   const isDrawn = (): boolean =>
     place.offsetWidth === 0 ||
     (place.querySelector('[data-target], .q-diagram-frame > .q-topology') !== null &&
