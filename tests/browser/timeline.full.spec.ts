@@ -130,6 +130,14 @@ test('an outage can be dragged through, and its key moment survives a reload', a
   await expect(lab.lab).toContainText('Looking back at the key moment');
   await expect(lab.lab).toContainText('Nothing was undone.');
   await expect(lab.stage).toHaveAttribute('data-earlier', /^Earlier, before “Start API server/);
+  const labelsUnderTag = await lab.stage.evaluate((stage) => {
+    const { top, height } = getComputedStyle(stage, '::before');
+    const tagBottom = stage.getBoundingClientRect().y + parseFloat(top) + parseFloat(height);
+    return [...stage.querySelectorAll('svg text')]
+      .filter((label) => label.getBoundingClientRect().top < tagBottom)
+      .map((label) => label.textContent);
+  });
+  expect(labelsUnderTag).toEqual([]);
   // The strip ends green, so “Down” belongs beside the handle.
   const leftOf = async (selector: string): Promise<number> =>
     (await lab.lab.locator(selector).first().boundingBox())!.x;
