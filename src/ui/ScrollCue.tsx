@@ -1,5 +1,6 @@
 import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { onResize } from './on-resize.ts';
 
 interface Props {
   frame: RefObject<HTMLElement>;
@@ -10,7 +11,7 @@ interface Props {
 /** Overflow smaller than this is just the drawing's margin, and gets no scroll cue. */
 const HIDDEN_MIN_PX = 6;
 
-/** Fades the edge of a frame while more of the diagram lies beyond it. */
+/** Fades the edge of a frame while more of its content lies beyond it. */
 export default function ScrollCue({ frame, content }: Props) {
   const [edge, setEdge] = useState<'bottom' | 'right'>();
   useEffect(() => {
@@ -22,7 +23,11 @@ export default function ScrollCue({ frame, content }: Props) {
     };
     measure();
     element.addEventListener('scroll', measure);
-    return () => element.removeEventListener('scroll', measure);
+    const stopResizing = onResize([element, ...element.children], measure);
+    return () => {
+      element.removeEventListener('scroll', measure);
+      stopResizing();
+    };
   }, [content]);
   return edge ? <div class={`q-scroll-cue is-${edge}`} aria-hidden="true" /> : null;
 }

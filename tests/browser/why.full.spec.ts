@@ -173,6 +173,25 @@ async function checkPlaces(lab: LabPage): Promise<void> {
   await page.setViewportSize(size);
 }
 
+test('a phone shows a tall diagram whole, above an answer that scrolls', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const lab = new LabPage(page);
+  await page.goto('/playground/?topology=external-3-3-2');
+  await page.locator('.q-frame-open').click();
+  for (const host of ['etcd-2', 'etcd-3'])
+    await lab.shape(`power/${host}`).click({ timeout: 60_000 });
+  await expect(lab.lab.locator('.q-narration')).toContainText('The API is down');
+  await button(lab.lab, 'Why?').click();
+  const answer = answerOf(page);
+  await expect(answer).toContainText('powered off');
+  for (const host of ['etcd-1', 'worker-2'])
+    await expect(lab.machine(host)).toBeInViewport({ ratio: 0.99 });
+  const cue = answer.locator('.q-scroll-cue');
+  await expect(cue).toBeInViewport();
+  await answer.press('End');
+  await expect(cue).toHaveCount(0);
+});
+
 test('a team’s page hides Why? only until its step’s prediction is made', async ({ page }) => {
   await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);

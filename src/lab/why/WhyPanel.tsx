@@ -4,6 +4,7 @@ import type { WhyAnswer, WhyCause, WhyQuery } from '../../../labs/host/protocol/
 import { placesOf } from '../../diagram/why/marks.ts';
 import WhyMarks from '../../diagram/why/WhyMarks.tsx';
 import { formatSeconds } from '../../ui/format-clock.ts';
+import ScrollCue from '../../ui/ScrollCue.tsx';
 import type { LabSession } from '../session/lab-session.ts';
 import { isTextBeside } from '../session/page/text-beside.ts';
 import type { Relay } from '../session/relay.ts';
@@ -50,6 +51,9 @@ export default function WhyPanel(props: Props) {
         <OutdatedNotice session={session} />
         <Lead query={query} answer={reply?.answer} />
         {reply && <Answer {...props} answer={reply.answer} />}
+      </div>
+      <div class="q-why-end">
+        <ScrollCue frame={element} content={reply} />
       </div>
     </section>
   );

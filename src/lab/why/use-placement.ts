@@ -74,7 +74,7 @@ function holdText(panel: HTMLElement): () => void {
   return () => listeners.abort();
 }
 
-/** On a phone, the answer takes room from the diagram, which scrolls instead of being redrawn. */
+/** On a phone, the diagram keeps this height if the answer has enough room without it. */
 function keepDiagramHeight(panel: HTMLElement): void {
   const stage = panel.parentElement!.querySelector<HTMLElement>(':scope > .q-view-stage');
   if (!stage) return;
