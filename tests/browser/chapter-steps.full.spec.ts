@@ -181,3 +181,19 @@ test('a phone’s lab leads back to a prediction that the reader hasn’t made',
   await expect(card).toBeVisible();
   await expect(predict).toBeHidden();
 });
+
+test('an explanation that’s taller than its pane shows that it goes on', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('/certificates/#the-three-cas');
+  await page.getByRole('button', { name: 'Show the explanation now' }).click();
+  const explanation = page.locator('[data-shown] .q-why');
+  const cue = () =>
+    explanation.evaluate((one) => {
+      const { content, visibility } = getComputedStyle(one, '::after');
+      return content === 'none' ? 'none' : visibility;
+    });
+  await explanation.evaluate((one) => one.scrollIntoView({ block: 'start' }));
+  await expect.poll(cue).toBe('visible');
+  await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
+  await expect.poll(cue).toBe('hidden');
+});
