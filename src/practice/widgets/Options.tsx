@@ -94,12 +94,14 @@ function Verdict({
   );
 }
 
+/** The option has a line of its own, because a period added after code would look like part of it. */
 function RightAnswer({ text, why }: Question['options'][number]) {
   return (
     <p>
       <b>
-        Answer: <Text text={text.replace(/\.?$/, '.')} />
-      </b>{' '}
+        Answer: <Text text={text} />
+      </b>
+      <br />
       <Text text={why} />
     </p>
   );
