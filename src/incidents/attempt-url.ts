@@ -1,5 +1,6 @@
 /* The `?attempt=` and `?check=` parameters of an incident's page. */
 import { isAttemptCode } from '../../labs/host/protocol/attempt.ts';
+import { readResults } from '../progress/incident-results.ts';
 import { findOpenAttempt, makeAttempt, setCurrentAttempt } from './attempts.ts';
 
 /** This page's URL for another attempt. An embedded page stays embedded. */
@@ -19,7 +20,10 @@ export function chooseAttempt(incident: string, causeCount: number): string | un
     makeAttempt(incident, causeCount);
   if (!isAttemptCode(attempt, causeCount)) return undefined;
   // Otherwise the incident's plain URL would open the check's cause, with hints.
-  if (checkFromUrl(incident, attempt) === undefined) setCurrentAttempt(incident, attempt);
+  const isInCheck = checkFromUrl(incident, attempt) !== undefined;
+  // Rereading a debrief mustn't lose the attempt that the reader is working on.
+  const isResolved = readResults(incident).some((result) => result.attempt === attempt);
+  if (!isInCheck && !isResolved) setCurrentAttempt(incident, attempt);
   history.replaceState(history.state, '', attemptUrl(attempt) + location.hash);
   return attempt;
 }

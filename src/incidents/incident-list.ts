@@ -1,6 +1,7 @@
 /* The incident list page: its filters, the reader's results, and the "Page me" button. */
 import { readResults } from '../progress/incident-results.ts';
 import { onProgress } from '../progress/passed-steps.ts';
+import { showDebriefLinks } from './debrief-links.ts';
 
 const list = document.querySelector<HTMLElement>('[data-incident-list]')!;
 const filters = list.querySelector('form')!;
@@ -20,6 +21,11 @@ function showResults(): void {
     if (resolved === 0) continue;
     row.querySelector('[data-count]')!.textContent = `${resolved} of ${causesOf(row)} resolved`;
     row.querySelectorAll('i').forEach((mark, at) => mark.classList.toggle('done', at < resolved));
+    showDebriefLinks(
+      row.querySelector('.q-debrief-links')!,
+      readResults(row.dataset['id']!),
+      (attempt) => `${row.querySelector('a')!.pathname}?attempt=${encodeURIComponent(attempt)}`,
+    );
   }
   const sum = (count: typeof causesOf): number => rows.reduce((all, row) => all + count(row), 0);
   if (sum(resolvedOf) === 0) return;

@@ -100,6 +100,16 @@ test('an incident is played from the ticket to the debrief', async ({ page, cont
 
   await page.goto('/incidents/');
   await expect(page.locator('[data-id=node-not-ready]')).toContainText(/1 of \d+ resolved/);
+  const reread = page.getByRole('link', { name: 'Read your debrief' });
+  await expect(reread).toHaveAttribute('href', `${ADDRESS}#debrief`);
+  await page.locator('[data-id=node-not-ready] .q-card-title').click();
+  await expect(page).toHaveURL(/\?attempt=\w{6}$/);
+  const openAttempt = page.url();
+  await reread.click();
+  await expect(debrief.getByRole('heading', { name: 'Debrief' })).toBeInViewport(SLOW);
+  await expect(debrief).toContainText(`You ran ${FIX}`, SLOW);
+  await page.goto('/incidents/node-not-ready/');
+  await expect(page).toHaveURL(openAttempt);
 });
 
 test('an embedded incident is playable at phone width and reports its result', async ({

@@ -4,6 +4,7 @@ import { h, render } from 'preact';
 import type { IncidentSummary } from '../../../labs/host/protocol/incident.ts';
 import type { LabHost } from '../../../labs/host/protocol/protocol.ts';
 import { checkFromUrl } from '../attempt-url.ts';
+import { DEBRIEF_HASH } from '../debrief-links.ts';
 import { hideAnswer } from '../hide-answer.ts';
 import { IncidentPlay } from '../incident-play.ts';
 import { postResult } from '../post-result.ts';
@@ -14,6 +15,7 @@ import { isTextBeside } from '../../lab/session/page/text-beside.ts';
 import { followIncident, isHelpOff } from '../on-call/follow-incident.ts';
 import { frame } from '../../chapter/frame/frame.ts';
 import Guide, { type GuideProps } from './Guide.tsx';
+import { showGuideSection } from './guide-navigation.ts';
 import Hints from './Hints.tsx';
 import IncidentWorkspace from './IncidentWorkspace.tsx';
 
@@ -45,8 +47,18 @@ export function mountIncident(
     const check = checkFromUrl(incident.id, attempt);
     if (check !== undefined && !session.isBeside) followIncident(check, session, play);
     fillTextColumn({ session, play });
+    if (location.hash === DEBRIEF_HASH) showDebriefOnArrival({ session, play });
     play.result.subscribe((result) => frame.setRun(undefined, result ? ['fix', 'debrief'] : []));
     return h(IncidentWorkspace, { ...props, play });
+  });
+}
+
+/** The browser can't scroll to the debrief, which exists only once the lab has sent its text. */
+function showDebriefOnArrival({ session, play }: GuideProps): void {
+  effect(function (this: { dispose(): void }) {
+    if (play.brief.value === undefined) return;
+    this.dispose();
+    if (play.isAnswered.peek()) showGuideSection(session, 'debrief', true);
   });
 }
 

@@ -1,7 +1,9 @@
 /* The script that runs when an incident's page loads, before the lab itself is downloaded. */
 import { incidentLabId, NO_HINTS } from '../../../labs/host/protocol/attempt.ts';
 import type { IncidentSummary } from '../../../labs/host/protocol/incident.ts';
-import { checkFromUrl, chooseAttempt, startNewAttempt } from '../attempt-url.ts';
+import { attemptUrl, checkFromUrl, chooseAttempt, startNewAttempt } from '../attempt-url.ts';
+import { DEBRIEF_HASH, showDebriefLinks } from '../debrief-links.ts';
+import { readResults } from '../../progress/incident-results.ts';
 import { postStart } from '../post-message.ts';
 import { prepareLab } from '../../lab/loader.ts';
 import { openSheet } from '../../ui/sheet.ts';
@@ -14,8 +16,12 @@ export function prepareIncident(root: HTMLElement): void {
   postStart(incident.id, attempt);
   const isInCheck = checkFromUrl(incident.id, attempt) !== undefined;
   root.dataset['lesson'] = incidentLabId(incident.id, attempt) + (isInCheck ? NO_HINTS : '');
-  // The check's clock is in the lab.
-  if (isInCheck) openSheet();
+  // The check's clock is in the lab, and so is a phone's debrief.
+  if (isInCheck || location.hash === DEBRIEF_HASH) openSheet();
+  if (!isInCheck) {
+    const others = readResults(incident.id).filter((result) => result.attempt !== attempt);
+    showDebriefLinks(document.querySelector('.q-debrief-links')!, others, attemptUrl);
+  }
   prepareLab(root, async (place, host) => {
     // The terminal is the largest download, so it starts now.
     void import('../../lab/terminal/screen.ts').catch(() => undefined);
