@@ -96,7 +96,7 @@ function standInForLinkedStep(session: LabSession): void {
   const step = session.words.steps.find(({ id }) => id === session.firstStep);
   if (!step || session.preparation !== 'step' || !isCourseChapter()) return;
   // Without it, the diagram only appears later.
-  import('../picture/step-stand-in.tsx')
+  import('../picture/StepStandIn.tsx')
     .then(({ showStepStandIn }) => showStepStandIn(session, step))
     .catch(() => undefined);
 }
