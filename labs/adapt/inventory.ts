@@ -25,7 +25,7 @@ export const STAND_IN_PROGRAMS: readonly string[] = words(`
   printenv ps rm sh sleep tail touch wget`);
 
 export const CRICTL_COMMANDS: readonly string[] = words(
-  'ps pods images image img info exec logs inspect stop version',
+  'ps pods images image img info exec logs inspect stop version pull rm rmi rmp stopp',
 );
 
 export const KUBECTL_COMMANDS: readonly string[] = words(`

@@ -1,5 +1,6 @@
 import type { Image } from '../machine/index.ts';
 import { makeBusybox } from './busybox.ts';
+import { describeDebian } from './debian.ts';
 import { commonProgramNames, machinePrograms } from './machine-programs.ts';
 
 /**
@@ -53,32 +54,9 @@ export function makeUbuntu(code: string): Image {
   );
 }
 
-const debianCodes: Readonly<Record<string, string>> = {
-  11: 'bullseye',
-  12: 'bookworm',
-  13: 'trixie',
-};
-
 /** The Debian image. Like the real one, it has no `ps`, `curl`, `ping` or `ip`. */
 export function makeDebian(number: string): Image {
-  const code = debianCodes[number]!;
-  return describe(
-    49_409_288,
-    'bash',
-    [],
-    [
-      `PRETTY_NAME="Debian GNU/Linux ${number} (${code})"`,
-      'NAME="Debian GNU/Linux"',
-      `VERSION_ID="${number}"`,
-      `VERSION="${number} (${code})"`,
-      `VERSION_CODENAME=${code}`,
-      ...(number === '13' ? ['DEBIAN_VERSION_FULL=13.8'] : []),
-      'ID=debian',
-      'HOME_URL="https://www.debian.org/"',
-      'SUPPORT_URL="https://www.debian.org/support"',
-      'BUG_REPORT_URL="https://bugs.debian.org/"',
-    ],
-  );
+  return describe(49_409_288, 'bash', [], describeDebian(number));
 }
 
 /** The Alpine image: BusyBox plus `apk`, without bash. */

@@ -58,6 +58,7 @@ export function makeHttpd(version: string): Image {
     ]),
     files: { [`${ROOT}/index.html`]: WELCOME, [`${CONFIGURATION}/httpd.conf`]: PLACEHOLDER_CONFIG },
     environment: { PATH: `/usr/local/apache2/bin:${DEFAULT_PATH}` },
+    version,
     size: 45_200_000,
     entrypoint: [],
     command: ['httpd-foreground'],

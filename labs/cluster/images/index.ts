@@ -26,62 +26,50 @@
  */
 import { CNI_IMAGE, cniImage } from './lab-cni/index.ts';
 import { loadModule, type Generation, type Task } from '../kernel/index.ts';
-import type { Image } from '../machine/index.ts';
-import { versionedImages, taggedImages, type Tags } from './catalogue.ts';
+import { SANDBOX_IMAGE, type Image } from '../machine/index.ts';
+import { versionedImages, taggedImages } from './catalogue.ts';
+import { NGINX_USER, onDebian } from './debian.ts';
 import type * as extra from './extra/index.ts';
 import { PROVISIONER_IMAGE, provisionerImage } from './lab-provisioner/index.ts';
 import { makeNginx } from './nginx.ts';
+import { nginxTags } from './nginx-tags.ts';
 import { pauseImage } from './pause.ts';
 
 export type { HttpdView } from './httpd.ts';
 export type { NginxView } from './nginx.ts';
 
-const nginxTags: Tags = {
-  '1.27.5': ['1.27.5', '1.27', '1.27-alpine'],
-  '1.28.0': [
-    '1.28.0',
-    '1.28',
-    '1.28-alpine',
-    'stable',
-    'stable-alpine',
-    'stable-alpine-slim',
-    'stable-perl',
-  ],
-  '1.29.6': [
-    '1.29.6',
-    '1.29',
-    '1.29-alpine',
-    'alpine',
-    'latest',
-    '1',
-    '1-alpine',
-    'alpine-slim',
-    'perl',
-    'mainline',
-    'mainline-alpine',
-    'mainline-alpine-slim',
-  ],
-};
-
 const pauseTags = '3.1 3.2 3.5 3.6 3.7 3.8 3.9 3.10 3.10.1 3.10.2 latest'.split(' ');
 
-/** Keyed by fully qualified name, as containerd stores it. */
-export const baseImages: ReadonlyMap<string, Image> = new Map([
-  ...versionedImages('docker.io/library/nginx', nginxTags, makeNginx),
-  ...taggedImages('registry.k8s.io/pause', pauseTags, pauseImage),
-  [CNI_IMAGE, cniImage],
-  [PROVISIONER_IMAGE, provisionerImage],
-]);
+function listImages(makeServer: (version: string) => Image): [string, Image][] {
+  return [
+    ...versionedImages('docker.io/library/nginx', nginxTags, makeServer),
+    ...taggedImages('registry.k8s.io/pause', pauseTags, pauseImage),
+    [CNI_IMAGE, cniImage],
+    [PROVISIONER_IMAGE, provisionerImage],
+  ];
+}
 
-/** The images that every node starts with: nginx, because the lab's sample web servers use it. */
-export const preloadedImages: ReadonlyMap<string, Image> = new Map(
-  [...baseImages].filter(([name]) => name === 'docker.io/library/nginx:latest'),
+/** Keyed by fully qualified name, as containerd stores it. */
+export const baseImages: ReadonlyMap<string, Image> = new Map(listImages(makeNginx));
+
+/** With `hasImageBases`. The `-alpine` tags need BusyBox, so they're left to `extra/`. */
+const debianImages: ReadonlyMap<string, Image> = new Map(
+  listImages((version) =>
+    onDebian(makeNginx(version), version.startsWith('1.29.') ? '13' : '12', [NGINX_USER]),
+  ).filter(([name]) => !name.includes('alpine')),
 );
 
+function imagesOf({ hasImageBases }: Generation): ReadonlyMap<string, Image> {
+  return hasImageBases ? debianImages : baseImages;
+}
+
+/** The images that every node starts with: nginx, because the lab's sample web servers use it. */
+export function preloadedImagesOf(generation: Generation): [string, Image][] {
+  return [...imagesOf(generation)].filter(([name]) => name === 'docker.io/library/nginx:latest');
+}
+
 /** containerd pulls this image for a node's first pod sandbox. */
-export const sandboxImages: ReadonlyMap<string, Image> = new Map([
-  ['registry.k8s.io/pause:3.10.2', pauseImage],
-]);
+export const sandboxImages: ReadonlyMap<string, Image> = new Map([[SANDBOX_IMAGE, pauseImage]]);
 
 /** The registry that all nodes pull from. */
 export const registry = {
@@ -90,8 +78,8 @@ export const registry = {
     'this lab has no registry; its images are nginx, httpd, mysql, redis, busybox, alpine,' +
     ' ubuntu, debian, agnhost, hashicorp/http-echo and polinux/stress',
   /** Returns undefined for an unknown name or tag. */
-  find(whole: string): Image | undefined {
-    return baseImages.get(whole);
+  find(whole: string, generation: Generation): Image | undefined {
+    return imagesOf(generation).get(whole);
   },
   *loadExtra(generation: Generation): Task<typeof extra.extraCatalogue> {
     return (yield* loadModule('extra-images')).catalogueOf(generation);

@@ -46,6 +46,7 @@ export function makeMysql(version: string): Image {
       ...machinePrograms('/usr/bin', [...commonProgramNames, 'bash', 'curl', 'getent']),
     ]),
     files: {},
+    version,
     size: 246_437_000,
     entrypoint: [baseName(SCRIPT)],
     command: ['mysqld'],

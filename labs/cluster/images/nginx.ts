@@ -87,6 +87,7 @@ export function makeNginx(version: string): Image {
       [CONFIGURATION]: PLACEHOLDER_CONFIG,
       '/etc/nginx/conf.d/default.conf': PLACEHOLDER_CONFIG,
     },
+    version,
     size: 72_223_946,
     // The real entrypoint script just execs its arguments, so it's omitted.
     entrypoint: [],

@@ -21,6 +21,8 @@ function consecutive(firstMinor: number, lastPatches: readonly number[]): Record
   return Object.fromEntries(lastPatches.map((patch, at) => [firstMinor + at, patch]));
 }
 
+export const lastAlpinePatches = consecutive(12, [12, 12, 10, 11, 9, 10, 12, 9, 10, 9, 9, 9, 4]);
+
 const series: Readonly<Record<string, Series>> = {
   'nginx:1': {
     lastPatch: consecutive(
@@ -36,7 +38,7 @@ const series: Readonly<Record<string, Series>> = {
     make: makeBusybox,
   },
   'alpine:3': {
-    lastPatch: consecutive(12, [12, 12, 10, 11, 9, 10, 12, 9, 10, 9, 9, 9, 4]),
+    lastPatch: lastAlpinePatches,
     make: makeAlpine,
   },
   'httpd:2': {

@@ -127,6 +127,20 @@ export interface Generation {
    * kubeadm checks `ip_forward`, describes its first token and has `certs generate-csr`.
    */
   readonly hasHostTools?: true;
+  /**
+   * Whether an image has its distribution's /etc/os-release and users, an `-alpine` tag has
+   * BusyBox's tools instead of Debian's, and a container's HOME comes from those users.
+   */
+  readonly hasImageBases?: true;
+  /**
+   * Whether crictl has `pull`, `rm`, `rmi`, `rmp` and `stopp` and shows the runtime's type, and the
+   * kubelet notices a container that was removed while it ran.
+   */
+  readonly hasCrictlChanges?: true;
+  /** Whether kubeadm refuses a narrower Service subnet, instead of warning that it's ignored. */
+  readonly refusesServiceSubnet?: true;
+  /** Whether `ssh -n` gets no terminal, so that a remote shell ends instead of waiting for keys. */
+  readonly sshSkipsTtyWithoutInput?: true;
 
   /** Whether an incident's check waits for back-offs. */
   readonly checkAwaitsBackOffs: boolean;
@@ -226,7 +240,13 @@ const eighth: Generation = {
   hasHostTools: true,
 };
 
-const ninth: Generation = { ...eighth };
+const ninth: Generation = {
+  ...eighth,
+  hasImageBases: true,
+  hasCrictlChanges: true,
+  refusesServiceSubnet: true,
+  sshSkipsTtyWithoutInput: true,
+};
 
 /** Numbered from 1. */
 export const generations: readonly Generation[] = [

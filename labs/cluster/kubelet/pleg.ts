@@ -17,7 +17,7 @@ const RELIST_US = SECOND;
 export class Pleg {
   readonly #context: KubeletContext;
   readonly #workers: PodWorkers;
-  readonly #seen = new Map<string, string>();
+  readonly #seen = new Map<string, { uid: string; state: string }>();
 
   constructor(context: KubeletContext, workers: PodWorkers) {
     this.#context = context;
@@ -49,12 +49,18 @@ export class Pleg {
       now.set(id, { uid: podUid, state: pause.state === 'exited' ? 'exited' : 'running' });
     }
     for (const [id, { uid, state }] of now) {
-      if (this.#seen.get(id) === state) continue;
-      this.#seen.set(id, state);
+      if (this.#seen.get(id)?.state === state) continue;
+      this.#seen.set(id, { uid, state });
       if (state === 'running') this.#emit(uid, id, 'ContainerStarted');
       if (state === 'exited') this.#emit(uid, id, 'ContainerDied');
     }
-    for (const id of this.#seen.keys()) if (!now.has(id)) this.#seen.delete(id);
+    const { hasCrictlChanges } = this.#context.process.kernel.settings;
+    for (const [id, { uid, state }] of this.#seen) {
+      if (now.has(id)) continue;
+      this.#seen.delete(id);
+      // It was stopped and removed between two relists.
+      if (hasCrictlChanges && state === 'running') this.#emit(uid, id, 'ContainerDied');
+    }
   }
 
   #emit(uid: string, id: string, type: 'ContainerStarted' | 'ContainerDied'): void {

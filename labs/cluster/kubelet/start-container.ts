@@ -69,6 +69,7 @@ export function* startContainer(
     hasTerminal: spec.tty ?? false,
     memoryLimit: memoryLimitOf(spec),
     env,
+    uid: securityContextOf(pod, spec).runAsUser,
     mounts,
     target,
     termination: process.kernel.settings.hasDebugTools && terminationOf(pod, spec),
@@ -95,6 +96,13 @@ function terminationOf({ spec: pod }: Pod, spec: ContainerSpec): Container['term
   };
 }
 
+function securityContextOf(
+  pod: Pod,
+  spec: ContainerSpec,
+): { readonly runAsNonRoot?: boolean; readonly runAsUser?: number } {
+  return { ...pod.spec.securityContext, ...spec.securityContext };
+}
+
 /**
  * Enforces `runAsNonRoot`. No image in the lab has a numeric user, so each needs `runAsUser`.
  *
@@ -105,8 +113,7 @@ function verifyRunAsNonRoot(
   spec: ContainerSpec,
   isPlaceholder: boolean,
 ): string | undefined {
-  const context = { ...pod.spec.securityContext, ...spec.securityContext };
-  const { runAsNonRoot, runAsUser } = context as { runAsNonRoot?: boolean; runAsUser?: number };
+  const { runAsNonRoot, runAsUser } = securityContextOf(pod, spec);
   // Allow a placeholder container: the real image that it replaces might set a non-root user.
   if (isPlaceholder && runAsUser === undefined) return undefined;
   if (!runAsNonRoot || (runAsUser ?? 0) !== 0) return undefined;

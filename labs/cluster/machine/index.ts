@@ -9,7 +9,7 @@ export {
 } from './files.ts';
 export type { FoundProgram, ProgramTable } from './find-program.ts';
 export { canReach, filesOfMount } from './guarded-files.ts';
-export type { Image } from './image.ts';
+export { SANDBOX_IMAGE, type Image } from './image.ts';
 export { imageLookups } from './image-lookup.ts';
 export { findInterpreter, interpreterWords } from './interpreter.ts';
 export { Job, type JobResult } from './job.ts';

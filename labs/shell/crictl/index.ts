@@ -3,7 +3,8 @@
  *
  * Like the kubelet, it connects to containerd's socket. It needs nothing else, so it still works
  * when the API server is down. list.ts filters the tables and rows.ts formats them; logs.ts,
- * inspect.ts and exec.ts implement the commands of the same name.
+ * inspect.ts and exec.ts implement the commands of the same name. images.ts and remove.ts have those
+ * that change the node.
  *
  * Only the commands in the table below are modelled, and image IDs are made up.
  *
@@ -14,11 +15,12 @@ import type { Container, ContainerRuntime } from '../../cluster/kubelet/runtime/
 import type { Completion } from '../completion.ts';
 import { flag, parseFlags, type Flag, type ParsedFlags } from '../../cluster/flags/index.ts';
 import { takesValue } from '../flag-value.ts';
-import { connect, fail, type Call } from './call.ts';
+import { connect, containerNotFound, fail, showHelp, type Call } from './call.ts';
 import { readConnection } from './config.ts';
 import { execFlags, execute } from './exec.ts';
+import { pullImage, removeImages } from './images.ts';
 import { showInfo } from './info.ts';
-import { formatInspect } from './inspect.ts';
+import { inspect } from './inspect.ts';
 import {
   containerFlags,
   listContainers,
@@ -28,6 +30,7 @@ import {
   quietFlag,
 } from './list.ts';
 import { logFlags, showLogs } from './logs.ts';
+import { removeContainers, removePods, stopPods } from './remove.ts';
 
 interface Command {
   readonly names: readonly string[];
@@ -50,11 +53,24 @@ const commands: readonly Command[] = [
   { names: ['version'], flags: [], run: showVersion },
 ];
 
+const removalFlags = [boolFlag('all', 'a'), boolFlag('force', 'f')];
+
+/** Only in generations with `hasCrictlChanges`. */
+const changingCommands: readonly Command[] = [
+  { names: ['pull'], flags: [], run: pullImage },
+  { names: ['rm'], flags: removalFlags, run: removeContainers },
+  { names: ['rmi'], flags: [boolFlag('all', 'a'), boolFlag('prune', 'q')], run: removeImages },
+  { names: ['rmp'], flags: removalFlags, run: removePods },
+  { names: ['stopp'], flags: [], run: stopPods },
+];
+
+const allCommands = [...commands, ...changingCommands];
+
 /** Real crictl commands that the lab doesn't implement. */
 const absent = new Set([
   ...['attach', 'checkpoint', 'completion', 'config', 'create', 'events', 'imagefsinfo'],
-  ...['inspecti', 'inspectp', 'metricsp', 'port-forward', 'pull', 'rm', 'rmi', 'rmp', 'run'],
-  ...['runp', 'runtime-config', 'start', 'stats', 'statsp', 'stopp', 'update'],
+  ...['inspecti', 'inspectp', 'metricsp', 'port-forward', 'run'],
+  ...['runp', 'runtime-config', 'start', 'stats', 'statsp', 'update'],
   ...['metricdescs', 'update-runtime-config'],
 ]);
 
@@ -71,20 +87,23 @@ const commonFlags = [text('output', 'o'), boolFlag('help', 'h')];
 
 /** Real crictl flags that the lab doesn't implement. */
 const ABSENT_FLAG =
-  /^(-[cDn]|--(config|debug|digests|filter|image|last|no-trunc|since|template|verbose))(=|$)/;
+  /^(-[cDknu]|--(annotation|auth|config|creds|debug|digests|filter|image|keep-logs|last|no-trunc|pod-config|pull-timeout|since|template|username|verbose))(=|$)/;
 
 const SOME_FLAGS = 'crictl has fewer flags in this lab than on a real node: see --help.\n';
 
-const HELP = `NAME:
+function formatHelp(offered: readonly Command[]): string {
+  return `NAME:
    crictl - client for CRI
 
 USAGE:
    crictl [global options] command [command options] [arguments...]
 
 COMMANDS IN THIS LAB:
-${commands.map(({ names }) => `   ${names.join(', ')}\n`).join('')}`;
+${offered.map(({ names }) => `   ${names.join(', ')}\n`).join('')}`;
+}
 
 export const crictl: Program = function* (process, argv) {
+  const offered = process.kernel.settings.hasCrictlChanges ? allCommands : commands;
   let at = 1;
   while (argv[at]?.startsWith('-')) at += takesValue(argv[at]!, globalFlags) ? 2 : 1;
   const globals = yield* readFlags(process, argv.slice(1, at), globalFlags);
@@ -95,11 +114,13 @@ export const crictl: Program = function* (process, argv) {
     return 0;
   }
   if (name === 'help' || globals.changed.has('help')) {
-    yield* process.print(HELP);
+    yield* process.print(formatHelp(offered));
     return 0;
   }
-  const command = commands.find(({ names }) => names.includes(name));
-  if (absent.has(name)) return yield* fail(process, `${name} is not part of this lab`);
+  const command = allCommands.find(({ names }) => names.includes(name));
+  if (absent.has(name) || (command && !offered.includes(command))) {
+    return yield* fail(process, `${name} is not part of this lab`);
+  }
   if (!command) {
     yield* process.warn(`No help topic for '${name}'\n`);
     return 3;
@@ -109,13 +130,11 @@ export const crictl: Program = function* (process, argv) {
   if (name === 'exec' && id >= 0 && !words.slice(0, id).includes('--')) words.splice(id, 0, '--');
   const flags = yield* readFlags(process, words, [...command.flags, ...commonFlags]);
   if (!flags) return 1;
-  if (flags.changed.has('help')) {
-    const options = command.flags.map(
-      (one) => `   --${one.name}${one.short ? `, -${one.short}` : ''}\n`,
-    );
-    yield* process.print(`NAME:\n   crictl ${name}\n\nOPTIONS IN THIS LAB:\n${options.join('')}`);
-    return 0;
-  }
+  const options = command.flags.map(
+    (one) => `   --${one.name}${one.short ? `, -${one.short}` : ''}\n`,
+  );
+  const help = `NAME:\n   crictl ${name}\n\nOPTIONS IN THIS LAB:\n${options.join('')}`;
+  if (flags.changed.has('help')) return yield* showHelp({ process, help });
   const output = flags.values.get('output');
   if (output && !(output === 'json' ? /^(info|inspect)$/.test(name) : output === 'table')) {
     return yield* fail(process, `${name} --output ${output} is not part of this lab`);
@@ -123,7 +142,7 @@ export const crictl: Program = function* (process, argv) {
   const { endpoint, timeoutUs } = yield* readConnection(process, globals);
   const runtime = yield* connect(process, endpoint, timeoutUs);
   if (typeof runtime === 'string') return yield* fail(process, runtime);
-  return yield* command.run({ process, runtime, flags });
+  return yield* command.run({ process, runtime, flags, help });
 };
 
 /** @returns undefined if the flags are invalid, after printing the error */
@@ -153,19 +172,14 @@ function* showVersion({ process, runtime }: Call): Task<number> {
   return 0;
 }
 
-function* inspect({ process, runtime }: Call, container: Container): Task<number> {
-  yield* process.print(formatInspect(container, runtime, process.kernel.calendar));
-  return 0;
-}
-
 function* stop(call: Call): Task<number> {
   const { flags, process, runtime } = call;
   if (flags.args.length === 0) return yield* fail(process, 'ID cannot be empty');
   for (const id of flags.args) {
     const container = findContainer(runtime, id);
-    if (!container) return yield* fail(process, notFound(id));
+    if (!container) return yield* fail(process, containerNotFound(id));
     yield* runtime.stopContainer(container, Number(flags.values.get('timeout')));
-    yield* process.print(`${container.id}\n`);
+    yield* process.print(`${id}\n`);
   }
   return 0;
 }
@@ -177,7 +191,7 @@ function* withContainer(
   const [id] = call.flags.args;
   if (id === undefined) return yield* fail(call.process, 'ID cannot be empty');
   const container = findContainer(call.runtime, id);
-  return container ? yield* run(call, container) : yield* fail(call.process, notFound(id));
+  return container ? yield* run(call, container) : yield* fail(call.process, containerNotFound(id));
 }
 
 /** `id` may be just a prefix of the container's ID. */
@@ -185,13 +199,8 @@ function findContainer({ store }: ContainerRuntime, id: string): Container | und
   return [...store.containers.values()].find((one) => one.id.startsWith(id));
 }
 
-function notFound(id: string): string {
-  const what = `an error occurred when try to find container "${id}": not found`;
-  return `rpc error: code = NotFound desc = ${what}`;
-}
-
 export const crictlPrograms: ReadonlyMap<string, Program> = new Map([['/usr/bin/crictl', crictl]]);
 
 export const crictlCompletions: ReadonlyMap<string, Completion> = new Map([
-  ['crictl', (words) => (words.length === 2 ? commands.map(({ names }) => names[0]!) : [])],
+  ['crictl', (words) => (words.length === 2 ? allCommands.map(({ names }) => names[0]!) : [])],
 ]);

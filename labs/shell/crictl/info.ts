@@ -1,9 +1,9 @@
 import type { Task } from '../../cluster/kernel/index.ts';
-import type { Call } from './call.ts';
+import { RUNTIME_TYPE, type Call } from './call.ts';
 
 /**
- * Prints the runtime's conditions, which the kubelet uses to decide whether its node is ready. The
- * real command also prints containerd's configuration.
+ * Prints the runtime's conditions, which the kubelet uses to decide whether its node is ready. Of
+ * containerd's configuration, it prints only the runtime.
  *
  * Source: containerd 1.7 pkg/cri/server/status.go
  */
@@ -18,7 +18,13 @@ export function* showInfo({ process, runtime }: Call): Task<number> {
       type: 'NetworkReady',
     },
   ];
-  yield* process.print(`${JSON.stringify({ status: { conditions } }, undefined, 2)}\n`);
-  yield* process.warn('crictl: the config and cniconfig sections are not part of this lab\n');
+  const runtimes = { runc: { runtimeType: RUNTIME_TYPE } };
+  const config = process.kernel.settings.hasCrictlChanges
+    ? { containerd: { defaultRuntimeName: 'runc', runtimes } }
+    : undefined;
+  yield* process.print(`${JSON.stringify({ config, status: { conditions } }, undefined, 2)}\n`);
+  yield* process.warn(
+    'crictl: the other fields, such as cniconfig and most of config, are not part of this lab\n',
+  );
   return 0;
 }

@@ -1,16 +1,16 @@
-import { formatRfc3339, type Calendar } from '../../cluster/kernel/index.ts';
-import type { Container, ContainerRuntime } from '../../cluster/kubelet/runtime/index.ts';
+import { formatRfc3339, type Task } from '../../cluster/kernel/index.ts';
+import type { Container } from '../../cluster/kubelet/runtime/index.ts';
+import { RUNTIME_TYPE, type Call } from './call.ts';
 import { imageId } from './rows.ts';
 
 /**
- * Formats a container as a CRI ContainerStatus. Unlike the real output, `info` holds only the PID
- * and the sandbox ID.
+ * Prints a container's CRI ContainerStatus, and part of containerd's `info`.
+ *
+ * Source: containerd 1.7 pkg/cri/server/container_status.go
  */
-export function formatInspect(
-  container: Container,
-  { images }: ContainerRuntime,
-  calendar: Calendar,
-): string {
+export function* inspect(call: Call, container: Container): Task<number> {
+  const { calendar, settings } = call.process.kernel;
+  const { images } = call.runtime;
   const { attempt, createdAtUs, exitCode, finishedAtUs, id, image, logPath, name } = container;
   const { message, mounts, process, reason, sandbox, startedAtUs, state } = container;
   const time = (us: number): string =>
@@ -37,6 +37,14 @@ export function formatInspect(
     startedAt: time(startedAtUs),
     state: `CONTAINER_${state.toUpperCase()}`,
   };
-  const info = { pid: state === 'running' ? (process?.pid ?? 0) : 0, sandboxID: sandbox.id };
-  return `${JSON.stringify({ info, status }, undefined, 2)}\n`;
+  const info = {
+    pid: state === 'running' ? (process?.pid ?? 0) : 0,
+    ...(settings.hasCrictlChanges && { runtimeType: RUNTIME_TYPE }),
+    sandboxID: sandbox.id,
+  };
+  yield* call.process.print(`${JSON.stringify({ info, status }, undefined, 2)}\n`);
+  yield* call.process.warn(
+    'crictl: the other fields, such as info.config and info.runtimeSpec, are not part of this lab\n',
+  );
+  return 0;
 }

@@ -17,7 +17,7 @@ import { takeWord, unknownCommand } from '../cobra.ts';
 import { warnOfProxy } from '../proxy-notice.ts';
 import { KubeadmError } from './cli/command.ts';
 import { rootCommand } from './cli/commands.ts';
-import { checkSimulatedFlags, isFlagSet, notSimulated } from './cli/flags.ts';
+import { checkSimulatedFlags, isFlagSet, notSimulated, warnOfLogFlags } from './cli/flags.ts';
 import { formatHelp, ownFlags, type CommandWithPath } from './cli/help.ts';
 
 const UNSIMULATED_COMMANDS = ['alpha', 'completion'];
@@ -52,6 +52,7 @@ function* dispatch(process: Process, line: readonly string[]): Task<KubeadmError
     if (isRoot && UNSIMULATED_COMMANDS.includes(word)) return notSimulated(`kubeadm ${word}`);
     return new KubeadmError(unknownCommand(word, path, isRoot ? names : []));
   }
+  yield* warnOfLogFlags(context);
   if (command.run) return checkSimulatedFlags(context) ?? (yield* command.run(context));
   yield* process.print(formatHelp(found));
   return new KubeadmError('\nerror: subcommand is required');

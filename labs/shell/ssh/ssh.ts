@@ -150,12 +150,15 @@ function* exchangeVersions(
 
 /** The pseudo-terminal to request, or undefined if the session shouldn't have one. */
 function* askForTerminal(process: Process, destination: Destination, term: string) {
-  const { command, ttyRequests } = destination;
+  const { command, isQuiet, readsNoInput, ttyRequests } = destination;
   const isWanted = ttyRequests > 0 || (ttyRequests === 0 && command === undefined);
   const terminal = process.streams[0]?.terminal;
   if (!isWanted) return undefined;
-  if (terminal !== undefined) return { term, ...terminal.size };
-  if (ttyRequests > 1) return { term, columns: 80, rows: 24 };
+  if (ttyRequests > 1) return { term, ...(terminal?.size ?? { columns: 80, rows: 24 }) };
+  // A remote terminal has no end of input, so with `-n`, its shell would wait forever.
+  const isSkipped = readsNoInput && process.kernel.settings.sshSkipsTtyWithoutInput;
+  if (terminal !== undefined && !isSkipped) return { term, ...terminal.size };
+  if (isQuiet) return undefined;
   yield* process.warn('Pseudo-terminal will not be allocated because stdin is not a terminal.\r\n');
   return undefined;
 }

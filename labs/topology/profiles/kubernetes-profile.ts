@@ -4,7 +4,7 @@ import { etcdReleaseOf } from '../../cluster/client/etcd/index.ts';
 import { controllerManagerImages } from '../../cluster/controllers/index.ts';
 import { corednsImages } from '../../cluster/dns/index.ts';
 import { etcdPrograms } from '../../cluster/etcd/index.ts';
-import { preloadedImages, registry, sandboxImages } from '../../cluster/images/index.ts';
+import { preloadedImagesOf, registry, sandboxImages } from '../../cluster/images/index.ts';
 import { installedVersion, type Machine } from '../../cluster/machine/index.ts';
 import { proxyImages } from '../../cluster/proxy/index.ts';
 import { schedulerImages } from '../../cluster/scheduler/index.ts';
@@ -57,7 +57,7 @@ function imagesOf(machine: Machine): ImageTable {
   const tag = `:${installedVersion(machine, 'kubelet')}`;
   return new Map<string, ImageContent>([
     ...[...componentImages].filter(([name]) => name.endsWith(tag)),
-    ...preloadedImages,
+    ...preloadedImagesOf(machine.kernel.settings),
     ...(machine.kernel.settings.hasDebugTools ? sandboxImages : []),
     ...corednsImages,
     [etcdImage(etcdReleaseOf(machine)), etcdPrograms.get('/usr/bin/etcd')!],
@@ -75,7 +75,7 @@ function registryOf({ kernel }: Machine) {
   return {
     ...registry,
     names: [...registry.names, ...offered.keys()],
-    find: (name: string) => offered.get(name) ?? registry.find(name),
+    find: (name: string) => offered.get(name) ?? registry.find(name, kernel.settings),
   };
 }
 

@@ -47,6 +47,10 @@ export const flagSamples: Readonly<Record<Flag, readonly [sample: string, comman
   hasFullProbes: ['a4fd99da/generation-7-probes', 'grep Running'],
   hasExactEdgeCases: ['a4fd99da8/generation-7-edge-cases', 'grep picky'],
   hasHostTools: ['c58805293/generation-7-host-tools', 'swapoff'],
+  hasImageBases: ['b6d28c908/generation-8', 'bash -c true'],
+  hasCrictlChanges: ['b6d28c908/generation-8', 'crictl pull'],
+  refusesServiceSubnet: ['b6d28c908/generation-8', '--service-cidr'],
+  sshSkipsTtyWithoutInput: ['b6d28c908/generation-8', 'ssh -n -t'],
 };
 
 /** For these, the command passes another step, and its exit status stays the same. */

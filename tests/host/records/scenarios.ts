@@ -55,6 +55,21 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   ...pageScenarios,
 
   // The rest exercise the flags of earlier generations: see flag-samples.ts.
+  'generation-8': {
+    lab: 'playground/stacked-1-2',
+    generation: 8,
+    lines: [
+      'kubectl run small --image=nginx:alpine',
+      15,
+      'kubectl exec small -- bash -c true',
+      'kubectl exec web-1 -- printenv HOME',
+      'kubectl exec web-1 -- cat /etc/os-release',
+      'ssh worker-1 crictl pull redis:7',
+      'ssh worker-1 crictl info | grep runtimeType',
+      'ssh cp-1 kubeadm init phase certs all --cert-dir /root/pki --service-cidr 10.96.0.0/24',
+      'ssh -n -t worker-1 tty',
+    ],
+  },
   'generation-7-edge-cases': {
     lab: 'playground/stacked-1-2',
     generation: 7,

@@ -54,6 +54,16 @@ describe('without a cluster', () => {
     ['kubeadm init --token abc', /bootstrap token "abc" was not of the form/],
     ['kubeadm init --pod-network-cidr 10.244.0.0/25', /smaller than the size of node subnet/],
     ['kubeadm init --service-cidr 172.20.0.0/16', /^error: .*172\.20\.0\.0\/16 is not simulated/],
+    ['kubeadm init --service-cidr 10.96.0.0/16', /^error: .*10\.96\.0\.0\/16 is not simulated/],
+    [
+      'kubeadm config print init-defaults | sed s,/12,/24, > narrow.yaml; kubeadm init --config narrow.yaml',
+      /^error: .*10\.96\.0\.0\/24 is not simulated/m,
+    ],
+    [
+      `kubeadm config print init-defaults | sed 's/^apiServer:.*/apiServer: {extraArgs: [{name: service-cluster-ip-range, value: 10.8.0.0\\/16}]}/' > args.yaml; kubeadm init --config args.yaml`,
+      /^error: apiServer.extraArgs: .*10\.8\.0\.0\/16 is not simulated/m,
+    ],
+    ['kubeadm version -o short --v=5', /--v is not simulated in this lab, so it has no effect\nv1/],
     ['kubeadm init --pod-network-cidr 10.1.0.0/7', /"10\.0\.0\.0\/7": pod subnet mask \(7\) and/],
     ['kubeadm init --pod-network-cidr 10.1.0.0/16,10.2.0.0/16', /expected one \(IPv4 or IPv6\)/],
     ['kubeadm init --service-cidr 10.96.0.0/11', /service subnet is too large; for 32-bit/],

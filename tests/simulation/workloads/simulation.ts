@@ -16,10 +16,15 @@
  *
  * Not covered: Jobs, volumes, crashing pods and `--cascade=orphan`.
  */
-import { preloadedImages } from '../../../labs/cluster/images/index.ts';
+import { preloadedImagesOf } from '../../../labs/cluster/images/index.ts';
 import type { ImageContent } from '../../../labs/cluster/kubelet/index.ts';
 import { proxyImages } from '../../../labs/cluster/proxy/index.ts';
-import { MILLISECOND, SECOND, type TraceEvent } from '../../../labs/cluster/kernel/index.ts';
+import {
+  defaultSettings,
+  MILLISECOND,
+  SECOND,
+  type TraceEvent,
+} from '../../../labs/cluster/kernel/index.ts';
 import type { Finding } from '../kubernetes/checkers/checker.ts';
 import { StackedCluster } from '../kubernetes/cluster.ts';
 import type { Violation } from '../violation.ts';
@@ -65,7 +70,10 @@ class Simulation {
 
   constructor(seed: string) {
     this.#seed = seed;
-    const images = new Map<string, ImageContent>([...preloadedImages, ...proxyImages]);
+    const images = new Map<string, ImageContent>([
+      ...preloadedImagesOf(defaultSettings),
+      ...proxyImages,
+    ]);
     const options = { seed, workers: 2, clients: 2, bugs: new Set<never>(), images };
     this.#cluster = new StackedCluster(options);
     this.#servers = this.#cluster.controlPlanes.map(({ name }) => name);

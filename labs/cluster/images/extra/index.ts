@@ -11,6 +11,7 @@ import { apiClientImages } from '../api-clients/index.ts';
 import { makeBusybox } from '../busybox.ts';
 import { versionedImages, taggedImages, type Tags } from '../catalogue.ts';
 import { makeNginx } from '../nginx.ts';
+import { nginxTags } from '../nginx-tags.ts';
 import { makeRedis } from '../redis/index.ts';
 import { agnhostImage } from '../agnhost.ts';
 import { makeAlpine, makeDebian, makeUbuntu } from '../distributions.ts';
@@ -20,6 +21,7 @@ import { policyWebhookImage } from '../policy-webhook.ts';
 import { findRelease } from '../releases.ts';
 import { storefrontImage } from '../storefront.ts';
 import { stressImage } from '../stress.ts';
+import { withBase } from './bases.ts';
 import { makeBootcamp } from './bootcamp.ts';
 import { debugImages, withDebugTools } from './debug-images.ts';
 import { httpEchoImage } from './http-echo.ts';
@@ -95,6 +97,9 @@ const metricsServerImage: Image = {
 
 /** Keyed by fully qualified name, as containerd stores it. */
 export const extraImages: ReadonlyMap<string, Image> = new Map([
+  ...versionedImages('docker.io/library/nginx', nginxTags, makeNginx).filter(([name]) =>
+    name.includes('alpine'),
+  ),
   ...versionedImages('docker.io/library/httpd', httpdTags, makeHttpd),
   ...versionedImages('docker.io/library/mysql', mysqlTags, makeMysql),
   ...versionedImages('docker.io/library/busybox', busyboxTags, makeBusybox),
@@ -133,6 +138,7 @@ export const extraCatalogue = {
 export function catalogueOf({
   hasApiExtensions,
   hasDebugTools,
+  hasImageBases,
 }: Generation): typeof extraCatalogue {
   const isOffered = (name: string): boolean => {
     if (name.startsWith(METRICS_SERVER)) return hasApiExtensions === true;
@@ -142,7 +148,8 @@ export function catalogueOf({
   return {
     names: extraCatalogue.names.filter(isOffered),
     find(whole) {
-      const image = isOffered(whole) ? extraCatalogue.find(whole) : undefined;
+      const found = isOffered(whole) ? extraCatalogue.find(whole) : undefined;
+      const image = found && hasImageBases ? withBase(whole, found) : found;
       return image && hasDebugTools ? withDebugTools(image) : image;
     },
   };

@@ -38,6 +38,7 @@ export function makeRedis(version: string): Image {
       ...machinePrograms('/usr/bin', [...commonProgramNames, 'bash', 'getent']),
     ]),
     files: {},
+    version,
     size: 52_400_000,
     entrypoint: ['docker-entrypoint.sh'],
     command: ['redis-server'],

@@ -19,6 +19,7 @@ import {
   DEFAULT_PATH,
   PidNamespace,
   pidsOf,
+  SANDBOX_IMAGE,
   type Machine,
 } from '../../machine/index.ts';
 import {
@@ -38,6 +39,7 @@ import {
 } from './container-command.ts';
 import { ContainerIo } from './container-io.ts';
 import type { ContainerStore } from './container-store.ts';
+import { findHome } from './home.ts';
 import { hostAccessOf } from './host-access.ts';
 import type { ImageStore } from './image-store.ts';
 import { ExecSyncOutput } from './output.ts';
@@ -98,6 +100,7 @@ export class ContainerRuntime {
 
   /** Creates a pod sandbox. Fails if network setup fails or the memory limit is too low. */
   *runSandbox(spec: SandboxSpec): Task<Sandbox | string> {
+    if (this.images.wasRemoved(SANDBOX_IMAGE)) yield* this.pullImage(SANDBOX_IMAGE);
     // Derive the delay from the pod's UID. Pods get their IPs in the order their sandboxes finish,
     // and that order must be the same when a saved lab is replayed.
     const { kernel, random } = this.#process;
@@ -162,7 +165,7 @@ export class ContainerRuntime {
     yield* this.#work(60, 120);
     const { logPath, sandbox, mounts, hasInput = false, hasTerminal = false, target } = container;
     const { machine } = this.store;
-    const content = container.placeholder ?? this.images.get(container.image);
+    const content = container.placeholder ?? this.images.getUnpacked(container.image);
     const hostName = hostNameOf(sandbox, machine);
     const image = typeof content === 'object' ? content : undefined;
     const { netns } = sandbox;
@@ -243,22 +246,23 @@ export class ContainerRuntime {
 
   /** Returns undefined if the executable isn't found in the container. */
   #spawn(
-    { env, image, placeholder, root, sandbox, workingDir }: Container,
+    { env, image, placeholder, root, sandbox, uid, workingDir }: Container,
     argv: readonly string[],
     streams: readonly Stream[],
   ): Process | undefined {
-    const content = placeholder ?? this.images.get(image);
+    const content = placeholder ?? this.images.getUnpacked(image);
     if (root === undefined || content === undefined) return undefined;
     const own = typeof content === 'object' ? content : undefined;
     const cwd = workingDir ?? own?.workingDir ?? '/';
-    const all = {
+    const all: Record<string, string> = {
       PATH: DEFAULT_PATH,
       ...own?.environment,
       HOSTNAME: root.name,
       ...(streams[1]?.terminal && { TERM: 'xterm' }),
       ...env,
     };
-    const found = findInContainer(root, image, content, argv[0] ?? '', cwd, all.PATH);
+    if (this.#process.kernel.settings.hasImageBases) all['HOME'] ||= findHome(root, own, uid);
+    const found = findInContainer(root, image, content, argv[0] ?? '', cwd, all['PATH']!);
     if (found === undefined) return undefined;
     const { program } = found;
     const parent = sandbox.shim;
@@ -276,7 +280,7 @@ export class ContainerRuntime {
   /** Sends the stop signal, then SIGKILL after the grace period. */
   *stopContainer({ image, process }: Container, grace: number): Task<void> {
     if (!process || process.state === 'exited') return;
-    const content = this.images.get(image);
+    const content = this.images.getUnpacked(image);
     process.signal((typeof content === 'object' && content.stopSignal) || 'SIGTERM');
     yield* select({ exited: process.exited, late: after(grace * SECOND) });
     process.signal('SIGKILL');

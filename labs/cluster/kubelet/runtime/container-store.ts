@@ -82,6 +82,14 @@ export class ContainerStore {
     this.#changed.notify();
   }
 
+  /** Source: CRI `RemovePodSandbox` */
+  removeWithContainers(sandbox: Sandbox): void {
+    for (const container of this.containersOf(sandbox.podUid)) {
+      if (container.sandbox === sandbox) this.removeContainer(container);
+    }
+    this.removeSandbox(sandbox);
+  }
+
   /** Marks containers as exited if they died while containerd was down, as in a power loss. */
   recover(): void {
     for (const container of this.containers.values()) {

@@ -55,6 +55,8 @@ export interface ContainerSpec {
   /** In bytes. */
   readonly memoryLimit?: number | undefined;
   readonly env: Environment;
+  /** The `runAsUser`. It only chooses HOME: processes run as root. */
+  readonly uid?: number | undefined;
   readonly mounts: readonly Mount[];
   /** The container whose PID namespace this one joins. */
   readonly target?: Container | undefined;

@@ -30,12 +30,14 @@ const COMPONENT_SIZES = new Map([
 ]);
 
 /**
- * A node's preinstalled and pulled images. In the lab they use no disk space and are never removed.
+ * A node's preinstalled and pulled images. In the lab they use no disk space, and only `crictl rmi`
+ * removes them.
  */
 export class ImageStore {
   readonly #preinstalled: ImageTable;
   readonly #registry: Registry | undefined;
   readonly #pulled = new Map<string, ImageContent>();
+  readonly #removed = new Set<string>();
   readonly #generation: Generation;
   #extra: Catalogue | undefined;
 
@@ -47,20 +49,37 @@ export class ImageStore {
 
   /** The fully qualified names of all local images. */
   get names(): readonly string[] {
+    return this.#everHeld.filter((name) => !this.#removed.has(name));
+  }
+
+  get #everHeld(): string[] {
     return [...new Set([...this.#preinstalled.keys(), ...this.#pulled.keys()])].sort();
   }
 
   /** Looks up a local image by short name, full name or digest. */
   get(image: string): ImageContent | undefined {
+    return this.wasRemoved(image) ? undefined : this.getUnpacked(image);
+  }
+
+  /** Also finds a removed image, because its containers keep their files. */
+  getUnpacked(image: string): ImageContent | undefined {
     const name = this.nameOf(image);
     return this.#pulled.get(name) ?? this.#preinstalled.get(name);
+  }
+
+  remove(image: string): void {
+    this.#removed.add(this.nameOf(image));
+  }
+
+  wasRemoved(image: string): boolean {
+    return this.#removed.size > 0 && this.#removed.has(this.nameOf(image));
   }
 
   /** The name under which an image is listed, given its short name, full name or digest. */
   nameOf(image: string): string {
     const whole = normalizeImageName(image);
     if (!whole.includes('@') || this.#pulled.has(whole)) return whole;
-    return this.names.find((name) => digestNameOf(name) === whole) ?? whole;
+    return this.#everHeld.find((name) => digestNameOf(name) === whole) ?? whole;
   }
 
   /** The compressed size of a local image, in bytes. */
@@ -75,7 +94,7 @@ export class ImageStore {
     const whole = normalizeImageName(image);
     const nameAmong = (names: Iterable<string>): string =>
       (whole.includes('@') && [...names].find((name) => digestNameOf(name) === whole)) || whole;
-    const found = this.#registry?.find(nameAmong(this.#registry.names)) ?? this.get(image);
+    const found = this.#registry?.find(nameAmong(this.#registry.names)) ?? this.getUnpacked(image);
     if (found !== undefined) return found;
     if (this.#registry?.loadExtra) {
       this.#extra = yield* this.#registry.loadExtra(this.#generation);
@@ -89,7 +108,7 @@ export class ImageStore {
     const repository = repositoryOf(normalizeImageName(image));
     const isAmong = (names: readonly string[] = []): boolean =>
       names.some((name) => repositoryOf(name) === repository);
-    if (isAmong(this.#registry.names) || isAmong(this.names)) return false;
+    if (isAmong(this.#registry.names) || isAmong(this.#everHeld)) return false;
     const extra = this.#registry.loadExtra && (yield* this.#registry.loadExtra(this.#generation));
     return !isAmong(extra?.names);
   }
@@ -100,7 +119,8 @@ export class ImageStore {
     const here = this.get(image);
     const found = yield* this.find(image);
     if (found !== undefined) {
-      if (here === undefined) this.#pulled.set(whole, found);
+      if (this.wasRemoved(image)) this.#removed.delete(this.nameOf(image));
+      else if (here === undefined) this.#pulled.set(whole, found);
       const size = this.sizeOf(image);
       // Saved labs that upgrade a cluster depend on component images taking no time to download.
       return { size, fetched: here === undefined && typeof found === 'object' ? size : 0 };

@@ -82,7 +82,7 @@ export const initFlags: readonly Flag[] = [
     'service-cidr',
     'string',
     '10.96.0.0/12',
-    'Use alternative range of IP address for service VIPs.',
+    'Use alternative range of IP address for service VIPs. Only the default is simulated in this lab.',
   ),
   flag(
     'service-dns-domain',

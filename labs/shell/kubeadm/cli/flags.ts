@@ -1,5 +1,7 @@
 /* Flag accessors, and the flag validation that several commands share. */
 import { parseBool } from '../../../cluster/flags/index.ts';
+import type { Task } from '../../../cluster/kernel/index.ts';
+import { formatKlogLine } from '../../../cluster/logging/klog.ts';
 import { KubeadmError, type Context } from './command.ts';
 
 /** Source: cmd/kubeadm/app/apis/kubeadm/validation `isAllowedFlag` */
@@ -43,6 +45,15 @@ export function checkMixedFlags(context: Context): KubeadmError | undefined {
 export function checkSimulatedFlags(context: Context): KubeadmError | undefined {
   const name = UNSIMULATED.find((one) => (givenFlag(context, one) ?? 'false') !== 'false');
   return name === undefined ? undefined : notSimulated(`--${name}`);
+}
+
+/** These only add log lines, so the command can go on without them. */
+export function* warnOfLogFlags(context: Context): Task<void> {
+  for (const name of ['v', 'vmodule']) {
+    if ((givenFlag(context, name) ?? '0') === '0') continue;
+    const message = `${notSimulated(`--${name}`).message}, so it has no effect`;
+    yield* context.process.warn(formatKlogLine(context.process, 'W', 'lab', message));
+  }
 }
 
 export function notSimulated(what: string): KubeadmError {

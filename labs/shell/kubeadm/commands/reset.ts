@@ -164,10 +164,7 @@ function* removeContainers(context: Context): Task<void> {
   const { store } = runtime;
   for (const sandbox of [...store.sandboxes.values()]) {
     yield* runtime.stopSandbox(sandbox);
-    for (const container of [...store.containersOf(sandbox.podUid)]) {
-      if (container.sandbox === sandbox) store.removeContainer(container);
-    }
-    store.removeSandbox(sandbox);
+    store.removeWithContainers(sandbox);
   }
 }
 

@@ -2,6 +2,9 @@
 import { addressAt, parseRange } from '../../../cluster/kernel/index.ts';
 import type { ClusterConfiguration, NodeConfiguration } from './types.ts';
 
+/** kubeadm's default, and the only range that the lab's API server allocates from. */
+export const SERVICE_SUBNET = '10.96.0.0/12';
+
 export const API_VERSION = 'kubeadm.k8s.io/v1beta4';
 export const KUBERNETES_DIR = '/etc/kubernetes';
 export const MANIFESTS_DIR = `${KUBERNETES_DIR}/manifests`;
@@ -28,7 +31,7 @@ export function defaultClusterConfiguration(kubernetesVersion: string): ClusterC
     imageRepository: 'registry.k8s.io',
     kind: 'ClusterConfiguration',
     kubernetesVersion,
-    networking: { dnsDomain: 'cluster.local', serviceSubnet: '10.96.0.0/12' },
+    networking: { dnsDomain: 'cluster.local', serviceSubnet: SERVICE_SUBNET },
     proxy: {},
     scheduler: {},
   };

@@ -15,7 +15,7 @@ import { defaultTimeouts, loadDocuments } from './load.ts';
 import type { ClusterDocument, ConfigDocuments, Timeouts, TokenDocument } from './load.ts';
 import { completeCriSocket } from './node.ts';
 import type { ClusterConfiguration, NodeConfiguration } from './types.ts';
-import { listValidityWarnings, validateInit } from './validate.ts';
+import { findIgnoredSubnet, listValidityWarnings, validateInit } from './validate.ts';
 
 export interface InitConfiguration extends NodeConfiguration {
   readonly bootstrapTokens: readonly TokenDocument[];
@@ -75,6 +75,11 @@ export function* completeInit(
   }
   const error = validateInit(config);
   if (error !== undefined) return new KubeadmError(error);
+  const ignored = findIgnoredSubnet(cluster);
+  if (ignored !== undefined) {
+    if (process.kernel.settings.refusesServiceSubnet) return new KubeadmError(ignored);
+    yield* process.warn(formatKlogLine(process, 'W', 'lab', ignored));
+  }
   const kubelet = kubeletConfiguration(cluster);
   const overrides = documents.KubeletConfiguration;
   return { ...config, kubelet: overrides ? mergeYaml(kubelet, overrides) : kubelet };

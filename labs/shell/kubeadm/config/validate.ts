@@ -7,7 +7,7 @@ import { aggregate } from '../aggregate.ts';
 import { checkToken, checkTokenGroup, checkTokenUsages, TOKEN_USAGES } from '../cluster/tokens.ts';
 import { flagValue } from '../generate/static-pod.ts';
 import { checkCertificateKey } from '../phases/upload-certs.ts';
-import { defaultClusterConfiguration, NODE_TOKEN_GROUP } from './defaults.ts';
+import { defaultClusterConfiguration, NODE_TOKEN_GROUP, SERVICE_SUBNET } from './defaults.ts';
 import type { InitConfiguration } from './init.ts';
 import type { TokenDocument } from './load.ts';
 import { checkAdvertiseAddress, checkArguments, checkBindPort, checkDomain } from './node.ts';
@@ -157,8 +157,8 @@ function networkOf(subnet: string): string {
 }
 
 /**
- * Only allows the default subnet. The lab's API server has a fixed Service range, and would reject
- * a CoreDNS address from any other.
+ * The lab's API server has a fixed Service range, and would reject a CoreDNS address from any
+ * other. A narrower range with the same start is left to `findIgnoredSubnet`.
  */
 function checkServiceSubnet(subnet: string): string[] {
   const field = 'networking.serviceSubnet';
@@ -173,8 +173,25 @@ function checkServiceSubnet(subnet: string): string[] {
       `specified service subnet is too large; ${rule}`,
     );
   }
-  if (subnet.startsWith('10.96.0.0/')) return [];
-  return [`${field}: ${subnet} is not simulated in this lab: use 10.96.0.0/12`];
+  return subnet.startsWith('10.96.0.0/') ? [] : [describeUnsimulated(field, subnet)];
+}
+
+/** Describes a valid Service range that the lab's API server wouldn't use. */
+export function findIgnoredSubnet({
+  apiServer,
+  networking,
+}: ClusterConfiguration): string | undefined {
+  const flag = 'service-cluster-ip-range';
+  const subnets = [
+    ['networking.serviceSubnet', networking.serviceSubnet],
+    [`apiServer.extraArgs: ${flag}`, flagValue(apiServer.extraArgs ?? [], flag) ?? SERVICE_SUBNET],
+  ] as const;
+  const found = subnets.find(([, subnet]) => subnet !== SERVICE_SUBNET);
+  return found && describeUnsimulated(found[0], found[1]);
+}
+
+function describeUnsimulated(field: string, subnet: string): string {
+  return `${field}: ${subnet} is not simulated in this lab: use ${SERVICE_SUBNET}`;
 }
 
 function checkPodSubnet(subnet: string, { controllerManager }: ClusterConfiguration): string[] {
