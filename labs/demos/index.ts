@@ -16,6 +16,7 @@ import { etcdSplitBrain } from './etcd-split-brain.ts';
 import type { Figure } from './figure.ts';
 import { frontPage } from './front-page.ts';
 import { kubectlApply } from './kubectl-apply.ts';
+import { operator } from './operator.ts';
 import { requestToPod } from './request-to-pod.ts';
 import { stackedOrExternal } from './stacked-or-external-etcd.ts';
 import { stoppingComponents } from './stopping-components.ts';
@@ -35,6 +36,7 @@ export const demos: readonly Demo[] = [
   ...addingReplicas,
   ...stoppingComponents,
   frontPage,
+  operator,
 ];
 
 export const figures: readonly Figure[] = [

@@ -35,6 +35,8 @@ export type TrafficLayout =
   | 'zones'
   | 'service'
   | 'dns'
+  /** An operator, and the objects that it watches and writes. */
+  | 'operator'
   /** The front page's hosts, without their components. */
   | 'overview';
 

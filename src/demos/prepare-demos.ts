@@ -6,6 +6,7 @@ import type { FigureRecording } from '../../labs/host/protocol/figure.ts';
 import { load, loading } from '../ui/loading/report.ts';
 import { setText } from '../ui/translation/original-text.ts';
 import { forgetPlayer, loadPlayer } from './load-player.ts';
+import { followMovedDemo } from './moved-demos.ts';
 import type { PageFigures } from './play/figures.ts';
 import { reportFailure, withdrawFailure } from './report-failure.ts';
 import { showEmbedded } from './show-embedded.ts';
@@ -29,6 +30,7 @@ export function prepareDemos(): void {
   const unpackAll = (): void => roots.forEach(unpackOutcome);
   addEventListener('beforeprint', unpackAll);
   matchMedia('print').addEventListener('change', unpackAll);
+  followMovedDemo();
   showEmbedded(roots);
 
   const observer = new IntersectionObserver(

@@ -85,6 +85,11 @@ for (const { address, embed } of choose(demos, 30)) {
   });
 }
 
+test('an embed of a demo that has left its page still shows that demo', async ({ page }) => {
+  await page.goto('/write-operator/read/?embed=demo-reconcile', { waitUntil: 'commit' });
+  await expect(actionOf(page.locator('#demo-reconcile'))).toBeInViewport();
+});
+
 for (const { address, embed } of choose(labs, 10)) {
   test(`${address}?embed=${embed} shows a working terminal`, async ({ page }) => {
     await page.goto(`${address}?embed=${embed}`);

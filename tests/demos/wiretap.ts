@@ -41,6 +41,7 @@ const lineOf = ({ frame: { request } }: Carried): string => `${request?.method} 
 
 function nameOf({ argv, host }: Process): string {
   const program = /[\w-]+(?=$|[: ])/.exec(argv[0]!)![0];
+  if (program === 'node') return `${host.name}/${argv[1]}`;
   return program === 'client' || program === 'kubectl' ? 'you' : `${host.name}/${program}`;
 }
 
@@ -80,7 +81,8 @@ export class Wiretap {
     const { kind } = request;
     if (kind === 'api' || kind === 'write') this.#expectApiRequest(request);
     else if (kind === 'app' || kind === 'ip' || kind === 'name') this.#expectPage(request);
-    else if (request.hops.at(-1)!.endsWith('/kubelet')) this.#expectWatchEvent(request);
+    else if (/\/(kubelet|operator\.ts)$/.test(request.hops.at(-1)!))
+      this.#expectWatchEvent(request);
     else this.#expectCall(request, CALLS[kind]);
   }
 
@@ -199,7 +201,10 @@ export class Wiretap {
       ({ atUs, frame, to }) =>
         atUs === sentUs && nameOf(to.process) === hops.at(-1) && typeof frame.data === 'string',
     )!;
-    expect(JSON.parse(last.frame.data as string)).toMatchObject({ object: { kind: 'Pod' } });
+    const { object } = JSON.parse(last.frame.data as string) as { object: { kind: string } };
+    expect(hops.at(-1)!.endsWith('/kubelet') ? ['Pod'] : ['Website', 'Deployment']).toContain(
+      object.kind,
+    );
     // Every watcher gets the same frame, so this follows it back to where it came from.
     const legs = this.#messages.filter(({ frame }) => frame === last.frame);
     const before = legs.find(({ to }) => to.process === last.from);

@@ -59,7 +59,7 @@ figure:
                 "results": [{"machine":"workstation","line":"etcdctl member list","code":0}]
               }
             ],
-            "seed": "etcd-3;revision=1;generation=8;decisions=[[\"etcd-leader\",\"etcd-3\"]]"
+            "seed": "etcd-3;revision=1;generation=9;decisions=[[\"etcd-leader\",\"etcd-3\"]]"
           }
         ]
       },
@@ -602,7 +602,7 @@ figure:
               },
               {"atUs":3350000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"etcd-3"}},"isAtPrompt":true,"decisions":[["etcd-leader#1","etcd-1"]]}
             ],
-            "seed": "etcd-3;revision=1;generation=8;decisions=[[\"etcd-leader\",\"etcd-3\"]]"
+            "seed": "etcd-3;revision=1;generation=9;decisions=[[\"etcd-leader\",\"etcd-3\"]]"
           }
         ]
       }

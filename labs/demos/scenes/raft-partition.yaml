@@ -63,7 +63,7 @@ figure:
                 "results": [{"machine":"workstation","line":"etcdctl member list","code":0}]
               }
             ],
-            "seed": "etcd-3;revision=1;generation=8;decisions=[[\"etcd-leader\",\"etcd-3\"]]"
+            "seed": "etcd-3;revision=1;generation=9;decisions=[[\"etcd-leader\",\"etcd-3\"]]"
           }
         ]
       },
@@ -780,7 +780,7 @@ figure:
                 "results": [{"machine":"workstation","line":"ETCDCTL_ENDPOINTS=etcd-3:2379 etcdctl put color red","code":1}]
               }
             ],
-            "seed": "etcd-3;revision=1;generation=8;decisions=[[\"etcd-leader\",\"etcd-3\"]]"
+            "seed": "etcd-3;revision=1;generation=9;decisions=[[\"etcd-leader\",\"etcd-3\"]]"
           }
         ]
       },
@@ -1283,7 +1283,7 @@ figure:
                 "results": [{"machine":"workstation","line":"ETCDCTL_ENDPOINTS=etcd-1:2379 etcdctl put color green","code":0}]
               }
             ],
-            "seed": "etcd-3;revision=1;generation=8;decisions=[[\"etcd-leader\",\"etcd-3\"]]"
+            "seed": "etcd-3;revision=1;generation=9;decisions=[[\"etcd-leader\",\"etcd-3\"]]"
           }
         ]
       },
@@ -1726,7 +1726,7 @@ figure:
               {"atUs":10400000,"input":{"type":"fault","fault":{"kind":"mend","from":"etcd-2","to":"etcd-1"}},"isAtPrompt":true},
               {"atUs":10400000,"input":{"type":"fault","fault":{"kind":"mend","from":"etcd-3","to":"etcd-2"}},"isAtPrompt":true}
             ],
-            "seed": "etcd-3;revision=1;generation=8;decisions=[[\"etcd-leader\",\"etcd-3\"]]"
+            "seed": "etcd-3;revision=1;generation=9;decisions=[[\"etcd-leader\",\"etcd-3\"]]"
           }
         ]
       }

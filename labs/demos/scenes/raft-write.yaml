@@ -59,7 +59,7 @@ figure:
                 "results": [{"machine":"workstation","line":"etcdctl member list","code":0}]
               }
             ],
-            "seed": "etcd-3;revision=1;generation=8;decisions=[[\"etcd-leader\",\"etcd-3\"]]"
+            "seed": "etcd-3;revision=1;generation=9;decisions=[[\"etcd-leader\",\"etcd-3\"]]"
           }
         ]
       },
@@ -514,7 +514,7 @@ figure:
                 "results": [{"machine":"workstation","line":"ETCDCTL_ENDPOINTS=etcd-3:2379 etcdctl put color blue","code":0}]
               }
             ],
-            "seed": "etcd-3;revision=1;generation=8;decisions=[[\"etcd-leader\",\"etcd-3\"]]"
+            "seed": "etcd-3;revision=1;generation=9;decisions=[[\"etcd-leader\",\"etcd-3\"]]"
           }
         ]
       }

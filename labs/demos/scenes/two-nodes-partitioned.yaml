@@ -100,7 +100,7 @@ figure:
                 "results": [{"machine":"workstation","line":"kubectl rollout status deployment/shop","code":0}]
               }
             ],
-            "seed": "stacked-2-2;revision=2;generation=8;decisions=[[\"etcd-leader\",\"cp-1\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-2\",\"10.244.0.0/24\"],[\"cidr/worker-2\",\"10.244.1.0/24\"],[\"cidr/worker-1\",\"10.244.2.0/24\"],[\"cidr/cp-1\",\"10.244.3.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"node/kube-system/coredns-5f666556b4-5bl96\",\"worker-2\"],[\"node/kube-system/coredns-5f666556b4-vmp94\",\"worker-1\"],[\"ip/kube-system/coredns-5f666556b4-5bl96\",\"10.244.1.2\"],[\"ip/kube-system/coredns-5f666556b4-vmp94\",\"10.244.2.2\"],[\"backend-picks/cp-1\",\"1/470\"],[\"backend-picks/worker-1\",\"1/373\"],[\"backend-picks/cp-2\",\"1/382\"],[\"backend-picks/worker-2\",\"1/312\"]]"
+            "seed": "stacked-2-2;revision=2;generation=9;decisions=[[\"etcd-leader\",\"cp-1\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-2\",\"10.244.0.0/24\"],[\"cidr/worker-2\",\"10.244.1.0/24\"],[\"cidr/worker-1\",\"10.244.2.0/24\"],[\"cidr/cp-1\",\"10.244.3.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"node/kube-system/coredns-5f666556b4-5bl96\",\"worker-2\"],[\"node/kube-system/coredns-5f666556b4-vmp94\",\"worker-1\"],[\"ip/kube-system/coredns-5f666556b4-5bl96\",\"10.244.1.2\"],[\"ip/kube-system/coredns-5f666556b4-vmp94\",\"10.244.2.2\"],[\"backend-picks/cp-1\",\"1/470\"],[\"backend-picks/worker-1\",\"1/373\"],[\"backend-picks/cp-2\",\"1/382\"],[\"backend-picks/worker-2\",\"1/312\"]]"
           }
         ]
       },
@@ -222,7 +222,7 @@ figure:
               },
               {"atUs":54780000,"input":{"type":"fault","fault":{"kind":"cut","from":"cp-1","to":"cp-2"}},"isAtPrompt":true}
             ],
-            "seed": "stacked-2-2;revision=2;generation=8;decisions=[[\"etcd-leader\",\"cp-1\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-2\",\"10.244.0.0/24\"],[\"cidr/worker-2\",\"10.244.1.0/24\"],[\"cidr/worker-1\",\"10.244.2.0/24\"],[\"cidr/cp-1\",\"10.244.3.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"node/kube-system/coredns-5f666556b4-5bl96\",\"worker-2\"],[\"node/kube-system/coredns-5f666556b4-vmp94\",\"worker-1\"],[\"ip/kube-system/coredns-5f666556b4-5bl96\",\"10.244.1.2\"],[\"ip/kube-system/coredns-5f666556b4-vmp94\",\"10.244.2.2\"],[\"backend-picks/cp-1\",\"1/470\"],[\"backend-picks/worker-1\",\"1/373\"],[\"backend-picks/cp-2\",\"1/382\"],[\"backend-picks/worker-2\",\"1/312\"]]"
+            "seed": "stacked-2-2;revision=2;generation=9;decisions=[[\"etcd-leader\",\"cp-1\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-2\",\"10.244.0.0/24\"],[\"cidr/worker-2\",\"10.244.1.0/24\"],[\"cidr/worker-1\",\"10.244.2.0/24\"],[\"cidr/cp-1\",\"10.244.3.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"node/kube-system/coredns-5f666556b4-5bl96\",\"worker-2\"],[\"node/kube-system/coredns-5f666556b4-vmp94\",\"worker-1\"],[\"ip/kube-system/coredns-5f666556b4-5bl96\",\"10.244.1.2\"],[\"ip/kube-system/coredns-5f666556b4-vmp94\",\"10.244.2.2\"],[\"backend-picks/cp-1\",\"1/470\"],[\"backend-picks/worker-1\",\"1/373\"],[\"backend-picks/cp-2\",\"1/382\"],[\"backend-picks/worker-2\",\"1/312\"]]"
           }
         ]
       },
@@ -346,7 +346,7 @@ figure:
                 "decisions": [["etcd-leader#1","cp-1"],["lease/kube-scheduler#1","cp-1"],["lease/kube-controller-manager#1","cp-1"]]
               }
             ],
-            "seed": "stacked-2-2;revision=2;generation=8;decisions=[[\"etcd-leader\",\"cp-1\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-2\",\"10.244.0.0/24\"],[\"cidr/worker-2\",\"10.244.1.0/24\"],[\"cidr/worker-1\",\"10.244.2.0/24\"],[\"cidr/cp-1\",\"10.244.3.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"node/kube-system/coredns-5f666556b4-5bl96\",\"worker-2\"],[\"node/kube-system/coredns-5f666556b4-vmp94\",\"worker-1\"],[\"ip/kube-system/coredns-5f666556b4-5bl96\",\"10.244.1.2\"],[\"ip/kube-system/coredns-5f666556b4-vmp94\",\"10.244.2.2\"],[\"backend-picks/cp-1\",\"1/470\"],[\"backend-picks/worker-1\",\"1/373\"],[\"backend-picks/cp-2\",\"1/382\"],[\"backend-picks/worker-2\",\"1/312\"]]"
+            "seed": "stacked-2-2;revision=2;generation=9;decisions=[[\"etcd-leader\",\"cp-1\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-2\",\"10.244.0.0/24\"],[\"cidr/worker-2\",\"10.244.1.0/24\"],[\"cidr/worker-1\",\"10.244.2.0/24\"],[\"cidr/cp-1\",\"10.244.3.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"node/kube-system/coredns-5f666556b4-5bl96\",\"worker-2\"],[\"node/kube-system/coredns-5f666556b4-vmp94\",\"worker-1\"],[\"ip/kube-system/coredns-5f666556b4-5bl96\",\"10.244.1.2\"],[\"ip/kube-system/coredns-5f666556b4-vmp94\",\"10.244.2.2\"],[\"backend-picks/cp-1\",\"1/470\"],[\"backend-picks/worker-1\",\"1/373\"],[\"backend-picks/cp-2\",\"1/382\"],[\"backend-picks/worker-2\",\"1/312\"]]"
           }
         ]
       }

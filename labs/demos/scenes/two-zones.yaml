@@ -132,7 +132,7 @@ figure:
                 "results": [{"machine":"workstation","line":"kubectl rollout status deployment/shop","code":0}]
               }
             ],
-            "seed": "stacked-2-zones;revision=2;generation=8;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-3\",\"10.244.1.0/24\"],[\"cidr/cp-2\",\"10.244.2.0/24\"],[\"cidr/worker-2\",\"10.244.3.0/24\"],[\"cidr/worker-1\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-3\"],[\"node/kube-system/coredns-5f666556b4-llmqz\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-9nnl2\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-llmqz\",\"10.244.4.2\"],[\"backend-picks/worker-1\",\"1/385\"],[\"backend-picks/cp-3\",\"1/364\"],[\"ip/kube-system/coredns-5f666556b4-9nnl2\",\"10.244.3.2\"],[\"backend-picks/cp-2\",\"1/315\"],[\"backend-picks/cp-1\",\"1/460\"],[\"backend-picks/worker-2\",\"1/412\"]]"
+            "seed": "stacked-2-zones;revision=2;generation=9;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-3\",\"10.244.1.0/24\"],[\"cidr/cp-2\",\"10.244.2.0/24\"],[\"cidr/worker-2\",\"10.244.3.0/24\"],[\"cidr/worker-1\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-3\"],[\"node/kube-system/coredns-5f666556b4-llmqz\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-9nnl2\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-llmqz\",\"10.244.4.2\"],[\"backend-picks/worker-1\",\"1/385\"],[\"backend-picks/cp-3\",\"1/364\"],[\"ip/kube-system/coredns-5f666556b4-9nnl2\",\"10.244.3.2\"],[\"backend-picks/cp-2\",\"1/315\"],[\"backend-picks/cp-1\",\"1/460\"],[\"backend-picks/worker-2\",\"1/412\"]]"
           }
         ]
       },
@@ -314,7 +314,7 @@ figure:
               },
               {"atUs":53220000,"input":{"type":"fault","fault":{"kind":"zone-off","zone":"zone-b"}},"isAtPrompt":true,"decisions":[["lease/kube-scheduler#1","cp-1"]]}
             ],
-            "seed": "stacked-2-zones;revision=2;generation=8;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-3\",\"10.244.1.0/24\"],[\"cidr/cp-2\",\"10.244.2.0/24\"],[\"cidr/worker-2\",\"10.244.3.0/24\"],[\"cidr/worker-1\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-3\"],[\"node/kube-system/coredns-5f666556b4-llmqz\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-9nnl2\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-llmqz\",\"10.244.4.2\"],[\"backend-picks/worker-1\",\"1/385\"],[\"backend-picks/cp-3\",\"1/364\"],[\"ip/kube-system/coredns-5f666556b4-9nnl2\",\"10.244.3.2\"],[\"backend-picks/cp-2\",\"1/315\"],[\"backend-picks/cp-1\",\"1/460\"],[\"backend-picks/worker-2\",\"1/412\"]]"
+            "seed": "stacked-2-zones;revision=2;generation=9;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-3\",\"10.244.1.0/24\"],[\"cidr/cp-2\",\"10.244.2.0/24\"],[\"cidr/worker-2\",\"10.244.3.0/24\"],[\"cidr/worker-1\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-3\"],[\"node/kube-system/coredns-5f666556b4-llmqz\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-9nnl2\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-llmqz\",\"10.244.4.2\"],[\"backend-picks/worker-1\",\"1/385\"],[\"backend-picks/cp-3\",\"1/364\"],[\"ip/kube-system/coredns-5f666556b4-9nnl2\",\"10.244.3.2\"],[\"backend-picks/cp-2\",\"1/315\"],[\"backend-picks/cp-1\",\"1/460\"],[\"backend-picks/worker-2\",\"1/412\"]]"
           }
         ]
       },
@@ -475,7 +475,7 @@ figure:
                 ]
               }
             ],
-            "seed": "stacked-2-zones;revision=2;generation=8;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-3\",\"10.244.1.0/24\"],[\"cidr/cp-2\",\"10.244.2.0/24\"],[\"cidr/worker-2\",\"10.244.3.0/24\"],[\"cidr/worker-1\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-3\"],[\"node/kube-system/coredns-5f666556b4-llmqz\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-9nnl2\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-llmqz\",\"10.244.4.2\"],[\"backend-picks/worker-1\",\"1/385\"],[\"backend-picks/cp-3\",\"1/364\"],[\"ip/kube-system/coredns-5f666556b4-9nnl2\",\"10.244.3.2\"],[\"backend-picks/cp-2\",\"1/315\"],[\"backend-picks/cp-1\",\"1/460\"],[\"backend-picks/worker-2\",\"1/412\"]]"
+            "seed": "stacked-2-zones;revision=2;generation=9;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-3\",\"10.244.1.0/24\"],[\"cidr/cp-2\",\"10.244.2.0/24\"],[\"cidr/worker-2\",\"10.244.3.0/24\"],[\"cidr/worker-1\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-3\"],[\"node/kube-system/coredns-5f666556b4-llmqz\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-9nnl2\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-llmqz\",\"10.244.4.2\"],[\"backend-picks/worker-1\",\"1/385\"],[\"backend-picks/cp-3\",\"1/364\"],[\"ip/kube-system/coredns-5f666556b4-9nnl2\",\"10.244.3.2\"],[\"backend-picks/cp-2\",\"1/315\"],[\"backend-picks/cp-1\",\"1/460\"],[\"backend-picks/worker-2\",\"1/412\"]]"
           }
         ]
       },
@@ -645,7 +645,7 @@ figure:
               },
               {"atUs":141470000,"input":{"type":"fault","fault":{"kind":"zone-off","zone":"zone-a"}},"isAtPrompt":true}
             ],
-            "seed": "stacked-2-zones;revision=2;generation=8;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-3\",\"10.244.1.0/24\"],[\"cidr/cp-2\",\"10.244.2.0/24\"],[\"cidr/worker-2\",\"10.244.3.0/24\"],[\"cidr/worker-1\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-3\"],[\"node/kube-system/coredns-5f666556b4-llmqz\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-9nnl2\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-llmqz\",\"10.244.4.2\"],[\"backend-picks/worker-1\",\"1/385\"],[\"backend-picks/cp-3\",\"1/364\"],[\"ip/kube-system/coredns-5f666556b4-9nnl2\",\"10.244.3.2\"],[\"backend-picks/cp-2\",\"1/315\"],[\"backend-picks/cp-1\",\"1/460\"],[\"backend-picks/worker-2\",\"1/412\"]]"
+            "seed": "stacked-2-zones;revision=2;generation=9;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-3\",\"10.244.1.0/24\"],[\"cidr/cp-2\",\"10.244.2.0/24\"],[\"cidr/worker-2\",\"10.244.3.0/24\"],[\"cidr/worker-1\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-3\"],[\"node/kube-system/coredns-5f666556b4-llmqz\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-9nnl2\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-llmqz\",\"10.244.4.2\"],[\"backend-picks/worker-1\",\"1/385\"],[\"backend-picks/cp-3\",\"1/364\"],[\"ip/kube-system/coredns-5f666556b4-9nnl2\",\"10.244.3.2\"],[\"backend-picks/cp-2\",\"1/315\"],[\"backend-picks/cp-1\",\"1/460\"],[\"backend-picks/worker-2\",\"1/412\"]]"
           }
         ]
       },
@@ -864,7 +864,7 @@ figure:
                 ]
               }
             ],
-            "seed": "stacked-2-zones;revision=2;generation=8;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-3\",\"10.244.1.0/24\"],[\"cidr/cp-2\",\"10.244.2.0/24\"],[\"cidr/worker-2\",\"10.244.3.0/24\"],[\"cidr/worker-1\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-3\"],[\"node/kube-system/coredns-5f666556b4-llmqz\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-9nnl2\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-llmqz\",\"10.244.4.2\"],[\"backend-picks/worker-1\",\"1/385\"],[\"backend-picks/cp-3\",\"1/364\"],[\"ip/kube-system/coredns-5f666556b4-9nnl2\",\"10.244.3.2\"],[\"backend-picks/cp-2\",\"1/315\"],[\"backend-picks/cp-1\",\"1/460\"],[\"backend-picks/worker-2\",\"1/412\"]]"
+            "seed": "stacked-2-zones;revision=2;generation=9;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-3\",\"10.244.1.0/24\"],[\"cidr/cp-2\",\"10.244.2.0/24\"],[\"cidr/worker-2\",\"10.244.3.0/24\"],[\"cidr/worker-1\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-3\"],[\"node/kube-system/coredns-5f666556b4-llmqz\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-9nnl2\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-llmqz\",\"10.244.4.2\"],[\"backend-picks/worker-1\",\"1/385\"],[\"backend-picks/cp-3\",\"1/364\"],[\"ip/kube-system/coredns-5f666556b4-9nnl2\",\"10.244.3.2\"],[\"backend-picks/cp-2\",\"1/315\"],[\"backend-picks/cp-1\",\"1/460\"],[\"backend-picks/worker-2\",\"1/412\"]]"
           }
         ]
       }

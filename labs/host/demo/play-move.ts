@@ -63,7 +63,8 @@ export function playMove(figure: Figure, runs: readonly DemoRun[], move?: Move):
 }
 
 function isDrawn({ hops: [sender] }: ClientRequest, { components = [] }: TrafficView): boolean {
-  return sender === 'you' || components.some((name) => sender!.endsWith(`/${name}`));
+  const isOnWorkstation = sender === 'you' || sender!.startsWith('workstation/');
+  return isOnWorkstation || components.some((name) => sender!.endsWith(`/${name}`));
 }
 
 /** Frames with the same key look the same, apart from the time. */

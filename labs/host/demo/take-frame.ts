@@ -4,8 +4,11 @@ import type { Action, Demo, DemoState } from '../../demos/demo.ts';
 import type { Figure } from '../../demos/figure.ts';
 import { podsOf } from '../../demos/shop.ts';
 import type { TrafficLayout, TrafficView } from '../../demos/view.ts';
+import type { Website } from '../../lessons/write-operator/websites.ts';
+import { objectsAt } from '../../observers/objects.ts';
 import type { ComponentName, ComponentState, PodState } from '../../observers/state/state-shape.ts';
 import type { FigureFrame, FigureHost, FigurePod, PanelFrame } from '../protocol/figure.ts';
+import type { FigureOperator } from '../protocol/figure.ts';
 import type { DemoRun } from './index.ts';
 import { judgeShop } from './judge-shop.ts';
 import { findEntry } from './monitors.ts';
@@ -23,6 +26,7 @@ const COMPONENTS: Readonly<Record<TrafficLayout, readonly ComponentName[]>> = {
   zones: API,
   service: ['kube-proxy'],
   dns: [],
+  operator: ['kube-apiserver'],
   overview: API,
 };
 /** What's left of a pod that a stale rule still points to. */
@@ -34,6 +38,8 @@ const DELETED_POD = {
   isNew: false,
   restarts: 0,
 };
+/** A deleted Deployment's pods outlive it for a moment. */
+const GENERATED_SUFFIX = /-\w{8,10}-\w{5}$/;
 const WITHOUT_PODS: readonly TrafficLayout[] = ['balancer', 'members', 'lease'];
 
 export function takeFrame({ phases }: Figure, runs: readonly DemoRun[]): FigureFrame {
@@ -80,6 +86,7 @@ function takePanel(run: DemoRun): PanelFrame {
     ...(deed !== undefined && { deed }),
     ...(view.type === 'lease' && { lease: takeLease(run) }),
     ...(view.type === 'dns' && { dnsPods: countDnsPods(state) }),
+    ...(view.type === 'operator' && { operator: takeOperator(run, state) }),
     ...(milestones.length > 0 && { milestones }),
     // It starts a second early, so that the first frame has something to draw.
     ...(strip && {
@@ -151,7 +158,7 @@ function takeApp(run: DemoRun, state: DemoState): Partial<PanelFrame> {
 function describePod(pod: PodState, readyUs: number): FigurePod {
   const { createdUs, evictionUs, ip, isReady, isRunning, node, owner, restarts, status } = pod;
   return {
-    name: owner?.kind === 'Deployment' ? owner.name : pod.name,
+    name: owner?.kind === 'Deployment' ? owner.name : pod.name.replace(GENERATED_SUFFIX, ''),
     status,
     isReady,
     isRunning,
@@ -170,6 +177,25 @@ function takeLease({ calls, state }: DemoRun): NonNullable<PanelFrame['lease']> 
     .flatMap(({ leaseExpiryUs }) => leaseExpiryUs ?? []);
   const expiry = expiriesUs.length > 0 && { expiryUs: Math.min(...expiriesUs) };
   return { holder: calls!.leaseHolder!, ...expiry };
+}
+
+function takeOperator({ session }: DemoRun, { cluster }: DemoState): FigureOperator {
+  const { name, status } = cluster!.programs![0]!;
+  const [site] = objectsAt(
+    session.cluster,
+    '/registry/example.com/websites/',
+  ) as unknown as Website[];
+  const deployment = cluster!.workloads.find(
+    ({ kind, namespace }) => kind === 'Deployment' && namespace === 'default',
+  );
+  return {
+    name,
+    status,
+    ...(site && { website: { name: site.metadata.name!, desired: site.spec.replicas } }),
+    ...(deployment && {
+      deployment: { name: deployment.name, desired: deployment.desired!, ready: deployment.ready },
+    }),
+  };
 }
 
 function countDnsPods({ cluster }: DemoState): number {

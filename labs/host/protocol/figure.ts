@@ -3,6 +3,7 @@ import type { Demo, Health, MonitorName, Move } from '../../demos/demo.ts';
 import type { DemoView, StepView, TrafficLayout, TrafficView } from '../../demos/view.ts';
 import type { BackendState, ClientRequest, Path } from '../../observers/clients/client-shape.ts';
 import type { ComponentState, EtcdState, PodState } from '../../observers/state/state-shape.ts';
+import type { ProgramState } from '../../observers/state/state-shape.ts';
 import type { LevelChange, Mark } from './history.ts';
 import type { CommandTrace, MachineSnapshot, Recording, Scene, Story } from './protocol.ts';
 
@@ -95,9 +96,15 @@ export interface PanelFrame {
   readonly deed?: string;
   readonly wantedPods?: number;
   readonly dnsPods?: number;
+  readonly operator?: FigureOperator;
   readonly lease?: { readonly holder: string; readonly expiryUs?: number };
   readonly strip?: FigureStrip;
   readonly milestones?: readonly { readonly label: string; readonly seconds?: number }[];
+}
+
+export interface FigureOperator extends Pick<ProgramState, 'name' | 'status'> {
+  readonly website?: { readonly name: string; readonly desired: number };
+  readonly deployment?: { readonly name: string; readonly desired: number; readonly ready: number };
 }
 
 export interface FigureHost extends Pick<MachineSnapshot, 'isOn' | 'name' | 'role' | 'zone'> {

@@ -14,6 +14,14 @@ const CALLS: readonly (readonly [CallKind, RegExp])[] = [
   ['pods', /^kubectl (POST|PUT|PATCH|DELETE) \S+\/namespaces\/default\//],
   ['pods', /^kube-controller-manager POST \S+\/namespaces\/default\/pods(\?|$)/],
   ['pods', /^kube-scheduler POST \S+\/namespaces\/default\/pods\/\S+\/binding/],
+  ['pods', /^operator\.ts POST \S+\/namespaces\/default\/deployments(\?|$)/],
+];
+
+/** The watch events that lead to a pod. Each matches `PROGRAM TYPE KIND NAMESPACE/NAME`. */
+const EVENTS: readonly RegExp[] = [
+  // A kubelet's watch gets this when a pod is assigned to its node.
+  /^kubelet ADDED Pod default\//,
+  /^operator\.ts (ADDED Website|DELETED Deployment) default\//,
 ];
 
 interface OpenCall extends ClientRequest {
@@ -80,12 +88,12 @@ export class ComponentCalls extends NetworkTap {
     this.#onCall(call);
   }
 
-  /** A kubelet's watch gets `ADDED` when a pod is assigned to its node. */
   #handleEvent(from: Process, to: Process, frame: Frame): void {
-    if (!(frame.data as string).startsWith('{"type":"ADDED"')) return;
+    if (!/^\{"type":"(ADDED|DELETED)"/.test(frame.data as string)) return;
     const { who } = requestPeerOf(to);
     if (who === 'haproxy') this.#watchSources.set(frame, from);
-    if (who !== 'kubelet' || !apiEventOf(frame.data)!.startsWith('ADDED Pod default/')) return;
+    const event = `${who} ${apiEventOf(frame.data)}`;
+    if (!EVENTS.some((pattern) => pattern.test(event))) return;
 
     const source = this.#watchSources.get(frame);
     const hops = [...(source ? [source] : []), from, to].map(hopOf);

@@ -9,6 +9,7 @@ import { drawEndpoint } from './endpoint.ts';
 import { drawLease } from './lease.ts';
 import { drawMembers } from './members.ts';
 import { drawNodes } from './nodes.ts';
+import { drawOperator } from './operator.ts';
 import { drawOverview } from './overview.ts';
 import type { Panel, TrafficDrawing } from './parts/panel.ts';
 import { drawService } from './service.ts';
@@ -25,6 +26,7 @@ const LAYOUTS: Readonly<Record<TrafficLayout, (panel: Panel) => TrafficDrawing>>
   zones: drawZones,
   service: drawService,
   dns: drawDns,
+  operator: drawOperator,
   overview: drawOverview,
 };
 

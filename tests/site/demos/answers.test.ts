@@ -15,7 +15,9 @@ const pages = answers.map((slug) => [slug, parsePage(html.get(`/${slug}/`)!)] as
 const withDemos = pages.filter(([slug]) => !slug.endsWith('where-is-my-control-plane'));
 const otherPages = [...html]
   .filter(
-    ([address, text]) => /^\/(start\/|reference\/|$)/.test(address) && text.includes('data-demo='),
+    ([address, text]) =>
+      /^\/(start\/|reference\/|write-operator\/read\/|$)/.test(address) &&
+      text.includes('data-demo='),
   )
   .map(([address, text]) => [address, parsePage(text)] as const);
 
