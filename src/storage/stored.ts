@@ -4,8 +4,8 @@
  */
 
 /**
- * Values that the browser refused to store, by key. They can be read and exported until the page
- * closes.
+ * Values that the browser refused to store, by key. They can be read and exported until they're
+ * stored, or the page closes.
  */
 export const unsavedValues = new Map<string, string | undefined>();
 
@@ -85,11 +85,10 @@ export interface UnsavedWork {
   readonly advice: string;
   /** Resolves to undefined if the reader cancels the download. */
   readonly getFiles: () => readonly File[] | Promise<readonly File[] | undefined>;
-  /**
-   * For work that keeps changing. Returns a new value after each change, or undefined once it's
-   * saved.
-   */
-  readonly getRevision?: () => unknown;
+  /** Returns a new value after each change, or undefined once the work is saved. */
+  readonly getRevision: () => unknown;
+  /** Tries to save it again, without a new report. Work in `unsavedValues` doesn't need this. */
+  readonly retry?: () => void;
 }
 
 let warn: ((work?: UnsavedWork) => void) | undefined;

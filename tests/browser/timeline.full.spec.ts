@@ -41,8 +41,8 @@ test('rewinds to before a fault and returns, by keyboard', async ({ page }) => {
   await lab.clock.press('Enter');
   await ways.focus();
   await page.keyboard.press('Enter');
-  const menu = lab.lab.getByRole('menu', { name: /previous run/ });
-  await expect(menu).toHaveCSS('display', 'grid');
+  const menu = lab.lab.getByRole('dialog', { name: 'Previous runs' });
+  await expect(menu.getByRole('list')).toHaveCSS('display', 'grid');
   await expect(menu).toBeInViewport({ ratio: 1 });
   expect(await findViolations(page, '.q-timeline')).toEqual([]);
   await page.keyboard.press('Enter');

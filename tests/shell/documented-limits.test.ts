@@ -17,7 +17,6 @@ import { LAB_MEMORY_MAX, VARIABLES_MAX } from '../../labs/shell/memory.ts';
 import { PRECISION_MAX } from '../../labs/shell/number-format.ts';
 import { OPEN_FILES_MAX } from '../../labs/shell/open.ts';
 import { INPUTS_KEPT } from '../../labs/host/protocol/protocol.ts';
-import { BRANCHES_KEPT } from '../../src/lab/session/records/branches.ts';
 import { URL_LENGTH_MAX } from '../../src/lab/session/records/lab-link.ts';
 import { readPageSource } from '../../src/curriculum/page-files.ts';
 
@@ -54,7 +53,6 @@ const limits = {
   'Journal, per host': JOURNAL_CAPACITY,
   'Saved inputs': INPUTS_KEPT,
   'Characters in a link': URL_LENGTH_MAX,
-  'Earlier runs': BRANCHES_KEPT,
 };
 
 test.each(Object.entries(limits))(

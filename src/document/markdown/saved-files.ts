@@ -4,6 +4,8 @@
  */
 import { isLabSource } from '../../../labs/host/protocol/lab-file-link.ts';
 import type { LabSource } from '../../../labs/host/protocol/lab-file.ts';
+import { draftsOf } from '../../lab/files/drafts.ts';
+import { findUsedKeys, withDatabase } from '../../lab/session/records/file-texts.ts';
 import { listSavedKeys, readStoredJson, writeStoredJson } from '../../storage/stored.ts';
 
 /** The number is the format's version. A lab's id follows. */
@@ -39,11 +41,15 @@ export function listVersions(published: string | undefined): [lab: string, file:
   return listSavedFiles().filter(([, file]) => file.published && file.published === published);
 }
 
-/** Removes the file with everything stored under its lab's id: records, runs and progress. */
+/** Removes the file with everything stored under its lab's id: runs, files and progress. */
 export function removeSavedLab(lab: string): void {
+  const hasLargeFiles = listSavedKeys().length > 0 && findUsedKeys(lab).length > 0;
   for (const key of listSavedKeys()) {
     if (key.startsWith('quorate:') && key.includes(`:${lab}`)) writeStoredJson(key, undefined);
   }
+  if (hasLargeFiles) void withDatabase(({ syncTexts }) => syncTexts());
+  const drafts = draftsOf(lab);
+  for (const draft of drafts.all.value) drafts.delete(draft);
 }
 
 function isSavedFile(value: unknown): value is SavedFile {

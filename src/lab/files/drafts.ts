@@ -22,6 +22,13 @@ const areDrafts = listOf(
 
 export const formatLocation = ({ machine, path }: FileLocation): string => `${machine}:${path}`;
 
+const openDrafts = new Map<string, Drafts>();
+
+/** The edits that the lab's Files pane has, or would have if it were open. */
+export function draftsOf(lab: string): Drafts {
+  return openDrafts.get(lab) ?? new Drafts(lab);
+}
+
 /**
  * Unsaved edits. They survive a rewind or a restart of the lab. They're also kept in
  * sessionStorage, because phones may reload a page without asking.
@@ -33,6 +40,7 @@ export class Drafts {
 
   constructor(lab: string) {
     this.#key = `quorate:drafts:1:${lab}`;
+    openDrafts.set(lab, this);
     try {
       const stored: unknown = JSON.parse(readTabText(this.#key) ?? '[]');
       if (areDrafts(stored)) this.all.value = stored;
@@ -72,6 +80,7 @@ export class Drafts {
         getFiles: () => this.all.value.map(({ path, text }) => new File([text], fileName(path))),
         getRevision: () =>
           this.#isStored || this.all.value.length === 0 ? undefined : this.all.value,
+        retry: () => this.#store(this.all.value),
       });
     }
   }

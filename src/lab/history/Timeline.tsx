@@ -1,16 +1,14 @@
 import '../timeline/timeline.css';
 import { useSignal } from '@preact/signals';
 import type { Rewinder } from '../timeline/rewinder.ts';
-import { BRANCHES_KEPT } from '../session/records/branches.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { focusHandle } from './focus-handle.ts';
 import { markedActions } from './marks.ts';
 import WholeRun from './WholeRun.tsx';
 import ActionList from './ActionList.tsx';
 import { useRewindFocus } from '../timeline/use-rewind-focus.ts';
-import MomentMenu from '../timeline/MomentMenu.tsx';
+import PreviousRuns from '../timeline/PreviousRuns.tsx';
 import CancelRewind from '../timeline/CancelRewind.tsx';
-import { branchEntriesOf } from '../timeline/labels.ts';
 
 /** The clock menu's rewind controls: the way to the strips, what they lack, and previous runs. */
 export default function Timeline({
@@ -20,7 +18,7 @@ export default function Timeline({
   rewinder: Rewinder;
   session: LabSession;
 }) {
-  const menuAnchor = useSignal<HTMLElement | undefined>(undefined);
+  const showsRuns = useSignal(false);
   const isRewinding = rewinder.progress.value !== undefined;
   const parts = useRewindFocus(rewinder);
   const hasStrips =
@@ -56,20 +54,15 @@ export default function Timeline({
         <ActionList actions={others.toReversed()} rewinder={rewinder} />
       )}
       {!isRewinding && rewinder.branches.all.value.length > 0 && (
-        <button
-          type="button"
-          aria-haspopup="menu"
-          onClick={({ currentTarget }) => (menuAnchor.value = currentTarget)}
-        >
+        <button type="button" aria-haspopup="dialog" onClick={() => (showsRuns.value = true)}>
           Previous runs
         </button>
       )}
-      {menuAnchor.value !== undefined && (
-        <MomentMenu
-          title={`Return to a previous run (the last ${BRANCHES_KEPT} are kept)`}
-          moments={branchEntriesOf(rewinder)}
-          anchor={menuAnchor.value}
-          onClose={() => (menuAnchor.value = undefined)}
+      {showsRuns.value && !isRewinding && (
+        <PreviousRuns
+          rewinder={rewinder}
+          recordStore={session.recordStore!}
+          onClose={() => (showsRuns.value = false)}
         />
       )}
     </div>

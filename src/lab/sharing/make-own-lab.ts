@@ -1,6 +1,6 @@
 /* Copies a lab that came from a link or file over the reader's own saved lab. */
-import { Branches, BRANCHES_KEPT, type LeaveOutcome } from '../session/records/branches.ts';
-import { Drafts } from '../files/drafts.ts';
+import { Branches, type LeaveOutcome } from '../session/records/branches.ts';
+import { draftsOf } from '../files/drafts.ts';
 import { storedKeys, textKeysOf } from '../session/records/file-texts.ts';
 import { CONFIRMATION } from './own-lab-offer.ts';
 import type { RecordStore } from '../session/records/record-store.ts';
@@ -18,7 +18,6 @@ const EMPTY = `This lab has nothing to save yet. ${UNCHANGED}`;
 const confirmations: Readonly<Record<Exclude<LeaveOutcome, 'full'>, string>> = {
   within: DONE,
   kept: REPLACED,
-  many: `${REPLACED} Only the last ${BRANCHES_KEPT} are kept.`,
 };
 
 interface Outcome {
@@ -32,7 +31,7 @@ export function saveAsOwnLab(linked: RecordStore): Outcome {
   if (record === undefined) return { isSaved: false, text: EMPTY };
   // Refuse if there are unsaved file edits, which are stored under the shared lab's name and
   // wouldn't be copied.
-  if (new Drafts(linked.name).all.value.length > 0) return { isSaved: false, text: HAS_DRAFTS };
+  if (draftsOf(linked.name).all.value.length > 0) return { isSaved: false, text: HAS_DRAFTS };
   // The page is about to unload, so it can't wait for large files to be stored.
   if (!textKeysOf(record.inputs).every((key) => storedKeys.has(key))) {
     return { isSaved: false, text: REFUSED };

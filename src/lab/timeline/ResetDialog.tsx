@@ -1,7 +1,5 @@
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
-import { isLarge } from '../session/records/file-texts.ts';
-import { branchesOf } from '../session/records/branches.ts';
 import { startOver } from './start-over.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import Dialog from '../../ui/Dialog.tsx';
@@ -11,17 +9,14 @@ export default function ResetDialog({ session }: { session: LabSession }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const hasSteps = session.words.steps.length > 0;
   const start = session.firstStep === undefined ? 'step 1' : 'the step that your link opened';
-  const hasLarge = useSignal(false);
-  const dropsLarge = useSignal(false);
+  const deletesRuns = useSignal(false);
   const ask = (): void => {
-    const { recordStore: store } = session;
-    const runs = store ? [{ inputs: store.inputs.value }, ...branchesOf(store).all.value] : [];
-    hasLarge.value = dropsLarge.value = runs.some(({ inputs }) => isLarge(inputs));
+    deletesRuns.value = false;
     dialog.current?.showModal();
   };
   const reset = (): void => {
     dialog.current?.close();
-    startOver(session, dropsLarge.value);
+    startOver(session, deletesRuns.value);
   };
   return (
     <>
@@ -32,22 +27,20 @@ export default function ResetDialog({ session }: { session: LabSession }) {
         <p>
           This rebuilds the cluster{hasSteps && `, unticks its steps and returns to ${start}`}.{' '}
           {hasSteps && 'Your course progress keeps the steps that you’ve completed. '}
-          {dropsLarge.value
-            ? 'Runs with large files will be deleted for good.'
+          {deletesRuns.value
+            ? 'You won’t be able to get your commands and files back.'
             : 'You can get your work back from “Previous runs” in the clock menu.'}
         </p>
-        {hasLarge.value && (
-          <p>
-            <label>
-              <input
-                type="checkbox"
-                checked={dropsLarge.value}
-                onChange={({ currentTarget }) => (dropsLarge.value = currentTarget.checked)}
-              />{' '}
-              Free the browser storage that large files use
-            </label>
-          </p>
-        )}
+        <p>
+          <label>
+            <input
+              type="checkbox"
+              checked={deletesRuns.value}
+              onChange={({ currentTarget }) => (deletesRuns.value = currentTarget.checked)}
+            />{' '}
+            Delete this run and all previous runs, with their files
+          </label>
+        </p>
         <div class="q-row">
           <button type="button" class="q-primary" onClick={reset}>
             Start over

@@ -20,12 +20,7 @@ import { buildOf } from '../session/worker-host.ts';
 import { actionsOf, type Action } from '../session/records/actions.ts';
 import { BackgroundReplay } from './background-replay.ts';
 import { cutAt, cutBefore } from './cut-record.ts';
-import {
-  BRANCHES_KEPT,
-  branchesOf,
-  type LeaveOutcome,
-  type Branches,
-} from '../session/records/branches.ts';
+import { branchesOf, type LeaveOutcome, type Branches } from '../session/records/branches.ts';
 
 const failed = 'The rewind failed, so your lab continues from where it was.';
 const howToReturn = 'To return to where you were, use “Previous runs” in the clock menu.';
@@ -33,8 +28,7 @@ const howToReturn = 'To return to where you were, use “Previous runs” in the
 const outcomeMessages: Readonly<Record<LeaveOutcome, string>> = {
   kept: howToReturn,
   within: '',
-  many: `${howToReturn} Only the last ${BRANCHES_KEPT} are kept.`,
-  full: 'Browser storage is full, so some previous runs won’t survive a reload.',
+  full: 'Browser storage is full, so the run that you left isn’t saved yet.',
 };
 
 export interface Standby {

@@ -12,7 +12,7 @@ export class LeaveGuard {
   get wouldLoseWork(): boolean {
     if (!this.#isProgressExported && unsavedValues.size > 0) return true;
     return [...this.#refused.values()].some((work) => {
-      const revision = revisionOf(work);
+      const revision = work.getRevision();
       return revision !== undefined && revision !== this.#downloaded.get(work.label);
     });
   }
@@ -31,10 +31,6 @@ export class LeaveGuard {
 
   markExported(work?: UnsavedWork): void {
     if (work === undefined) this.#isProgressExported = true;
-    else this.#downloaded.set(work.label, revisionOf(work));
+    else this.#downloaded.set(work.label, work.getRevision());
   }
-}
-
-function revisionOf({ getRevision }: UnsavedWork): unknown {
-  return getRevision === undefined ? 'unchanging' : getRevision();
 }

@@ -1,6 +1,6 @@
 /*
  * The previous runs that a reader left by rewinding, newest first. Each is a complete record that
- * can restore the lab.
+ * can restore the lab. Only the reader deletes one, so the browser's quota is their only limit.
  *
  *     quorate:ways:quorum    {"format":1,"ways":[{"head":{…},"inputs":[…]}, …]}
  *
@@ -29,9 +29,6 @@ const BRANCHES_FORMAT = 2;
 /** Still written when no run is large, so that older releases can read the runs. */
 const SMALL_FORMAT = 1;
 
-/** The maximum number of previous runs per lab. */
-export const BRANCHES_KEPT = 5;
-
 const keyOf = (lab: string): string => `quorate:ways:${lab}`;
 
 function readStored(lab: string): { format: unknown; ways: unknown[] } {
@@ -59,29 +56,25 @@ function toStored(branch: LabRecord): unknown {
   return { head: { ...branch.head, format: LARGE_FORMAT }, inputs: branch.inputs.map(withTextKey) };
 }
 
-/**
- * Stores as many of the runs as fit in the browser's storage, and returns that number. The runs in
- * `unloaded`, which are already in their stored form, follow if there's room.
- */
-function writeBranches(lab: string, branches: readonly LabRecord[], unloaded: unknown[]): number {
+/** Stores all of the runs, which are in their stored form, or leaves the storage as it is. */
+function writeWays(lab: string, ways: readonly unknown[]): boolean {
   // Runs that a newer release wrote mustn't be overwritten.
-  if (Number(readStored(lab).format) > BRANCHES_FORMAT) return 0;
-  const all = [...branches.map(toStored), ...unloaded].slice(0, BRANCHES_KEPT);
-  for (let count = all.length; count > 0; count--) {
-    const ways = all.slice(0, count);
-    const format = ways.every((way, at) => way === branches[at]) ? SMALL_FORMAT : BRANCHES_FORMAT;
-    if (writeText(keyOf(lab), JSON.stringify({ format, ways }))) return count;
-  }
-  // If even the newest run doesn't fit, leave the stored runs as they are.
-  if (all.length === 0) writeText(keyOf(lab), undefined);
-  return 0;
+  if (Number(readStored(lab).format) > BRANCHES_FORMAT) return ways.length === 0;
+  if (ways.length === 0)
+    return writeText(keyOf(lab), undefined) || readStored(lab).ways.length === 0;
+  const hasLarge = ways.some((way) => Object(way).head?.format === LARGE_FORMAT);
+  const format = hasLarge ? BRANCHES_FORMAT : SMALL_FORMAT;
+  return writeText(keyOf(lab), JSON.stringify({ format, ways }));
 }
 
+const isSameRun = (one: Run, other: Run): boolean =>
+  isPrefixOf(one, other) && isPrefixOf(other, one);
+
 /**
- * The outcome of leaving a run: it was saved (`kept`), the new run contains it (`within`), the
- * oldest run was dropped (`many`), or storage is full (`full`).
+ * The outcome of leaving a run: it was saved (`kept`), the new run contains it (`within`), or
+ * storage is full (`full`).
  */
-export type LeaveOutcome = 'kept' | 'within' | 'many' | 'full';
+export type LeaveOutcome = 'kept' | 'within' | 'full';
 
 /** The previous runs of one lab. */
 export class Branches {
@@ -90,10 +83,20 @@ export class Branches {
   /** Called when some runs couldn't be stored and exist only in memory. */
   onUnsaved: (() => void) | undefined;
   readonly #lab: string;
+  /** What this tab last read or wrote. Any other text in storage is another tab's. */
+  #seenText: string | undefined;
+  /** The runs that aren't in localStorage yet, newest first. */
+  #unstored: readonly LabRecord[] = [];
+  #lacksTexts = false;
 
   constructor(lab: string) {
     this.#lab = lab;
+    this.#seenText = readStoredText(keyOf(lab));
     this.all = signal(readBranches(lab));
+  }
+
+  get isSaved(): boolean {
+    return !this.#lacksTexts && !this.all.peek().some((run) => this.#unstored.includes(run));
   }
 
   /**
@@ -101,18 +104,13 @@ export class Branches {
    * saved run that is a prefix of `taken`, the run that the reader is switching to.
    */
   leave(left: LabRecord | undefined, taken: Run = { inputs: [] }): LeaveOutcome {
-    const held = this.all.value;
-    // Another tab may have stored runs since, which are then the newest.
-    const others = readBranches(this.#lab).filter(
-      (branch) => !held.some((one) => isPrefixOf(branch, one)),
-    );
+    this.refresh();
     const isElsewhere = (branch: Run): boolean => !isPrefixOf(branch, taken);
-    const before = others.reduceRight(addBranch, held).filter(isElsewhere);
+    const before = this.all.value.filter(isElsewhere);
     const isBranch = left !== undefined && isElsewhere(left);
-    const after = isBranch ? addBranch(before, left) : before;
-    this.all.value = after.slice(0, BRANCHES_KEPT);
-    if (!this.#write(this.#readUnloaded())) return 'full';
-    if (after.length > BRANCHES_KEPT) return 'many';
+    if (isBranch) this.#unstored = [left, ...this.#unstored];
+    this.all.value = isBranch ? addBranch(before, left) : before;
+    if (!this.#writeOrReport(this.#readUnloaded())) return 'full';
     return isBranch ? 'kept' : 'within';
   }
 
@@ -125,40 +123,83 @@ export class Branches {
     const inputs = Array.from({ length: Math.ceil(head.count / CHUNK_SIZE) }, (_, piece) =>
       readStoredJson(chunkKey(this.#lab, piece)),
     ).flat();
-    this.all.value = this.all.value.slice(0, BRANCHES_KEPT - 1);
-    this.#write([{ head, inputs }, ...this.#readUnloaded()]);
+    this.refresh();
+    this.#writeOrReport([{ head, inputs }, ...this.#readUnloaded()]);
+  }
+
+  /** Deletes the runs, and the texts in IndexedDB that only they needed. */
+  delete(runs: readonly Run[]): void {
+    this.refresh();
+    const isKept = (branch: LabRecord | string): boolean =>
+      typeof branch === 'string' || !runs.some((run) => isSameRun(run, branch));
+    this.all.value = this.all.value.filter(isKept);
+    // This always fits, even if the runs that are only in memory don't.
+    const { ways } = readStored(this.#lab);
+    this.#store(ways.filter((way) => isKept(readBranch(way))));
+    if (!this.isSaved) this.save();
+  }
+
+  /** Tries again to store the runs that the browser refused. It doesn't call `onUnsaved`. */
+  save(): void {
+    this.refresh();
+    this.#write(this.#readUnloaded());
+  }
+
+  /** Picks up the runs that another tab has stored or deleted. */
+  refresh(): void {
+    const text = readStoredText(keyOf(this.#lab));
+    if (text === this.#seenText) return;
+    this.#seenText = text;
+    const unstored = this.all.value.filter((run) => this.#unstored.includes(run));
+    this.all.value = unstored.reduceRight(addBranch, readBranches(this.#lab));
+  }
+
+  /**
+   * Snapshots the stored runs, and returns a function that restores the snapshot. The runs that were
+   * left in between then count as unsaved.
+   */
+  backUp(): () => void {
+    this.refresh();
+    const text = readStoredText(keyOf(this.#lab));
+    const stored = this.all.value.filter((run) => !this.#unstored.includes(run));
+    return () => {
+      writeText(keyOf(this.#lab), text);
+      this.#unstored = this.all.value.filter((run) => !stored.includes(run));
+      if (!this.isSaved) this.onUnsaved?.();
+    };
   }
 
   /** The large runs that another tab stored, whose files this tab hasn't loaded. */
   #readUnloaded(): unknown[] {
-    return readStored(this.#lab).ways.filter((way) => readBranch(way) === FILES_MISSING);
+    const { format, ways } = readStored(this.#lab);
+    return format === SMALL_FORMAT ? [] : ways.filter((way) => readBranch(way) === FILES_MISSING);
   }
 
-  /** Deletes the runs with large files, which frees their space. */
-  dropLarge(): void {
-    // This picks up the runs that another tab has stored.
-    this.leave(undefined);
-    this.all.value = this.all.value.filter(({ inputs }) => !isLarge(inputs));
-    this.#write([]);
-  }
-
-  #write(unloaded: unknown[]): boolean {
-    const hasLarge = (): boolean => readStored(this.#lab).format === BRANCHES_FORMAT;
-    const hadLarge = hasLarge();
-    const isStored = writeBranches(this.#lab, this.all.value, unloaded) >= this.all.value.length;
+  #writeOrReport(unloaded: readonly unknown[]): boolean {
+    const isStored = this.#write(unloaded);
     if (!isStored) this.onUnsaved?.();
-    if (hadLarge || hasLarge()) {
-      void withDatabase(({ syncTexts }) => syncTexts()).then((isSynced) => {
-        if (!isSynced && hasLarge()) this.onUnsaved?.();
-      });
-    }
     return isStored;
   }
 
-  /** Snapshots the stored runs, and returns a function that restores the snapshot. */
-  backUp(): () => void {
-    const text = readStoredText(keyOf(this.#lab));
-    return () => void writeText(keyOf(this.#lab), text);
+  #write(unloaded: readonly unknown[]): boolean {
+    const isStored = this.#store([...this.all.value.map(toStored), ...unloaded]);
+    if (isStored) this.#unstored = [];
+    return isStored;
+  }
+
+  #store(ways: readonly unknown[]): boolean {
+    const hasLarge = (): boolean => readStored(this.#lab).format === BRANCHES_FORMAT;
+    const hadLarge = hasLarge();
+    if (!writeWays(this.#lab, ways)) return false;
+    this.#seenText = readStoredText(keyOf(this.#lab));
+    if (hadLarge || hasLarge()) {
+      void withDatabase(({ syncTexts }) => syncTexts()).then((isSynced) => {
+        const wasReported = this.#lacksTexts;
+        this.#lacksTexts = !isSynced && hasLarge();
+        if (this.#lacksTexts && !wasReported) this.onUnsaved?.();
+      });
+    }
+    return true;
   }
 }
 

@@ -15,7 +15,7 @@ export const recordNotes = {
   otherTab:
     'This lab continued in another tab. Reload to catch up. Anything that you do here will then' +
     ' be under “Previous runs” in the clock menu.',
-  storageFull: 'Browser storage is full or blocked. Further changes won’t be saved.',
+  storageFull: 'Browser storage is full or blocked. Your changes are saved once there’s room.',
 };
 
 const RESTORED = 'Your lab is restored, with new IDs from this version of the site.';

@@ -3,7 +3,8 @@
  *
  * - If two tabs have the same lab open, the first to write wins. The other shows a warning, and
  *   its work becomes a previous run: see timeline/leave-lab.ts.
- * - If storage or the record is full, the saved data stays and the page warns that saving stopped.
+ * - If storage is full, the saved data stays. Each input, and `retry`, tries to save it all again.
+ * - If the record is full, the page warns that saving stopped.
  * - A large record is written only once its files are in IndexedDB: see file-texts.ts.
  * - An unreadable record is left untouched until the reader starts over.
  */
@@ -21,10 +22,10 @@ import { replayOf, type RunHead } from './replay-request.ts';
 import { StepPasses } from './step-passes.ts';
 import { nameRun } from '../opening/choose-run.ts';
 import { findSuspect, listActions } from './record-actions.ts';
-import { storedKeys, textKeysOf, withDatabase, withTextKey } from './file-texts.ts';
-import { headKey, parseRecord, CHUNK_SIZE, chunkKey } from './record-format.ts';
-import { LARGE_FORMAT, RECORD_FORMAT } from './record-format.ts';
+import { storedKeys, textKeysOf, withDatabase } from './file-texts.ts';
+import { headKey, LARGE_FORMAT, parseRecord, RECORD_FORMAT } from './record-format.ts';
 import type { LabRecord } from './record-format.ts';
+import { listChangedChunks } from './changed-chunks.ts';
 import { formatOverflow, formatRecovery, formatReplay, recordNotes } from './record-notes.ts';
 import {
   LAST_SCREEN_PREFIX,
@@ -77,6 +78,8 @@ export class RecordStore {
   #hasUnstored = false;
   #writtenMs = 0;
   #isRecording = true;
+  /** Whether the browser refused the last write. */
+  #isRefused = false;
   /**
    * Suspends writes until the reader's next input. Set when the stored record comes from another
    * build, or contains an input that crashes this one.
@@ -141,12 +144,12 @@ export class RecordStore {
   }
 
   get isSaving(): boolean {
-    return this.#isRecording;
+    return this.#isRecording && !this.#isRefused;
   }
 
   /** The stored record's stamp, if that record has inputs and is the run in this tab. */
   get savedStamp(): string | undefined {
-    const isSaved = this.#isRecording && !this.#isWaiting && this.#stored > 0;
+    const isSaved = this.isSaving && !this.#isWaiting && this.#stored > 0;
     return isSaved && this.isCurrent ? this.#stamp : undefined;
   }
 
@@ -173,7 +176,7 @@ export class RecordStore {
 
   /** Builds the `open` request that restores the saved lab, with the steps in `given` passed. */
   open(given = this.isOwn ? readTicks(this.#lesson) : []): OpenRequest {
-    if (this.#isRecording) this.note.value = this.#beside;
+    if (this.isSaving) this.note.value = this.#beside;
     if (this.#head === undefined) this.#read();
     this.passedSteps.add(given, 0);
     const lesson = this.#lesson;
@@ -219,8 +222,14 @@ export class RecordStore {
     }
   }
 
+  /** Saves whatever the browser has refused so far, if there's room now. */
+  retry(): void {
+    if (this.#isRefused) this.#write();
+  }
+
   /** Saves the current clock. Call when the page unloads. */
   leave(): void {
+    this.retry();
     if (this.#head !== undefined && this.#played === undefined) this.#writeHead();
   }
 
@@ -282,7 +291,8 @@ export class RecordStore {
     const isUpdate =
       !isEcho && record.some(({ input, results }) => results || input.type !== 'resize');
     if (isNew || (isUpdate && this.#isUsed && !this.#isWaiting)) this.#write();
-    if (this.inputs.value.length >= INPUTS_KEPT) this.#stop(formatOverflow(this.inputs.value));
+    const overflow = formatOverflow(this.inputs.value);
+    if (overflow !== '' && !this.#isRefused) this.#stop(overflow);
   }
 
   #read(): void {
@@ -309,27 +319,17 @@ export class RecordStore {
   /** Stores the inputs that have changed, which usually means one or two chunks. */
   #write(): void {
     if (!this.#canSave()) return;
-    const keys = textKeysOf(this.inputs.value);
+    const inputs = this.inputs.value;
+    const keys = textKeysOf(inputs);
     const unsaved = keys.filter((key) => !storedKeys.has(key));
     if (unsaved.length > 0) return void this.#writeAfter(unsaved);
     const hasOtherFiles = keys.join() !== this.#textKeys;
-    const first = hasOtherFiles ? 0 : Math.floor(this.#unchanged / CHUNK_SIZE);
-    const last = Math.ceil(this.inputs.value.length / CHUNK_SIZE);
-    const pieces = new Map<string, string | undefined>();
-    for (let piece = last; readStoredText(chunkKey(this.name, piece)) !== undefined; piece++) {
-      pieces.set(chunkKey(this.name, piece), undefined);
-    }
-    for (let piece = first; piece < last; piece++) {
-      const inputs = this.inputs.value.slice(piece * CHUNK_SIZE, (piece + 1) * CHUNK_SIZE);
-      pieces.set(
-        chunkKey(this.name, piece),
-        JSON.stringify(keys.length > 0 ? inputs.map(withTextKey) : inputs),
-      );
-    }
+    const pieces = listChangedChunks(this.name, inputs, hasOtherFiles ? 0 : this.#unchanged);
     const stamp = Math.random().toString(36).slice(2);
-    if (!this.#storeHead(this.inputs.value.length, stamp, pieces, keys.length > 0)) return;
-    this.#stored = this.#unchanged = this.inputs.value.length;
-    this.#isWaiting = this.#hasUnstored = false;
+    if (!this.#storeHead(inputs.length, stamp, pieces, keys.length > 0)) return;
+    this.#stored = this.#unchanged = inputs.length;
+    this.#isWaiting = this.#hasUnstored = this.#isRefused = false;
+    if (this.note.value === recordNotes.storageFull) this.note.value = formatOverflow(inputs);
     this.#stamp = stamp;
     this.#textKeys = keys.join();
     if (hasOtherFiles) void withDatabase(({ syncTexts }) => syncTexts());
@@ -345,13 +345,14 @@ export class RecordStore {
     this.#isDeferred = false;
     // The reader may have rewound or started over in the meantime.
     const isNeeded = textKeysOf(this.inputs.value).some((key) => keys.includes(key));
-    if (!isSaved && isNeeded) return this.#stop(recordNotes.storageFull);
+    if (!isSaved && isNeeded) return this.#becomeRefused();
     this.#write();
     if (!isNeeded) void withDatabase(({ syncTexts }) => syncTexts());
   }
 
   #writeHead(): void {
-    if (this.#stored > 0 && !this.#isWaiting && this.#canSave()) this.#storeHead();
+    const matchesInputs = this.#stored > 0 && !this.#isWaiting && !this.#isRefused;
+    if (matchesInputs && this.#canSave()) this.#storeHead();
   }
 
   /** Whether this tab may still save. Stops saving if another tab has written the record. */
@@ -380,8 +381,13 @@ export class RecordStore {
       stamp,
     });
     const isStored = writeAtomically(pieces.set(headKey(this.name), text));
-    if (!isStored) this.#stop(recordNotes.storageFull);
+    if (!isStored) this.#becomeRefused();
     return isStored;
+  }
+
+  #becomeRefused(): void {
+    this.#isRefused = true;
+    this.note.value = recordNotes.storageFull;
   }
 
   #stop(why: string): void {

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { afterAll, expect, it, vi } from 'vitest';
 import type { Outcome } from '../../../../../src/lab/session/queue/action.ts';
 import { actionsOf, type Run } from '../../../../../src/lab/session/records/actions.ts';
-import { Branches, BRANCHES_KEPT } from '../../../../../src/lab/session/records/branches.ts';
+import { Branches } from '../../../../../src/lab/session/records/branches.ts';
 import { parseRecord } from '../../../../../src/lab/session/records/record-format.ts';
 import { startOver } from '../../../../../src/lab/timeline/start-over.ts';
 import { readProgress } from '../../../../../src/progress/passed-steps.ts';
@@ -108,7 +108,7 @@ function checkNothingVanished(reader: Reader): void {
       .join('; ');
   const runs = [...previous, ...(typeof current === 'object' ? [current] : [])].map(format);
   const lost = reader.storedRuns.filter((old) => !runs.some((run) => run.startsWith(old)));
-  if (previous.length < BRANCHES_KEPT) expect(lost, 'runs that vanished').toEqual([]);
+  expect(lost, 'runs that vanished').toEqual([]);
   reader.storedRuns = runs;
   expect(readProgress(LAB), 'progress').toEqual(expect.arrayContaining([...reader.progress]));
   reader.progress = readProgress(LAB);

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { RecordedInput } from '../../../../../labs/host/protocol/protocol.ts';
 import { actionsOf } from '../../../../../src/lab/session/records/actions.ts';
-import { Branches, BRANCHES_KEPT } from '../../../../../src/lab/session/records/branches.ts';
+import { Branches } from '../../../../../src/lab/session/records/branches.ts';
 import type { LabRecord } from '../../../../../src/lab/session/records/record-format.ts';
 import { Storage } from '../../timeline/storage.ts';
 
@@ -48,19 +48,41 @@ describe('previous runs', () => {
     expect(left!.head.passed).toEqual(['leader', 'write']);
   });
 
-  it('are limited to the newest, and dropping the oldest is reported', () => {
+  it('are all kept, however many there are', () => {
     const ways = new Branches('quorum');
-    const results = [...'abcdef'].map((line) => ways.leave(way(line)));
-    expect(results).toEqual([...Array(BRANCHES_KEPT).fill('kept'), 'many']);
-    expect(stored()).toEqual([...'fedcb']);
+    const results = [...'abcdefg'].map((line) => ways.leave(way(line)));
+    expect(results).toEqual(Array(7).fill('kept'));
+    expect(stored()).toEqual([...'gfedcba']);
   });
 
-  it('that do not fit in storage are still kept in memory', () => {
+  it('that do not fit wait in memory, and push no older one out of storage', () => {
     const ways = new Branches('quorum');
     for (const line of 'ab') ways.leave(way(line));
     storage.room = storage.getItem('quorate:ways:quorum')!.length;
     expect(ways.leave(way('c'))).toBe('full');
     expect(ways.all.value).toHaveLength(3);
+    expect(stored()).toEqual(['b', 'a']);
+    storage.room = Infinity;
+    ways.save();
+    expect(stored()).toEqual(['c', 'b', 'a']);
+  });
+
+  it('can be deleted while the storage is too full for the others', () => {
+    const ways = new Branches('quorum');
+    for (const line of 'ab') ways.leave(way(line));
+    storage.room = 1_000;
+    ways.leave(way('c'.repeat(1_000)));
+    ways.delete([way('a')]);
+    expect(stored()).toEqual(['b']);
+    expect(ways.all.value).toHaveLength(2);
+  });
+
+  it('that one tab deleted are not stored again by another', () => {
+    const one = new Branches('quorum');
+    for (const line of 'ab') one.leave(way(line));
+    const other = new Branches('quorum');
+    one.delete([way('a')]);
+    other.leave(way('c'));
     expect(stored()).toEqual(['c', 'b']);
   });
 

@@ -103,7 +103,7 @@ it('keeps a large file while a previous run needs it, and then frees it', async 
   await reload();
   const branches = new Branches(LAB);
   expect([formatOf('ways'), branches.all.value.map(sizesOf)]).toEqual([2, [[LARGE.length]]]);
-  branches.dropLarge();
+  branches.delete(branches.all.value);
   await settle();
   expect(database.values.size).toBe(0);
 });
@@ -147,6 +147,18 @@ it.each(['full', 'missing'])(
     expect(sizesOf((await reload()).record!)).toEqual([5]);
   },
 );
+
+it('saves a large file that IndexedDB refused, once there is room', async () => {
+  const store = await reload();
+  database.isFull = true;
+  save(store, LARGE);
+  await settle();
+  database.isFull = false;
+  store.retry();
+  await settle();
+  expect([store.note.value, store.isSaving]).toEqual(['', true]);
+  expect(sizesOf((await reload()).record!)).toEqual([LARGE.length]);
+});
 
 it('leaves a record alone if its files are gone', async () => {
   save(await reload(), LARGE);

@@ -190,6 +190,17 @@ describe('a lab saved in the browser', () => {
     expect(open().request.replay?.record).toHaveLength(60);
   });
 
+  it('saves everything since a failed save, once there is room again', () => {
+    const { keeper } = open();
+    keeper.handleReply(recorded(0, ...lines(60)));
+    storage.room = 0;
+    for (const at of [60, 61]) keeper.handleReply(recorded(at, typed(100 + at, 'more\r')));
+    storage.room = Number.MAX_SAFE_INTEGER;
+    keeper.handleReply(recorded(62, typed(200, 'last\r')));
+    expect([keeper.note.value, keeper.isSaving]).toEqual(['', true]);
+    expect(open().request.replay?.record).toHaveLength(63);
+  });
+
   it('stops saving at the limit of 10,000 inputs', () => {
     const { keeper } = open();
     keeper.handleReply(recorded(0, ...lines(10_000)));
