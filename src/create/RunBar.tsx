@@ -3,7 +3,9 @@ import type { LabDocument } from '../../labs/host/protocol/lab-file.ts';
 import { fileNameOf } from './drafts.ts';
 import Modal from './Modal.tsx';
 import Share from './Share.tsx';
+import { templates } from './templates.ts';
 import type { Workbench } from './workbench.ts';
+import { reviewOutgoing } from '../ui/review/review-outgoing.ts';
 
 const tabs = [
   ['write', 'Write'],
@@ -61,10 +63,7 @@ export default function RunBar({ bench }: { bench: Workbench }) {
         >
           Adapt
         </button>
-        <button
-          type="button"
-          onClick={async () => (shared.value = await bench.readFor('share it'))}
-        >
+        <button type="button" onClick={async () => (shared.value = await reviewDraft(bench))}>
           Share
         </button>
       </div>
@@ -88,4 +87,14 @@ function describeLab({ isRunningDraft, reading, running, session, tab }: Workben
   return tab.value === 'write'
     ? 'The lab is running this text. Try its commands in Preview.'
     : 'The lab is running this text. Readers also get a progress bar and a step menu.';
+}
+
+/** Resolves to undefined if the draft has a mistake, or the author cancels. */
+async function reviewDraft(bench: Workbench): Promise<LabDocument | undefined> {
+  const lab = await bench.readFor('share it');
+  if (lab === undefined) return undefined;
+  const { text } = lab.source;
+  const isTemplate = templates.some((template) => template.text === text);
+  const texts = isTemplate ? [] : [{ title: 'Your Markdown file, with its solutions', text }];
+  return (await reviewOutgoing({ what: 'link', action: 'Continue', texts })) ? lab : undefined;
 }

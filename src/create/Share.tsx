@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { URL_LENGTH_MAX } from '../../labs/host/protocol/compressed-text.ts';
 import type { LabDocument } from '../../labs/host/protocol/lab-file.ts';
+import Copied from '../ui/Copied.tsx';
 import { download } from '../ui/download.ts';
 import { formatIframe } from '../ui/iframe-code.ts';
 import { linkToLab } from '../document/markdown/lab-urls.ts';
@@ -28,8 +29,7 @@ export default function Share({ lab, name }: Props) {
   return (
     <>
       <p>
-        The link holds the whole file, and nothing is uploaded. Anyone who has it can read the setup
-        and the solutions. After an edit, share the new link.
+        The link holds the whole file, and nothing is uploaded. After an edit, share the new link.
       </p>
       {isLocalLink(link) && (
         <p class="q-create-warning">
@@ -72,10 +72,12 @@ function Snippet({ children, isPrimary, label, text }: SnippetProps) {
       status.value = 'Your browser blocked the clipboard. Copy the selected text.';
     }
   };
+  const isCopied = status.value === 'Copied.';
   return (
     <div class="q-create-snippet">
       <p>
-        <strong>{label}</strong> <span role="status">{status}</span>
+        <strong>{label}</strong> <span role="status">{!isCopied && status.value}</span>
+        {isCopied && <Copied text={status.value} />}
       </p>
       <input
         ref={field}
@@ -89,7 +91,7 @@ function Snippet({ children, isPrimary, label, text }: SnippetProps) {
         class={isPrimary ? 'q-primary' : undefined}
         aria-label={`Copy: ${label}`}
         onClick={() => void copy()}
-        onBlur={() => status.value === 'Copied.' && (status.value = '')}
+        onBlur={() => isCopied && (status.value = '')}
       >
         Copy
       </button>

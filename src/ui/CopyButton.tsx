@@ -11,13 +11,16 @@ interface Props {
    */
   text: string | (() => string);
   class?: string;
+  /** For a text with the reader's own input: calls `reviewOutgoing`. */
+  review?: () => Promise<boolean>;
 }
 
-export default function CopyButton({ class: className = 'q-copy', label, text }: Props) {
+export default function CopyButton({ class: className = 'q-copy', label, review, text }: Props) {
   const attempt = useSignal<{ text: string; isCopied: boolean } | undefined>(undefined);
   const isOnPage = typeof text === 'string';
   const copy = async (): Promise<void> => {
     const wanted = isOnPage ? text : text();
+    if (review && !(await review())) return;
     const outcome = { text: wanted, isCopied: await copyText(wanted) };
     attempt.value = outcome;
     if (isOnPage || !outcome.isCopied) return;

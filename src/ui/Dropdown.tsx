@@ -30,7 +30,10 @@ export default function Dropdown({ name, title, label, isBusy, onToggle, childre
   }, [isBusy]);
   useEffect(() => {
     const leave = (event: Event): void => {
-      if (!place.current?.contains(event.target as Node)) isOpen.value = false;
+      const target = event.target as Node;
+      // The panel shows the result of a dialog that it opened elsewhere in the page.
+      if (target instanceof Element && target.closest('dialog:modal')) return;
+      if (!place.current?.contains(target)) isOpen.value = false;
     };
     document.addEventListener('pointerdown', leave);
     document.addEventListener('focusin', leave);

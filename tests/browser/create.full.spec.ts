@@ -6,6 +6,7 @@ import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
+import { answerReview, reviewOf } from './review.ts';
 
 const RUNBOOK = `# Cordon [one] node
 
@@ -167,6 +168,9 @@ async function paste(page: Page, text: string): Promise<void> {
 async function share(page: Page): Promise<void> {
   const { click, text } = locate(page);
   await click('Share');
+  await expect(reviewOf(page)).toContainText('worker-2');
+  await expect(text.getByRole('textbox', { name: 'Link', exact: true })).toHaveCount(0);
+  await answerReview(page, 'Continue');
   const field = (name: string) => text.getByRole('textbox', { name, exact: true }).inputValue();
   const link = await field('Link');
   const source = await decodeLabFileLink(link.split('/lab/#md=')[1]!);
@@ -200,6 +204,7 @@ async function openOtherFiles(page: Page): Promise<void> {
   await open('long.md', Buffer.from(crypto.getRandomValues(Buffer.alloc(7_000)).toString('hex')));
   await expect(results).not.toContainText('setpu');
   await click('Share');
+  await answerReview(page, 'Continue');
   await expect(text).toContainText('This file is too long for a link.');
   await click('Close');
   await click('Drafts');

@@ -7,6 +7,7 @@ import { expect } from './fixtures.ts';
 import { useTeamPage } from './team-pages/use-team-page.ts';
 import { useFiles } from './use-files.ts';
 import { ContainerPage, test } from './webcontainer/container-page.ts';
+import { answerReview } from './review.ts';
 
 test.use({
   behavior: 'refuses',
@@ -32,7 +33,8 @@ const scope: ControlScope = {
     'request cause filter': '.q-requests-only input',
     'embed start': '.q-embed-starts input',
     'rewind list item': '.q-action',
-    'timeline menu item': '.q-timeline [role=menuitem]',
+    'previous run': '.q-runs button:first-child',
+    'previous run’s Delete': '.q-runs button:last-child',
   },
 };
 
@@ -146,7 +148,12 @@ async function useTimeline(lab: ContainerPage): Promise<void> {
 
   await lab.openClock();
   await button(lab, 'Previous runs').click();
-  await lab.lab.getByRole('menuitem').click();
+  await lab.lab.getByRole('button', { name: /^Delete the run/ }).click();
+  await button(lab, 'Cancel').click();
+  await lab.lab.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  await lab.openClock();
+  await button(lab, 'Previous runs').click();
+  await lab.lab.locator('.q-runs button').first().click();
   await expect(lab.screen).toContainText('rewound', { timeout: 60_000 });
   await expectDiagram(lab);
 
@@ -155,6 +162,13 @@ async function useTimeline(lab: ContainerPage): Promise<void> {
   await lab.expectPrompt();
   await expect(lab.screen).not.toContainText('rewound');
   await lab.expectDone(1);
+
+  await lab.openClock();
+  await button(lab, 'Previous runs').click();
+  await lab.lab.getByRole('button', { name: /^Delete the run/ }).click();
+  await button(lab, 'Delete for good').click();
+  await expect(lab.lab.getByRole('dialog')).toContainText('There are no previous runs.');
+  await lab.page.keyboard.press('Escape');
 }
 
 async function useInside(lab: ContainerPage): Promise<void> {
@@ -335,6 +349,9 @@ async function startOver(lab: ContainerPage): Promise<void> {
     await lab.openMore();
     await button(lab, 'Start over').click();
     await expect(button(lab, 'Keep going')).toBeFocused();
+    const deletes = lab.lab.getByRole('checkbox', { name: /^Delete this run/ });
+    await expect(deletes).not.toBeChecked();
+    await deletes.check();
     await lab.lab.getByRole('dialog').getByRole('button', { name }).click();
     await expect(button(lab, 'More')).toHaveAttribute('aria-expanded', 'false');
   };
@@ -363,10 +380,12 @@ async function useSharing(lab: ContainerPage): Promise<void> {
   await button(lab, 'Download diagram as SVG').click();
   expect((await download).suggestedFilename()).toBe('leases-architecture.svg');
   await button(lab, /^Copy the code/).click();
+  await answerReview(lab.page, 'Copy the code');
   await expect.poll(() => readClipboard(lab)).toMatch(/^<iframe src="\S+embed=lab#lab=/);
   await lab.lab.getByRole('radio', { name: 'The beginning' }).check();
   await expect.poll(() => readClipboard(lab)).toContain('/leases/?embed=lab"');
   await button(lab, /^Copy a link/).click();
+  await answerReview(lab.page, 'Copy the link');
   await expect.poll(() => readClipboard(lab)).toContain('#lab=');
   const buffer = Buffer.from(await readClipboard(lab));
   await lab.lab

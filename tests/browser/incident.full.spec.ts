@@ -7,6 +7,7 @@ import { findViolations } from './accessibility.ts';
 import { dragHandle } from './drag-handle.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
+import { answerReview, reviewOf } from './review.ts';
 
 /** The leading 1 selects the first cause, however many the incident has. */
 const ATTEMPT = '1aaaaa';
@@ -84,6 +85,8 @@ test('an incident is played from the ticket to the debrief', async ({ page, cont
   await expect(debrief.locator('.q-why-mark.is-cause')).toBeVisible();
   await expect(debrief.locator('.q-highlight')).toHaveCount(0);
   await button('Copy as Markdown').click();
+  await expect(reviewOf(page)).toContainText(FIX);
+  await answerReview(page, 'Copy the debrief');
   const markdown = await page.evaluate(() => navigator.clipboard.readText());
   expect(markdown).toContain(`## Cause: The kubelet on ${HOST} was disabled`);
   await lab.pause();

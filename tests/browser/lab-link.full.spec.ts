@@ -1,8 +1,10 @@
 import { readFileSync } from 'node:fs';
 import type { Sample } from '../host/records/sample-files.ts';
 import { findViolations } from './accessibility.ts';
+import { CREDENTIAL_FILES } from './credentials.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
+import { answerReview, reviewOf } from './review.ts';
 
 test('a shared link opens the same cluster, after a confirmation', async ({ browser, page }) => {
   // This test makes clipboard writes fail, so that the menu shows the link instead.
@@ -18,6 +20,7 @@ test('a shared link opens the same cluster, after a confirmation', async ({ brow
     });
   });
   await lab.lab.getByRole('button', { name: 'Copy a link to this cluster' }).click();
+  await answerReview(page, 'Copy the link');
   const link = await lab.lab.getByRole('textbox', { name: 'Link to this cluster' }).inputValue();
 
   const other = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
@@ -47,14 +50,79 @@ test('a shared link opens the same cluster, after a confirmation', async ({ brow
   await expect(theirs.screen).toContainText('etcdctl get colour');
   await expect(theirs.lab).toContainText('This is now your lab.');
 
+  const setItem = await other.evaluateHandle(() => Storage.prototype.setItem);
   await other.evaluate(() => {
     Storage.prototype.setItem = (): never => {
       throw new DOMException('Full', 'QuotaExceededError');
     };
   });
   await theirs.terminal('workstation').focus();
-  await theirs.run('date');
+  await theirs.run('echo while full');
   await expect(other.getByText('They’re separate downloads')).toBeVisible();
+
+  // Saving resumes without another command.
+  await setItem.evaluate((original) => void (Storage.prototype.setItem = original));
+  await expect(other.getByText('Your work isn’t being saved')).toBeHidden({ timeout: 15_000 });
+  await other.reload();
+  await expect(theirs.screen).toContainText('echo while full');
+});
+
+test('the reader sees their credentials before they go out, and can delete them', async ({
+  context,
+  page,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const lab = new LabPage(page);
+  const button = (name: string | RegExp) => lab.lab.getByRole('button', { name });
+  const readClipboard = () => page.evaluate(() => navigator.clipboard.readText());
+  await lab.open();
+  await lab.solve();
+  await lab.expectDone(1);
+  await lab.openMore();
+  await button(/^Copy a link/).click();
+  await expect(lab.lab.locator('.q-copied')).toBeInViewport();
+  await expect(page.locator('.q-announcer')).toContainText('Copied.');
+  const harmless = await readClipboard();
+  expect(harmless).toContain('#lab=');
+  await page.keyboard.press('Escape');
+
+  await button(/^Files/).click();
+  const files = Object.entries(CREDENTIAL_FILES);
+  for (const [name, text] of files) {
+    const file = { name, mimeType: 'text/plain', buffer: Buffer.from(text) };
+    await lab.lab.locator('.q-files input[type=file]').setInputFiles(file);
+    await expect(lab.lab.locator('.q-file-list')).toContainText(name);
+  }
+  await lab.openMore();
+  for (const way of [/^Copy a link/, /^Copy the code/]) {
+    await button(way).press('Enter');
+    for (const [, text] of files) await expect(reviewOf(page)).toContainText(text);
+    await expect(reviewOf(page).getByRole('listitem')).toHaveText([
+      /kubeconfig on workstation: a kubeconfig’s client key/,
+      /tls.key on workstation: a private key/,
+      /db.yaml on workstation: a password/,
+    ]);
+    await page.keyboard.press('Enter');
+    expect(await findViolations(page, '.q-outgoing')).toEqual([]);
+    await page.keyboard.press('Escape');
+    await expect(button(way)).toBeFocused();
+    expect(await readClipboard()).toBe(harmless);
+  }
+  await button(/^Copy a link/).click();
+  await answerReview(page, 'Copy the link');
+  await expect(lab.lab.locator('.q-copied')).toBeInViewport();
+  expect(await readClipboard()).not.toBe(harmless);
+
+  await button('Start over').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Start over' }).click();
+  const readStorage = () => page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
+  expect(await readStorage()).toContain('hunter2');
+  await lab.expectPrompt();
+  await lab.openClock();
+  await button('Previous runs').click();
+  await button(/^Delete the run/).click();
+  await button('Delete for good').click();
+  expect(await readStorage()).not.toContain('hunter2');
 });
 
 test('a link from the first release opens with the pod IPs that its commands use', async ({

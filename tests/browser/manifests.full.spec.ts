@@ -4,6 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
+import { answerReview, reviewOf } from './review.ts';
 
 function deployment(name: string, replicas: number, node = 'none'): string {
   return `apiVersion: apps/v1
@@ -105,18 +106,17 @@ test('keeps 8 MiB across a reload, shares it as a file and frees it', async ({ p
 
   await lab.openMore();
   await button(/^Make a lab from/).click();
-  await button('Cancel').click();
+  await answerReview(page, 'Cancel');
   await button(/^Copy a link/).click();
-  await expect(page.getByRole('dialog', { name: /would include Secrets/ })).toContainText(
-    'all.yaml',
-  );
+  await expect(reviewOf(page)).toContainText(/all\.yaml on workstation: .*a Secret/);
   expect(await findViolations(page)).toEqual([]);
   const download = page.waitForEvent('download');
-  await button('Include the Secrets').click();
+  await answerReview(page, 'Download the file');
   const file = await (await download).path();
   await expect(lab.lab.getByText('too large for a link')).toBeVisible();
 
   await button('Start over').click();
+  await page.getByRole('checkbox', { name: /^Delete this run/ }).check();
   await page.getByRole('dialog').getByRole('button', { name: 'Start over' }).click();
   await expect.poll(() => page.evaluate(countStoredTexts)).toBe(0);
 

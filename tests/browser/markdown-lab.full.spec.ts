@@ -7,6 +7,7 @@ import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import { expect } from './fixtures.ts';
 import { ContainerPage, test } from './webcontainer/container-page.ts';
+import { answerReview } from './review.ts';
 
 const runbook = [
   frontmatter(
@@ -85,6 +86,7 @@ test('a link opens a lab that can be done, undone, reloaded, shared and reopened
 
   await lab.openMore();
   await lab.lab.getByRole('button', { name: /^Copy a link to this cluster/ }).click();
+  await answerReview(page, 'Copy the link');
   await expect(lab.lab).toContainText('Copied.');
   const colleague = new ContainerPage(await (await browser.newContext()).newPage());
   await colleague.page.goto(await page.evaluate(() => navigator.clipboard.readText()));

@@ -7,6 +7,7 @@ import { findViolations } from './accessibility.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 import { useTeamPage } from './team-pages/use-team-page.ts';
+import { answerReview, reviewOf } from './review.ts';
 
 const SEED: object = JSON.parse(readFileSync('tests/host/stored/option-seed-1.json', 'utf8'));
 const SLOW = { timeout: 60_000 };
@@ -174,6 +175,10 @@ test('an on-call check has no hints, survives a reload, and its result can be se
   page.once('dialog', (dialog) => void dialog.accept());
   await button(page, 'End the check now').click();
   const link = page.getByLabel('Link to this result');
+  await button(page, 'Copy link').click();
+  await expect(reviewOf(page)).toContainText('incident solution # <b>x</b>');
+  await expect(link).toHaveCount(0);
+  await answerReview(page, 'Copy the link');
   await expect(link).toHaveValue(/#result=/);
 
   const other = await (await browser.newContext()).newPage();

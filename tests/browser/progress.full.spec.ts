@@ -99,6 +99,10 @@ test('a chapter stays complete when it gains a step, and full storage offers an 
   expect(await wouldPrompt()).toBe(false);
   await notice.getByRole('button', { name: 'Close' }).click();
   await expect(notice).toBeHidden();
+
+  await page.evaluate(() => localStorage.clear());
+  const readAnswers = () => page.evaluate(() => localStorage['quorate:answers:1:/start']);
+  await expect.poll(readAnswers, { timeout: 15_000 }).toBeDefined();
 });
 
 test('a learning path shows lab, Your turn and incident progress separately', async ({ page }) => {

@@ -130,6 +130,7 @@ export const features: readonly Feature[] = [
     folders: ['lab/sharing'],
     specs: ['embed', 'lab-link', 'loading', 'manifests', 'reload', 'timeline', 'upgrade-wiki'],
   },
+  { folders: ['ui/review'], specs: ['create', 'incident', 'lab-link', 'manifests', 'practice'] },
   { folders: ['lab/requests'], specs: ['every-control', 'playground'] },
   { folders: ['document/step-card'], specs: ['every-control', 'lab', 'reading', 'step-address'] },
   {

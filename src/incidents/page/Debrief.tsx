@@ -11,6 +11,7 @@ import { pathOfCheck } from '../../progress/practice/check-link.ts';
 import { isHelpOff, pageCheck } from '../on-call/follow-incident.ts';
 import CodeText from '../../ui/CodeText.tsx';
 import CopyButton from '../../ui/CopyButton.tsx';
+import { asOwnCommands, reviewOutgoing } from '../../ui/review/review-outgoing.ts';
 import DebriefStrips from './DebriefStrips.tsx';
 import DebriefTimeline from './DebriefTimeline.tsx';
 import type { GuideProps } from './Guide.tsx';
@@ -132,9 +133,14 @@ function DebriefActions({ play, brief }: Props) {
       play.resultText.value,
       (path) => location.origin + linkTo(path),
     );
+  const review = (): Promise<boolean> => {
+    const commands = play.timeline.value.filter(({ kind }) => kind === 'command');
+    const texts = asOwnCommands('Your commands', commands);
+    return reviewOutgoing({ what: 'debrief', action: 'Copy the debrief', texts });
+  };
   return (
     <div class="q-row q-debrief-actions print:hidden">
-      <CopyButton label="Copy as Markdown" text={markdown} />
+      <CopyButton label="Copy as Markdown" text={markdown} review={review} />
       {hasOtherCause && !isHelpOff.value && (
         <button type="button" onClick={() => startNewAttempt(id, causeCount)}>
           Same ticket, another cause

@@ -1,7 +1,9 @@
 import { useSignal } from '@preact/signals';
 import { download } from '../../ui/download.ts';
 import { pageUrl } from '../../ui/embedding.ts';
-import { confirmSharing } from './confirm-sharing.ts';
+import Copied from '../../ui/Copied.tsx';
+import { reviewLab } from './review-lab.ts';
+import { useOnChange } from './use-on-change.ts';
 import { URL_LENGTH_MAX, writeLink } from '../session/records/lab-link.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { formatOverflow } from '../session/records/record-notes.ts';
@@ -15,32 +17,40 @@ const messages = {
   refused: 'Your browser blocked clipboard access. Copy the link from here:',
 };
 
+const AS_LINK = { what: 'link', action: 'Copy the link' };
+const AS_FILE = { what: 'file', action: 'Download the file' };
+
 /** Shares the lab as a link, or as a file if it's too large, and opens shared files. */
 export default function ShareLink({ session }: { session: LabSession }) {
   const note = useSignal('');
+  const confirmation = useSignal('');
   const link = useSignal<string | undefined>(undefined);
+  useOnChange(session, () => void (confirmation.value = ''));
   const share = async (): Promise<void> => {
     link.value = undefined;
+    confirmation.value = '';
     const record = session.recordStore?.record;
     if (record === undefined) {
       note.value = messages.nothing;
       return;
     }
     note.value = '';
-    if (!(await confirmSharing(record.inputs, 'link or file'))) return;
-    const text = await writeLink(pageUrl(), session.words.id, record);
-    const showStatus = (message: string): void => {
-      note.value = `${formatOverflow(record.inputs)} ${message}`.trim();
-    };
-    if (text.length > URL_LENGTH_MAX) {
-      const name = `${session.words.id.replace('/', '-')}.lab.txt`;
+    const { words } = session;
+    const text = await writeLink(pageUrl(), words.id, record);
+    const isFile = text.length > URL_LENGTH_MAX;
+    if (!(await reviewLab(words, record.inputs, isFile ? AS_FILE : AS_LINK))) return;
+
+    const overflow = formatOverflow(record.inputs);
+    if (isFile) {
+      const name = `${words.id.replace('/', '-')}.lab.txt`;
       download(new File([`${text}\n`], name, { type: 'text/plain' }));
-      showStatus(messages.saved);
-      return;
+      confirmation.value = `${messages.saved} ${overflow}`;
+    } else if (await copyText(text)) {
+      confirmation.value = `${messages.copied} ${overflow}`;
+    } else {
+      note.value = `${overflow} ${messages.refused}`;
+      link.value = text;
     }
-    const isCopied = await copyText(text);
-    showStatus(isCopied ? messages.copied : messages.refused);
-    if (!isCopied) link.value = text;
   };
   const open = async (file: File | undefined): Promise<void> => {
     if (file === undefined) return;
@@ -53,6 +63,7 @@ export default function ShareLink({ session }: { session: LabSession }) {
         Copy a link to this cluster
         <small>Includes your commands, files and faults.</small>
       </button>
+      {confirmation.value !== '' && <Copied text={confirmation.value} />}
       <label class="q-file">
         Open a file
         <small>Load a lab that was downloaded or shared as a file.</small>

@@ -1,4 +1,4 @@
-import { confirmSharing } from './confirm-sharing.ts';
+import type { RecordedInput } from '../../../labs/host/protocol/protocol.ts';
 import { URL_LENGTH_MAX, writeLink } from '../session/records/lab-link.ts';
 import { listActions } from '../session/records/record-actions.ts';
 import { formatOverflow } from '../session/records/record-notes.ts';
@@ -9,6 +9,8 @@ import { pageUrl } from '../../ui/embedding.ts';
 export interface EmbedStart {
   readonly label: string;
   readonly url: string;
+  /** What the URL holds of the lab's record. */
+  readonly inputs: readonly RecordedInput[];
 }
 
 export interface EmbedStarts {
@@ -18,20 +20,21 @@ export interface EmbedStarts {
   readonly warning: string;
 }
 
-/**
- * Lists the current cluster, the step on the card and the beginning, as far as they differ. The
- * cluster is left out if the reader doesn't want to share its Secrets.
- */
+/** Lists the current cluster, the step on the card and the beginning, as far as they differ. */
 export async function listEmbedStarts(session: LabSession): Promise<EmbedStarts> {
   // A Markdown lab's commands and instructions are in its text.
   const page = pageUrl(session.words.markdown ? 'chapter' : 'lab');
-  const starts = [{ label: 'The beginning', url: page }];
+  const starts: EmbedStart[] = [{ label: 'The beginning', url: page, inputs: [] }];
   const step = session.shownStep.value ?? session.firstStep;
   const position = session.words.steps.findIndex(({ id }) => id === step);
   if (position > 0) {
     // A lab from a Markdown link already uses the fragment for its file.
     const url = `${page}${page.includes('#') ? '&' : '#'}step-${step}`;
-    starts.unshift({ label: `Step ${position + 1}, with the earlier steps solved`, url });
+    starts.unshift({
+      label: `Step ${position + 1}, with the earlier steps solved`,
+      url,
+      inputs: [],
+    });
   }
   const shared = session.invitation.value;
   const record = shared !== undefined && 'inputs' in shared ? shared : session.recordStore?.record;
@@ -42,9 +45,6 @@ export async function listEmbedStarts(session: LabSession): Promise<EmbedStarts>
   if (url.length > URL_LENGTH_MAX) {
     return { starts, warning: 'Your commands and faults don’t fit in a URL, so they’re left out.' };
   }
-  if (!(await confirmSharing(record.inputs, 'embed code', 'Leave out my changes'))) {
-    return { starts, warning: 'Your commands and files are left out.' };
-  }
-  starts.unshift({ label: 'This cluster, with your changes', url });
+  starts.unshift({ label: 'This cluster, with your changes', url, inputs: record.inputs });
   return { starts, warning: formatOverflow(record.inputs) };
 }

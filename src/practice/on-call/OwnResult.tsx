@@ -3,6 +3,7 @@ import { URL_LENGTH_MAX } from '../../../labs/host/protocol/compressed-text.ts';
 import { linkTo } from '../../link-to.ts';
 import NextStep, { NextStepCard } from '../../progress/next-step/NextStep.tsx';
 import { pathOfAssignment } from '../../progress/practice/check-link.ts';
+import { listCheckTexts } from '../../progress/practice/own-texts.ts';
 import CheckResult from './CheckResult.tsx';
 import LinkField from './LinkField.tsx';
 import { formatResultLink } from './result-link.ts';
@@ -35,7 +36,11 @@ export default function OwnResult({ run }: { run: Run }) {
               }
             />
           </label>
-          <LinkField label="Link to this result, with your commands" url={url}>
+          <LinkField
+            label="Link to this result, with your commands"
+            url={url}
+            texts={listCheckTexts(run)}
+          >
             <button type="button" class="button" onClick={() => print()}>
               Print or save as PDF
             </button>

@@ -3,14 +3,16 @@ import { unsavedValues, type UnsavedWork } from '../../storage/stored.ts';
 import { linkTo } from '../../link-to.ts';
 import { exportFile } from './transfer.ts';
 import { download, mayBlockDownloads } from '../../ui/download.ts';
+import { announce } from '../../ui/announce.ts';
 import { LeaveGuard } from './leave-guard.ts';
+import { resumeSaving, retryUnsaved } from './resume-saving.ts';
 // Import the CSS inline, or Astro would add it to the stylesheet of every page.
 import styles from './storage-notice.css?inline';
 
 const MARKUP = `
   <p role="alert">
-    <strong>Your work isn’t being saved.</strong> Browser storage is full or blocked, so export it
-    before you leave this page.
+    <strong>Your work isn’t being saved.</strong> Browser storage is full or blocked. Saving
+    resumes once there’s room, so export your work if you leave before then.
     <a href="${linkTo('/progress/#browser-storage')}" target="_blank">How to fix this</a>
   </p>
   <p data-separate hidden>
@@ -27,13 +29,24 @@ export function showStorageNotice(work?: UnsavedWork): void {
   notice ??= createNotice();
   guard.markRefused(work);
   if (work !== undefined && !offers.has(work.label)) {
-    notice.querySelector('button:last-child')!.before(createWorkButton(work.label));
+    const button = createWorkButton(work.label);
+    button.dataset['work'] = '';
+    notice.querySelector('button:last-child')!.before(button);
     notice.querySelector<HTMLElement>('[data-separate]')!.hidden = false;
   }
   if (work !== undefined) offers.set(work.label, work);
   // Clear the download status, because an earlier download doesn't include this change.
   showStatus('');
   notice.togglePopover(true);
+  resumeSaving(work, hideNotice);
+}
+
+function hideNotice(): void {
+  offers.clear();
+  for (const button of notice!.querySelectorAll('[data-work]')) button.remove();
+  notice!.querySelector<HTMLElement>('[data-separate]')!.hidden = true;
+  notice!.togglePopover(false);
+  announce('Your work is being saved again.', 'reply');
 }
 
 function createNotice(): HTMLElement {
@@ -55,13 +68,16 @@ function createNotice(): HTMLElement {
     if (key !== null && newValue !== null) unsavedValues.delete(key);
   });
   addEventListener('beforeunload', (event) => {
+    retryUnsaved();
     if (guard.wouldLoseWork) event.preventDefault();
   });
   return element;
 }
 
-function exportProgress(): void {
-  const { kind, text } = exportFile(linkTo('/').slice(0, -1));
+async function exportProgress(): Promise<void> {
+  const outcome = await exportFile(linkTo('/').slice(0, -1));
+  if (outcome === undefined) return;
+  const { kind, text } = outcome;
   if (kind !== 'error' && !mayBlockDownloads()) guard.markExported();
   showStatus(text);
 }

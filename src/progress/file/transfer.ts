@@ -6,16 +6,23 @@ import type { ChapterOutline } from '../outline.ts';
 import { ProgressError } from '../progress-data.ts';
 import { formatProgressFile, readProgressFile } from './progress-file.ts';
 import { exportProgress, importProgress } from './progress-store.ts';
+import { listProgressTexts } from '../practice/own-texts.ts';
 import { download } from '../../ui/download.ts';
+import { reviewOutgoing } from '../../ui/review/review-outgoing.ts';
 
 export interface TransferOutcome {
   readonly kind: 'done' | 'warning' | 'error';
   readonly text: string;
 }
 
-export function exportFile(base: string): TransferOutcome {
+/** Resolves to undefined if the reader cancels. */
+export async function exportFile(base: string): Promise<TransferOutcome | undefined> {
   try {
     const exported = exportProgress(base);
+    const texts = listProgressTexts(exported.progress);
+    const labels = { what: 'progress file', action: 'Download the file' };
+    if (!(await reviewOutgoing({ ...labels, texts }))) return undefined;
+
     const now = new Date();
     const day = new Date(+now - now.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
     const text = formatProgressFile(exported.progress, day);

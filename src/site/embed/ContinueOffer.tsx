@@ -3,12 +3,14 @@ import { linkTo } from '../../link-to.ts';
 import { formatHandover } from '../../progress/file/handover.ts';
 import { formatProgressFile } from '../../progress/file/progress-file.ts';
 import { exportProgress } from '../../progress/file/progress-store.ts';
+import { listProgressTexts } from '../../progress/practice/own-texts.ts';
 import { ProgressError, type Progress } from '../../progress/progress-data.ts';
 import { openLab } from '../../storage/open-lab.ts';
 import CopyButton from '../../ui/CopyButton.tsx';
 import { download } from '../../ui/download.ts';
 import { pageUrl } from '../../ui/embedding.ts';
 import { showFrameDialog } from '../../ui/frame-dialog.ts';
+import { reviewOutgoing } from '../../ui/review/review-outgoing.ts';
 
 /** Browsers refuse much longer URLs. */
 const LINKED_LAB_MAX_BYTES = 1_000_000;
@@ -16,11 +18,15 @@ const LINKED_LAB_MAX_BYTES = 1_000_000;
 export async function offerToContinue(): Promise<void> {
   const files = openLab.work ? await openLab.work.getFiles() : [];
   if (files === undefined) return;
+  const progress = readProgress();
+  const texts = listProgressTexts(progress);
+  if (!(await reviewOutgoing({ what: 'link', action: 'Continue', texts }))) return;
+
   // A lab's file holds its link.
   const [lab] = files;
   const isLinked = lab !== undefined && lab.size <= LINKED_LAB_MAX_BYTES;
   const link = await formatHandover(location.origin + linkTo('/'), {
-    progress: formatProgressFile(readProgress(), new Date().toISOString().slice(0, 10)),
+    progress: formatProgressFile(progress, new Date().toISOString().slice(0, 10)),
     page: isLinked ? (await lab.text()).trim() : pageUrl(),
   });
   showFrameDialog(

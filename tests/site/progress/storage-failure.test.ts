@@ -31,12 +31,13 @@ import { warnUnsaved } from '../../../src/progress/file/warn-unsaved.ts';
 
 const showStorageNotice = vi.hoisted(() => vi.fn<(work?: UnsavedWork) => void>());
 vi.mock('../../../src/progress/file/storage-notice.ts', () => ({ showStorageNotice }));
+vi.mock('../../../src/ui/review/ReviewDialog.tsx', () => ({ showReview: async () => true }));
 
 let storage: Storage;
 beforeEach(() => {
   onUnsaved(warnUnsaved);
   storage = useStorage({ 'quorate:progress:1:quorum': ['leader'] });
-  vi.stubGlobal('document', { documentElement: { dataset: {} } });
+  vi.stubGlobal('document', { documentElement: { dataset: {} }, querySelectorAll: () => [] });
   vi.stubGlobal('location', new URL('https://learn.example/quorum/'));
 });
 afterEach(async () => {

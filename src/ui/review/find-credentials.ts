@@ -1,0 +1,50 @@
+/* Points the reader at likely credentials. It misses some, so it never decides what they see. */
+
+/** The rest of a name such as `DB_PASSWORD_2`, and the quotes of JSON inside a shell argument. */
+const NAME_END = String.raw`[\w-]{0,40}\\?["']?`;
+/** A value, and not a variable, a nested mapping or a switch. */
+const VALUE = String.raw` *\\?["']?(?!true\b|false\b)[^\s$"'{\\]`;
+
+/** Matches `NAME=VALUE`, `NAME: VALUE`, `--NAME VALUE` and an entry of a container's `env`. */
+function assignmentsTo(name: string): RegExp[] {
+  return [
+    new RegExp(`(?:${name})${NAME_END} *[:=]${VALUE}`, 'i'),
+    new RegExp(`--(?:${name}) +[^\\s$-]`, 'i'),
+    new RegExp(`(?:${name})${NAME_END},?\\s{0,80}\\\\?["']?value\\\\?["']? *:${VALUE}`, 'i'),
+  ];
+}
+
+const patternsByKind: Readonly<Record<string, readonly RegExp[]>> = {
+  'a private key': [/-----BEGIN [A-Z ]{0,30}PRIVATE KEY/],
+  'a kubeconfig’s client key': [/\bclient-key-data\\?["']? *:/],
+  'a password': [
+    ...assignmentsTo('password|passwd|passphrase'),
+    /:\/\/[^\s/:@]{1,80}:[^\s/@]{1,200}@/,
+  ],
+  'a token or access key': [
+    ...assignmentsTo('token|api[_-]?key|access[_-]?key'),
+    /\bBearer +[\w.~+/-]{8}/,
+    /\beyJ[\w-]{8,200}\.eyJ/,
+  ],
+};
+
+/** These match block YAML, flow YAML and JSON, also inside a quoted shell argument. */
+const SECRET_KIND = /\bkind\\?["']? *: *\\?["']?Secret(?![\w-])/;
+const SECRET_VALUES = /(?:\b|\\n)(?:data|stringData)\\?["']? *:/;
+/** A schema can describe Secrets without holding any. */
+const DEFINITION = /^kind: *CustomResourceDefinition\b/m;
+const SECRET_COMMAND =
+  /\b(?:kubectl|k)\s.{0,200}?\b(?:create|patch|edit)\s+(?:-\S+\s+(?:[^\s-]\S*\s+)?){0,4}secrets?\b/;
+
+/** Names each kind that the text seems to have, such as "a private key". */
+export function findCredentials(text: string): string[] {
+  const kinds = Object.entries(patternsByKind)
+    .filter(([, patterns]) => patterns.some((pattern) => pattern.test(text)))
+    .map(([kind]) => kind);
+  if (SECRET_COMMAND.test(text) || text.split(/^---/m).some(isSecret)) kinds.push('a Secret');
+  return kinds;
+}
+
+function isSecret(document: string): boolean {
+  return SECRET_KIND.test(document) && SECRET_VALUES.test(document) && !DEFINITION.test(document);
+}
