@@ -35,23 +35,25 @@ export default function ContainerNote({ state }: { state: Signal<ContainerState>
       <p ref={note}>
         <strong>{what}</strong> {meanwhile} {advice}
       </p>
-      <a href={linkTo('/webcontainer/#check-that-it-works')} target="_blank">
-        Find the cause with a one-minute check
-      </a>
       {detail !== undefined && (
         <details>
           <summary>Error details</summary>
           <code>{detail}</code>
         </details>
       )}
-      {needsReload && (
-        <button type="button" onClick={() => void loading()?.reload()}>
-          Reload
+      <div class="q-row">
+        {needsReload && (
+          <button type="button" onClick={() => void loading()?.reload()}>
+            Reload
+          </button>
+        )}
+        <button type="button" onClick={close}>
+          {isSlow ? 'Stop waiting' : 'Close'}
         </button>
-      )}
-      <button type="button" onClick={close}>
-        {isSlow ? 'Stop waiting' : 'Close'}
-      </button>
+        <a href={linkTo('/webcontainer/#check-that-it-works')} target="_blank">
+          Find the cause with a one-minute check
+        </a>
+      </div>
     </div>
   );
 }

@@ -64,7 +64,7 @@ sampled(test)('reports a program’s error, and can then run again', async ({ do
   await page.goto('/webcontainer/');
   await start.click();
   await expect(failed).toHaveText(/Start the lab in the WebContainer.*Close other tabs/, MINUTE);
-  await expect(report).toContainText(/exited with code 7\.\s+no memory/);
+  await expect(report).toContainText(/exited with code 7\..*no memory/s);
   await expect(stages.last()).toHaveText(/^Passed Shut down/);
   expect(await findViolations(page, 'q-container-check')).toEqual([]);
 
@@ -83,8 +83,8 @@ test.describe('with a service that refuses the site', () => {
     const framed = page.waitForResponse((response) => response.url().startsWith(double.origin));
     await start.click();
     await framed;
-    const probed = page.waitForEvent('requestfinished', (sent) => {
-      return sent.resourceType() === 'fetch' && sent.url().startsWith(double.origin);
+    const probed = page.waitForResponse((response) => {
+      return response.request().resourceType() === 'fetch' && response.url().includes('/headless');
     });
     await page.clock.fastForward(10_000);
     await probed;
