@@ -43,7 +43,7 @@ const targets = listTargets();
 test.each([
   [
     'recover-from-nospace:rebooted',
-    'etcdctl alarm disarm',
+    ': "${ETCDCTL_ENDPOINTS:?}" && check_no_corruption && etcdctl alarm disarm',
     'content/reference/2-runbooks/etcd/recover-from-nospace.md',
     'Clear the alarm',
   ],

@@ -26,7 +26,11 @@ const afterwards: Record<string, string[]> = {
   ],
 };
 const beforehand: Record<string, string[]> = {
-  'upgrade-cluster': [`${verifyUpgrade.commands[0]} > versions`, '! grep -F v1.36 versions'],
+  'upgrade-cluster': [
+    'export KUBECONFIG=/etc/kubernetes/admin.conf',
+    `${verifyUpgrade.commands[0]} > versions`,
+    '! grep -F v1.36 versions',
+  ],
 };
 
 // Three published rehearsals include a reboot, so CI leaves out the other starting states.

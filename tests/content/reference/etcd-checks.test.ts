@@ -32,6 +32,7 @@ const dataHazards = {
   "echo 'sdb /var/lib/ xfs' > /etc/fstab; findmnt() { return 1; }": "isn't mounted",
 };
 
+const corruption = { 'ALARMS=alarm:CORRUPT': 'There is a CORRUPT alarm' };
 const lostHazards = {
   'LOST=': 'LOST is empty',
   'ODD=lost-1:2379 RESULT=0': 'lost-1 answers on port 2379',
@@ -58,7 +59,7 @@ const steps: Readonly<Record<string, Step>> = {
   'replace-member#find-the-failed-member': {
     given: 'on_healthy',
     acts: 'is healthy',
-    hazards: { [NEVER_JOINED]: 'cp-3 has never joined' },
+    hazards: { [NEVER_JOINED]: 'cp-3 has never joined', ...corruption },
     needs: ['etcdctl', 'awk'],
   },
   'replace-member#stop-the-failed-member': {
@@ -84,7 +85,7 @@ const steps: Readonly<Record<string, Step>> = {
     acts: 'RAN etcdctl snapshot save',
     hazards: {
       'DOWN=10': 'has no quorum',
-      'ALARMS=alarm:CORRUPT': 'There is a CORRUPT alarm',
+      ...corruption,
       'MEMBERS=${MEMBERS##*false?}': 'is alone',
       [NEVER_JOINED]: 'cp-3 has never joined',
       'NEWEST=4': 'lacks the newest revision',
@@ -97,6 +98,7 @@ const steps: Readonly<Record<string, Step>> = {
     hazards: {
       'PEERS=cp-1=x': "'cp-3' is not in PEERS",
       'PEERS=cp-3=x': 'No member has the address x',
+      ...corruption,
       [NEVER_JOINED]: 'cp-3 has never joined',
       [`${NEVER_JOINED}; NO_DATA=cp-2`]: 'cp-3 has never joined',
       'DOWN=': 'is running, so it stays',
@@ -146,6 +148,33 @@ const steps: Readonly<Record<string, Step>> = {
     acts: 'Compacted up to revision 500',
     hazards: { 'etcdctl() { echo denied; [ "$1" != compact ]; }': 'denied' },
     needs: ['etcdctl', 'jq'],
+  },
+  'recover-from-nospace#clear-the-alarm': {
+    given: 'on_healthy; ALARMS=alarm:NOSPACE',
+    acts: 'RAN etcdctl alarm disarm',
+    hazards: corruption,
+    needs: ['etcdctl'],
+  },
+  'restore#stop-the-control-plane': {
+    given: 'kubectl() { return 1; }',
+    acts: 'RAN systemctl stop kubelet',
+    hazards: { 'kubectl() { :; }': 'The API still reads your objects' },
+    needs: ['openssl'],
+  },
+  'restore#look-for-newer-data': {
+    // The snapshot's revision and its number of keys are both 500.
+    given: `OWN_REVISION=500 OWN_KEYS=500; trap '[ $? != 0 ] || echo Passed' EXIT
+      etcdutl() { echo "$3"; }
+      jq() { case $(cat)$2 in */db.revision) echo $OWN_REVISION;; */db.*) echo $OWN_KEYS;; *) echo 500;; esac; }`,
+    acts: 'Passed',
+    hazards: { 'OWN_REVISION=501 OWN_KEYS=250': 'has newer data', ...dataHazards },
+    needs: ['etcdutl', 'jq', 'pgrep'],
+  },
+  'roll-back#back-check-every-member': {
+    given: 'DOWN=',
+    acts: 'Reading revision',
+    hazards: { 'DEPLOYMENTS=': 'This cluster has no Deployments' },
+    needs: ['etcdctl'],
   },
   'back-up#delete-old-backups': {
     given: `for n in 1 2 3 4 5 6 7 8; do BACKUP=/var/backups/etcd-2026010$n-030000
@@ -199,7 +228,6 @@ const steps: Readonly<Record<string, Step>> = {
     given: 'echo > /var/backups/snapshot.db',
     acts: 'RAN mv /var/backups/partial /var/backups/member',
     hazards: {
-      'SAVED=': "SAVED isn't a directory",
       'SAVED=/var/backups/never-created': "SAVED isn't a directory",
       'PROCESSES=etcd': 'etcd is still running',
     },
@@ -263,7 +291,7 @@ test.each(['stop-the-failed-member', 'set-its-data-aside', 'remove-the-member'])
   '%s does nothing until the reader names the member',
   (step) => {
     const { output } = paste(`replace-member#${step}`, 'FAILED=cp-3', {});
-    expect(output).toContain('STOP');
+    expect(output).toContain('FAILED: parameter null or not set');
     expect(output).not.toContain('RAN');
   },
 );
@@ -277,12 +305,29 @@ test.each([
     'restore#swap-in-the-restored-data',
     "echo 'sdb /var/lib/et xfs' > /etc/fstab; unset -f findmnt",
   ],
+  ['restore#look-for-newer-data', 'OWN_REVISION=501 OWN_KEYS=249'],
+  ['restore#look-for-newer-data', 'OWN_REVISION=501; rm -r /var/lib/etcd/member'],
   ['restore#restore-into-a-new-directory', 'OWN_FREE=0 ROOT_FREE=3128'],
   ['restore#restore-into-a-new-directory', 'rm -r /var/lib/etcd'],
   ['restore#run-the-preflight-checks', 'sed -i "s|  path: .*|&-2|" $MANIFEST; DATA=$DATA-2'],
 ])('%s goes ahead after `%s`', (place, situation) => {
   const output = expect.stringContaining(steps[place]!.acts);
   expect(paste(place, situation)).toEqual({ code: 0, output });
+});
+
+test('newer data is discarded only once the reader says so', () => {
+  const outcome = paste('restore#look-for-newer-data', 'OWN_REVISION=501', {
+    DISCARD_NEWER: 'yes',
+  });
+  expect(outcome).toEqual({ code: 0, output: expect.stringContaining('has revision 501') });
+});
+
+test('copying a snapshot keeps the file that had its name', () => {
+  const host = `PEERS=cp-3=x; echo old > /root/snapshot.db; echo new > /root/backup.db
+    scp() { cp "$1" "\${2#*:}"; }; ssh() { eval "\${*:2}"; }
+    trap 'cat /root/snapshot-replaced-*.db /root/snapshot.db' EXIT`;
+  const { output } = paste('restore#copy-the-snapshot-to-every-host', host);
+  expect(output).toMatch(/^old\nnew$/m);
 });
 
 test('a second copy of a survivor’s files leaves the first as it is', () => {

@@ -70,7 +70,7 @@ const upgrade: Case[] = [
 ];
 const servers: Case[] = [
   ['SERVER=1.35.0', 'runs kube-apiserver:v1.35.0'],
-  ['VERSION=', "VERSION is ''"],
+  ['VERSION=', 'VERSION: parameter null or not set'],
   ['FAIL=kube-apiserver-cp-2', "Can't read cp-2's API server"],
 ];
 const noNode: Case = ['CHOSEN=', 'NODE: parameter null or not set'];
@@ -165,6 +165,7 @@ const steps: Readonly<Record<string, readonly [command: string, cases: readonly 
     'RAN kubeadm token create',
     [
       ['rm /etc/kubernetes/admin.conf', 'No such file'],
+      ['etcdctl() { echo unhealthy; false; }', 'unhealthy'],
       ['FAIL=upload-certs', "Can't upload"],
       ['PRINTED_KEY=warning', 'no certificate key'],
     ],

@@ -21,6 +21,7 @@ MEMBERS='a1, started, cp-1, https://10.0.0.21:2380, https://10.0.0.21:2379, fals
 a2, started, cp-2, https://10.0.0.22:2380, https://10.0.0.22:2379, false
 a3, started, cp-3, https://10.0.0.23:2380, https://10.0.0.23:2379, false'
 DOWN=10.0.0.23 ALARMS='' PROCESSES='' OLDEST=1 NEWEST=500
+DEPLOYMENTS=/registry/deployments/kube-system/coredns
 SAVED=/var/backups LOST=lost-1,lost-2
 
 # Points etcdctl at a working member.
@@ -39,6 +40,7 @@ etcdctl() {
       local revision=${*: -1}
       ((${revision#*=} >= OLDEST && ${revision#*=} <= NEWEST))
       ;;
+    'get /registry/deployments/'*) echo "$DEPLOYMENTS" ;;
     'endpoint health'*) echo 'is healthy' ;;
     'get '* | 'endpoint '*) ;;
     *) echo "RAN etcdctl $*" ;;

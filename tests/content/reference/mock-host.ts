@@ -2,7 +2,7 @@
  * Runs a runbook's blocks in real Bash, whose rules for `&&`, pipes and exit codes the checks rely
  * on. The host's files are in a temporary directory, and only harmless tools are on the PATH.
  */
-import { spawnSync } from 'node:child_process';
+import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import type { Runbook } from '../../../src/runbooks/runbooks.ts';
@@ -14,6 +14,10 @@ const HOST_PATH = /\/(?:etc\/(?:apt|kubernetes|fstab|systemd)|var\/(?:lib|backup
 const toolPaths = spawnSync('bash', ['-c', `type -P ${TOOLS}`], { encoding: 'utf8' })
   .stdout.trim()
   .split('\n');
+const bash = toolPaths.find((path) => path.endsWith('/bash'))!;
+const PASTED = '--pasted--';
+/** Otherwise an interactive Bash takes over the terminal that the tests run in. */
+const OWN_SESSION = { detached: true };
 
 export interface Attempt {
   /** Runs after the set-up block, to define mock commands and create the host's files. */
@@ -35,22 +39,49 @@ export function pasteStep(runbook: Runbook, name: string, attempt: Attempt): Out
   const { host, step, values = {} } = attempt;
   const first = runbook.sections.find(({ isStep }) => isStep)!;
   const blocks = [...readBlocks(runbook, first.anchor), ...readBlocks(runbook).filter(isFunctions)];
-  const setUp = [...new Set(blocks.flatMap(({ commands }) => commands))];
+  const setUp = [...new Set(blocks.flatMap(({ commands }) => commands))].map((command) =>
+    command.replace(/^PEERS= .*/, `PEERS=${name}=https://10.0.0.23:2380`),
+  );
   const block = readBlocks(runbook, step).find((one) => !isFunctions(one))!;
   const commands = block.commands.map((command) => {
     const variable = /^(\w+)=/.exec(command)?.[1] ?? '';
     return variable in values ? `${variable}='${values[variable]}'` : command;
   });
   const script = ['exec 2>&1', `hostname() { echo ${name}; }`, ...setUp, host, ...commands];
-  const root = mkdtempSync(`${tmpdir()}/mock-host-`);
-  try {
+  return inRoot((root) => {
     mkdirSync(`${root}/bin`);
     for (const path of toolPaths) symlinkSync(path, `${root}/bin/${path.split('/').at(-1)}`);
-    const { status, stdout } = spawnSync(
+    return spawnSync(
       `${root}/bin/bash`,
       ['--norc', '-c', script.join('\n').replaceAll(HOST_PATH, `${root}$&`)],
       { cwd: root, encoding: 'utf8', env: { PATH: `${root}/bin` } },
     );
+  });
+}
+
+/**
+ * Pastes a block at an interactive prompt, which goes on after an error that would end a script.
+ * No program is on the PATH.
+ * @param before pasted first, and its output is left out
+ */
+export function pasteIntoNewShell(before: string, block: string): Outcome {
+  const script = ['exec 2>&1; PS1= PS2=', before, `echo ${PASTED}`, block, 'exit 2> /dev/null\n'];
+  const { code, output } = inRoot((root) =>
+    spawnSync(bash, ['--norc', '--noediting', '-i'], {
+      cwd: root,
+      encoding: 'utf8',
+      env: { PATH: root, HISTFILE: '' },
+      input: script.join('\n').replaceAll(HOST_PATH, `${root}$&`),
+      ...OWN_SESSION,
+    }),
+  );
+  return { code, output: output.split(`${PASTED}\n`)[1]! };
+}
+
+function inRoot(run: (root: string) => SpawnSyncReturns<string>): Outcome {
+  const root = mkdtempSync(`${tmpdir()}/mock-host-`);
+  try {
+    const { status, stdout } = run(root);
     return { code: status, output: stdout.replaceAll(root, '') };
   } finally {
     rmSync(root, { recursive: true });

@@ -108,7 +108,7 @@ function replaceMember(cluster: RunbookCluster): void {
   for (const CLUSTER of ['', `${failed}=https://192.0.2.1:2380`]) {
     expect(() =>
       cluster.follow('replace-member#start-the-learner', { values: { CLUSTER } }),
-    ).toThrow(/CLUSTER lacks this host$/);
+    ).toThrow(CLUSTER ? /CLUSTER lacks this host$/ : /CLUSTER: parameter null or not set$/);
   }
   cluster.follow('replace-member#how-to-go-back');
   expect(cluster.run('etcdctl member list', healthy).split('\n')).toHaveLength(2);

@@ -17,8 +17,8 @@ test('a single control-plane node is backed up and rolled back', () => {
 /** Any more, and a reader can't check the page before running it. */
 const MAX_VISIBLE_SHELL_LINES = 60;
 
-/** A variable's or a function's, which can't fail. */
-const DEFINITION = /^(export )?[A-Z_]+=|^\w+\(\) /;
+/** A variable's or a function's, which changes nothing on the host, or the set-up's tests. */
+const DEFINITION = /^(export )?[A-Z_]+=|^\w+\(\) |^: "\$\{(BASH_VERSION|PEERS):/;
 
 /** A command that can time out, and the start of the advice for it. */
 const WAITS: readonly (readonly [RegExp, string])[] = [
@@ -102,6 +102,13 @@ test('every restore says first that the old data may need room on the root disk'
   const pages = texts.filter((text) => text.includes('etcdutl snapshot restore /root'));
   expect(pages).not.toEqual([]);
   for (const text of pages) expect(text.split('## Set up')[0]).toMatch(/on the\sroot\sdisk/);
+});
+
+test('no drain deletes emptyDir data unless the reader adds the flag', () => {
+  const texts = runbooks.map(({ sections }) => formatSections(sections));
+  const drains = texts.flatMap((text) => text.match(/kubectl drain ".*/g) ?? []);
+  expect(drains).not.toEqual([]);
+  expect(drains.join()).not.toContain('--delete-emptydir-data');
 });
 
 test('each list offers all of its runbooks', () => {

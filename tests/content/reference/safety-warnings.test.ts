@@ -77,12 +77,13 @@ const warnings: Readonly<Record<string, readonly Warning[]>> = {
     ['`member count is unequal`', 'fix that instead'],
     ['SIGKILL', 'stop_pods etcd'],
   ],
-  'reference/runbooks/recover-quorum/stacked#Save the surviving data': [
-    ['overwrites `/root/snapshot.db`', 'copy_snapshot "'],
-  ],
   'reference/runbooks/replace-host/stacked#Take the member out': [join, deadHost],
   'reference/kubeadm-runbooks/upgrade#Check what kubeadm would undo': [
     ['has changed`, upgrade no other node', 'kubeadm upgrade node $'],
+  ],
+  'reference/kubeadm-runbooks/upgrade#Finish': [
+    ["doesn't renew its certificates", 'kubeadm certs check-expiration', 'upgrade/staticpods.go'],
+    ['expires before `apiserver`', 'How to go back', 'kubeadm-runbooks/renew-certificates/'],
   ],
   'reference/kubeadm-runbooks/upgrade#When to use it': [oldEtcd],
   'reference/kubeadm-runbooks/renew-expired-certificates#When to use it': [
@@ -227,7 +228,6 @@ describe.each(['reference/kubeadm-runbooks/upgrade', 'rehearse/upgrade-cluster']
     const [intro = ''] = flatten(text).split('```sh');
     expect(intro).toMatch(/kubernetes-1-37\/.*With stacked etcd.*must run 3\.6\.11 or later/);
     expectEachWarned(text, 'kubeadm upgrade apply "', [
-      'any member is older than 3.6.11, stop',
       'kubeadm resets a data directory that was changed by hand',
       'phases/upgrade/staticpods.go',
       "isn't the live data, so rely on [your own snapshot]",
@@ -260,7 +260,7 @@ test('no runbook has an example version that could be pasted by mistake', () => 
 });
 
 test('every runbook that installs a new node asks for the cluster’s version', () => {
-  const command = 'apt-get install -y kubeadm="$VERSION-*" kubelet';
+  const command = 'apt-get install -y kubeadm="${VERSION:?}-*" kubelet';
   const texts = [...composed.values()].filter((text) => text.includes(command));
   expect(texts).not.toEqual([]);
   for (const text of texts) {
@@ -274,7 +274,7 @@ test.each([
   ['recover-quorum', 'etcdutl snapshot restore'],
   ['recover-quorum-lost-hosts', 'etcdutl snapshot restore'],
   ['recover-diverged', 'etcdutl snapshot restore'],
-  ['replace-member', 'OLD=$DATA-failed'],
+  ['replace-member', 'OLD=${DATA:?}-failed'],
 ])('%s looks for an unmounted disk, with etcd stopped, before `%s`', (name, command) => {
   for (const topology of topologies) {
     const text = composed.get(`reference/runbooks/${name}/${topology.name}`)!;
@@ -284,7 +284,7 @@ test.each([
       "isn't mounted, stop",
       'check_disk_mounted ```',
       'also look in `lsblk -f`',
-      'Run `df "$DATA"` to confirm',
+      'Run `df "${DATA:?}"` to confirm',
       'fix the mount for the next boot',
       "about as large as your backups, and there's a `.wal` file",
       'The date proves nothing',

@@ -12,7 +12,9 @@ function readSetUp(text: string): string {
   const functions = blocks.filter((block) => /^\w+\(\) /m.test(block));
   expect(functions).not.toEqual([]);
   // Several hosts' blocks can have the same function.
-  const parts = [blocks[0], ...functions].flatMap((block) => block.trim().split('\n\n'));
+  const parts = [blocks[0], ...functions].flatMap((block) =>
+    block.trim().split(/\n\n|(?<=BASH_VERSION:\?.*)\n/),
+  );
   return [...new Set(parts)].join('\n');
 }
 

@@ -1,5 +1,6 @@
 # Every API server already runs VERSION, so a kubelet of that version isn't newer than any of them.
 check_api_versions() (
+  : "${VERSION:?}"
   nodes=$(control_plane_nodes) || refuse "Can't list the control-plane nodes"
   for node in $nodes; do
     image=$(kubectl -n kube-system get pod "kube-apiserver-$node" \

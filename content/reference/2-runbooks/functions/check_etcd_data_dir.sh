@@ -1,5 +1,6 @@
 # kubeadm points etcd at dataDir again, so any other directory has to come from a patch.
 check_etcd_data_dir() (
+  : "${KUBECONFIG:?}"
   config=$(kubeadm_config) || refuse "Can't read kubeadm-config"
   if [[ $config == *"  external:"* ]]; then echo "etcd is external"; exit 0; fi
   configured=$(echo "$config" | sed -n 's/^ *dataDir: //p')

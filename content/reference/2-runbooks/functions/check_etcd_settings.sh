@@ -1,5 +1,6 @@
 # PEER_URL and DATA are the ones that this host's etcd really uses.
 check_etcd_settings() (
+  : "${DATA:?}" "${PEER_URL:?}"
   config=$(etcd_config) || refuse "Can't read etcd's configuration"
 #if systemd
   for setting in "advertise.peer.urls[=: \"']+$PEER_URL" "data.dir[=: \"']+$DATA"; do

@@ -1,5 +1,6 @@
 # Kubernetes 1.37 brings etcd 3.7, which needs every member to run 3.6.11 or later first.
 check_etcd_version() (
+  : "${VERSION:?}"
   config=$(kubeadm_config) || refuse "Can't read kubeadm-config"
   if [[ $VERSION != 1.37.* || $config == *"  external:"* ]]; then exit 0; fi
   nodes=$(control_plane_nodes) || refuse "Can't list the control-plane nodes"

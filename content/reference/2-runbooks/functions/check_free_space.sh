@@ -1,6 +1,7 @@
 # There's room for the restored data and its WAL, which etcd allocates in files of 64 MB.
 # If DATA is a disk of its own, the swap also copies the current data off it, and the new data onto it.
 check_free_space() (
+  : "${DATA:?}"
   parent=${DATA%/*}/
   snapshot=$(size_of /root/snapshot.db) || exit
   new=$((snapshot + 128 * 1024)) old=0

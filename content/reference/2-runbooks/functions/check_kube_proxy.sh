@@ -1,5 +1,6 @@
 # kubeadm replaces kube-proxy's DaemonSet, unless kubeadm-config says that it's disabled.
 check_kube_proxy() (
+  : "${KUBECONFIG:?}"
   config=$(kubeadm_config) || refuse "Can't read kubeadm-config"
   if echo "$config" | grep -A 1 '^proxy:' | grep -qE '^(proxy:| ).*disabled: true'; then
     echo "kubeadm will leave kube-proxy alone"

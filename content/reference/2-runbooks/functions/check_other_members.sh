@@ -17,9 +17,9 @@ check_other_members() (
 )
 #else
 check_other_members() (
-  peers=$(echo "$PEERS" | tr , '\n' | grep .) || { echo "Waiting: PEERS is empty"; exit 1; }
+  peers=$(echo "${PEERS:-}" | tr , '\n' | grep .) || { echo "Waiting: PEERS is empty"; exit 1; }
   for peer in $peers; do
-    if [ "${peer%%=*}" = "$NAME" ]; then continue; fi
+    if [ "${peer%%=*}" = "${NAME:?}" ]; then continue; fi
     url=${peer#*=}
     ETCDCTL_ENDPOINTS=${url%:*}:2379 etcdctl endpoint health ||
       { echo "Waiting: the etcd member on ${peer%%=*} isn't healthy"; exit 1; }

@@ -1,5 +1,6 @@
 # A majority of PEERS works without this host's member.
 check_others_have_quorum() (
+  : "${NAME:?}" "${PEERS:?}"
   all=0 working=0
   for peer in $(echo "$PEERS" | tr , ' '); do
     all=$((all + 1))

@@ -3,7 +3,7 @@
 check_restored() (
   status=$(etcdutl snapshot status /root/snapshot.db -w json) || exit
   revision=$(echo "$status" | jq -e .revision) || exit
-  peers=$(echo "$PEERS" | tr , '\n' | grep .) || refuse "PEERS is empty"
+  peers=$(echo "${PEERS:-}" | tr , '\n' | grep .) || refuse "PEERS is empty"
   for peer in $peers; do
     url=${peer#*=}
     echo "Checking ${peer%%=*}"
