@@ -17,7 +17,7 @@ export function readAnswer(stagePlace: HTMLElement): Deck {
   const parts = listSections().flatMap(({ blocks, heading }) =>
     groupBlocks(blocks, kindOf).map((group, at) => ({
       step: toStep(group, heading.textContent, stagePlace),
-      anchors: [(at > 0 && group.figure?.id) || heading.id, group.figure?.id],
+      anchors: [(at > 0 && group.figure?.id) || heading.id, group.figure?.id || undefined],
     })),
   );
   const linked = location.hash.slice(1);
@@ -25,6 +25,7 @@ export function readAnswer(stagePlace: HTMLElement): Deck {
   return {
     steps: parts.map(({ step }) => step),
     first: Math.max(0, first),
+    skipsIntroduction: linked === parts[first]?.anchors[1],
     turnTo(step) {
       history.replaceState(history.state, '', `#${parts[step]!.anchors[0]}`);
       return true;

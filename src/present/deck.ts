@@ -34,6 +34,8 @@ export interface Step extends StepOutline<readonly Element[], HTMLElement> {
 export interface Deck {
   readonly steps: readonly Step[];
   readonly first: number;
+  /** A link to a demo skips to the end of its introduction, so that the next key runs it. */
+  readonly skipsIntroduction?: boolean;
   /** For a deck with a title screen before its first step. A link to a step skips it. */
   readonly title?: 'shown' | 'skipped';
   /** Records the step in the URL. Returns false if it opens in another document. */

@@ -51,6 +51,7 @@ export class Presentation {
     ]);
     this.#outcomes = deck.steps.map(() => []);
     this.#enter(deck.first, false, deck.title === 'shown');
+    if (deck.skipsIntroduction) this.#show(deck.first, 0, Infinity);
   }
 
   /** A press that waited for a task does nothing, because the room has yet to see the result. */

@@ -138,12 +138,12 @@ sampled(test)('a presentation keeps a key that was pressed before it loaded', as
   const caption = page.locator('.q-present > [aria-live]');
   await page.goto(address);
   await expect(caption).not.toBeEmpty();
-  const first = await caption.textContent();
+  const first = await caption.innerText();
   const release = await openEarly(page, address);
   await page.keyboard.press('PageDown');
   release();
   await expect(caption).not.toBeEmpty();
-  await expect(caption).not.toHaveText(first!);
+  await expect(caption).not.toHaveText(first, { useInnerText: true });
 });
 
 test('a page without a lab keeps an early press too', async ({ page }) => {
