@@ -12,14 +12,21 @@ const read = (release: string, file: string): string =>
 /** A lab with a saved run or a linked step has work to do before it reports. */
 const SLOW = { timeout: 60_000 };
 
-/** What *Copy link* and *Embed* gave for each demo, on each page that had it. */
-const demos: { link: string; embed: string }[] = JSON.parse(read('9e5be51b', 'demos.json'));
+/** What *Copy link* and *Embed* gave for each demo, in the first release that had it on a page. */
+const demos: { link: string; embed: string }[] = ['9e5be51b', '5019e672'].flatMap((release) =>
+  JSON.parse(read(release, 'demos.json')),
+);
 
 let server: Server;
 const wikiUrl = (): string => `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 
+const ISOLATION = {
+  'Cross-Origin-Opener-Policy': 'same-origin',
+  'Cross-Origin-Embedder-Policy': 'require-corp',
+};
+
 function findWikiPage(url: string): string | undefined {
-  const [, release, name] = /^\/(\w+)\/(\w+)$/.exec(url) ?? [];
+  const [, release, name] = /^\/(\w+)\/(\w+)(?:\?|$)/.exec(url) ?? [];
   if (release === undefined) return undefined;
   if (release === 'demos') {
     return `<!doctype html><div style="width: 700px">${demos[Number(name)]!.embed}</div>`;
@@ -36,7 +43,8 @@ test.beforeAll(async ({ baseURL }) => {
     const html = source
       .replaceAll('https://learn.example', baseURL!)
       .replaceAll('https://wiki.example', wikiUrl());
-    response.writeHead(200, { 'Content-Type': 'text/html' }).end(html);
+    const isolation = url.endsWith('?isolated') ? ISOLATION : {};
+    response.writeHead(200, { 'Content-Type': 'text/html', ...isolation }).end(html);
   });
   await new Promise<void>((resolve) => {
     server.listen(0, '127.0.0.1', resolve);
@@ -53,8 +61,8 @@ interface Embed {
   readonly terminal: Locator;
 }
 
-async function openEmbed(page: Page, release: string, name: string): Promise<Embed> {
-  await page.goto(`${wikiUrl()}/${release}/${name}`);
+async function openEmbed(page: Page, release: string, name: string, query = ''): Promise<Embed> {
+  await page.goto(`${wikiUrl()}/${release}/${name}${query}`);
   await page.locator('iframe').scrollIntoViewIfNeeded();
   const frame = page.frameLocator('iframe');
   const terminal = frame.getByRole('region', { name: 'Terminals' }).getByRole('tabpanel');
@@ -71,7 +79,7 @@ function useReaderFrom(release: string): void {
   });
 }
 
-for (const release of ['aca8c186', 'c46381be', '0cdde624', '9e5be51b']) {
+for (const release of ['aca8c186', 'c46381be', '0cdde624', '9e5be51b', '5019e672']) {
   test.describe(`a wiki and a reader from ${release}`, () => {
     useReaderFrom(release);
 
@@ -177,7 +185,24 @@ test.describe('what is new in a wiki and a reader from 9e5be51b', () => {
   });
 });
 
-test.describe('every demo from 9e5be51b', () => {
+test.describe('what is new in a wiki and a reader from 5019e672', () => {
+  useReaderFrom('5019e672');
+
+  test('a Markdown lab replays on the generation that it pins', async ({ page }) => {
+    const { status, terminal } = await openEmbed(page, '5019e672', 'runbook');
+    await expect(status).toContainText(/markdown\/\w+: finished/, SLOW);
+    await expect(terminal).toContainText(/etcdctl put firewall closed\s*OK/);
+  });
+
+  test('an isolated wiki isolates the empty playground, which replays', async ({ page }) => {
+    // Only a frame from another origin needs its `allow`, and only an isolated page passes it on.
+    const { frame, terminal } = await openEmbed(page, '5019e672', 'playground', '?isolated');
+    await expect(terminal).toContainText('toolbox', SLOW);
+    expect(await frame.locator('html').evaluate(() => crossOriginIsolated)).toBe(true);
+  });
+});
+
+test.describe('every released demo', () => {
   /** A figure that compares two demos has an anchor for each. */
   const demoOf = (link: string): string => {
     const { hash } = new URL(link);

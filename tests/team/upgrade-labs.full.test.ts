@@ -1,4 +1,4 @@
-// The labs and links that a team made with 0.3.0, played on today's simulator.
+// The labs and links that a team made with 0.3.0 and 0.4.0, played on today's simulator.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { testLab } from '../../labs/host/markdown/test-lab.ts';
@@ -13,6 +13,8 @@ import { run } from '../host/records/terminal.ts';
 import { lesson } from './kept/9e5be51b/labs/silent-worker/lesson.ts';
 
 const wiki = readFileSync('tests/team/kept/9e5be51b/wiki.html', 'utf8');
+const laterWiki = readFileSync('tests/team/kept/5019e672/wiki.html', 'utf8');
+const quiet = { pass: () => undefined, warn: () => undefined };
 
 test('a TypeScript lab keeps its generation and its focus, and can be solved', async () => {
   const lab = toLesson('team/silent-worker', lesson);
@@ -33,7 +35,6 @@ test('a Markdown link keeps its id, its generation and its focus, and passes', a
   const { file, words } = readMarkdown(source as LabSource);
   expect(file).toMatchObject({ id: 'markdown/b88fe753a30fa27a', generation: 7 });
   expect(words.steps[0]!.focus).toEqual(['etcd', 'kube-apiserver']);
-  const quiet = { pass: () => undefined, warn: () => undefined };
   expect(await testLab(file, quiet, openSession)).toMatchObject({ hasPassed: true });
 });
 
@@ -46,4 +47,26 @@ test.each([
   const { report, session } = await replaySavedLab(saved);
   expect(report.divergence).toBeUndefined();
   expect(run(session, command)).toMatch(shown);
+});
+
+test('a Markdown file that pins a generation gets it, as its link does, and passes', async () => {
+  const text = readFileSync('tests/team/kept/5019e672/runbooks/peer-port.md', 'utf8');
+  const { file } = readMarkdown({ name: 'peer-port', text });
+  expect(file.generation).toBe(6);
+  expect(await testLab(file, quiet, openSession)).toMatchObject({ hasPassed: true });
+
+  const source = await decodeLabFileLink(/#md=([^"]+)/.exec(laterWiki)![1]!);
+  expect(readMarkdown(source as LabSource).file).toMatchObject({
+    id: 'markdown/a9646bbbe2aab424',
+    generation: 6,
+  });
+});
+
+test('a link to the empty playground keeps generation 8, with its tools and images', async () => {
+  const [link] = /\/playground\/\?topology=empty#lab=[^"]+/.exec(laterWiki)!;
+  const saved = await readSavedLab({ lesson: 'playground/empty', link });
+  const { report, session } = await replaySavedLab(saved);
+  expect(report.divergence).toBeUndefined();
+  expect(session.cluster.topology.generation).toBe(8);
+  expect(run(session, 'sleep 60; kubectl get pods')).toMatch(/toolbox +1\/1 +Running/);
 });
