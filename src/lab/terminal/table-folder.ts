@@ -29,14 +29,17 @@ export class TableFolder {
   #columns: readonly Column[] = [];
   #headings: readonly string[] = [];
 
-  /** The screen rows of each of a table's lines. A border has none. */
+  /** The screen rows of each line, of one table or several. A border has none. */
   fold(lines: readonly string[], width: number): string[][] {
+    return splitTables(lines).flatMap((table) => this.#foldTable(table, width));
+  }
+
+  #foldTable(lines: readonly string[], width: number): string[][] {
     const fits = lines.every(({ length }) => length <= width);
-    if (lines.every((line) => BORDER.test(line) || RULED_ROW.test(line)))
-      return fits ? lines.map((line) => [line]) : this.#label(lines, width);
+    if (isRuled(lines[0]!)) return fits ? lines.map((line) => [line]) : this.#label(lines, width);
 
     const isContinued =
-      !isHeading(lines[0]!) && lines.every((line) => isAligned(line, this.#columns));
+      !startsTable(lines[0]!) && lines.every((line) => isAligned(line, this.#columns));
     if (!isContinued) this.#columns = fits ? [] : findColumns(lines);
     if (this.#columns.length === 0) return lines.map((line) => [line]);
     return lines.map((line) => stack(line, this.#columns, width));
@@ -61,6 +64,26 @@ export class TableFolder {
   }
 }
 
+function isRuled(line: string): boolean {
+  return BORDER.test(line) || RULED_ROW.test(line);
+}
+
+/** A row of `ss` can be all capitals too, but has numbers. */
+function startsTable(line: string): boolean {
+  return !isRuled(line) && isHeading(line) && !/\d/.test(line);
+}
+
+/** Two commands on one line print their tables with nothing between them. */
+function splitTables(lines: readonly string[]): string[][] {
+  const tables: string[][] = [];
+  for (const line of lines) {
+    const table = tables.at(-1);
+    if (table && !startsTable(line) && isRuled(line) === isRuled(table[0]!)) table.push(line);
+    else tables.push([line]);
+  }
+  return tables;
+}
+
 /** A column starts after two positions that are blank in every line. */
 function findColumns(lines: readonly string[]): Column[] {
   const filled: boolean[] = [];
@@ -73,7 +96,7 @@ function findColumns(lines: readonly string[]): Column[] {
     ...[...outline.matchAll(/x {2,}(?=x)/g)].map((gap) => gap.index + gap[0].length),
   ];
   // The rows under a heading that arrives alone may be wider than it is.
-  const keepsPadding = lines.length === 1 && isHeading(lines[0]!);
+  const keepsPadding = lines.length === 1 && startsTable(lines[0]!);
   return starts.map((start, at) => {
     const end = starts[at + 1] ?? Infinity;
     const isPadded = keepsPadding && end !== Infinity;

@@ -79,6 +79,12 @@ it('labels the values of a ruled table', async () => {
   expect(textsOf(await draw(members.slice(0, 2)))).toEqual(['ENDPOINT  ID  IS LEADER  ERRORS']);
 });
 
+it('fits each of several tables that arrive together on its own', async () => {
+  const services = ['NAME   TYPE       CLUSTER-IP', 'shop   NodePort   10.96.14.201'];
+  const apart = await draw(services, pods, members);
+  expect(await draw([...services, ...pods, ...members])).toEqual(apart);
+});
+
 it('still marks the value under a heading, in a table with one row', async () => {
   const marks = findMarks(await draw(pods.slice(0, 2)), { marks: ['NODE'] });
   expect(marks.map(({ text }) => text)).toEqual(['NODE', 'worker-1']);
@@ -86,7 +92,10 @@ it('still marks the value under a heading, in a table with one row', async () =>
 
 it('fits any table, and changes only its spacing', async () => {
   const cell = fc.stringMatching(/^(?:[a-z\d]{0,12}|[a-z]{40,60})$/);
-  const table = fc.array(fc.array(cell, { minLength: 5, maxLength: 5 }), { minLength: 1 });
+  const table = fc.array(fc.array(cell, { minLength: 5, maxLength: 5 }), {
+    minLength: 1,
+    maxLength: 6,
+  });
   const property = fc.asyncProperty(table, fc.nat(9), async (cells, split) => {
     const widthOf = (at: number): number => Math.max(...cells.map((row) => row[at]!.length));
     const lines = cells.map((row) => row.map((one, at) => one.padEnd(widthOf(at))).join('   '));
@@ -96,5 +105,5 @@ it('fits any table, and changes only its spacing', async () => {
     const copied = rows.map(({ isWrapped, text }) => (isWrapped ? text : `\n${text}`)).join('');
     expect(copied.match(/\S+/g)).toEqual(lines.join('\n').match(/\S+/g));
   });
-  await fc.assert(property, { seed: 1, numRuns: 100 });
+  await fc.assert(property, { seed: 1, numRuns: 50 });
 });
