@@ -185,7 +185,6 @@ test('a phone’s lab leads back to a prediction that the reader hasn’t made',
 test('an explanation that’s taller than its pane shows that it goes on', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/certificates/#the-three-cas');
-  await page.getByRole('button', { name: 'Show the explanation now' }).click();
   const explanation = page.locator('[data-shown] .q-why');
   const cue = () =>
     explanation.evaluate((one) => {
