@@ -7,6 +7,12 @@ import type { ContainerRuntime } from './runtime/index.ts';
 /** Source: kubelet.go `genericPlegRelistPeriod` */
 const RELIST_US = SECOND;
 
+interface Listed {
+  readonly uid: string;
+  readonly state: string;
+  readonly isContainer?: true;
+}
+
 /**
  * The pod lifecycle event generator. It relists the runtime's containers once a second, and wakes
  * the worker of each pod in which one has started or exited. An exit can therefore be noticed up to
@@ -17,7 +23,7 @@ const RELIST_US = SECOND;
 export class Pleg {
   readonly #context: KubeletContext;
   readonly #workers: PodWorkers;
-  readonly #seen = new Map<string, { uid: string; state: string }>();
+  readonly #seen = new Map<string, Listed>();
 
   constructor(context: KubeletContext, workers: PodWorkers) {
     this.#context = context;
@@ -41,25 +47,27 @@ export class Pleg {
   }
 
   #relist({ store }: ContainerRuntime): void {
-    const now = new Map<string, { uid: string; state: string }>();
+    const now = new Map<string, Listed>();
     for (const { id, sandbox, state } of store.containers.values()) {
-      now.set(id, { uid: sandbox.podUid, state });
+      now.set(id, { uid: sandbox.podUid, state, isContainer: true });
     }
     for (const { id, podUid, pause } of store.sandboxes.values()) {
       now.set(id, { uid: podUid, state: pause.state === 'exited' ? 'exited' : 'running' });
     }
-    for (const [id, { uid, state }] of now) {
+    for (const [id, listed] of now) {
+      const { uid, state } = listed;
       if (this.#seen.get(id)?.state === state) continue;
-      this.#seen.set(id, { uid, state });
+      this.#seen.set(id, listed);
       if (state === 'running') this.#emit(uid, id, 'ContainerStarted');
       if (state === 'exited') this.#emit(uid, id, 'ContainerDied');
     }
     const { hasCrictlChanges } = this.#context.process.kernel.settings;
-    for (const [id, { uid, state }] of this.#seen) {
+    for (const [id, { isContainer, state, uid }] of this.#seen) {
       if (now.has(id)) continue;
       this.#seen.delete(id);
-      // It was stopped and removed between two relists.
-      if (hasCrictlChanges && state === 'running') this.#emit(uid, id, 'ContainerDied');
+      // It was stopped and removed between two relists. A sandbox's containers go with it.
+      if (hasCrictlChanges && isContainer && state === 'running')
+        this.#emit(uid, id, 'ContainerDied');
     }
   }
 
