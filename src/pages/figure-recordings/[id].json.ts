@@ -5,7 +5,9 @@ import { demoFigure, FRONT_PAGE_DEMO } from '../../figures/scenes/scenes.ts';
 
 export const getStaticPaths: GetStaticPaths = async () => {
   const text = (await getCollection('docs')).map(({ body }) => body).join('\n');
-  const named = [...text.matchAll(/<Demo\s+id=["']([^"']+)/g)].map(([, id]) => id!);
+  const named = [...text.matchAll(/<(?:Demo\s+id|Opening\s+demo)=["']([^"']+)/g)].map(
+    ([, id]) => id!,
+  );
   return [...new Set([FRONT_PAGE_DEMO, ...named])].map((id) => ({ params: { id } }));
 };
 

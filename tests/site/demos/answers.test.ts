@@ -1,9 +1,9 @@
 // Tests the quick answers, and the other pages with demos, in the built site.
-import { globSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import { parse, type HTMLElement } from 'node-html-parser';
 import { expect, test } from 'vitest';
 import { demos, figures } from '../../../labs/demos/index.ts';
-import { readPages } from '../../../scripts/build/built-site.mjs';
+import { dist, readPages } from '../../../scripts/build/built-site.mjs';
 import { answers } from '../../../src/curriculum/chapters.ts';
 import { distributions } from '../../../src/diagram/distributions/distribution-table.ts';
 
@@ -56,6 +56,14 @@ test('each demo has a page and a test of its claims', () => {
     .map((file) => readFileSync(file, 'utf8'))
     .join('');
   expect(ids.filter((id) => !claims.includes(`open('${id}')`))).toEqual([]);
+});
+
+test('every figure in the site has its recording', () => {
+  const urls = [...html.values()].flatMap(
+    (text) => text.match(/(?<=data-recording=")[^"]+/g) ?? [],
+  );
+  expect(urls).toContain('/figure-recordings/operator.json');
+  expect(urls.filter((url) => !existsSync(dist + url))).toEqual([]);
 });
 
 test('the essay’s picture gains one component with each figure', () => {

@@ -64,6 +64,7 @@ function open(isPaused = () => false, rate = () => 1) {
     querySelectorAll: () => [],
     setAttribute: () => undefined,
     removeAttribute: () => undefined,
+    toggleAttribute: () => undefined,
   };
   const options = { Drawing: () => null, isPaused, rate };
   const player = new Player(root as unknown as HTMLElement, recording, options);
