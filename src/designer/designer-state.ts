@@ -51,6 +51,12 @@ export class DesignerState {
   readonly #replies = signal(readReplies(this.manifests.workloads.value));
   #cancel: (() => void) | undefined;
 
+  constructor() {
+    this.readUrl();
+    // The stored results are for the URL's design, so reading it changed nothing.
+    this.notice.value = '';
+  }
+
   /** The page's absolute URL, with the designs spelled out. */
   get link(): string {
     return `${location.origin}${location.pathname}?${formatDesignQuery(this.query.value)}`;

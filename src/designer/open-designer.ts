@@ -6,7 +6,6 @@ import { DesignerState } from './designer-state.ts';
 
 export function openDesigner(root: HTMLElement): void {
   const state = new DesignerState();
-  state.readUrl();
   addEventListener('popstate', () => state.readUrl());
   acceptFileDrops(root, (_, transfer) => void state.manifests.add(fromDrop(transfer)));
   root.replaceChildren();

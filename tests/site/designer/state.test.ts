@@ -1,7 +1,9 @@
+import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { resize } from '../../../labs/designer/design.ts';
 import { formatDesignQuery, STARTING_DESIGN } from '../../../labs/designer/url.ts';
 import type { FailureReply, FailureRequest } from '../../../labs/host/protocol/drill.ts';
+import drillWorker from '../../../labs/host/worker/drill-worker.ts?worker&url';
 import { DesignerState } from '../../../src/designer/designer-state.ts';
 import { storeWorkloads } from '../../../src/designer/manifests/stored-workloads.ts';
 import { makeDrill, manifests } from '../../designer/fake-drill.ts';
@@ -133,12 +135,14 @@ test('the manifests are simulated, and changing them discards the results', () =
 
 test('a reload keeps the results, and the rest of an unfinished run can follow', () => {
   storeWorkloads(manifests);
+  visit(`?${formatDesignQuery({ design: larger })}`);
   const first = new DesignerState();
   first.run();
   answer(2);
   first.stop('');
   const second = new DesignerState();
   expect(second.sides.value[0]?.drill.results).toHaveLength(2);
+  expect(second.notice.value).toBe('');
   second.run();
   expect(answer()).toHaveLength(second.sides.value[0]!.failures.length - 2);
   expect(new DesignerState().sides.value).toEqual(second.sides.value);
@@ -157,6 +161,18 @@ test('stored results are shown only with the manifests and the simulator that ma
     sessionStorage.setItem(RESULTS_KEY, text);
     expect(countResults()).toBe(0);
   }
+});
+
+test('results in format designer-results 1 are read by the build that wrote them', () => {
+  const sample = new URL('../../host/stored/designer-results-1.json', import.meta.url);
+  const stored = (JSON.parse(readFileSync(sample, 'utf8')) as Record<string, string>)[RESULTS_KEY]!;
+  visit('?etcd=stacked&controlPlanes=1&workers=1&loadBalancers=1');
+  const isComplete = (text: string): boolean => {
+    sessionStorage.setItem(RESULTS_KEY, text);
+    return new DesignerState().sides.value[0]!.isComplete;
+  };
+  const own = stored.replace(/\/_astro\/drill-worker[\w.-]+/, drillWorker);
+  expect([stored, own].map(isComplete)).toEqual([false, true]);
 });
 
 test('removing the manifests removes their stored results', () => {
