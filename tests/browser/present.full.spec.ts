@@ -281,7 +281,7 @@ test('a clicker gets out of a terminal, and a chapter survives a reload', async 
   const openTerminal = async (): Promise<void> => {
     await page.getByRole('button', { name: 'Terminal', exact: true }).click();
     await expect(page.locator('.q-screen:not([hidden]) textarea')).toBeFocused();
-    await expect(page.locator('.q-screen:not([hidden])')).toContainText('$');
+    await expect(page.locator('.q-screen:not([hidden])')).toContainText('root@workstation');
   };
   await page.goto(STEP);
   await expect(forward(page)).toHaveText('Ask the room', { timeout: 60_000 });
@@ -303,7 +303,7 @@ test('Escape closes one thing at a time, and a playground keeps its cluster', as
   await page.goto('/playground/?present');
   await expect(diagram(page)).toBeVisible({ timeout: 60_000 });
   await page.getByRole('button', { name: 'Terminal', exact: true }).click();
-  await expect(terminal).toContainText('$', { timeout: 60_000 });
+  await expect(terminal).toContainText('root@workstation', { timeout: 60_000 });
   await page.keyboard.type('kubectl run kept --image=nginx\n');
   await pod.click({ timeout: 60_000 });
   await expect(page.locator('.q-inspector')).toBeVisible();
