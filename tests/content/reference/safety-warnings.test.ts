@@ -83,7 +83,7 @@ const warnings: Readonly<Record<string, readonly Warning[]>> = {
   ],
   'reference/kubeadm-runbooks/upgrade#Finish': [
     ["doesn't renew its certificates", 'kubeadm certs check-expiration', 'upgrade/staticpods.go'],
-    ['expires before `apiserver`', 'How to go back', 'kubeadm-runbooks/renew-certificates/'],
+    ['fewer days left than `apiserver`', 'How to go back', 'kubeadm-runbooks/renew-certificates/'],
   ],
   'reference/kubeadm-runbooks/upgrade#When to use it': [oldEtcd],
   'reference/kubeadm-runbooks/renew-expired-certificates#When to use it': [
