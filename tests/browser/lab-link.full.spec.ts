@@ -93,6 +93,7 @@ test('the reader sees their credentials before they go out, and can delete them'
     await lab.lab.locator('.q-files input[type=file]').setInputFiles(file);
     await expect(lab.lab.locator('.q-file-list')).toContainText(name);
   }
+  await button(/^Files/).click();
   await lab.openMore();
   for (const way of [/^Copy a link/, /^Copy the code/]) {
     await button(way).press('Enter');

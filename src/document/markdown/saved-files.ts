@@ -43,6 +43,7 @@ export function listVersions(published: string | undefined): [lab: string, file:
 
 /** Removes the file with everything stored under its lab's id: runs, files and progress. */
 export function removeSavedLab(lab: string): void {
+  // `findUsedKeys` throws if the storage is blocked, and then there are no keys.
   const hasLargeFiles = listSavedKeys().length > 0 && findUsedKeys(lab).length > 0;
   for (const key of listSavedKeys()) {
     if (key.startsWith('quorate:') && key.includes(`:${lab}`)) writeStoredJson(key, undefined);
