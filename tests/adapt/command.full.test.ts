@@ -34,7 +34,7 @@ test('prints the runbook on stdout and the guesses on stderr', () => {
 }, 60_000);
 
 test('counts the manual steps, and the test says that they weren’t run', () => {
-  writeFileSync(path, fence('sh', 'true', 'terraform apply'));
+  writeFileSync(path, `---\ncluster: etcd-1\n---\n${fence('sh', 'true', 'terraform apply')}`);
   const adapted = run([path]);
   expect(adapted.stderr).toContain('1 command is manual, and won’t be tested.');
   writeFileSync(path, adapted.stdout);
