@@ -28,7 +28,10 @@ export function captionOf(
       const heading = point
         ? Object.assign(create('h1', 'is-point'), { innerHTML: point })
         : create('h1', '', step.title);
-      return { heading, blocks: screen.text ?? [], isFull, fit: isAlone ? 'alone' : 'text' };
+      const blocks = screen.text ?? [];
+      // The text points at the quorum calculator, so the two share a page.
+      const fit = blocks.some((block) => block.matches('.q-quorum')) ? 'grow' : 'text';
+      return { heading, blocks, isFull, fit: isAlone ? 'alone' : fit };
     }
     case 'ask':
     case 'answer':

@@ -134,7 +134,7 @@ sampled(test)('Ctrl-C cancels Run all while the lab starts', async ({ page }) =>
 
 sampled(test)('a presentation keeps a key that was pressed before it loaded', async ({ page }) => {
   await stallLabs(page);
-  const address = '/answers/dead-node/?present';
+  const address = '/answers/where-is-my-control-plane/?present';
   const caption = page.locator('.q-present > [aria-live]');
   await page.goto(address);
   await expect(caption).not.toBeEmpty();
