@@ -26,6 +26,10 @@ const recordings = new Map<HTMLElement, Promise<FigureRecording>>();
 const figures: PageFigures = { players: new Map(), isPaused: false, isSlow: false };
 
 export function prepareDemos(): void {
+  // The player imports from this script, so a retry runs it again: see load-player.ts.
+  if (document.documentElement.hasAttribute('data-has-demos')) return;
+  document.documentElement.toggleAttribute('data-has-demos', true);
+
   const roots = [...document.querySelectorAll<HTMLElement>('[data-demo]')];
   const unpackAll = (): void => roots.forEach(unpackOutcome);
   addEventListener('beforeprint', unpackAll);

@@ -80,6 +80,7 @@ for (const [part, files, address] of [
     await expect(demo).toHaveAttribute('data-moves', '1');
     await toolOf(demo, 'Pause').click();
     await expect(toolOf(demo, 'Play')).toBeVisible();
+    await expect(demo, 'one press is one move').toHaveAttribute('data-moves', '1');
     expect(await page.evaluate('window.isSamePage')).toBe(true);
   });
 }
