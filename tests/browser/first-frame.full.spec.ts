@@ -144,7 +144,7 @@ sampled(test)(
 
 test('a link to a step shows that step’s cluster while the lab prepares', async ({ page }) => {
   const releaseWorker = await hold(page, WORKER);
-  await page.goto('/quorum/#step-one-down', { waitUntil: 'commit' });
+  await page.goto('/quorum/#step-two-down', { waitUntil: 'commit' });
   await expect(drawing(page, 'step')).toContainText('2 of 3', { timeout: 30_000 });
   releaseWorker();
   await expect(page.locator('.q-stand-in')).toHaveCount(0, { timeout: 60_000 });

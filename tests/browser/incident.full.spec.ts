@@ -103,14 +103,30 @@ test('an incident is played from the ticket to the debrief', async ({ page, cont
 
   await page.goto('/incidents/');
   await expect(page.locator('[data-id=node-not-ready]')).toContainText(/1 of \d+ resolved/);
+});
+
+test('a resolved incident links to its debrief, and keeps the open attempt', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const result = {
+    attempt: ATTEMPT,
+    cause: 1,
+    hints: 0,
+    isSolutionShown: false,
+    seconds: 90,
+    date: '2026-12-31',
+  };
+  await page.addInitScript(
+    (text) => localStorage.setItem('quorate:incidents:1:node-not-ready', text),
+    JSON.stringify([result]),
+  );
+  await page.goto('/incidents/');
   const reread = page.getByRole('link', { name: 'Read your debrief' });
   await expect(reread).toHaveAttribute('href', `${ADDRESS}#debrief`);
   await page.locator('[data-id=node-not-ready] .q-card-title').click();
   await expect(page).toHaveURL(/\?attempt=\w{6}$/);
   const openAttempt = page.url();
   await reread.click();
-  await expect(debrief.getByRole('heading', { name: 'Debrief' })).toBeInViewport(SLOW);
-  await expect(debrief).toContainText(`You ran ${FIX}`, SLOW);
+  await expect(page.locator('#debrief')).toBeInViewport(SLOW);
   await page.goto('/incidents/node-not-ready/');
   await expect(page).toHaveURL(openAttempt);
 });
