@@ -11,8 +11,10 @@ const ALLOWED = new Map(
   ]),
 );
 /** Paths in a pod's spec where a misspelled or newer field is likely to be about placement. */
-const PLACEMENT =
-  /^(?:(?:(?:volumes|\w*ontainers)\[\d+\]\.)?(?:resources\.)?[^.]+$|affinity\.|topologySpread|tolerations\[)/;
+const PLACEMENT = new RegExp(
+  String.raw`^(?:(?:volumes|containers|initContainers)\[\d+\]\.)?(?:resources\.)?[^.]+$|` +
+    String.raw`^(?:affinity\.|topologySpread|tolerations\[)`,
+);
 /** The same for the rest of a workload or a claim. */
 const OWN_SPEC = /^spec\.(?:volumeClaimTemplates\[\d+\]\.spec\.)?[^.]+$/;
 /** Charts share one template between kinds, and the API server ignores another kind's fields. */

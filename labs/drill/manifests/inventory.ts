@@ -296,7 +296,7 @@ function formatSettings({ metadata: _metadata, ...settings }: KubeObject): strin
   return JSON.stringify(settings);
 }
 
-/** In YAML's flow style, whatever follows a comma in an unquoted password becomes a field's name. */
+/** In flow-style YAML, what follows a comma in an unquoted password becomes a field's name. */
 function hideValue(path: string): string {
   return path.replace(/(\.(?:env|httpHeaders)\[\d+\]\.).*/s, '$1…');
 }

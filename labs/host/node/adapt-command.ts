@@ -10,9 +10,9 @@ import { formatError, readLabBytes } from './read-markdown.ts';
 const formatUsage = (call: string): string => `Usage: ${call} FILE.md [NEW.md]
 
 Copies the runbook to NEW.md, with the frontmatter that makes it run in the lab: values for its
-placeholders, a host for each command, stand-ins for what it assumes, and manual steps for what can't
-run. Its text and commands stay as they are. It never overwrites a file. Without NEW.md, it prints
-the result. The guesses go to standard error, with their lines in FILE.md.
+placeholders, a host for each command, stand-ins for what it assumes, and manual steps for what
+can't run. Its text and commands stay as they are. It never overwrites a file. Without NEW.md, it
+prints the result. The guesses go to standard error, with their lines in FILE.md.
 `;
 
 /** Returns the exit code. `call` and `testCall` are the commands to show in messages. */
