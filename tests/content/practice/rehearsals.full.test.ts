@@ -38,7 +38,9 @@ const otherStates = listProcedures()
   .filter(({ label, page }) => label !== undefined && page !== 'designer')
   .map(({ name, read: readProcedure }) => ({ name, text: readProcedure().text }))
   // Only the real cluster has kubeadm patches.
-  .filter(({ text }) => !text.includes('PATCHES=/'));
+  .filter(({ text }) => !text.includes('PATCHES=/'))
+  // Simulated members survive this one's damage to their WAL, so the restore rightly refuses.
+  .filter(({ name }) => name !== 'restore-etcd:rebooted');
 
 const published = [...readRehearsals(), ...readChangeRehearsals()];
 const rehearsals = [...published, ...otherStates];
