@@ -1,5 +1,5 @@
 /*
- * A link to a step has to do the steps before it first. Meanwhile, the example run's cluster at that
+ * A link to a step has to do the earlier steps first. Meanwhile, the example run's cluster at that
  * step stands in for the diagram.
  */
 import { render } from 'preact';

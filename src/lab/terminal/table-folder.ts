@@ -1,5 +1,5 @@
 /*
- * Fits tables to a narrow terminal, without leaving out a value. Columns first move closer together.
+ * Fits tables to a narrow terminal, without leaving out a value. Columns first move closer.
  * Those that still don't fit continue below, at the same place in every row:
  *
  *     NAME                   READY  STATUS

@@ -94,7 +94,7 @@ function Verdict({
   );
 }
 
-/** The option has a line of its own, because a period added after code would look like part of it. */
+/** The option ends its line, because a period added after code would look like part of it. */
 function RightAnswer({ text, why }: Question['options'][number]) {
   return (
     <p>
