@@ -1,4 +1,5 @@
 /* Brings the offline copy up to the server's build. The caller holds the site's lock. */
+import { requestPersistence } from '../storage/persistence.ts';
 import { CopyStore, type OfflineCopy } from './copy-store.ts';
 import { DownloadError, fetchFile, fetchManifest, isAsset } from './site-files.ts';
 import type { SiteManifest } from './site-files.ts';
@@ -68,9 +69,8 @@ async function saveBuild(
   // After a rollback, this is a replaced build. Its cache has to be the newest to count again.
   if (await store.readSummary(cacheName)) await caches.delete(cacheName);
   signal.throwIfAborted();
-  // A browser that's short of space deletes a whole origin's data, progress included, unless it's
-  // persistent. Firefox asks the reader, and the download needn't wait for the answer.
-  void navigator.storage.persist();
+  // A browser that's short of space deletes a whole origin's data, progress included.
+  requestPersistence();
   const cache = await caches.open(cacheName);
   await store.prune(old?.cacheName, cacheName);
   const saved = new Set((await cache.keys()).map(({ url }) => url));

@@ -65,6 +65,7 @@ export class DemoStage implements Stage {
   }
 
   show(tasksDone: number, kind: Screen['kind']): void {
+    document.documentElement.removeAttribute('data-has-still');
     if (this.#root.parentElement !== this.#place) this.#place.replaceChildren(this.#root);
     if (kind !== 'result') this.listPages(tasksDone - 1).at(-1)?.();
   }

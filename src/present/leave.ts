@@ -1,5 +1,6 @@
 /* How a presentation ends, and what it keeps for a reload or for the browser's Back. */
 import { effect } from '@preact/signals';
+import { listKeys, readStoredText } from '../storage/stored.ts';
 import type { Place, Presentation } from './presentation.ts';
 
 /** It's in the tab's history entry, because a presentation leaves nothing in storage. */
@@ -33,7 +34,8 @@ export function keepPlace(presentation: Presentation, isHere: (place: Place) => 
 /** A playground has no steps to replay, so its place is its cluster. */
 export function keepCluster(): void {
   const update = (): void => {
-    const presentedStorage = JSON.stringify(localStorage);
+    const entries = listKeys().map((key) => [key, readStoredText(key)]);
+    const presentedStorage = JSON.stringify(Object.fromEntries(entries));
     if (presentedStorage !== readKept().presentedStorage) keep({ presentedStorage });
   };
   setInterval(update, KEEP_CLUSTER_MS);

@@ -24,6 +24,7 @@ export class StillStage implements Stage {
   async rewind(): Promise<void> {}
 
   show(): void {
+    document.documentElement.toggleAttribute('data-has-still', true);
     if (this.#figure.parentElement !== this.#place) this.#place.replaceChildren(this.#figure);
   }
 }

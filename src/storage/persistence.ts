@@ -2,8 +2,8 @@ const ASKED = 'quorate:persistence-requested';
 
 /**
  * Asks the browser not to evict the site's storage. Firefox shows a prompt, so call this only after
- * the reader has earned some progress. Other browsers decide by how much the site is used, so a
- * refusal is worth retrying on the next visit.
+ * the reader has earned some progress or saved the site. Other browsers decide by how much the
+ * site is used, so a refusal is worth retrying on the next visit.
  */
 export function requestPersistence(): void {
   try {

@@ -16,8 +16,9 @@ export const obstacles: Readonly<Record<string, string>> = {
 };
 
 const BLOCK = /(?<=^```sh .*\n)[^]*?(?=^```)/gm;
-const FILLED_IN =
-  /^(NODE|FAILED|MEMBER|PEERS|CLUSTER|SNAPSHOT|JOIN|PATCHES|POWERED_OFF|SKIP_HASH_CHECK|DISCARD_NEWER)=.*/;
+const FILLED_IN = new RegExp(
+  '^(NODE|FAILED|MEMBER|PEERS|CLUSTER|SNAPSHOT|JOIN|PATCHES|POWERED_OFF|SKIP_HASH_CHECK|DISCARD_NEWER)=.*',
+);
 
 /** The procedures whose recorded run had exactly today's commands. */
 export function findPassed(procedures: readonly Listed[], runOf = readRun): Passed[] {

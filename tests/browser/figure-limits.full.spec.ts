@@ -12,7 +12,7 @@ const withFigures = readPages()
 /** These have the tallest figure of each kind. */
 const TALLEST = ['/start/', '/answers/dead-node/', '/answers/request-to-pod/'];
 
-/** Runs in the page. Scrolls to a figure as a link would, and names the parts that can't be seen. */
+/** Runs in the page. Scrolls to a figure as a link would, and names its hidden parts. */
 function listCoveredParts(root: HTMLElement): string[] {
   root.scrollIntoView({ behavior: 'instant' });
   return ['.q-demo-stage', '[data-tool=action]', '[data-tool=play]'].flatMap((selector) => {

@@ -21,7 +21,10 @@ export interface Image {
   readonly size: number;
   readonly environment?: Environment;
   readonly workingDir?: string;
-  /** The image's `USER`, if it's a name. It decides `runAsNonRoot` and HOME, but processes run as root. */
+  /**
+   * The image's `USER`, if it's a name. It decides `runAsNonRoot` and HOME, but processes run as
+   * root.
+   */
   readonly userName?: string;
   /** Defaults to SIGTERM. */
   readonly stopSignal?: Signal;

@@ -77,7 +77,7 @@ export class FileMirror {
 
   #copyToDisk(path: string, text: string | undefined): void {
     const file = join(this.#folder, path);
-    // Don't overwrite a directory, or a large or binary file, made in the shell: the lab has no copy of it.
+    // The lab has no copy of a directory, or of a large or binary file, that's made in the shell.
     if (existsSync(file) && !isSmallText(file)) return;
     if (text === undefined) {
       rmSync(file, { force: true });

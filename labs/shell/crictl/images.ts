@@ -1,6 +1,6 @@
 /* `crictl pull` and `crictl rmi`. Source: cri-tools v1.36 cmd/crictl/image.go */
 import type { Task } from '../../cluster/kernel/index.ts';
-import { checkImageName, type ContainerRuntime } from '../../cluster/kubelet/runtime/index.ts';
+import type { ContainerRuntime } from '../../cluster/kubelet/runtime/index.ts';
 import { SANDBOX_IMAGE } from '../../cluster/machine/index.ts';
 import {
   fail,
@@ -18,10 +18,9 @@ export function* pullImage(call: Call): Task<number> {
   const [image, ...more] = flags.args;
   if (!image) return yield* fail(process, 'image name cannot be empty');
   if (more.length > 0) return yield* showHelp(call);
-  const invalid = checkImageName(image)?.replace(
-    "couldn't parse image name",
-    'failed to parse image reference',
-  );
+  const invalid = runtime.images
+    .checkName(image)
+    ?.replace("couldn't parse image name", 'failed to parse image reference');
   const pulled = invalid ?? (yield* runtime.pullImage(image));
   if (typeof pulled === 'string') {
     const why = invalid ? `rpc error: code = Unknown desc = ${invalid}` : pulled;

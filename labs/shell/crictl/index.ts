@@ -3,8 +3,8 @@
  *
  * Like the kubelet, it connects to containerd's socket. It needs nothing else, so it still works
  * when the API server is down. list.ts filters the tables and rows.ts formats them; logs.ts,
- * inspect.ts and exec.ts implement the commands of the same name. images.ts and remove.ts have those
- * that change the node.
+ * inspect.ts and exec.ts implement the commands of the same name. images.ts and remove.ts have
+ * those that change the node.
  *
  * Only the commands in the table below are modelled, and image IDs are made up.
  *
@@ -86,8 +86,9 @@ const globalFlags = [
 const commonFlags = [text('output', 'o'), boolFlag('help', 'h')];
 
 /** Real crictl flags that the lab doesn't implement. */
-const ABSENT_FLAG =
-  /^(-[cDknu]|--(annotation|auth|config|creds|debug|digests|filter|image|keep-logs|last|no-trunc|pod-config|pull-timeout|since|template|username|verbose))(=|$)/;
+const ABSENT_FLAG = new RegExp(
+  '^(-[cDknu]|--(annotation|auth|config|creds|debug|digests|filter|image|keep-logs|last|no-trunc|pod-config|pull-timeout|since|template|username|verbose))(=|$)',
+);
 
 const SOME_FLAGS = 'crictl has fewer flags in this lab than on a real node: see --help.\n';
 

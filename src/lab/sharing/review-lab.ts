@@ -33,7 +33,7 @@ function listCourseLines({ steps }: LessonText): Set<string> {
   return new Set(lines.map((line) => line.trim()));
 }
 
-/** A Markdown lab that the site doesn't publish may be the reader's, and is in each of its links. */
+/** An unpublished Markdown lab may be the reader's, and is in each of its links. */
 async function readOwnLabFile(): Promise<OwnText[]> {
   const { labFile, labLink } = document.documentElement.dataset;
   if (labFile === undefined || labLink === undefined) return [];

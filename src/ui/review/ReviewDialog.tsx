@@ -75,7 +75,7 @@ function ReviewDialog({ dialogRef, onAnswer, outgoing: { action, texts, what } }
       onKeyDown={(event) => event.stopPropagation()}
     >
       <style>{styles}</style>
-      {/* The focus starts here, so that the arrow keys scroll and a repeated Enter sends nothing. */}
+      {/* The focus starts here, so arrow keys scroll and a repeated Enter sends nothing. */}
       <div
         class="q-outgoing-texts"
         role="group"

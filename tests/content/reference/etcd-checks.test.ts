@@ -165,7 +165,8 @@ const steps: Readonly<Record<string, Step>> = {
     // The snapshot's revision and its number of keys are both 500.
     given: `OWN_REVISION=500 OWN_KEYS=500; trap '[ $? != 0 ] || echo Passed' EXIT
       etcdutl() { echo "$3"; }
-      jq() { case $(cat)$2 in */db.revision) echo $OWN_REVISION;; */db.*) echo $OWN_KEYS;; *) echo 500;; esac; }`,
+      jq() { case $(cat)$2 in
+        */db.revision) echo $OWN_REVISION;; */db.*) echo $OWN_KEYS;; *) echo 500;; esac; }`,
     acts: 'Passed',
     hazards: { 'OWN_REVISION=501 OWN_KEYS=250': 'has newer data', ...dataHazards },
     needs: ['etcdutl', 'jq', 'pgrep'],

@@ -54,6 +54,8 @@ export class FakeOrigin {
         return scope && { scope, update, unregister: () => this.scopes.delete(scope) };
       },
     };
+    for (const name of ['window', 'top']) vi.stubGlobal(name, globalThis);
+    vi.stubGlobal('sessionStorage', { getItem: () => null, setItem: () => undefined });
     const storage = {
       persist: async () => (this.isPersistent = await this.grantsPersistence),
       persisted: async () => this.isPersistent,

@@ -15,7 +15,7 @@ import { LAST_SCREEN_PREFIX, onUnsaved } from '../../../src/storage/stored.ts';
 import { Storage } from '../lab/timeline/storage.ts';
 import { useStorage } from './samples.ts';
 
-const file = { machine: 'workstation', path: '/root/a' };
+const file = { machine: 'workstation', path: '/srv/a' };
 
 function runWithFile(text: string, path = file.path): LabRecord {
   const input: Input = { type: 'write-file', ...file, path, text };
@@ -82,11 +82,11 @@ test('a deleted run leaves no text in the last screen or in an unsaved edit', ()
   const { local, readAll, store } = openLab();
   const doomed = runWithFile('hunter2');
   branchesOf(store).leave(doomed);
-  branchesOf(store).leave(runWithFile('kept', '/root/b'));
+  branchesOf(store).leave(runWithFile('kept', '/srv/b'));
   local.setItem(LAST_SCREEN_PREFIX + store.name, '$ cat a\nhunter2');
   const drafts = new Drafts(store.name);
   drafts.set({ ...file, text: 'hunter3', base: 'hunter2' });
-  drafts.set({ ...file, path: '/root/b', text: 'still editing', base: 'kept' });
+  drafts.set({ ...file, path: '/srv/b', text: 'still editing', base: 'kept' });
   deleteRuns(store, [doomed]);
   expect(readAll()).not.toContain('hunter');
   expect(drafts.all.value).toMatchObject([{ text: 'still editing' }]);

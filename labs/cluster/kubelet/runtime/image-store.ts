@@ -71,6 +71,10 @@ export class ImageStore {
     this.#removed.add(this.nameOf(image));
   }
 
+  checkName(image: string): string | undefined {
+    return checkImageName(image);
+  }
+
   wasRemoved(image: string): boolean {
     return this.#removed.size > 0 && this.#removed.has(this.nameOf(image));
   }

@@ -155,8 +155,8 @@ export class Branches {
   }
 
   /**
-   * Snapshots the stored runs, and returns a function that restores the snapshot. The runs that were
-   * left in between then count as unsaved.
+   * Snapshots the stored runs, and returns a function that restores the snapshot. The runs that
+   * were left in between then count as unsaved.
    */
   backUp(): () => void {
     this.refresh();

@@ -115,7 +115,7 @@ describe('nothing goes out after Cancel', () => {
     reportUnsavedLab(session);
     storage.room = 0;
     const files = Object.entries(CREDENTIAL_FILES);
-    const run = record(files.map(([name, text]) => saved(text, `/root/${name}`)));
+    const run = record(files.map(([name, text]) => saved(text, `/srv/${name}`)));
     session.recordStore!.exchange(run);
     branchesOf(session.recordStore!).leave(run);
     expect(works.map(({ label }) => label)).toEqual([
