@@ -1,5 +1,8 @@
 // The crictl commands that change a node, and what its kubelet does about them.
 import { beforeAll, expect, it } from 'vitest';
+import { generations, type Generation } from '../../labs/cluster/kernel/index.ts';
+import type { Machine } from '../../labs/cluster/machine/index.ts';
+import { crictlCompletions } from '../../labs/shell/crictl/index.ts';
 import { openPlayground } from '../cluster/kubelet/playground.ts';
 
 let lab: ReturnType<typeof openPlayground>;
@@ -82,4 +85,13 @@ it('containers outlive their images, and a wiped node pulls what it needs', () =
   expect(type('sleep 40; kubectl get pod site')).toMatch(/1\/1 +Running/);
   expect(statusOf('once')).toMatch(/0\/1 +Completed/);
   expect(onNode('crictl images')).toMatch(/nginx[^]*kube-proxy[^]*pause/);
+});
+
+it('Tab completes to `stop` in a lab that was saved without `stopp`', () => {
+  const complete = crictlCompletions.get('crictl')!;
+  const offered = (settings: Generation): unknown =>
+    complete(['crictl', 'st'], { kernel: { settings } } as Machine);
+  expect(offered(generations[7]!)).toContain('stop');
+  expect(offered(generations[7]!)).not.toContain('stopp');
+  expect(offered(generations[8]!)).toContain('stopp');
 });

@@ -9,14 +9,20 @@ export type FileAccess = (request: ReadRequest | SaveRequest) => Promise<FileRes
 
 type Files = Map<string, string>;
 
+interface Appends {
+  savedChars: number;
+  length: number;
+  quietSyncs: number;
+}
+
 const MACHINE = 'workstation';
 const HOME = '/root';
-const SOURCE_FILE = /\.(m?[jt]s|ya?ml)$/;
 /**
- * Each save adds the whole file to the record. Any other file that has added this much is a
- * program's output, and would use up the room for the reader's own saves.
+ * Each save adds the whole file to the record, so a program's growing output would use up the room
+ * for the reader's own saves. Once appends have added this much, a file has to stop growing first.
  */
-const OUTPUT_SAVED_MAX_CHARS = 1024 * 1024;
+const APPENDS_SAVED_MAX_CHARS = 1024 * 1024;
+const QUIET_SYNCS = 60;
 const IGNORED = /^(\..*|.*\.log|node_modules|lab\.mjs|run\.mjs)$/;
 const DEPTH_MAX = 3;
 /** This file lists the mirrored paths, for the new lab process after a rewind or a restart. */
@@ -34,7 +40,7 @@ export class FileMirror {
   /** The files in the lab and on disk, as of the last sync. */
   #inLab: Files | undefined;
   #onDisk: Files = new Map();
-  readonly #savedChars = new Map<string, number>();
+  readonly #appends = new Map<string, Appends>();
 
   constructor(folder: string, access: FileAccess) {
     this.#folder = folder;
@@ -91,14 +97,22 @@ export class FileMirror {
 
   /** A refused save is tried again at the next sync. */
   async #saveInLab(path: string, text: string): Promise<void> {
-    const savedChars = this.#savedChars.get(path) ?? 0;
-    if (savedChars > OUTPUT_SAVED_MAX_CHARS && !SOURCE_FILE.test(path)) return;
     const expected = this.#inLab!.get(path) ?? null;
+    const isAppend = expected !== null && text.startsWith(expected);
+    if (isAppend && this.#isStillGrowing(path, text)) return;
     const location = { machine: MACHINE, path: `${HOME}/${path}` };
     const { kind } = await this.#access({ type: 'save-file', ...location, text, expected });
     if (kind !== 'saved') return;
     this.#remember(path, text);
-    this.#savedChars.set(path, savedChars + text.length);
+    if (isAppend) this.#appends.get(path)!.savedChars += text.length;
+  }
+
+  #isStillGrowing(path: string, { length }: string): boolean {
+    const appends = this.#appends.get(path) ?? { savedChars: 0, length, quietSyncs: 0 };
+    this.#appends.set(path, appends);
+    appends.quietSyncs = length === appends.length ? appends.quietSyncs + 1 : 0;
+    appends.length = length;
+    return appends.savedChars > APPENDS_SAVED_MAX_CHARS && appends.quietSyncs < QUIET_SYNCS;
   }
 
   #remember(path: string, text: string): void {

@@ -104,7 +104,7 @@ ${offered.map(({ names }) => `   ${names.join(', ')}\n`).join('')}`;
 }
 
 export const crictl: Program = function* (process, argv) {
-  const offered = process.kernel.settings.hasCrictlChanges ? allCommands : commands;
+  const offered = offeredOn(process);
   let at = 1;
   while (argv[at]?.startsWith('-')) at += takesValue(argv[at]!, globalFlags) ? 2 : 1;
   const globals = yield* readFlags(process, argv.slice(1, at), globalFlags);
@@ -200,8 +200,15 @@ function findContainer({ store }: ContainerRuntime, id: string): Container | und
   return [...store.containers.values()].find((one) => one.id.startsWith(id));
 }
 
+function offeredOn({ kernel }: Pick<Process, 'kernel'>): readonly Command[] {
+  return kernel.settings.hasCrictlChanges ? allCommands : commands;
+}
+
+const completeCommand: Completion = (words, machine) =>
+  words.length === 2 ? offeredOn(machine).map(({ names }) => names[0]!) : [];
+
 export const crictlPrograms: ReadonlyMap<string, Program> = new Map([['/usr/bin/crictl', crictl]]);
 
 export const crictlCompletions: ReadonlyMap<string, Completion> = new Map([
-  ['crictl', (words) => (words.length === 2 ? allCommands.map(({ names }) => names[0]!) : [])],
+  ['crictl', completeCommand],
 ]);

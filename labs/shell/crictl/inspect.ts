@@ -43,8 +43,11 @@ export function* inspect(call: Call, container: Container): Task<number> {
     sandboxID: sandbox.id,
   };
   yield* call.process.print(`${JSON.stringify({ info, status }, undefined, 2)}\n`);
-  yield* call.process.warn(
-    'crictl: the other fields, such as info.config and info.runtimeSpec, are not part of this lab\n',
-  );
+  // An earlier lab may pipe both streams to jq.
+  if (settings.hasCrictlChanges) {
+    yield* call.process.warn(
+      'crictl: the other fields, such as info.config and info.runtimeSpec, are not part of this lab\n',
+    );
+  }
   return 0;
 }

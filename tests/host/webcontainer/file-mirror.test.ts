@@ -76,12 +76,15 @@ test('any text file made in the shell is saved in the lab, but not a binary one'
 test('a program’s growing output doesn’t use up the room for the reader’s saves', async () => {
   for (let lines = 1; lines <= 30; lines++) {
     edit('out.txt', 'x'.repeat(100_000 + lines));
-    edit('a.ts', 'x'.repeat(100_000 + lines));
+    edit('notes.md', `${lines}`.padEnd(100_000));
     await mirror.sync();
   }
-  expect(inLab('out.txt')).toHaveLength(100_011);
+  expect(inLab('out.txt')).toHaveLength(100_012);
   expect(onDisk('out.txt')).toHaveLength(100_030);
-  expect(inLab('a.ts')).toHaveLength(100_030);
+  expect(inLab('notes.md')).toMatch(/^30 /);
+
+  for (let syncs = 0; syncs < 60; syncs++) await mirror.sync();
+  expect(inLab('out.txt')).toHaveLength(100_030);
 });
 
 test('when both sides change, the lab wins and the other version is kept', async () => {

@@ -165,6 +165,9 @@ export class Branches {
     return () => {
       writeText(keyOf(this.#lab), text);
       this.#unstored = this.all.value.filter((run) => !stored.includes(run));
+      // A run that was about to be restored is in storage again, and has to be listed again.
+      this.#seenText = undefined;
+      this.refresh();
       if (!this.isSaved) this.onUnsaved?.();
     };
   }

@@ -137,3 +137,15 @@ describe('an action in the timeline', () => {
     expect(actionsOf(inputs).at(-1)).toMatchObject({ before: 1, atUs: 4 });
   });
 });
+
+it('keeps the run that a failed restore was about to take', () => {
+  const branches = new Branches('quorum');
+  branches.leave(way('a'));
+  const undo = branches.backUp();
+  storage.room = 0;
+  branches.leave(way('b long command'), way('a'));
+  undo();
+  storage.room = Infinity;
+  branches.save();
+  expect(stored().toSorted()).toEqual(['a', 'b']);
+});
