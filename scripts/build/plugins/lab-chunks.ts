@@ -3,8 +3,8 @@
 // poorly, so this merges them. A page without a lab never has to load one of the lab's chunks.
 import type { Plugin, Rolldown } from 'vite';
 
-/** The sidebar loads this on every page. */
-const PROGRESS = /\/src\/(?:progress\/passed-steps|ui\/plural|ui\/loading\/report)\.ts$/;
+/** The sidebar loads this on every page. With Preact's chunk, `linkTo` would cost a page 9 kB. */
+const PROGRESS = /\/src\/(?:link-to|progress\/passed-steps|ui\/plural|ui\/loading\/report)\.ts$/;
 /** Every page's head loads this, for its `import()`. */
 const PRELOAD = /vite\/preload-helper/;
 /** What a page with a question loads up front. */
