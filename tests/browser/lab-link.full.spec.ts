@@ -121,9 +121,36 @@ test('the reader sees their credentials before they go out, and can delete them'
   await lab.expectPrompt();
   await lab.openClock();
   await button('Previous runs').click();
+  const other = new LabPage(await context.newPage());
+  await other.open();
+  await other.openClock();
+  await other.lab.getByRole('button', { name: 'Previous runs' }).click();
   await button(/^Delete the run/).click();
   await button('Delete for good').click();
   expect(await readStorage()).not.toContain('hunter2');
+  await expect(other.lab.getByText('There are no previous runs.')).toBeVisible();
+});
+
+test('a link’s failures are shown under its button, and only while they hold', async ({ page }) => {
+  const lab = new LabPage(page);
+  const copy = lab.lab.getByRole('button', { name: /^Copy a link/ });
+  await lab.open();
+  await lab.openMore();
+  await copy.click();
+  await expect(copy.locator('+ p')).toContainText('You haven’t done anything');
+  await page.keyboard.press('Escape');
+
+  await lab.terminal('workstation').focus();
+  await lab.run('echo my own command');
+  await page.route('**/ReviewDialog.*', (route) => route.fulfill({ status: 503 }));
+  await lab.openMore();
+  await copy.click();
+  await expect(page.locator('.q-load-notice')).toContainText('The preview of what you share');
+  await expect(lab.lab.locator('.q-copied')).toBeHidden();
+  await page.unroute('**/ReviewDialog.*');
+  await copy.click();
+  await expect(reviewOf(page)).toContainText('echo my own command');
+  await expect(page.locator('.q-load-notice')).toBeHidden();
 });
 
 test('a link from the first release opens with the pod IPs that its commands use', async ({

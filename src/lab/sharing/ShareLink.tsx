@@ -23,11 +23,13 @@ const AS_FILE = { what: 'file', action: 'Download the file' };
 /** Shares the lab as a link, or as a file if it's too large, and opens shared files. */
 export default function ShareLink({ session }: { session: LabSession }) {
   const note = useSignal('');
+  const fileNote = useSignal('');
   const confirmation = useSignal('');
   const link = useSignal<string | undefined>(undefined);
   useOnChange(session, () => void (confirmation.value = ''));
   const share = async (): Promise<void> => {
     link.value = undefined;
+    fileNote.value = '';
     confirmation.value = '';
     const record = session.recordStore?.record;
     if (record === undefined) {
@@ -55,7 +57,8 @@ export default function ShareLink({ session }: { session: LabSession }) {
   const open = async (file: File | undefined): Promise<void> => {
     if (file === undefined) return;
     const opener = await load('Part of the lab', import('./open-lab-file.ts'));
-    if (opener) note.value = await opener.openLabFile(file);
+    note.value = '';
+    if (opener) fileNote.value = await opener.openLabFile(file);
   };
   return (
     <>
@@ -64,6 +67,12 @@ export default function ShareLink({ session }: { session: LabSession }) {
         <small>Includes your commands, files and faults.</small>
       </button>
       {confirmation.value !== '' && <Copied text={confirmation.value} />}
+      <p role="status" hidden={note.value === ''}>
+        {note.value}
+        {link.value !== undefined && (
+          <input readOnly value={link.value} aria-label="Link to this cluster" />
+        )}
+      </p>
       <label class="q-file">
         Open a file
         <small>Load a lab that was downloaded or shared as a file.</small>
@@ -73,11 +82,8 @@ export default function ShareLink({ session }: { session: LabSession }) {
           onChange={(event) => void open(event.currentTarget.files?.[0])}
         />
       </label>
-      <p role="status" hidden={note.value === ''}>
-        {note.value}
-        {link.value !== undefined && (
-          <input readOnly value={link.value} aria-label="Link to this cluster" />
-        )}
+      <p role="status" hidden={fileNote.value === ''}>
+        {fileNote.value}
       </p>
     </>
   );

@@ -23,6 +23,13 @@ export default function PreviousRuns({ onClose, recordStore, rewinder }: Props) 
   const doomed = useSignal<readonly LabRecord[] | undefined>(undefined);
   const runs = rewinder.branches.all.value;
   useLayoutEffect(() => dialog.current!.showModal(), []);
+  // A run that another tab has deleted mustn't stay on offer here.
+  useLayoutEffect(() => {
+    const refresh = (): void => rewinder.branches.refresh();
+    refresh();
+    addEventListener('storage', refresh);
+    return () => removeEventListener('storage', refresh);
+  }, [rewinder]);
   // The question and the list replace each other, and with them the button that had the focus.
   useLayoutEffect(() => dialog.current!.querySelector('button')!.focus(), [doomed.value]);
   const restore = (run: LabRecord, name: string): void => {

@@ -59,18 +59,18 @@ export const failures = {
     advice: 'Whoever hosts the site needs to add https://stackblitz.com to frame-src.',
   },
   unreachable: {
-    what: 'The WebContainer hasn’t started yet: StackBlitz is unreachable.',
+    what: 'The WebContainer hasn’t started: StackBlitz is unreachable.',
     advice:
       'Check that you’re online, and that your firewall, VPN and content blocker allow stackblitz.com. Then reload the page.',
     needsReload: true,
   },
   refused: {
-    what: 'The WebContainer hasn’t started yet, although StackBlitz is reachable.',
+    what: 'The WebContainer hasn’t started, although StackBlitz is reachable.',
     advice: `${UNBLOCK} ${SITE_CAUSES}`,
     needsReload: true,
   },
   unknown: {
-    what: 'The WebContainer hasn’t started yet.',
+    what: 'The WebContainer hasn’t started.',
     advice: `Check that your network allows stackblitz.com. ${UNBLOCK} ${SITE_CAUSES}`,
     needsReload: true,
   },

@@ -4,7 +4,11 @@
  *
  * Saving or copying the one thing that's on the screen, such as an open file, needs no review.
  */
-import { load } from '../loading/report.ts';
+import { loading } from '../loading/report.ts';
+
+const PREVIEW = 'The preview of what you share';
+/** It's out of date once the reader tries again. */
+let failureNotice: Promise<() => void> | undefined;
 
 /** A file, some commands or any other text that the reader supplied. */
 export interface OwnText {
@@ -37,6 +41,9 @@ export function asOwnCommands(title: string, commands: readonly { text: string }
  */
 export async function reviewOutgoing(outgoing: Outgoing): Promise<boolean> {
   if (outgoing.texts.length === 0) return true;
-  const dialog = await load('The preview of what you share', import('./ReviewDialog.tsx'));
+  void failureNotice?.then((close) => close());
+  const dialog = await import('./ReviewDialog.tsx')
+    .finally(loading()?.expect(PREVIEW))
+    .catch((error: unknown) => void (failureNotice = loading()?.report(PREVIEW, error)));
   return dialog !== undefined && dialog.showReview(outgoing);
 }

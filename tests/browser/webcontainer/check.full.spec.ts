@@ -89,7 +89,7 @@ test.describe('with a service that refuses the site', () => {
     await page.clock.fastForward(10_000);
     await probed;
     await page.clock.fastForward(45_000);
-    await expect(verdict).toContainText('Failed. The WebContainer hasn’t started yet');
+    await expect(verdict).toContainText('Failed. The WebContainer hasn’t started');
     await expect(failed).toHaveText(/Boot the WebContainer.*allowed sites of your StackBlitz/);
     await expect.poll(() => page.workers()).toHaveLength(0);
   });

@@ -45,7 +45,7 @@ test.describe('with an unreachable service', () => {
     await lab.expectAccessible();
     await lab.agree();
     await expectWaitThenTimeout(lab, /^The WebContainer is booting\./);
-    await expectLabIntact(lab, /hasn’t started yet: StackBlitz is unreachable/);
+    await expectLabIntact(lab, /hasn’t started: StackBlitz is unreachable/);
     expect(double.running).toEqual([]);
     await lab.expectAccessible();
     await lab.state.getByRole('button', { name: 'Stop waiting' }).click();
@@ -65,7 +65,7 @@ test.describe('with a service that refuses the site', () => {
     const lab = new ContainerPage(page);
     await openAndAsk(lab);
     await expectWaitThenTimeout(lab, /^The WebContainer is booting\./);
-    await expectLabIntact(lab, /hasn’t started yet, although StackBlitz is reachable/);
+    await expectLabIntact(lab, /hasn’t started, although StackBlitz is reachable/);
     await expect(lab.state).toContainText('Allow third-party cookies');
     await expect(lab.state.getByRole('button', { name: 'Reload' })).toBeVisible();
     const check = lab.state.getByRole('link', { name: 'one-minute check' });
@@ -98,7 +98,7 @@ sampled(test)(
     await askUnderPolicy(lab, (policy) => policy.replace('https://stackblitz.com', double.origin));
     await expectWaitThenTimeout(lab, /^The WebContainer is booting\./);
     // The policy blocks the connectivity check, so the page can't call the service unreachable.
-    await expectLabIntact(lab, /hasn’t started yet\. You can keep using the lab/);
+    await expectLabIntact(lab, /hasn’t started\. You can keep using the lab/);
     await expect(lab.state).toContainText(siteCauses);
     finishBoot();
     await lab.expectInside();

@@ -166,6 +166,7 @@ const steps: Readonly<Record<string, readonly [command: string, cases: readonly 
     [
       ['rm /etc/kubernetes/admin.conf', 'No such file'],
       ['etcdctl() { echo unhealthy; false; }', 'unhealthy'],
+      ["MEMBERS='d, unstarted, , peer-4, , true'", "hasn't started"],
       ['FAIL=upload-certs', "Can't upload"],
       ['PRINTED_KEY=warning', 'no certificate key'],
     ],

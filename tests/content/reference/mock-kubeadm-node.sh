@@ -32,6 +32,8 @@ answer() {
     *'get nodes'*) echo -e "$NODES" ;;
     *'health --cluster') for ((n = 0; n < HEALTHY; n++)); do echo "$n is healthy"; done ;;
     *'endpoint status') echo "client-1, a, $ETCD, 1 MB" ;;
+    *'status --cluster -w json' | 'etcdctl get health'*) ;;
+    jq*) echo 7 ;;
     *'get daemonset'*) echo "$PROXY" ;;
     *'get pod '*) echo "kube-apiserver:v$SERVER" ;;
     *'get pods'*) echo cp-1:6443 cp-2:6443 cp-3:6443 ;;
@@ -47,6 +49,6 @@ answer() {
     *) echo "RAN $*"; eval "$EFFECT" ;;
   esac
 }
-for name in apt-get apt-mark curl etcdctl hostname kubeadm kubectl openssl pgrep pkill sleep systemctl; do
+for name in apt-get apt-mark curl etcdctl hostname jq kubeadm kubectl openssl pgrep pkill sleep systemctl; do
   eval "$name() { answer $name \"\$@\"; }"
 done
