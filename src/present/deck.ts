@@ -9,12 +9,21 @@ export type Outcome = readonly {
   readonly isRunning?: boolean;
 }[];
 
-/** The live cluster that a step's tasks act on. Its methods are never called concurrently. */
+/** The live cluster that a step's tasks act on. Its async methods never overlap. */
 export interface Stage {
   /** Brings the cluster to the step's start. */
   prepare(): Promise<void>;
-  /** Calls `onProgress` with the outcome so far, whenever that changes. */
-  run(task: number, onProgress: (outcome: Outcome) => void): Promise<Outcome>;
+  /**
+   * Calls `onProgress` with the outcome so far, whenever that changes. It may return early once
+   * `isAbandoned` holds, because the task is about to be rewound.
+   */
+  run(
+    task: number,
+    onProgress: (outcome: Outcome) => void,
+    isAbandoned?: () => boolean,
+  ): Promise<Outcome>;
+  /** Plays on if the presenter has paused a result. Each press calls it, even during `run`. */
+  unpause?(): void;
   /** Returns to just before a task, or without one, to before `prepare`. */
   rewind(task?: number): Promise<void>;
   /** Adapts the view to how many tasks the room has seen, and to the screen that it's on. */

@@ -41,7 +41,7 @@ export class DemoStage implements Stage {
     if ((this.#root.dataset['moves'] ?? '0') !== '0') await this.rewind(0);
   }
 
-  async run(task: number): Promise<Outcome> {
+  async run(task: number, _onProgress: unknown, isAbandoned?: () => boolean): Promise<Outcome> {
     const root = this.#root;
     await this.#turning;
     await until(() => root.matches('[data-moves], [data-state=failed]'), LIMIT_MS);
@@ -51,10 +51,22 @@ export class DemoStage implements Stage {
       if (root.dataset['moves'] !== `${task}`) await this.rewind(task);
       await this.#click('action');
     }
-    // A story waits for the presenter. Anything else has to end before the next key moves on.
+    const isOver = (): unknown =>
+      isAbandoned?.() || root.matches('[data-settled], [data-state=failed]');
+    // A story waits for the presenter. Anything else has to end before Next moves on.
     if (this.#actions[task]!.steps > 0) await this.#click('play');
-    else await until(() => root.matches('[data-settled], [data-state=failed]'), RESULT_LIMIT_MS);
+    else await until(isOver, RESULT_LIMIT_MS);
     return [];
+  }
+
+  unpause(): void {
+    const root = this.#root;
+    this.#turning = this.#turning.then(async () => {
+      // A story stays paused, because the keys turn its steps.
+      const isClip = this.#actions[Number(root.dataset['moves']) - 1]?.steps === 0;
+      if (isClip && root.hasAttribute('data-stopped') && !root.hasAttribute('data-settled'))
+        await this.#click('play');
+    });
   }
 
   async rewind(task?: number): Promise<void> {

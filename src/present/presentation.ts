@@ -38,6 +38,8 @@ export class Presentation {
   #presses: Promise<void> = Promise.resolve();
   /** How many times a task has ended, well or badly. */
   #runs = 0;
+  /** How many presses of Back are waiting in the queue. */
+  #backs = 0;
   /** A step is set up while its introduction is read, so only what follows waits for this. */
   #prepared: Promise<void> = Promise.resolve();
 
@@ -56,13 +58,20 @@ export class Presentation {
 
   /** A press that waited for a task does nothing, because the room has yet to see the result. */
   forward(): Promise<void> {
+    this.#unpause();
     const runs = this.#runs;
     return this.#enqueue(() => (runs === this.#runs ? this.#goForward() : undefined));
   }
 
   /** A presenter's remote has only two keys, so this one also repairs a step that's stuck. */
   back(): Promise<void> {
-    return this.trouble.peek() ? this.setUp() : this.#enqueue(() => this.#goBack());
+    if (this.trouble.peek()) return this.setUp();
+    this.#unpause();
+    this.#backs++;
+    return this.#enqueue(() => {
+      this.#backs--;
+      return this.#goBack();
+    });
   }
 
   /** Follows the browser's history or a link. */
@@ -106,6 +115,11 @@ export class Presentation {
       outcomes,
       true,
     )[0]!();
+  }
+
+  /** This can't wait in the queue, where a paused task would hold it up. */
+  #unpause(): void {
+    this.deck.steps[this.place.peek().step]!.stage?.unpause?.();
   }
 
   #enqueue(act: () => void | Promise<void>): Promise<void> {
@@ -161,7 +175,7 @@ export class Presentation {
     try {
       showProgress([]);
       await this.#prepared;
-      return stuck?.outcome ?? (await stage.run(task, showProgress));
+      return stuck?.outcome ?? (await stage.run(task, showProgress, () => this.#backs > 0));
     } catch (error) {
       if (stuck === undefined) throw error;
       return (error as StuckError).outcome ?? [{ note: 'Skipped.' }];
