@@ -57,8 +57,8 @@ const warnings: Readonly<Record<string, readonly Warning[]>> = {
   'single-to-ha#Give the cluster an endpoint': [['edit `cluster.yaml` now', 'scp cluster.yaml']],
   'single-to-ha#Point the clients at the load balancer': [heartbeats],
   'single-to-ha#Join the second control-plane node': [
-    ['identical on every node', 'ssh spare-1 "$JOIN"', 'encrypt-data/'],
-    ['`--patches DIR` if it has patches', 'ssh spare-1 "$JOIN"'],
+    ['identical on every node', 'ssh spare-1 "${JOIN:?}"', 'encrypt-data/'],
+    ['`--patches DIR` if it has patches', 'ssh spare-1 "${JOIN:?}"'],
   ],
   'single-to-ha#Join the third control-plane node': [
     ["the API's backend is its last section", '>> /etc/haproxy'],
