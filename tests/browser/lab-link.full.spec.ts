@@ -135,9 +135,11 @@ test('a link’s failures are shown under its button, and only while they hold',
   const lab = new LabPage(page);
   const copy = lab.lab.getByRole('button', { name: /^Copy a link/ });
   await lab.open();
+  await lab.solve();
+  await lab.expectDone(1);
   await lab.openMore();
   await copy.click();
-  await expect(copy.locator('+ p')).toContainText('You haven’t done anything');
+  await expect(copy.locator('+ p')).toContainText('Your browser blocked clipboard access');
   await page.keyboard.press('Escape');
 
   await lab.terminal('workstation').focus();
