@@ -21,7 +21,6 @@ const workers = [
   'etcd',
   'kubernetes',
   'kubernetes-vip',
-  'comparison',
   'lab-file',
   'drill',
   'manifests',
