@@ -11,7 +11,7 @@ test('the operator keeps a Deployment for a Website, and nothing else does', asy
   const listPods = (): string[] => podsIn(run).map(({ name }) => name);
   expect(run.state.cluster!.programs).toMatchObject([{ name: 'operator.ts', status: 'running' }]);
   solve(run);
-  says('For each Website, it keeps a Deployment');
+  says('For each Website, the operator creates and manages a Deployment');
   const first = listPods();
   expect(first).toHaveLength(2);
 
