@@ -119,9 +119,16 @@ export class Relay {
     this.isHeld.value = false;
   }
 
+  /** Closes the current lab, and stops listening to it. The session stays open. */
+  disconnect(): void {
+    this.#connection?.close();
+    this.#connection = undefined;
+    this.#abandon();
+  }
+
   /** Closes the current lab and switches to `connection`. */
   exchange(connection: LabConnection, host: LabHost): void {
-    this.#connection?.close();
+    this.disconnect();
     this.#connection = connection;
     this.#start = host;
     if (!this.#isWatching) connection.send({ type: 'watch', isWatching: false });
@@ -177,9 +184,7 @@ export class Relay {
     this.isOpen.value = this.isHeld.value = false;
     this.#held = undefined;
     this.#isStill = false;
-    this.#connection?.close();
-    this.#connection = undefined;
-    this.#abandon();
+    this.disconnect();
   }
 
   #send(request: LabRequest): void {

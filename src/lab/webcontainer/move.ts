@@ -8,6 +8,8 @@ import type { LabHost, LabRequest, Recording } from '../../../labs/host/protocol
 import type { Relay } from '../session/relay.ts';
 import { StandbyLab } from './standby-lab.ts';
 
+const NOT_SOLVING: Recording['solving'] = { lines: [], tries: [], isStarted: false };
+
 /**
  * Moves the relay's lab to another host. Rejects if that host fails or the lab is closed, in which
  * case the lab stays on its old host.
@@ -19,7 +21,8 @@ export async function moveLab(relay: Relay, host: LabHost): Promise<Recording> {
   try {
     const first = await relay.record(0);
     await standby.open(relay, first.seed);
-    await standby.replay(first);
+    // The old lab carries on with a solution or a skip, so the new one mustn't until it takes over.
+    await standby.replay({ ...first, solving: NOT_SOLVING, skipUs: 0 });
     const known = first.record.length;
     if (relay.run !== run) throw new Error('The lab was reset during the move.');
     relay.hold();
@@ -47,6 +50,8 @@ export async function reviveLab(
   recording: Recording,
   recent: readonly LabRequest[],
 ): Promise<void> {
+  // The old host may only now be torn down, and would report that as a crash.
+  relay.disconnect();
   relay.hold();
   // Forward scenes, so that the reader sees the replay and the watchdog doesn't time out.
   const standby = new StandbyLab(host, (reply) => relay.handleReply(reply));

@@ -4,7 +4,7 @@ import { TerminalFeed } from '../session/terminal/terminal-feed.ts';
 import { readUntilExit } from './process-output.ts';
 
 const GREETING =
-  'This shell shares source files with the workstation.\r\n' +
+  'This shell shares text files with the workstation.\r\n' +
   'Run one with `node run.mjs FILE.ts`. See README.md for more.\r\n';
 const ENDED = '\r\nThe shell exited. Press any key to start a new one.\r\n';
 /** What `jsh --osc` prints once it reads its input. Keys that arrive earlier are lost. */

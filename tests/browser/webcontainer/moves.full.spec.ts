@@ -19,7 +19,7 @@ for (const words of [quorum, ...sampled([stacked])]) {
       await lab.runHere('marker=kept; echo before');
       await lab.ask();
       await lab.expectInside();
-      await expect(lab.screen).toContainText('This shell shares source files');
+      await expect(lab.screen).toContainText('This shell shares text files');
       await lab.expectNoWorker();
       expect(double.running).toEqual(['node', 'jsh']);
       await lab.runHere('echo $marker');

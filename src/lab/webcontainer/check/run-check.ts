@@ -1,6 +1,6 @@
 /*
  * The one-minute check on /webcontainer/. Our tests have only a stand-in for the vendor's runtime,
- * so this lets whoever hosts or reads the site try the real one, and see which stage fails.
+ * so this lets anyone who hosts or reads the site try the real one, and see which stage fails.
  *
  * This file is loaded with the page, so that the time limit also covers downloading trial.ts.
  */

@@ -6,6 +6,8 @@ import { moveLab, reviveLab } from '../../../../src/lab/webcontainer/move.ts';
 import { historyOf } from '../../../host/reporter/history-of.ts';
 import { ServerHost } from '../../../host/server-host.ts';
 
+const SKIP_US = 1_200_000_000;
+
 const type = (text: string) => ({ type: 'type', terminal: 'workstation', text }) as const;
 
 /** A lab behind a relay, as a page sets it up. */
@@ -65,6 +67,35 @@ describe('a lab behind a relay', () => {
     await page.see('kept');
     expect(page.screen.match(/meanwhile\r\n/g)).toHaveLength(1);
     expect(page.crashes).toBe(0);
+  });
+
+  it('moves while a step is being solved, and finishes the solution once', async () => {
+    page = await new Page().open();
+    const askRecord = page.relay.record.bind(page.relay);
+    // The old lab gets further between the two parts of the move.
+    vi.spyOn(page.relay, 'hold').mockImplementationOnce(() => undefined);
+    vi.spyOn(page.relay, 'record').mockImplementation(async (since) => {
+      if (since === 0) return askRecord(since);
+      await vi.waitFor(() => expect(page.relay.passed).toContain('cut'), 20_000);
+      page.relay.hold();
+      return askRecord(since);
+    });
+    page.connection.send({ type: 'solve', step: 'cut' });
+    await page.see('etcdctl');
+    await moveLab(page.relay, page.there.host);
+    expect([page.here.running, page.there.running]).toEqual([0, 1]);
+    expect(page.screen.match(/put course alone/g)).toHaveLength(1);
+  });
+
+  it('moves during a skip, which the new host finishes', async () => {
+    page = await new Page().open();
+    const endUs = (await page.relay.record(0)).endUs + SKIP_US;
+    page.connection.send({ type: 'skip', byUs: SKIP_US });
+    await moveLab(page.relay, page.there.host);
+    const nowUs = (): number =>
+      page.replies.findLast((reply) => reply.type === 'clock')!.clock.nowUs;
+    await vi.waitFor(() => expect(nowUs()).toBeGreaterThanOrEqual(endUs), 20_000);
+    expect(nowUs()).toBeLessThan(endUs + SKIP_US / 10);
   });
 
   it('hands over the whole history on a move, and on the move back', async () => {
@@ -183,6 +214,17 @@ describe('a lab behind a relay', () => {
     await vi.waitFor(() => expect(page.relay.passed).toEqual(['leader', 'write']), 20_000);
     expect(page.crashes).toBe(0);
   });
+});
+
+test('a lab that’s being restored doesn’t crash when its old host is torn down', async () => {
+  page = await new Page().open();
+  await page.run('marker=kept');
+  const revival = reviveLab(page.relay, page.there.host, await page.relay.record(0), []);
+  page.here.crash();
+  await revival;
+  expect([page.crashes, page.here.running]).toEqual([0, 0]);
+  page.connection.send(type('echo $marker again\r'));
+  await page.see('kept again');
 });
 
 test('a lab restored after a crash has its latest terminal size', async () => {
