@@ -20,7 +20,8 @@ export function groupBlocks<Block>(
 ): Group<Block>[] {
   const groups: Group<Block>[] = [];
   for (const block of blocks) {
-    const [kind, last] = [kindOf(block), groups.at(-1)];
+    const kind = kindOf(block);
+    const last = groups.at(-1);
     if (kind === 'figure') groups.push({ before: takeLead(last), figure: block, after: [] });
     else if (last && last.figure === undefined) last.before.push(block);
     else if (last && kind === 'prose') last.after.push(block);

@@ -48,15 +48,24 @@ export interface Entry {
 export const WORKLOAD_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'Pod'];
 /** These are simulated, and decide where the workloads run or when they're evicted. */
 const SETTING_KINDS = [
-  ...['PriorityClass', 'HorizontalPodAutoscaler', 'StorageClass', 'RuntimeClass'],
-  ...['LimitRange', 'ResourceQuota', 'PodDisruptionBudget', 'PersistentVolumeClaim'],
+  'PriorityClass',
+  'HorizontalPodAutoscaler',
+  'StorageClass',
+  'RuntimeClass',
+  'LimitRange',
+  'ResourceQuota',
+  'PodDisruptionBudget',
+  'PersistentVolumeClaim',
 ];
 const USED_KINDS = [
   ...WORKLOAD_KINDS,
   ...SETTING_KINDS,
   'Namespace',
   // These aren't simulated, but decide whether a workload can be judged.
-  ...['Node', 'PersistentVolume', 'CSINode', 'CSIStorageCapacity'],
+  'Node',
+  'PersistentVolume',
+  'CSINode',
+  'CSIStorageCapacity',
 ];
 export const NOT_SIMULATED: ReadonlyMap<string, string> = new Map([
   ['Job', 'A Job runs to completion, so it has no availability to measure.'],

@@ -68,10 +68,26 @@ const allCommands = [...commands, ...changingCommands];
 
 /** Real crictl commands that the lab doesn't implement. */
 const absent = new Set([
-  ...['attach', 'checkpoint', 'completion', 'config', 'create', 'events', 'imagefsinfo'],
-  ...['inspecti', 'inspectp', 'metricsp', 'port-forward', 'run'],
-  ...['runp', 'runtime-config', 'start', 'stats', 'statsp', 'update'],
-  ...['metricdescs', 'update-runtime-config'],
+  'attach',
+  'checkpoint',
+  'completion',
+  'config',
+  'create',
+  'events',
+  'imagefsinfo',
+  'inspecti',
+  'inspectp',
+  'metricsp',
+  'port-forward',
+  'run',
+  'runp',
+  'runtime-config',
+  'start',
+  'stats',
+  'statsp',
+  'update',
+  'metricdescs',
+  'update-runtime-config',
 ]);
 
 /** Global flags go before the subcommand's name; the subcommand's own flags go after it. */
