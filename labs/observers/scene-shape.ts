@@ -1,7 +1,7 @@
 import type { MachineRole } from '../topology/spec.ts';
 import type { Health } from './health/health-shape.ts';
 import type { WebhookView } from './state/api-server-shape.ts';
-import type { ClusterState } from './state/state-shape.ts';
+import type { ClusterState, EtcdState } from './state/state-shape.ts';
 
 /** The state of a systemd service. */
 export interface UnitSnapshot extends ComponentDetails {
@@ -162,6 +162,8 @@ export interface Scene {
    * The Kubernetes state. Present only for a Kubernetes cluster, in scenes taken for the diagram.
    */
   readonly cluster?: ClusterState;
+  /** What `cluster.etcd` is for an etcd lab. Read either with `quorumOf`. */
+  readonly etcd?: EtcdState;
   /** Present only in scenes taken for the diagram. */
   readonly health?: Health;
 }

@@ -97,7 +97,7 @@ function clusterOf(hosts: readonly MachineSnapshot[]): ClusterState {
     connections: clients.flatMap((from) =>
       present.filter((to) => calls(from, to, isStacked)).map((to) => ({ from, to, status: 'ok' })),
     ),
-    etcd: { members: 0, available: 0, hasQuorum: true },
+    etcd: { members: 0, available: 0, needed: 0, hasQuorum: true },
     nodes: [],
     workloads: [],
     pods: hosts.filter(({ isEmpty, role }) => role === 'worker' && !isEmpty).map(placeholderPod),

@@ -67,10 +67,13 @@ const questions = [
 const interpreter = /^labs\/shell\/(?:bash|editor)\//;
 const wiring = /^labs\/topology\/(?:cluster|profiles\/[\w-]+|kubernetes\/[\w-]+)\.ts$/;
 /**
- * These files may import components, so that the diagram explains scheduling, eviction and proxy
- * rules with the same code that decides them.
+ * These files may import components, so that the diagram explains quorum, scheduling, eviction and
+ * proxy rules with the same code that decides them.
  */
-const observer = /^labs\/observers\/(?:state\/(?:scheduling|services)|inside\/rules\/stages)\.ts$/;
+const observer =
+  /^labs\/observers\/(?:health\/etcd|state\/(?:scheduling|services)|inside\/(?:etcd\/logs|rules\/stages))\.ts$/;
+/** The facts of a scene, and their words. */
+const account = /^labs\/observers\/account\//;
 /** A drill runs the scheduler's plugins outside any cluster, to try many placements cheaply. */
 const explorer = 'labs/drill/placement/placement.ts';
 const worker = /^labs\/host\/worker\/[\w-]+-worker\.ts$/;
@@ -126,6 +129,9 @@ function checkImport(path: string, from: Location, found: Import): string | unde
   if (!found.typeOnly && loadedWhole.test(path) && !lessonSteps.test(target)) {
     return "pages load a lesson's steps.ts, so it may import only types from other modules";
   }
+  if (!found.typeOnly && account.test(path) && !account.test(target)) {
+    return 'pages load the account, so it may import only types from other modules';
+  }
   const isLight = designer.test(target) || lessonSteps.test(target);
   if (!found.typeOnly && designer.test(path) && !isLight) {
     return 'pages load the designer, so it may import only types from other modules';
@@ -158,7 +164,8 @@ function checkPage(path: string, target: string, to: Location, found: Import) {
       ? undefined
       : 'a page may start only the workers in labs/host/worker';
   }
-  if ([protocol, lessonSteps, designer].some((allowed) => allowed.test(target))) return undefined;
+  const allowed = [protocol, account, lessonSteps, designer];
+  if (allowed.some((pattern) => pattern.test(target))) return undefined;
   if (path.startsWith('src/figures/') && figureHost.test(target)) return undefined;
   // These read procedures and topologies while the site is built. No page loads them.
   if (path.startsWith('src/tested/') || path === 'src/figures/topologies.ts') return undefined;

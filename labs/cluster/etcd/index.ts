@@ -9,3 +9,4 @@
  * differences.
  */
 export { etcdPrograms, makeEtcd, type EtcdView } from './member.ts';
+export { majority } from './raft/index.ts';

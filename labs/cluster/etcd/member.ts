@@ -54,7 +54,7 @@ import { logStart, serveClients, serveMetrics, servePeers } from './service/serv
 import { logClosed, logClosing, stopOnSignal } from './stop.ts';
 import { isHttpsUrl, readTls } from './tls.ts';
 import { Storage, type RecoveredState } from './storage/storage.ts';
-import type { Bug } from './raft/index.ts';
+import { majority, type Bug } from './raft/index.ts';
 
 /** A read-only view of a member's state, for diagrams and checks. */
 export interface EtcdView {
@@ -74,6 +74,8 @@ export interface EtcdView {
   readonly revision: number;
   /** The member list according to this member. */
   readonly members: () => readonly Member[];
+  /** How many of that list's voting members Raft needs for a decision. */
+  readonly needed: () => number;
   readonly has: (key: string) => boolean;
   /** The key-values under a prefix such as `/registry/pods/`, sorted by key. */
   readonly under: (path: string) => readonly KeyValue[];
@@ -273,6 +275,7 @@ function viewOf(server: EtcdServer): EtcdView {
     lostLeaderUs: server.lostLeaderUs,
     revision: store.revision,
     members: () => membership.members,
+    needed: () => majority(membership.members.filter(({ isLearner }) => !isLearner).length),
     has: (key) => store.index.at(key, store.revision) !== undefined,
     under: (path) => store.index.under(path, store.revision),
     history: (key) => store.index.versions(key).flatMap(({ kv }) => kv?.value ?? []),

@@ -12,7 +12,8 @@ import {
   type Signal,
   type Task,
 } from '../kernel/index.ts';
-import { LINUX_RELEASE, pidOf, processEnvironmentOf, type Image } from '../machine/index.ts';
+import { LINUX_RELEASE, machineOf, pidOf, processEnvironmentOf, type Image } from '../machine/index.ts';
+import { containerOf } from '../machine/process-environment.ts';
 import { commonProgramNames, machinePrograms } from './machine-programs.ts';
 import { parseOptions, signals } from './nginx-options.ts';
 import { clockTimeText, fileOf, findPage, logTime, padTwoDigits } from './static-site.ts';
@@ -45,6 +46,8 @@ const entrypointOutput = `
 /** What an nginx process returns from `Process.view`, so that the lab can recognize it. */
 export interface NginxView {
   readonly kind: 'nginx';
+  /** Whether someone has removed the image's page, so that a request for `/` gets a 403. */
+  readonly hasLostPage: () => boolean;
 }
 
 /** Each process's `Server` header, such as `nginx/1.29.6`. */
@@ -148,7 +151,7 @@ function* serve(process: Process, unread: () => string): Task<number> {
   yield* process.print(entrypointOutput);
   const listener = yield* bind(process);
   if (!listener) return 1;
-  process.view = (): NginxView => ({ kind: 'nginx' });
+  process.view = (): NginxView => ({ kind: 'nginx', hasLostPage: () => hasLostPage(process) });
   for (const line of [
     'using the "epoll" event method',
     versions.get(process)!,
@@ -167,6 +170,15 @@ function* serve(process: Process, unread: () => string): Task<number> {
   server.close();
   yield* note(process, 'notice', 'exit');
   return 0;
+}
+
+/** A mounted site may never have had an index.html, and its clients then ask for other paths. */
+function hasLostPage(process: Process): boolean {
+  const container = containerOf(process);
+  const page = `${ROOT}/index.html`;
+  if (!container || container.isUntouched(page)) return false;
+  const { files, path } = container.locate(page);
+  return files !== machineOf(process).files && !files.isFile(path);
 }
 
 function* bind(process: Process): Task<Listener | undefined> {

@@ -7,37 +7,30 @@ import { containerOf } from '../../cluster/machine/process-environment.ts';
 import type { ChannelView } from '../../cluster/net/grpc/channel.ts';
 import { readCredentials, type Credentials } from '../../cluster/net/tls/files.ts';
 import { verifyNow, type TlsOptions } from '../../cluster/net/tls/tls.ts';
-import { formatList } from '../inside/wording.ts';
+import type { CertificateProblem } from '../account/obstacle-shape.ts';
 import { proxyRulesOn } from '../state/services.ts';
 import { ETCD, type EtcdMembers } from './etcd.ts';
 import { cacheByFiles } from './file-cache.ts';
+import type { ServiceHealth } from './health-shape.ts';
 import {
   checkFrozen,
   checkPath,
   checkPower,
   findServer,
-  serverDown,
-  type ServerKind,
 } from './network.ts';
-import { clientFault, combine, down, UNKNOWN, UP, type Outcome } from './outcome.ts';
+import { clientFault, combine, down, UNKNOWN, UP } from './outcome.ts';
 import { checkBackends } from './service.ts';
 
-export const API_SERVER: ServerKind = { program: 'kube-apiserver', noun: 'API server' };
-
-const CERTIFICATE_PROBLEMS = {
-  expired: 'has expired',
-  'not yet valid': 'isn’t valid yet',
-  'unknown authority': 'isn’t trusted',
-};
+export const API_SERVER = 'kube-apiserver';
 
 const credentials = new WeakMap<Process, () => Credentials | string>();
 
 /** What happens to a request for one API server, given the result of `findServer`. */
 export function checkApiServer(
-  server: Process | Outcome,
+  server: Process | ServiceHealth,
   client: TlsOptions,
   etcd: EtcdMembers,
-): Outcome {
+): ServiceHealth {
   if ('level' in server) return server;
   const view = server.readView() as ApiServerView | undefined;
   if (view?.kind !== 'apiserver') return UNKNOWN;
@@ -61,31 +54,31 @@ function followCredentials(server: Process, config: ApiServerConfig): () => Cred
   );
 }
 
-function checkTls(server: Process, view: ApiServerView, client: TlsOptions): Outcome | undefined {
+function checkTls(server: Process, view: ApiServerView, client: TlsOptions): ServiceHealth | undefined {
   const { config, served } = view.dependencies();
   if (!credentials.has(server)) credentials.set(server, followCredentials(server, config));
   // The server reloads its files, but keeps what it has if they're invalid.
   const loaded = credentials.get(server)!();
   const { authorities, certificate = served }: Credentials =
     typeof loaded === 'string' ? { authorities: client.authorities } : loaded;
-  const problemOf = (one: Certificate, trusted: readonly Certificate[]): string | undefined => {
-    const error = verifyNow(one, trusted, server);
-    return error && CERTIFICATE_PROBLEMS[error];
-  };
-  const problem = isValidFor(certificate, client.serverName)
-    ? problemOf(certificate, client.authorities)
-    : `doesn’t list ${client.serverName}`;
-  if (problem && !client.isInsecure) {
-    const { name } = server.host;
-    return down(
-      `the API server’s certificate on ${name} ${problem}`,
-      `${name}/kube-apiserver`,
-      `each API server’s certificate ${problem}`,
-    );
+  const host = server.host.name;
+  const subject = `${host}/${API_SERVER}`;
+  if (!client.isInsecure) {
+    const { serverName: name } = client;
+    if (!isValidFor(certificate, name)) return down({ kind: 'unlisted-name', host, name }, subject);
+    const problem = verifyNow(certificate, client.authorities, server);
+    if (problem) return down({ kind: 'server-certificate', host, problem }, subject);
   }
-  const own = client.certificate;
-  const refusal = own && (allowsClientAuth(own) ? problemOf(own, authorities) : 'isn’t valid');
-  return refusal ? clientFault(`kubectl’s client certificate ${refusal}`) : undefined;
+  const problem = client.certificate && checkClient(client.certificate, authorities, server);
+  return problem ? clientFault({ kind: 'client-certificate', problem }) : undefined;
+}
+
+function checkClient(
+  certificate: Certificate,
+  trusted: readonly Certificate[],
+  server: Process,
+): CertificateProblem | undefined {
+  return allowsClientAuth(certificate) ? verifyNow(certificate, trusted, server) : 'invalid';
 }
 
 /** gRPC keeps using a connection until it times out, and waits longer and longer to reconnect. */
@@ -93,7 +86,7 @@ function checkStorage(
   server: Process,
   { ready, targets }: ChannelView,
   etcd: EtcdMembers,
-): Outcome {
+): ServiceHealth {
   if (ready.length > 0) {
     const paths = ready.map(({ connection }) => checkConnection(connection, etcd));
     const outcome = combine(paths);
@@ -103,7 +96,7 @@ function checkStorage(
     if (outcome.level !== 'partial' || dead.length === 0) return outcome;
     return {
       level: 'partial',
-      reason: `an API server still sends requests to ${formatList(dead.toSorted())}`,
+      obstacle: { kind: 'dead-members', hosts: dead.toSorted() },
       subject: dead[0]!,
     };
   }
@@ -121,7 +114,7 @@ function checkStorage(
   return outcome.level === 'down' ? outcome : disconnected(server);
 }
 
-function checkConnection(connection: Connection, etcd: EtcdMembers): Outcome {
+function checkConnection(connection: Connection, etcd: EtcdMembers): ServiceHealth {
   const { localPort, netns, process, remote } = connection;
   const peer = connection.peer!;
   const failure =
@@ -135,22 +128,17 @@ function checkConnection(connection: Connection, etcd: EtcdMembers): Outcome {
   return isStalled || peer.isOver ? disconnected(process) : etcd.check(peer.process);
 }
 
-function disconnected({ netns }: Process): Outcome {
-  return serverDown(
-    API_SERVER,
-    netns,
-    'hasn’t reconnected to etcd',
-    'the API servers haven’t reconnected to etcd',
-  );
+function disconnected({ host: { name: host } }: Process): ServiceHealth {
+  return down({ kind: 'reconnecting', host }, `${host}/${API_SERVER}`);
 }
 
 /** A webhook that fails closed blocks the writes that it matches. */
-function checkWebhooks({ host }: Process, { webhooks = [] }: ApiServerView): Outcome {
+function checkWebhooks({ host }: Process, { webhooks = [] }: ApiServerView): ServiceHealth {
   const isBlocking = webhooks.some(({ failurePolicy, lastOutcome, target }) => {
     if (failurePolicy !== 'Fail' || lastOutcome === 'inactive') return false;
     const rule = proxyRulesOn(host)?.find(({ name }) => name.split(':')[0] === target);
     if (!rule) return lastOutcome === 'failed';
     return checkBackends(host.netns, rule.backends).level === 'down';
   });
-  return isBlocking ? { level: 'partial', reason: 'an admission webhook isn’t answering' } : UP;
+  return isBlocking ? { level: 'partial', obstacle: { kind: 'webhook' } } : UP;
 }

@@ -5,18 +5,18 @@ import { resolveHostName } from '../../cluster/machine/hosts-file.ts';
 import type { FileReader } from '../../cluster/machine/index.ts';
 import type { TlsOptions } from '../../cluster/net/tls/tls.ts';
 import type { TopologySpec } from '../../topology/spec.ts';
-import { formatList } from '../inside/wording.ts';
 import { ADMIN_KUBECONFIG } from '../state/configured-servers.ts';
 import type { ObservedHost } from '../state/hosts.ts';
 import { API_SERVER, checkApiServer } from './api-server.ts';
 import type { EtcdMembers } from './etcd.ts';
 import { cacheByFiles } from './file-cache.ts';
-import { checkFrozen, findServer, runs, type ServerKind } from './network.ts';
-import { clientFault, combine, down, UNKNOWN, type Outcome } from './outcome.ts';
+import type { ServiceHealth } from './health-shape.ts';
+import { checkFrozen, findServer, runs } from './network.ts';
+import { clientFault, combine, down, UNKNOWN } from './outcome.ts';
 
-const BALANCER: ServerKind = { program: 'haproxy', noun: 'load balancer' };
+const BALANCER = 'haproxy';
 const ADMIN_CONF = '/etc/kubernetes/admin.conf';
-const NO_KUBECONFIG = clientFault('kubectl’s kubeconfig is missing or invalid');
+const NO_KUBECONFIG = clientFault({ kind: 'bad-kubeconfig' });
 
 export interface Client extends TlsOptions {
   readonly address: string;
@@ -27,7 +27,7 @@ export interface Client extends TlsOptions {
 export function followApi(
   { isEmpty, virtual }: TopologySpec,
   hosts: readonly ObservedHost[],
-): (etcd: EtcdMembers) => Outcome | undefined {
+): (etcd: EtcdMembers) => ServiceHealth | undefined {
   // Someone who is building a cluster may have a kubeconfig only on a node.
   const clients = [
     ...hosts.filter(({ role }) => role === 'workstation'),
@@ -38,11 +38,11 @@ export function followApi(
     .filter(({ role }) => role === 'control-plane')
     .map(({ machine }) => cacheByFiles(machine, (reader) => parseClient(reader, ADMIN_CONF)));
 
-  const check = (from: NetworkNamespace, client: Client, etcd: EtcdMembers): Outcome => {
+  const check = (from: NetworkNamespace, client: Client, etcd: EtcdMembers): ServiceHealth => {
     const { address, port } = client;
     const to = from.host.kernel.network.peek(address, from);
     if (!to && address === virtual?.address)
-      return down('no reachable load balancer holds the virtual IP');
+      return down({ kind: 'no-virtual-ip' });
     const isBalanced = hosts.some(
       ({ machine, role }) => role === 'balancer' && machine.netns === to,
     );
@@ -57,21 +57,21 @@ export function followApi(
   };
 
   /** The API isn't down if kubeadm's own kubeconfig would work from the same host. */
-  const judge = (from: NetworkNamespace, client: Client, etcd: EtcdMembers): Outcome => {
+  const judge = (from: NetworkNamespace, client: Client, etcd: EtcdMembers): ServiceHealth => {
     const outcome = check(from, client, etcd);
     if (outcome.level !== 'down' || outcome.isClientFault || outcome.isElecting) return outcome;
     const to = from.host.kernel.network.peek(client.address, from);
     const target = hosts.find(({ machine }) => machine.netns === to);
     const admin = admins.map((read) => read()).find((one): one is Client => !('level' in one));
     if (!admin || check(from, admin, etcd).level !== 'up') return outcome;
-    const hasServer = !target || target.role === 'balancer' || target.hasRun(API_SERVER.program);
+    const hasServer = !target || target.role === 'balancer' || target.hasRun(API_SERVER);
     return hasServer
       ? { ...outcome, isClientFault: true }
-      : clientFault(`the kubeconfig points to ${target.name}, which has no API server`);
+      : clientFault({ kind: 'not-a-server', host: target.name });
   };
 
   return (etcd) => {
-    if (!hosts.some((host) => host.hasRun(API_SERVER.program))) return undefined;
+    if (!hosts.some((host) => host.hasRun(API_SERVER))) return undefined;
     for (const { netns, read } of clients) {
       const client = read();
       if (client !== NO_KUBECONFIG) return 'level' in client ? client : judge(netns, client, etcd);
@@ -80,7 +80,7 @@ export function followApi(
   };
 }
 
-export function parseClient(reader: FileReader, path = ADMIN_KUBECONFIG): Client | Outcome {
+export function parseClient(reader: FileReader, path = ADMIN_KUBECONFIG): Client | ServiceHealth {
   try {
     const config = restConfigOf(reader, path, '');
     if (typeof config === 'string') return NO_KUBECONFIG;
@@ -88,7 +88,7 @@ export function parseClient(reader: FileReader, path = ADMIN_KUBECONFIG): Client
     if (host === undefined) return UNKNOWN;
     const address = resolveHostName(reader.files, host);
     if (address === undefined)
-      return clientFault('the server name in the kubeconfig doesn’t resolve');
+      return clientFault({ kind: 'unresolved-server' });
     return {
       ...config,
       address,
@@ -102,15 +102,14 @@ export function parseClient(reader: FileReader, path = ADMIN_KUBECONFIG): Client
 }
 
 /** Without etcd, API servers fail their health checks and crash, but the cause stays the same. */
-function deepen(outcome: Outcome, hosts: readonly ObservedHost[], etcd: EtcdMembers): Outcome {
+function deepen(outcome: ServiceHealth, hosts: readonly ObservedHost[], etcd: EtcdMembers): ServiceHealth {
   if (outcome.level !== 'down') return outcome;
-  const nodes = hosts.filter((host) => host.hasRun(API_SERVER.program));
+  const nodes = hosts.filter((host) => host.hasRun(API_SERVER));
   if (nodes.some(({ machine }) => machine.isOn)) return etcd.checkQuorum() ?? outcome;
-  const which = nodes.length > 1 ? 'every' : 'the only';
-  return down(`${which} control plane node is powered off`, nodes[0]!.name);
+  return down({ kind: 'control-plane-off', nodes: nodes.length }, nodes[0]!.name);
 }
 
-function isDead(server: Process | Outcome): server is Outcome {
+function isDead(server: Process | ServiceHealth): server is ServiceHealth {
   return 'level' in server && server !== UNKNOWN;
 }
 
@@ -118,13 +117,13 @@ function checkBalancer(
   { host, netns, parentPid }: Process,
   client: Client,
   etcd: EtcdMembers,
-): Outcome {
+): ServiceHealth {
   // HAProxy's worker owns the listener, but its master has the view.
   const view = host.processes.get(parentPid)?.readView() as BalancerView | undefined;
   if (view?.kind !== 'haproxy') return UNKNOWN;
   const subject = `${host.name}/haproxy`;
   const backend = view.backendAt(client.port);
-  if (!backend?.servers.length) return down('the load balancer has no backends', subject);
+  if (!backend?.servers.length) return down({ kind: 'no-backends' }, subject);
   const { proxy, servers, usable } = backend;
   const found = (usable.length > 0 ? usable : servers).map(({ config }) =>
     findServer(netns, config.address, config.port, API_SERVER),
@@ -134,16 +133,16 @@ function checkBalancer(
   const outcome = combine(
     (isRetried ? connected : found).map((server) => checkApiServer(server, client, etcd)),
   );
-  const port = outcome.wrongPort;
+  const port = outcome.obstacle?.kind === 'wrong-port' && outcome.obstacle.port;
   if (port && servers.every(({ config }) => config.port === port) && connected.length === 0)
-    return down(`the load balancer uses port ${port}, but no API server answers there`, subject);
+    return down({ kind: 'backend-port', port }, subject);
   if (outcome.level === 'down') return outcome;
-  if (servers.length === 1 && !servers[0]!.isUp)
-    return down('the API server hasn’t passed its health checks', subject);
-  if (usable.length === 0) return down('the load balancer has no backend in rotation', subject);
+  if (usable.length === 0) {
+    const isUnchecked = servers.length === 1 && !servers[0]!.isUp;
+    return down({ kind: isUnchecked ? 'health-checks' : 'none-in-rotation' }, subject);
+  }
   const dead = found.find(isDead);
   if (!dead || isRetried) return outcome;
-  const names = usable.filter((_, at) => isDead(found[at]!)).map(({ config }) => config.name);
-  const reason = `the load balancer still sends requests to ${formatList(names)}`;
-  return { ...dead, level: 'partial', reason };
+  const hosts = usable.filter((_, at) => isDead(found[at]!)).map(({ config }) => config.name);
+  return { ...dead, level: 'partial', obstacle: { kind: 'dead-backends', hosts } };
 }

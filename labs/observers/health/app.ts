@@ -4,35 +4,35 @@ import type { ObservedHost } from '../state/hosts.ts';
 import { memoize } from '../state/memoize.ts';
 import { conditionOf, isReady } from '../state/pod-status.ts';
 import { createdSeconds, isReplacement, isWanted, type App } from './choose-app.ts';
-import type { AppHealth } from './health-shape.ts';
-import { down, healthOf, type Outcome } from './outcome.ts';
-import { checkBackends, checkService, NO_ENDPOINTS, NO_RULES } from './service.ts';
+import type { AppHealth, ServiceHealth } from './health-shape.ts';
+import { down } from './outcome.ts';
+import { checkBackends, checkService } from './service.ts';
 
-const RUNNING: Outcome = { level: 'running' };
-const SERVICE_LOST = down('it no longer has a Service');
+const RUNNING: ServiceHealth = { level: 'running' };
+const SERVICE_LOST = down({ kind: 'no-service' });
 const SAMPLE_PORT = 80;
 /** How long a new Service's rules may take to reach the nodes. */
 const FIRST_SYNC_SECONDS = 3;
 
 /** Gives no health once a deleted bare pod has stopped. That's the app's end, not an outage. */
-export function followApp(hosts: readonly ObservedHost[]): (app: App) => AppHealth | undefined {
+export function followApp(hosts: readonly ObservedHost[]): (app: App, entry?: string) => AppHealth | undefined {
   const { kernel } = hosts[0]!.machine;
   const cachedPods = memoize((app: App, ..._running: unknown[]) => checkPods(app, hosts));
   const cachedStart = memoize(firstRoutedSeconds);
-  return (app) => {
+  return (app, entry) => {
     const { lostService, name } = app;
     // A node whose kube-proxy hasn't heard of the loss still has the rules.
     const service = app.service ?? lostService;
-    const pods = (): Outcome =>
+    const pods = (): ServiceHealth =>
       cachedPods(app, ...hosts.map((host) => host.machine.isOn && host.runningPods));
     const isDeleted = app.object.kind === 'Pod' && !app.pods.some(isWanted);
     if (isDeleted && pods() !== RUNNING) return undefined;
     const routed = service
-      ? checkService(hosts, service.spec.clusterIP!, service.spec.ports![0]!.port)
+      ? checkService(hosts, service.spec.clusterIP!, service.spec.ports![0]!.port, entry)
       : checkSample(app, hosts);
-    const isUnrouted = routed?.reason === NO_RULES.reason || routed?.reason === NO_ENDPOINTS.reason;
+    const isUnrouted = routed?.obstacle?.kind === 'no-rules' || routed?.obstacle?.kind === 'no-endpoints';
     if (lostService && routed && isUnrouted)
-      return { name, isServed: true, ...healthOf({ ...SERVICE_LOST, level: routed.level }) };
+      return { name, isServed: true, ...SERVICE_LOST, level: routed.level };
     const isNew =
       isUnrouted &&
       !app.wasServed &&
@@ -42,9 +42,9 @@ export function followApp(hosts: readonly ObservedHost[]): (app: App) => AppHeal
       app.object.kind === 'Pod' &&
       app.pods.every((pod) => pod.metadata.deletionTimestamp);
     const base = { name, ...(isEvicted && { isEvicted }) };
-    if (!routed || isNew) return { ...base, isServed: false, ...healthOf(pods()) };
+    if (!routed || isNew) return { ...base, isServed: false, ...pods() };
     const outcome = routed.level === 'down' && pods() !== RUNNING ? pods() : routed;
-    return { ...base, isServed: true, ...healthOf(outcome) };
+    return { ...base, isServed: true, ...outcome };
   };
 }
 
@@ -65,7 +65,7 @@ function firstRoutedSeconds(app: App): number {
 }
 
 /** The sample web server has no Service: each of its pods listens on its node's own address. */
-function checkSample({ name, pods }: App, hosts: readonly ObservedHost[]): Outcome | undefined {
+function checkSample({ name, pods }: App, hosts: readonly ObservedHost[]): ServiceHealth | undefined {
   const client = hosts.find(({ role }) => role === 'workstation');
   if (name !== 'web' || !pods[0]?.spec.hostNetwork || !client) return undefined;
   const kept = pods.filter(({ metadata }) => !metadata.deletionTimestamp);
@@ -81,20 +81,15 @@ function checkSample({ name, pods }: App, hosts: readonly ObservedHost[]): Outco
 }
 
 /** Asks the hosts, because the API still lists a dead node's pods as running. */
-function checkPods({ object, pods }: App, hosts: readonly ObservedHost[]): Outcome {
+function checkPods({ object, pods }: App, hosts: readonly ObservedHost[]): ServiceHealth {
   const uids = new Set(pods.map(({ metadata }) => metadata.uid));
   if (hosts.some((host) => host.runningPods.some(({ podUid }) => uids.has(podUid)))) return RUNNING;
   if ((object as Partial<Deployment>).spec?.replicas === 0)
-    return down('it’s scaled to zero replicas');
-  if (pods.length === 0) return down('it has no pods');
+    return down({ kind: 'scaled-to-zero' });
+  if (pods.length === 0) return down({ kind: 'no-pods' });
   const nodes = hosts.filter(({ name }) => pods.some(({ spec }) => spec.nodeName === name));
-  if (nodes.length === 0) return down('its pods aren’t scheduled to a node');
-  if (nodes.some(({ machine }) => machine.isOn)) return down('none of its containers is running');
-  const { name } = nodes[0]!;
-  return down(
-    nodes.length > 1
-      ? 'all the nodes that ran its pods are powered off'
-      : `it ran only on ${name}, which is powered off`,
-    name,
-  );
+  if (nodes.length === 0) return down({ kind: 'unscheduled' });
+  if (nodes.some(({ machine }) => machine.isOn)) return down({ kind: 'no-container' });
+  const names = nodes.map(({ name }) => name);
+  return down({ kind: 'nodes-off', hosts: names }, names[0]);
 }

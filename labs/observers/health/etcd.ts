@@ -1,18 +1,20 @@
-import type { EtcdView } from '../../cluster/etcd/index.ts';
+import { majority, type EtcdView } from '../../cluster/etcd/index.ts';
 import { SECOND, type Process } from '../../cluster/kernel/index.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import { machinesOf } from '../../topology/spec.ts';
+import type { ServiceHealth } from './health-shape.ts';
+import { arePeersLinked } from '../state/peer-links.ts';
+import type { EtcdState } from '../state/state-shape.ts';
 import {
   checkFrozen,
   checkPath,
   findServer,
   runs,
   serverDown,
-  type ServerKind,
 } from './network.ts';
-import { combine, down, UNKNOWN, UP, type Outcome } from './outcome.ts';
+import { combine, down, UNKNOWN, UP } from './outcome.ts';
 
-export const ETCD: ServerKind = { program: 'etcd', noun: 'etcd member' };
+export const ETCD = 'etcd';
 export const CLIENT_PORT = 2379;
 const PEER_PORT = 2380;
 /** With slower fsyncs, a write's fate depends on the queue ahead of it. */
@@ -47,46 +49,62 @@ export class EtcdMembers {
   }
 
   /** What happens to a request that reaches this process. */
-  check(process: Process): Outcome {
+  check(process: Process): ServiceHealth {
     const { host, netns } = process;
     const member = this.#find(process);
-    if (!member) return serverDown(ETCD, netns, 'isn’t running');
+    if (!member) return serverDown('not-running', ETCD, netns);
     const frozen = checkFrozen(process, ETCD);
     if (frozen) return frozen;
+    const subject = `${host.name}/etcd`;
     const leader = this.#leaders.find(({ view }) => view.clusterId === member.view.clusterId);
     if (!leader) {
-      const election = down('etcd is electing a leader', `${host.name}/etcd`);
-      return this.#checkVoters(member) ?? { ...election, isElecting: this.#isFailover(member) };
+      const election = down({ kind: 'election' }, subject);
+      const failover = this.#isFailover(member) && { isElecting: true };
+      return this.#checkVoters(member) ?? { ...election, ...failover };
     }
     if (!this.#leaders.some((one) => follows(member, one))) {
-      return serverDown(ETCD, netns, 'can’t reach the leader');
+      return down({ kind: 'cut-from-leader', host: host.name }, subject);
     }
     if (!member.view.hasNoSpace) return host.disk.syncUs > SYNC_MAX_US ? UNKNOWN : UP;
-    const reason = 'etcd has raised its NOSPACE alarm';
-    return { level: 'read-only', reason, subject: `${host.name}/etcd` };
+    return { level: 'read-only', obstacle: { kind: 'no-space' }, subject };
   }
 
   /** Returns a failure if no leader can be elected. */
-  checkQuorum(): Outcome | undefined {
+  checkQuorum(): ServiceHealth | undefined {
     if (this.#leaders.length > 0) return undefined;
     const [latest] = this.all.toSorted((a, b) => b.view.appliedIndex - a.view.appliedIndex);
-    return latest ? this.#checkVoters(latest) : down('etcd isn’t running');
+    return latest ? this.#checkVoters(latest) : down({ kind: 'etcd-stopped' });
   }
 
-  #checkVoters(member: Member): Outcome | undefined {
+  /** @param planned the size of the cluster, for when no member is running to tell */
+  count(planned: number): EtcdState {
+    // A member that is behind may not know about a change of membership yet.
+    const [latest] = this.all
+      .filter(({ process, view }) => process.state === 'running' && view.members().length > 0)
+      .sort((a, b) => b.view.commitIndex - a.view.commitIndex);
+    if (!latest) return { members: planned, available: 0, needed: majority(planned), hasQuorum: false };
+
+    const { count, needed, running } = this.#votersOf(latest);
+    const hosts = running.map(({ process }) => process.host);
+    const groups = hosts.map((host) => hosts.filter((peer) => arePeersLinked(host, peer)).length);
+    const available = Math.max(0, ...groups);
+    return { members: count, available, needed, hasQuorum: available >= needed };
+  }
+
+  #checkVoters(member: Member): ServiceHealth | undefined {
     const { count, needed, running } = this.#votersOf(member);
     // A member that has just started hasn't read the member list yet.
     if (count === 0) return undefined;
     const subject = `${(running[0] ?? this.all[0]!).process.host.name}/etcd`;
     if (running.length === 0 && member.process.state === 'stopped')
-      return down('etcd is frozen', subject);
+      return down({ kind: 'etcd-frozen' }, subject);
     if (running.length < needed) {
-      return down(`etcd has ${running.length} of ${count} members, and needs ${needed}`, subject);
+      return down({ kind: 'no-quorum', members: count, available: running.length, needed }, subject);
     }
     const canWin = (one: Member): boolean =>
       running.filter((other) => canDial(one, other) || canDial(other, one)).length >= needed;
     if (running.some(canWin)) return undefined;
-    return down('etcd’s members can’t reach each other to form a quorum', subject);
+    return down({ kind: 'etcd-split' }, subject);
   }
 
   /** Whether a majority had a leader until just now, unlike one that's back from an outage. */
@@ -99,7 +117,7 @@ export class EtcdMembers {
     return count > 0 && recent.length >= needed;
   }
 
-  #votersOf({ view: { clusterId, members } }: Member) {
+  #votersOf({ view: { clusterId, members, needed } }: Member) {
     const voters = members().filter(({ isLearner }) => !isLearner);
     const running = this.all.filter(
       ({ process, view }) =>
@@ -107,7 +125,7 @@ export class EtcdMembers {
         view.clusterId === clusterId &&
         voters.some(({ ID }) => ID === view.memberId),
     );
-    return { count: voters.length, needed: Math.floor(voters.length / 2) + 1, running };
+    return { count: voters.length, needed: needed(), running };
   }
 
   #find(process: Process): Member | undefined {
@@ -137,7 +155,7 @@ function canDial(from: Member, to: Member): boolean {
 }
 
 /** A write with etcdctl, which uses any member that accepts its connection. */
-export function checkEtcdLab(cluster: Cluster): Outcome {
+export function checkEtcdLab(cluster: Cluster): ServiceHealth {
   const { topology } = cluster;
   const [workstation] = machinesOf(topology, 'workstation');
   const members = new EtcdMembers(cluster);
@@ -147,4 +165,10 @@ export function checkEtcdLab(cluster: Cluster): Outcome {
   const outcomes = servers.map((server) => ('level' in server ? server : members.check(server)));
   const connected = outcomes.filter((outcome, at) => outcome !== servers[at]);
   return members.checkQuorum() ?? combine(connected.length > 0 ? connected : outcomes);
+}
+
+export function countEtcdLab(cluster: Cluster): EtcdState {
+  const hosts = machinesOf(cluster.topology, 'etcd').map(({ name }) => cluster.machine(name));
+  const planned = hosts.filter(({ systemd }) => systemd.find('etcd.service'));
+  return new EtcdMembers(cluster).count(planned.length);
 }

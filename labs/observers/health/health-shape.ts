@@ -1,3 +1,5 @@
+import type { Obstacle } from '../account/obstacle-shape.ts';
+
 /** What would happen to requests that were sent now. */
 export interface Health {
   /** The Kubernetes API as kubectl sees it, or writes in an etcd lab. Absent until it's built. */
@@ -16,8 +18,8 @@ export type HealthLevel = 'up' | 'partial' | 'read-only' | 'down' | 'running' | 
 
 export interface ServiceHealth {
   readonly level: HealthLevel;
-  /** The mechanism behind a failure, as a clause: `etcd has 1 of 3 members, and needs 2`. */
-  readonly reason?: string;
+  /** The mechanism behind a failure. */
+  readonly obstacle?: Obstacle;
   /** What to ask _Why?_ about, such as `cp-3/etcd`. */
   readonly subject?: string;
   /** Set if the problem is in kubectl's own kubeconfig, so the API itself may be up. */

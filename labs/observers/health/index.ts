@@ -7,22 +7,22 @@
  *     app.ts   each worker's Service rules → the pods that listen
  *
  * It sends nothing and draws no random numbers. It keeps only caches, so the result doesn't depend
- * on how often it's read. tests/observers/health compares it with real requests.
+ * on how often it's read. tests/observers/account compares it with real requests.
  *
- * Left out: authorization, tokens, overload, DNS, and what a pod or a webhook puts in its response.
+ * Left out: authorization, tokens, overload, DNS, and what a webhook or any server but nginx puts in
+ * its response.
  */
 import { isSame } from '../../cluster/api/index.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import type { StateReader } from '../state/index.ts';
 import { checkEtcdLab } from './etcd.ts';
 import type { Health } from './health-shape.ts';
-import { healthOf } from './outcome.ts';
 
 /** Without `state`, it's an etcd lab. An unchanged result keeps its identity. */
-export function observeHealth(cluster: Cluster, state?: StateReader): () => Health {
+export function observeHealth(cluster: Cluster, state?: StateReader): (entry?: string) => Health {
   let last: Health = {};
-  return () => {
-    const next = state ? state.checkHealth() : { api: healthOf(checkEtcdLab(cluster)) };
+  return (entry) => {
+    const next = state ? state.checkHealth(entry) : { api: checkEtcdLab(cluster) };
     return isSame(last, next) ? last : (last = next);
   };
 }

@@ -9,7 +9,6 @@ import { followApp } from './app.ts';
 import { listApps, type App } from './choose-app.ts';
 import { EtcdMembers, type Member } from './etcd.ts';
 import type { Health } from './health-shape.ts';
-import { healthOf } from './outcome.ts';
 import { APP_KEY, isPinned, isServer } from './rank-apps.ts';
 
 /** How many apps keep their history while another has the strip. */
@@ -18,7 +17,7 @@ const OTHER_APPS_MAX = 4;
 export function followKubernetes(
   cluster: Cluster,
   { etcd, hosts, stored }: StateSources,
-): () => Health {
+): (entry?: string) => Health {
   const checkApi = followApi(cluster.topology, hosts);
   // Each has caches of its own.
   const checks = Array.from({ length: 1 + OTHER_APPS_MAX }, () => followApp(hosts));
@@ -26,7 +25,7 @@ export function followKubernetes(
   const choose = memoize((..._inputs: unknown[]) => chooseApps(stored, cluster.kernel));
   let seenWrites: number | undefined;
   let apps: readonly App[] = [];
-  return () => {
+  return (entry) => {
     const members = new EtcdMembers(cluster);
     const api = checkApi(members);
     if (!api) return {};
@@ -38,9 +37,9 @@ export function followKubernetes(
       etcd.update();
       apps = choose(stored.owners(), stored.pods(), stored.services(), writes);
     }
-    const [app, ...others] = apps.flatMap((one, at) => checks[at]!(one) ?? []);
+    const [app, ...others] = apps.flatMap((one, at) => checks[at]!(one, entry) ?? []);
     const otherApps = others.map(({ level, name }) => ({ name, level }));
-    return { api: healthOf(api), ...(app && { app }), ...(others.length > 0 && { otherApps }) };
+    return { api, ...(app && { app }), ...(others.length > 0 && { otherApps }) };
   };
 }
 

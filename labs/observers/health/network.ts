@@ -1,19 +1,15 @@
 import { SECOND, type NetworkNamespace, type Process } from '../../cluster/kernel/index.ts';
-import { down, UNKNOWN, type Outcome } from './outcome.ts';
+import type { ServerName } from '../account/obstacle-shape.ts';
+import type { ServiceHealth } from './health-shape.ts';
+import { down, UNKNOWN } from './outcome.ts';
 
 const CLIENT_PORT = 32_768;
 /** Beyond these, a request's fate depends on luck and on the client's timeout. */
 const LOSS_MAX = 0.3;
 const ROUND_TRIP_MAX_US = 2 * SECOND;
 
-/** A kind of server, as a reason names it. */
-export interface ServerKind {
-  readonly program: string;
-  readonly noun: string;
-}
-
-export function checkPower({ host }: NetworkNamespace): Outcome | undefined {
-  return host.isOn ? undefined : down(`${host.name} is powered off`, host.name);
+export function checkPower({ host }: NetworkNamespace): ServiceHealth | undefined {
+  return host.isOn ? undefined : down({ kind: 'powered-off', host: host.name }, host.name);
 }
 
 /**
@@ -26,7 +22,7 @@ export function checkPath(
   to: NetworkNamespace,
   port: number,
   source?: number,
-): Outcome | undefined {
+): ServiceHealth | undefined {
   const { network } = from.host.kernel;
   const there = network.path(from, to, {
     ports: source ? { source, destination: port } : { destination: port },
@@ -39,14 +35,9 @@ export function checkPath(
     const isPoor = loss > LOSS_MAX || there.latencyUs + back.latencyUs > ROUND_TRIP_MAX_US;
     return isPoor ? UNKNOWN : undefined;
   }
-  const [client, server] = [from.host.name, to.host.name];
-  return loss === 1 || isPartitioned(from, to)
-    ? down(`${client} can’t reach ${server}`, server)
-    : down(
-        `a firewall blocks port ${port} from ${client} to ${server}`,
-        server,
-        `a firewall blocks port ${port}`,
-      );
+  const ends = { from: from.host.name, host: to.host.name };
+  const isCut = loss === 1 || isPartitioned(from, to);
+  return down(isCut ? { kind: 'partitioned', ...ends } : { kind: 'firewall', port, ...ends }, ends.host);
 }
 
 /** Whether traffic is dropped whatever its port. */
@@ -60,34 +51,32 @@ export function findServer(
   from: NetworkNamespace,
   address: string,
   port: number,
-  kind: ServerKind,
-): Process | Outcome {
+  server: ServerName,
+): Process | ServiceHealth {
   const to = from.host.kernel.network.peek(address, from);
-  if (!to) return down(`no host has the IP address ${address}`);
+  if (!to) return down({ kind: 'unused-address', address });
   const failure = checkPower(to) ?? checkPath(from, to, port);
   if (failure && failure !== UNKNOWN) return failure;
   const listener = to.listeners.get(port);
   if (listener?.isBoundTo(address)) return failure ?? listener.process;
-  const isElsewhere = [...to.listeners.values()].some(({ process }) => runs(process, kind));
-  return isElsewhere
-    ? { ...serverDown(kind, to, `isn’t listening on port ${port}`), wrongPort: port }
-    : serverDown(kind, to, 'isn’t running', `no ${kind.noun} is running`);
+  const isElsewhere = [...to.listeners.values()].some(({ process }) => runs(process, server));
+  if (!isElsewhere) return serverDown('not-running', server, to);
+  const host = to.host.name;
+  return down({ kind: 'wrong-port', server, host, port }, `${host}/${server}`);
 }
 
-export function runs({ argv }: Process, { program }: ServerKind): boolean {
-  return argv[0]?.endsWith(program) === true;
+export function runs({ argv }: Process, server: ServerName): boolean {
+  return argv[0]?.endsWith(server) === true;
 }
 
-export function checkFrozen({ netns, state }: Process, kind: ServerKind): Outcome | undefined {
-  if (state !== 'stopped') return undefined;
-  return serverDown(kind, netns, 'is frozen', `every ${kind.noun} is frozen`);
+export function checkFrozen({ netns, state }: Process, server: ServerName): ServiceHealth | undefined {
+  return state === 'stopped' ? serverDown('frozen', server, netns) : undefined;
 }
 
 export function serverDown(
-  { noun, program }: ServerKind,
-  { host: { name } }: NetworkNamespace,
-  problem: string,
-  everywhere?: string,
-): Outcome {
-  return down(`the ${noun} on ${name} ${problem}`, `${name}/${program}`, everywhere);
+  kind: 'not-running' | 'frozen',
+  server: ServerName,
+  { host: { name: host } }: NetworkNamespace,
+): ServiceHealth {
+  return down({ kind, server, host }, `${host}/${server}`);
 }

@@ -1,26 +1,19 @@
+import type { Obstacle, OnHost } from '../account/obstacle-shape.ts';
 import type { ServiceHealth } from './health-shape.ts';
 
-/** What happens to the requests that take one path. */
-export interface Outcome extends ServiceHealth {
-  /** The reason to give if every path fails this way, each on a different host. */
-  readonly everywhere?: string | undefined;
-  /** The port that the request went to, if the server listens on another. */
-  readonly wrongPort?: number;
+export const UP: ServiceHealth = { level: 'up' };
+export const UNKNOWN: ServiceHealth = { level: 'unknown' };
+
+export function down(obstacle: Obstacle, subject?: string): ServiceHealth {
+  return { level: 'down', obstacle, ...(subject && { subject }) };
 }
 
-export const UP: Outcome = { level: 'up' };
-export const UNKNOWN: Outcome = { level: 'unknown' };
-
-export function down(reason: string, subject?: string, everywhere?: string): Outcome {
-  return { level: 'down', reason, ...(subject && { subject }), everywhere };
-}
-
-export function clientFault(reason: string): Outcome {
-  return { ...down(reason), isClientFault: true };
+export function clientFault(obstacle: Obstacle): ServiceHealth {
+  return { ...down(obstacle), isClientFault: true };
 }
 
 /** The outcome of requests that are spread over one or more paths. */
-export function combine(paths: readonly Outcome[]): Outcome {
+export function combine(paths: readonly ServiceHealth[]): ServiceHealth {
   // A path that only waits for a leader is about to work, whatever is wrong with the others.
   const failure =
     paths.find(({ isElecting }) => isElecting) ??
@@ -28,22 +21,23 @@ export function combine(paths: readonly Outcome[]): Outcome {
     paths.find(({ level }) => level === 'read-only');
   if (!failure) return paths.includes(UNKNOWN) ? UNKNOWN : UP;
   if (paths.some(({ level }) => level !== failure.level)) {
-    return { ...failure, level: 'partial', everywhere: undefined, isElecting: false };
+    const { isElecting: _isElecting, ...partial } = failure;
+    return { ...partial, level: 'partial' };
   }
-  const { everywhere, reason } = failure;
-  const isEverywhere =
-    paths.every((path) => path.everywhere === everywhere) &&
-    paths.some((path) => path.reason !== reason);
-  return everywhere && isEverywhere ? { ...failure, reason: everywhere } : failure;
+  const { obstacle } = failure;
+  if (!isOnHost(obstacle) || !isEverywhere(obstacle, paths)) return failure;
+  return { ...failure, obstacle: { ...obstacle, isEverywhere: true } };
 }
 
-export function healthOf(outcome: Outcome): ServiceHealth {
-  const { isClientFault, isElecting, level, reason, subject } = outcome;
-  return {
-    level,
-    ...(reason && { reason }),
-    ...(subject && { subject }),
-    ...(isClientFault && { isClientFault }),
-    ...(isElecting && { isElecting }),
-  };
+function isOnHost(obstacle: Obstacle | undefined): obstacle is Obstacle & OnHost {
+  return obstacle !== undefined && 'host' in obstacle;
+}
+
+/** Whether the paths fail in the same way, and in more than one place. */
+function isEverywhere(first: Obstacle & OnHost, paths: readonly ServiceHealth[]): boolean {
+  const describe = (obstacle: Obstacle | undefined, omitted: readonly string[]): string =>
+    JSON.stringify(obstacle, (key, value: unknown) => (omitted.includes(key) ? undefined : value));
+  const isSameWithout = (...omitted: string[]): boolean =>
+    paths.every(({ obstacle }) => describe(obstacle, omitted) === describe(first, omitted));
+  return isSameWithout('host', 'from', 'isEverywhere') && !isSameWithout();
 }

@@ -1,14 +1,16 @@
 import { isSame } from '../../cluster/api/index.ts';
-import type { Host, NetworkNamespace } from '../../cluster/kernel/index.ts';
+import type { NginxView } from '../../cluster/images/index.ts';
+import type { Host, NetworkNamespace, Process } from '../../cluster/kernel/index.ts';
 import type { Backend } from '../../cluster/proxy/rules.ts';
 import type { ObservedHost } from '../state/hosts.ts';
 import { proxyRulesOn } from '../state/services.ts';
+import type { ServiceHealth } from './health-shape.ts';
 import { checkPath } from './network.ts';
-import { combine, down, UP, type Outcome } from './outcome.ts';
+import { combine, down, UP } from './outcome.ts';
 
-export const NO_ENDPOINTS = down('its Service has no ready endpoints');
-export const NO_RULES = down('kube-proxy hasn’t written its Service’s rules');
-const POD_GONE = down('the Service’s rules still point to a pod that’s gone');
+const NO_ENDPOINTS = down({ kind: 'no-endpoints' });
+export const NO_RULES = down({ kind: 'no-rules' });
+const POD_GONE = down({ kind: 'stale-rule' });
 
 type Backends = readonly Backend[];
 
@@ -18,17 +20,20 @@ const originals = new WeakMap<Backends, Backends>();
 /**
  * Follows a Service's requests through each worker that's up: from the workstation to the node port
  * if there is one, and otherwise from the worker to the cluster IP.
+ *
+ * @param entry the one worker that gets all of the requests, if there is one
  */
 export function checkService(
   hosts: readonly ObservedHost[],
   address: string,
   port: number,
-): Outcome {
+  entry?: string,
+): ServiceHealth {
   const client = (hosts.find(({ role }) => role === 'workstation') ?? hosts[0]!).machine.netns;
   const nodes = hosts.filter(({ machine }) => machine.netns.filter.translations.size > 0);
   if (nodes.length === 0) return NO_RULES;
   const sampleOf = createSampler(client);
-  const checkNode = ({ machine }: ObservedHost): Outcome | undefined => {
+  const checkNode = ({ machine }: ObservedHost): ServiceHealth | undefined => {
     const rule = proxyRulesOn(machine)?.find((one) => one.address === address && one.port === port);
     if (!rule) return NO_RULES;
     const isLocal = rule.nodePort ? rule.isExternalLocal : rule.isInternalLocal;
@@ -42,7 +47,7 @@ export function checkService(
       checkBackends(netns, netns.filter.rules.OUTPUT.length > 0 ? backends : sampleOf(backends))
     );
   };
-  const paths = preferring(nodes, ({ role }) => role === 'worker')
+  const paths = preferring(nodes, ({ name, role }) => (entry ? name === entry : role === 'worker'))
     .map(checkNode)
     .filter((path) => path !== undefined);
   return paths.length > 0 ? combine(paths) : NO_ENDPOINTS;
@@ -57,8 +62,8 @@ function createSampler(from: NetworkNamespace): (backends: Backends) => Backends
     return backends.filter(({ address, port }) => {
       const pod = network.peek(address, from);
       const listener = pod?.listeners.get(port);
-      const seen =
-        listener?.process.state === 'running' && listener.isBoundTo(address) ? working : failing;
+      const isWorking = listener?.isBoundTo(address) && checkServer(listener.process) === UP;
+      const seen = isWorking ? working : failing;
       return !seen.has(pod?.host) && seen.add(pod?.host);
     });
   };
@@ -78,31 +83,33 @@ function preferring<T>(all: readonly T[], isPreferred: (one: T) => boolean): rea
   return preferred.length > 0 ? preferred : all;
 }
 
-export function checkBackends(from: NetworkNamespace, backends: readonly Backend[]): Outcome {
+export function checkBackends(from: NetworkNamespace, backends: readonly Backend[]): ServiceHealth {
   if (backends.length === 0) return NO_ENDPOINTS;
   const { network } = from.host.kernel;
-  const checkBackend = ({ address, port }: Backend): Outcome => {
+  const checkBackend = ({ address, port }: Backend): ServiceHealth => {
     const pod = network.peek(address, from);
     if (!pod?.isUp) {
       const node = pod?.host ?? network.routerTo(address);
       if (!node || node.isOn) return POD_GONE;
-      return down(`requests still go to ${node.name}, which is powered off`, node.name);
+      return down({ kind: 'dead-node', host: node.name }, node.name);
     }
     const failure = checkPath(from, pod, port);
     if (failure) return failure;
+    const host = pod.host.name;
     const listener = pod.listeners.get(port);
     if (!listener?.isBoundTo(address)) {
       // A pod on the host's network may have no Service, and so no target port.
-      if (pod === pod.host.netns)
-        return down(`nothing listens on port ${port} of ${pod.host.name}`);
-      return down(
-        `a pod on ${pod.host.name} isn’t listening on target port ${port}`,
-        undefined,
-        `its pods aren’t listening on the Service’s target port, ${port}`,
-      );
+      const kind = pod === pod.host.netns ? 'no-listener' : 'wrong-target-port';
+      return down({ kind, host, port });
     }
-    if (listener.process.state === 'running') return UP;
-    return down(`a pod on ${pod.host.name} is frozen`, undefined, 'its pods are frozen');
+    return checkServer(listener.process);
   };
   return combine(backends.map(checkBackend));
+}
+
+function checkServer(server: Process): ServiceHealth {
+  const host = server.host.name;
+  if (server.state !== 'running') return down({ kind: 'pod-frozen', host });
+  const view = server.readView() as NginxView | undefined;
+  return view?.kind === 'nginx' && view.hasLostPage() ? down({ kind: 'error-page', host }) : UP;
 }

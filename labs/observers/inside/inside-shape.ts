@@ -62,6 +62,7 @@ export interface RaftMoment {
   readonly voters: number;
   /** The most running voters that can reach each other. */
   readonly available: number;
+  readonly needed: number;
 }
 
 export interface LogColumn {

@@ -48,7 +48,8 @@ export class EtcdObserver {
       ({ view }) => view.clusterId === source?.clusterId && voters.includes(view.memberId),
     );
     const available = Math.max(0, ...own.map((member) => countReachable(member, own)));
-    return { members: voters.length, available, hasQuorum: available > voters.length / 2 };
+    const needed = source?.needed() ?? 1;
+    return { members: voters.length, available, needed, hasQuorum: available >= needed };
   }
 
   /** Why a host's member isn't part of the cluster, if it isn't. */

@@ -41,8 +41,12 @@ import { workloadStates } from './workloads.ts';
 /** Returns the current state. Unchanged fields keep their identity. */
 export type StateReader = (() => ClusterState) & {
   readonly sources: StateSources;
-  /** For `observeHealth`, which gets it from here so that etcd labs don't download its code. */
-  readonly checkHealth: () => Health;
+  /**
+   * For `observeHealth`, which gets it from here so that etcd labs don't download its code.
+   *
+   * @param entry the worker that gets all of the users' requests, if they aren't spread
+   */
+  readonly checkHealth: (entry?: string) => Health;
   /** Here for the same reason. It does nothing until it's told of a command line. */
   readonly routes: CommandRoutes;
 };

@@ -128,6 +128,8 @@ export interface EtcdState {
   readonly members: number;
   /** The size of the largest group of running members that can reach each other. */
   readonly available: number;
+  /** The quorum, as the members themselves work it out. */
+  readonly needed: number;
   readonly hasQuorum: boolean;
 }
 

@@ -168,9 +168,8 @@ function standbyState({ scene }: ClusterIndex, { leaseExpiryUs }: ComponentState
 }
 
 function etcdState(index: ClusterIndex, { problem, role }: ComponentState): State {
-  const { available, hasQuorum, members } = index.state.etcd;
+  const { available, hasQuorum, members, needed } = index.state.etcd;
   const count = `${available} of ${members}`;
-  const needed = Math.floor(members / 2) + 1;
   const quorum = members > 1 ? { members, available, needed } : undefined;
   // Members that can't reach each other are still up.
   const up = index.scene.links.some(({ state }) => state === 'cut') ? 'connected' : 'up';

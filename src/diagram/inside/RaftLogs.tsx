@@ -24,9 +24,8 @@ const TONES = { absent: 'empty', writing: 'pending', stored: 'busy', committed: 
 
 /** Each member's log as a row, with the message that has just arrived drawn between two rows. */
 export default function RaftLogs({ moment }: { moment: RaftMoment }) {
-  const { available, columns, copies, members, message, voters } = moment;
+  const { available, columns, copies, members, message, needed, voters } = moment;
   const widths = columns.map(({ isEntry }) => (isEntry ? 'var(--entry)' : 'var(--run)'));
-  const quorum = Math.floor(voters / 2) + 1;
   const state = members.some(({ cut }) => cut.length > 0) ? 'connected' : 'up';
   const hasEntries = columns.length > 1;
   return (
@@ -43,8 +42,8 @@ export default function RaftLogs({ moment }: { moment: RaftMoment }) {
         <span role="columnheader">
           <b data-tone={available < quorum ? 'bad' : 'plain'}>
             {available < quorum
-              ? `No quorum: has ${available}, needs ${quorum}`
-              : `${available} of ${voters} ${state}, needs\u00A0${quorum}`}
+              ? `No quorum: has ${available}, needs ${needed}`
+              : `${available} of ${voters} ${state}, needs\u00A0${needed}`}
           </b>
         </span>
         {columns.map((column) => (

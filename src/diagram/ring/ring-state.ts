@@ -1,7 +1,8 @@
 /* What the ring says about each host, each link and the quorum. */
 import type { Scene, MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import type { Target } from '../target.ts';
-import { findComponent, linksBetween, quorumOf, raftStateOf } from '../scene/scene-queries.ts';
+import { quorumOf } from '../../../labs/observers/account/quorum.ts';
+import { findComponent, linksBetween, raftStateOf } from '../scene/scene-queries.ts';
 import { WORKSTATION } from './layout.ts';
 
 export type Tone = 'leader' | 'healthy' | 'plain' | 'electing' | 'fault';
@@ -73,11 +74,10 @@ export function viewLink(scene: Scene, a: HostView, b: HostView): LinkView {
 }
 
 export function viewQuorum(scene: Scene, hosts: readonly HostView[]): QuorumView {
-  const { members, available, hasQuorum } = quorumOf(scene);
+  const { members, available, needed, hasQuorum } = quorumOf(scene);
   const isSplit =
     scene.links.some(({ state }) => state === 'cut') &&
     hosts.filter(({ raft }) => raft).length > available;
-  const needed = Math.floor(members / 2) + 1;
   const detail = `${available} of ${members} ${isSplit ? 'connected' : 'up'}, needs ${needed}`;
   const count = { detail, members, available, needed };
   if (!hasQuorum) return { ...count, tone: 'fault', title: 'No quorum' };

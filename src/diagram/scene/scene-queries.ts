@@ -1,6 +1,5 @@
 /* Questions about a scene that work for Kubernetes clusters and for etcd-only labs alike. */
 import type {
-  ClusterState,
   ComponentState,
   ConnectionEnd,
   ConnectionState,
@@ -86,23 +85,4 @@ export function raftStateOf(scene: Scene, host: string): EtcdSnapshot | undefine
   return findComponent(scene, end)?.status === 'running'
     ? findProcess(scene, end)?.etcd
     : undefined;
-}
-
-export function quorumOf(scene: Scene): ClusterState['etcd'] {
-  if (scene.cluster) return scene.cluster.etcd;
-  const hosts = componentsOf(scene).map(({ host }) => host);
-  const running = hosts.flatMap((host) => {
-    const raft = raftStateOf(scene, host);
-    return raft ? [{ host, ...raft }] : [];
-  });
-  // A member that is behind may not know about a change of membership yet.
-  const [latest] = running.toSorted((a, b) => b.commitIndex - a.commitIndex);
-  const members = latest?.voters.length || hosts.length;
-  const voters = running.filter(({ memberId }) => latest?.voters.includes(memberId));
-  const reachableFrom = (host: string): number =>
-    voters.filter(
-      (peer) => !linksBetween(scene, host, peer.host).some(({ state }) => state === 'cut'),
-    ).length;
-  const available = Math.max(0, ...voters.map(({ host }) => reachableFrom(host)));
-  return { members, available, hasQuorum: available > members / 2 };
 }

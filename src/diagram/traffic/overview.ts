@@ -40,10 +40,10 @@ export function drawOverview(panel: Panel): TrafficDrawing {
 }
 
 function drawPlane(panel: Panel, area: Rect): Box {
-  const { available, hasQuorum, members } = panel.frame.etcd;
+  const { available, hasQuorum, members, needed } = panel.frame.etcd;
   const caption = rect(area.x + 9, area.y + 2, area.width - 18, CAPTION_HEIGHT - 2);
   const title = fitText(caption, { wording: ['Control plane'], style: 'title' });
-  const needs = `needs ${Math.floor(members / 2) + 1} of ${members}`;
+  const needs = `needs ${needed} of ${members}`;
   const texts = [title, drawQuorum(panel, caption, [needs])];
   const rest = { ...caption, x: right(title) + 6, width: 200 };
   if (!isNarrow(panel.width)) texts.push(fitText(rest, { wording: ['decides what runs where'] }));

@@ -1,3 +1,4 @@
+import { quorumOf } from '../../account/quorum.ts';
 import { countOf } from '../../inside/wording.ts';
 import type { Scene } from '../../scene-shape.ts';
 import type { ClusterState, NodeState } from '../../state/state-shape.ts';
@@ -9,7 +10,6 @@ import {
   findComponent,
   isCutOff,
   linksBetween,
-  quorumOf,
 } from './scene-facts.ts';
 
 /** Changes to quorum, leaders, load balancer backends and nodes. */

@@ -1,11 +1,6 @@
 /* Questions about a scene. An etcd lab's scene has no `cluster`, so its units answer them. */
 import type { ComponentDetails, LinkSnapshot, Scene, UnitSnapshot } from '../../scene-shape.ts';
-import type {
-  ClusterState,
-  ComponentState,
-  ConnectionEnd,
-  EtcdState,
-} from '../../state/state-shape.ts';
+import type { ClusterState, ComponentState, ConnectionEnd } from '../../state/state-shape.ts';
 
 export function detailsOf(
   { machines }: Scene,
@@ -57,22 +52,4 @@ export function isCutOff(
   return (
     calls.length > 0 && calls.every(({ status }) => status === 'failing' || status === 'blocked')
   );
-}
-
-export function quorumOf(scene: Scene): EtcdState {
-  if (scene.cluster) return scene.cluster.etcd;
-  const all = componentsOf(scene);
-  const running = all.flatMap((member) => {
-    const raft = member.status === 'running' && detailsOf(scene, member)?.etcd;
-    return raft ? [{ ...raft, host: member.host }] : [];
-  });
-  // A member that is behind may not know about a change of membership yet.
-  const [latest] = running.toSorted((a, b) => b.commitIndex - a.commitIndex);
-  const members = latest?.voters.length || all.length;
-  const voters = running.filter(({ memberId }) => latest?.voters.includes(memberId));
-  const canTalk = (a: string, b: string): boolean =>
-    linksBetween(scene, a, b).every(({ state }) => state !== 'cut');
-  const groups = voters.map((a) => voters.filter((b) => canTalk(a.host, b.host)).length);
-  const available = Math.max(0, ...groups);
-  return { members, available, hasQuorum: available > members / 2 };
 }

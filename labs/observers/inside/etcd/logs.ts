@@ -1,4 +1,5 @@
 /* Reads the snapshots of etcd's members. */
+import { majority } from '../../../cluster/etcd/index.ts';
 import type { Entry } from '../../../cluster/etcd/raft/index.ts';
 import { etcdKeyOf } from '../../requests/summarize-message.ts';
 import type { LogCell } from '../inside-shape.ts';
@@ -44,7 +45,7 @@ export function currentMembers(members: Members): Members {
 }
 
 export function quorumOf(members: Members): number {
-  return Math.floor(newestOf(members).voters.length / 2) + 1;
+  return majority(newestOf(members).voters.length);
 }
 
 /** The voting members that have an entry on disk. */

@@ -53,7 +53,8 @@ export function drawMoment(
     isCommitted: logs.isCommitted(members, subject),
   };
   const available = logs.countAvailable(members);
-  return { columns, members: rows, voters: voters.length, available, ...(copies && { copies }) };
+  const needed = logs.quorumOf(members);
+  return { columns, members: rows, voters: voters.length, available, needed, ...(copies && { copies }) };
 }
 
 function pastOf({ first }: Layout, member: MemberSnapshot): Pick<MemberRow, 'past'> {

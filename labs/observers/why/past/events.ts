@@ -1,7 +1,7 @@
 /* Why something in the history happened. The subjects are those of `history/events/`. */
 import type { BalancerView } from '../../../cluster/balancer/index.ts';
 import type { HostTask } from '../../../cluster/kernel/index.ts';
-import { quorumOf } from '../../history/events/scene-facts.ts';
+import { quorumOf } from '../../account/quorum.ts';
 import type { ClusterEvent } from '../../history/history-shape.ts';
 import type { HistoryLog } from '../../history/index.ts';
 import type { Scene } from '../../scene-shape.ts';

@@ -3,6 +3,7 @@
  * state and the health observer, and report what those see even if they can't name a cause.
  */
 import type { KubeObject, Pod, Service } from '../../../cluster/api/index.ts';
+import { formatReason } from '../../account/wording.ts';
 import { chooseApp } from '../../health/choose-app.ts';
 import { EtcdMembers } from '../../health/etcd.ts';
 import type { ServiceHealth } from '../../health/health-shape.ts';
@@ -35,7 +36,8 @@ function report(
 ): Finding | undefined {
   const which = health && FAILURES[health.level];
   if (!which) return undefined;
-  const text = `${which} to ${what} fail${health.reason ? `: ${health.reason}` : ''}.`;
+  const reason = formatReason(health);
+  const text = `${which} to ${what} fail${reason ? `: ${reason}` : ''}.`;
   return { text, place: health.subject, because, otherwise };
 }
 

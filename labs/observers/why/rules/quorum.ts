@@ -52,9 +52,8 @@ const underQuorum = (findings: Findings): Finding[] =>
 
 /** Uses the same numbers as the sentence under the diagram. A lone member is simply down. */
 function describeLostQuorum({ state: { etcd } }: World): string | undefined {
-  const { available, hasQuorum, members } = etcd;
+  const { available, hasQuorum, members, needed } = etcd;
   if (hasQuorum || members < 2) return undefined;
-  const needed = Math.floor(members / 2) + 1;
   return `etcd has no quorum: it has ${available} of ${members} members, and needs ${needed}.`;
 }
 
@@ -82,7 +81,8 @@ function whyNoQuorum(world: World, host: ObservedHost, view: EtcdView): Finding 
     .filter(({ ID }) => ID !== view.memberId)
     .map(({ name, peerURLs: [url = ''] }) => whyPeerLost(world, host, name, url))
     .filter((findings) => findings.length > 0);
-  const [reached, needed] = [voters.length - missing.length, Math.floor(voters.length / 2) + 1];
+  const reached = voters.length - missing.length;
+  const needed = view.needed();
   if (hasLeader && reached >= needed) return undefined;
   const isMajorityBack = reached + missing.filter(isRecovering).length >= needed;
   const election = isMajorityBack && whyElecting(world, host, missing.flat(), reached < needed);

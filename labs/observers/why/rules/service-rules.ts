@@ -1,7 +1,8 @@
 /* Why one node doesn't forward a Service's traffic: its iptables rules, or the way to the pods. */
 import type { Pod, Service } from '../../../cluster/api/index.ts';
 import { SECOND } from '../../../cluster/kernel/index.ts';
-import { UNKNOWN, type Outcome } from '../../health/outcome.ts';
+import type { ServiceHealth } from '../../health/health-shape.ts';
+import { UNKNOWN } from '../../health/outcome.ts';
 import { checkBackends, checkService, NO_RULES } from '../../health/service.ts';
 import { programOf, type ObservedHost } from '../../state/hosts.ts';
 import { proxyRulesOn } from '../../state/services.ts';
@@ -164,7 +165,7 @@ export function checkRequests(
   service: Service,
   from?: ObservedHost,
   port = service.spec.ports?.[0]?.port,
-): Outcome {
+): ServiceHealth {
   const { clusterIP } = stateOf(world, service);
   const { protocol } = service.spec.ports?.find((one) => one.port === port) ?? {};
   if (!clusterIP || !port || protocol !== 'TCP') return UNKNOWN;

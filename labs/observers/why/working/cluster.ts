@@ -71,8 +71,8 @@ function joinWaitingNodes(concerns: readonly Inquiry[]): readonly Inquiry[] {
 
 /** An answer about a lesser fault mustn't hide that etcd is one failure from losing quorum. */
 function addMargin(world: World, inquiry: Inquiry): Inquiry {
-  const { available, members } = world.state.etcd;
-  if (available === members || available !== Math.floor(members / 2) + 1) return inquiry;
+  const { available, members, needed } = world.state.etcd;
+  if (available === members || available !== needed) return inquiry;
   const note = `The API still works on ${available} of ${members} etcd members, with no margin.`;
   return isEtcdLab(world) ? inquiry : { ...inquiry, note: present([inquiry.note, note]).join(' ') };
 }

@@ -47,7 +47,7 @@ export function describeQuorum(world: World, { leader, members, voters }: Quorum
   const all = voters === 2 ? 'Both' : `All ${spell(voters)}`;
   const text =
     members.length < voters
-      ? `A write needs ${spell(Math.floor(voters / 2) + 1)} etcd members, and those on ` +
+      ? `A write needs ${spell(quorum.needed)} etcd members, and those on ` +
         `${formatHosts(members)} are ${state}.`
       : `${voters === 1 ? 'etcd’s one member is' : `${all} etcd members are`} up, ` +
         'so writes succeed.';

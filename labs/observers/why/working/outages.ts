@@ -1,4 +1,6 @@
 /* Failures of the API, etcd and the app, in the words of the sentence under the diagram. */
+import { isEtcdObstacle } from '../../account/verdict.ts';
+import { formatReason } from '../../account/wording.ts';
 import type { App } from '../../health/choose-app.ts';
 import { checkEtcdLab, CLIENT_PORT, EtcdMembers } from '../../health/etcd.ts';
 import type { Health, HealthLevel, ServiceHealth } from '../../health/health-shape.ts';
@@ -59,10 +61,11 @@ function findRestarts(findings: Findings, subject: string | undefined): string |
 /** It's an outage even if no rule can explain it. */
 function outage(
   [question, state]: Wording,
-  { reason, subject }: ServiceHealth,
+  health: ServiceHealth,
   findings: Findings,
 ): Inquiry {
-  const detail = reason?.replace('isn’t running', (all) => findRestarts(findings, subject) ?? all);
+  const { subject } = health;
+  const detail = formatReason(health)?.replace('isn’t running', (all) => findRestarts(findings, subject) ?? all);
   const text = `${state}${detail ? `: ${detail}` : ''}.`;
   const otherwise = 'If something has just changed, ask again in a few seconds.';
   const inquiry = failure(
@@ -101,11 +104,11 @@ export function findEtcdOutage(world: World): Inquiry | undefined {
 }
 
 /** Raft holds, but the leader or a member that the majority needs is slow or refuses clients. */
-function whyImpaired(world: World, { leader, members, voters }: Quorum): Finding[] {
+function whyImpaired(world: World, { leader, members, needed }: Quorum): Finding[] {
   const faults = present(
     members.map((host) => whyEtcdFails(world, host) ?? whyExpired(world, host, 'etcd')),
   );
-  return whyEtcdFails(world, leader) || members.length - faults.length <= voters / 2 ? faults : [];
+  return whyEtcdFails(world, leader) || members.length - faults.length < needed ? faults : [];
 }
 
 /** A member that's cut off is its API server's problem, as long as the others commit writes. */
@@ -136,9 +139,9 @@ export function findApiOutage(world: World, { api }: Health): Inquiry | undefine
   if (api.level === 'down' && isRecovering(path)) return outage(wording, api, path);
   const etcd = findingsOf(findEtcdOutage(world));
   // The way through each API server is a detour, if all of them end at etcd.
-  if (api.reason?.startsWith('etcd') && isCovered(path, etcd)) return outage(wording, api, etcd);
+  if (isEtcdObstacle(api) && isCovered(path, etcd)) return outage(wording, api, etcd);
   const own = path.length > 0 ? path : findingsOf(ask(world, api.subject));
-  const webhooks = api.reason?.includes('webhook') ? whyWebhooksFail(world) : [];
+  const webhooks = api.obstacle?.kind === 'webhook' ? whyWebhooksFail(world) : [];
   return outage(wording, api, withoutRepeats([...webhooks, ...own, ...etcd]));
 }
 

@@ -3,10 +3,11 @@ import type { ApiServerView } from '../../../cluster/apiserver/apiserver.ts';
 import type { BalancerView } from '../../../cluster/balancer/index.ts';
 import type { EtcdView } from '../../../cluster/etcd/index.ts';
 import type { Destination } from '../../../cluster/kernel/index.ts';
+import type { ServerName } from '../../account/obstacle-shape.ts';
 import { API_SERVER, checkApiServer } from '../../health/api-server.ts';
 import { parseClient, type Client } from '../../health/api.ts';
 import { ETCD, EtcdMembers } from '../../health/etcd.ts';
-import { findServer, type ServerKind } from '../../health/network.ts';
+import { findServer } from '../../health/network.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import { arePeersLinked } from '../../state/peer-links.ts';
 import { reachability } from '../../state/reachability.ts';
@@ -20,6 +21,7 @@ export interface Quorum {
   /** The leader, and the voting members that it reaches. */
   readonly members: readonly ObservedHost[];
   readonly voters: number;
+  readonly needed: number;
 }
 
 export interface ApiPath {
@@ -52,8 +54,8 @@ export function findQuorum(world: World, lost?: ObservedHost): Quorum | undefine
       .filter(({ view }) => voters.some(({ ID }) => ID === view.memberId))
       .map(({ host }) => host)
       .filter((host) => arePeersLinked(leader.machine, host.machine) && !isShunned(world, host));
-    if (members.includes(leader) && members.length > voters.length / 2)
-      return { leader, members, voters: voters.length };
+    if (members.includes(leader) && members.length >= own.needed())
+      return { leader, members, voters: voters.length, needed: own.needed() };
   }
   return undefined;
 }
@@ -88,7 +90,7 @@ export function findApiPath(world: World, lost?: ObservedHost): ApiPath {
       (host) =>
         host !== lost &&
         reachesQuorum(world, host, quorum) &&
-        checkApiServer(host.process(API_SERVER.program)!, client, etcd).level !== 'down',
+        checkApiServer(host.process(API_SERVER)!, client, etcd).level !== 'down',
     );
   const { address, host, port } = client;
   const holder = world.host(world.kernel.network.peek(address, host.machine.netns)?.host.name);
@@ -117,7 +119,7 @@ export function findApiPath(world: World, lost?: ObservedHost): ApiPath {
 }
 
 export function reachesQuorum(world: World, server: ObservedHost, { members }: Quorum): boolean {
-  const view = world.view<ApiServerView>(server, API_SERVER.program);
+  const view = world.view<ApiServerView>(server, API_SERVER);
   return (view?.dependencies().etcd.targets ?? []).some((target) => {
     const member = connect(world, server, resolve(server, target), ETCD);
     return member !== undefined && members.includes(member);
@@ -128,7 +130,7 @@ function connect(
   world: World,
   from: ObservedHost,
   { address, port }: Destination,
-  kind: ServerKind,
+  kind: ServerName,
 ): ObservedHost | undefined {
   const server = findServer(from.machine.netns, address, port, kind);
   return 'level' in server && server.level === 'down' ? undefined : hostAt(world, from, address);

@@ -120,12 +120,12 @@ export function drawQuorum({ frame }: Panel, area: Rect, wording: TextVariants):
 
 /** The row above a layout that's about etcd's quorum. */
 export function drawTitle(panel: Panel, area: Rect): Box {
-  const { available, hasQuorum, members } = panel.frame.etcd;
+  const { available, hasQuorum, members, needed } = panel.frame.etcd;
   const status = hasQuorum ? 'etcd has a quorum' : 'etcd has no quorum';
-  const needed = `A quorum is ${Math.floor(members / 2) + 1} of ${members}`;
+  const rule = `A quorum is ${needed} of ${members}`;
   const { title } = panel;
   const heading = fitText(area, {
-    wording: [title ? `${title} etcd` : needed],
+    wording: [title ? `${title} etcd` : rule],
     ...(title && { style: 'title' }),
   });
   return {

@@ -4,12 +4,8 @@ import type {
   Scene,
 } from '../../../../labs/host/protocol/protocol.ts';
 import { lacksApi } from '../../../diagram/scene/failing-servers.ts';
-import {
-  findComponent,
-  findHost,
-  findProcess,
-  quorumOf,
-} from '../../../diagram/scene/scene-queries.ts';
+import { quorumOf } from '../../../../labs/observers/account/quorum.ts';
+import { findComponent, findHost, findProcess } from '../../../diagram/scene/scene-queries.ts';
 import { kubectl, onHost } from '../actions/action.ts';
 import { componentActions, runModeOf } from '../actions/component-actions.ts';
 import { powerAction } from '../actions/host-actions.ts';
@@ -65,7 +61,7 @@ function stateFacts(scene: Scene, component: ComponentState): Fact[] {
       'Quorum',
       quorum && {
         text: `${quorum.available} of ${quorum.members} members available`,
-        note: `${Math.floor(quorum.members / 2) + 1} needed`,
+        note: `${quorum.needed} needed`,
         isBad: !quorum.hasQuorum,
       },
     ),

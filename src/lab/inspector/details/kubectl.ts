@@ -1,4 +1,5 @@
 import type { MachineSnapshot, Scene } from '../../../../labs/host/protocol/protocol.ts';
+import { formatReason } from '../../../../labs/observers/account/wording.ts';
 import { powerAction } from '../actions/host-actions.ts';
 import { partitionActions } from '../actions/network-actions.ts';
 import { connectionFacts } from './connection.ts';
@@ -42,7 +43,8 @@ function explainProblem({
       summary: `kubectl can’t use the Kubernetes API, because ${cause}.`,
     };
   }
-  const { level, reason } = health?.api ?? {};
+  const level = health?.api?.level;
+  const reason = formatReason(health?.api);
   if (reason && (level === 'down' || level === 'partial')) {
     const [status, share] = level === 'down' ? ['no API', 'All'] : ['some requests fail', 'Some'];
     return { status: badValue(status), summary: `${share} of kubectl’s requests fail: ${reason}.` };

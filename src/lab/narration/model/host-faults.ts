@@ -1,11 +1,7 @@
 /* Power, the network and disks, and hosts that aren't set up yet. */
 import type { Scene } from '../../../../labs/host/protocol/protocol.ts';
-import {
-  componentsOf,
-  linksBetween,
-  quorumOf,
-  raftStateOf,
-} from '../../../diagram/scene/scene-queries.ts';
+import { quorumOf } from '../../../../labs/observers/account/quorum.ts';
+import { componentsOf, linksBetween, raftStateOf } from '../../../diagram/scene/scene-queries.ts';
 import { describeOperation, formatOperated, operationsOf } from './operations.ts';
 import { formatWhatWorks } from './outages.ts';
 import { formatHosts, formatQuorum, formatTakeover, formatWorks, hostsAre } from './phrases.ts';

@@ -10,7 +10,8 @@ import type {
   RequestState,
   Scene,
 } from '../../../../labs/host/protocol/protocol.ts';
-import { componentsOf, quorumOf } from '../../../diagram/scene/scene-queries.ts';
+import { quorumOf } from '../../../../labs/observers/account/quorum.ts';
+import { componentsOf } from '../../../diagram/scene/scene-queries.ts';
 import { plural } from '../../../ui/plural.ts';
 import { actionsOf, describeAction, describeLogRequest } from './actions.ts';
 import { formatVersions } from './api-servers.ts';

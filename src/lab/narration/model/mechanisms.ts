@@ -1,10 +1,6 @@
 /* Rewords a fault or a change when the scene also shows what led to it. */
-import {
-  componentsOf,
-  findComponent,
-  findHost,
-  quorumOf,
-} from '../../../diagram/scene/scene-queries.ts';
+import { quorumOf } from '../../../../labs/observers/account/quorum.ts';
+import { componentsOf, findComponent, findHost } from '../../../diagram/scene/scene-queries.ts';
 import { formatOperated, operationsOf } from './operations.ts';
 import { formatApp } from './outages.ts';
 import { formatHosts, formatQuorum, formatTakeover } from './phrases.ts';

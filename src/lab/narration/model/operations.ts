@@ -1,7 +1,8 @@
 /* What an administrator did in this step. It outranks the restarts and elections that follow it. */
 import type { EventRanks } from '../../../../labs/host/protocol/history.ts';
 import type { Operation, OperationKind } from '../../../../labs/host/protocol/protocol.ts';
-import { componentsOf, findComponent, quorumOf } from '../../../diagram/scene/scene-queries.ts';
+import { quorumOf } from '../../../../labs/observers/account/quorum.ts';
+import { componentsOf, findComponent } from '../../../diagram/scene/scene-queries.ts';
 import { plural } from '../../../ui/plural.ts';
 import { formatVersions } from './api-servers.ts';
 import { formatHosts, formatQuorum } from './phrases.ts';

@@ -5,7 +5,8 @@ import type {
   ServiceHealth,
 } from '../../../../labs/host/protocol/history.ts';
 import type { Scene } from '../../../../labs/host/protocol/protocol.ts';
-import { quorumOf } from '../../../diagram/scene/scene-queries.ts';
+import { quorumOf } from '../../../../labs/observers/account/quorum.ts';
+import { formatReason } from '../../../../labs/observers/account/wording.ts';
 import { appName, appWorkload, formatAppReplicas, formatQuorum, replicasOf } from './phrases.ts';
 import type { Sentence } from './sentence.ts';
 
@@ -57,11 +58,11 @@ export function* outages(scene: Scene, faults: readonly Sentence[]): Generator<S
   const isLingering = scene.cluster?.pods.some((pod) => pod.isEvicted && pod.isRunning);
   const isLockedOut = api?.isClientFault && api.level === 'down';
   if (api?.isElecting)
-    yield { ...outage(formatApi(scene)!, api.reason, formatApp(scene)), tone: 'waiting' };
+    yield { ...outage(formatApi(scene)!, formatReason(api), formatApp(scene)), tone: 'waiting' };
   else if (api && isFailing(api))
     yield outage(
       isLockedOut ? 'Your API requests fail' : formatApi(scene)!,
-      api.reason,
+      formatReason(api),
       isLingering && !(app && isFailing(app)) ? 'The evicted pods still run.' : formatApp(scene),
     );
   const { hasQuorum, members } = quorumOf(scene);
@@ -82,8 +83,8 @@ export function* outages(scene: Scene, faults: readonly Sentence[]): Generator<S
     yield { ...cause, lead: `${state}${clause.includes(':') ? `. ${cause.lead}` : `: ${clause}`}` };
   }
   if (api?.level === 'up' && scene.links[0] && scene.cluster?.nodes.every(({ isReady }) => isReady))
-    yield outage(state, app.reason, 'Every node is still Ready.');
-  yield outage(state, app.reason, api?.level === 'up' ? 'The API still works.' : '');
+    yield outage(state, formatReason(app), 'Every node is still Ready.');
+  yield outage(state, formatReason(app), api?.level === 'up' ? 'The API still works.' : '');
 }
 
 /** Only what a user of the cluster would notice. It never calls a puzzle's cluster healthy. */

@@ -4,7 +4,8 @@ import type {
   Scene,
   WorkloadState,
 } from '../../../../labs/host/protocol/protocol.ts';
-import { quorumOf } from '../../../diagram/scene/scene-queries.ts';
+import { quorumOf } from '../../../../labs/observers/account/quorum.ts';
+import * as wording from '../../../../labs/observers/account/wording.ts';
 import { formatList } from '../../../ui/format-list.ts';
 import { plural } from '../../../ui/plural.ts';
 import { isAside, isDrawn, type Moment } from './sentence.ts';
@@ -65,9 +66,7 @@ export function formatStatus({ problem, status }: ComponentState): string {
 }
 
 export function formatQuorum(scene: Scene): string {
-  const { available, members } = quorumOf(scene);
-  const majority = Math.floor(members / 2) + 1;
-  return `etcd has ${available} of ${plural(members, 'member')}, and needs ${majority}`;
+  return wording.formatQuorum(quorumOf(scene));
 }
 
 export function appName(name: string): string {
