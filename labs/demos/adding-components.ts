@@ -1,5 +1,8 @@
 /* The first half of `/start/`: one cluster, drawn with one more component each time. */
-import type { ComponentName, ComponentState } from '../observers/state/state-shape.ts';
+import { anyOf, between, exactly, none, select, some } from '../observers/account/facts.ts';
+import type { ComponentName } from '../observers/state/state-shape.ts';
+import { allHostsOn, apiFails, apiMayFail, appMayErr, appMayFail, component } from './common-facts.ts';
+import { isOff, isOn, isUnused, isUsed, someHostOff } from './common-facts.ts';
 import type { Demo, DemoState, Phase } from './demo.ts';
 import { recovering } from './quorum-phases.ts';
 import { deployShop, EMPTY_CLUSTER, podsOf } from './shop.ts';
@@ -21,20 +24,27 @@ function upTo(newest: ComponentName, traffic: TrafficView['traffic']): TrafficVi
   return { type: 'nodes', components, traffic };
 }
 
-const isOff = ({ off }: DemoState): boolean => off.length > 0;
-const isUsed = ({ used }: DemoState): boolean => used.length > 0;
 const isSettled = (state: DemoState): boolean =>
   podsOf(state).every(({ isReady, isRunning }) => isReady && isRunning);
-const find = (state: DemoState, name: ComponentName): ComponentState =>
-  state.cluster!.components.find((one) => one.name === name)!;
+const podIsDown = some('pod', { app: 'shop', isServing: false });
+const allPodsServe = [none('pod', { app: 'shop', isServing: false }), some('pod', { app: 'shop' })];
+const isStopped = (name: ComponentName) => component(name, { status: 'stopped' });
 
-/** The switch acts at once, but the process has to wait for its old Lease to expire. */
-function starting(name: ComponentName, label: string): Phase {
-  return {
-    when: (state) => !isOff(state) && find(state, name).role !== 'leader',
-    text: `**The ${label} is starting.**`,
-    speed: 8,
-  };
+/** The switch acts at once, but the process has to exit, or to wait for its old Lease to expire. */
+function switching(name: ComponentName, label: string): Phase[] {
+  return [
+    {
+      after: isOff,
+      asserts: [appMayFail, none('component', { name, status: 'stopped' })],
+      text: `**The ${label} is stopping.**`,
+    },
+    {
+      after: isOn,
+      asserts: [appMayFail, none('component', { name, role: 'leader' })],
+      text: `**The ${label} is starting.**`,
+      speed: 8,
+    },
+  ];
 }
 
 const restart: Demo = {
@@ -55,20 +65,21 @@ const restart: Demo = {
   monitors: ['app'],
   phases: [
     {
-      when: (state) => !isSettled(state),
+      asserts: [appMayErr, podIsDown],
       text: '**The container has crashed.** The kubelet wants one running on worker-2, and finds none.',
       speed: 0.4,
     },
     {
-      when: isUsed,
+      after: isUsed,
+      asserts: [appMayErr, ...allPodsServe],
       text: '**The kubelet restarted it.** It had the runtime start a new container in the same pod.',
       isGoal: true,
     },
     {
-      when: () => true,
+      asserts: allPodsServe,
       text: '**Each node’s kubelet keeps its pod running.** Each dot is a request to the shop.',
     },
-  ],
+],
 };
 
 const request: Demo = {
@@ -84,27 +95,27 @@ const request: Demo = {
       press: () => [
         `kubectl run shop --image=nginx --overrides='{"spec":{"nodeName":"worker-2"}}'`,
       ],
-      isEnabled: (state) => !isUsed(state),
+      isEnabled: isUnused,
     },
   ],
   experiment: [move('create', 'Create a pod on worker-2')],
   draws: { ...upTo('kube-apiserver', ['pods']), note: 'record' },
   phases: [
     {
-      when: (state) => !isSettled(state),
+      asserts: [podIsDown],
       text: '**The API server records the pod.** The kubelet on worker-2 is watching, and starts it.',
       speed: 0.5,
     },
     {
-      when: isUsed,
+      asserts: allPodsServe,
       text: '**The pod is running**, and you never logged in to worker-2.',
       isGoal: true,
     },
     {
-      when: () => true,
+      asserts: [none('pod', { app: 'shop' })],
       text: '**This cluster has no pods yet.** Each kubelet is watching the API server.',
     },
-  ],
+],
 };
 
 const storage: Demo = {
@@ -118,26 +129,29 @@ const storage: Demo = {
   monitors: ['api', 'app'],
   phases: [
     {
-      when: (state) =>
-        isOff(state) && (state.health.api !== 'Down' || find(state, 'etcd').status !== 'stopped'),
+      after: isOff,
+      asserts: [apiMayFail, none('component', { name: 'etcd', status: 'stopped' })],
       text: '**etcd is shutting down.**',
       speed: 10,
     },
     {
-      when: isOff,
+      after: isOff,
+      asserts: [apiFails, isStopped('etcd')],
       text: '**`kubectl` fails, but the shop keeps serving.** Without etcd, the API server can’t read or save objects.',
       isGoal: true,
     },
-    { ...recovering, text: '**etcd is starting**, and reading its data from disk.' },
-    { when: isUsed, text: '**etcd is back with every object**, so the API works again.' },
+    ...recovering('**etcd is starting**, and the API server is waiting for it.'),
     {
-      when: () => true,
+      after: isUsed,
+      asserts: [component('etcd', { isWorking: true })],
+      text: '**etcd is back with every object**, so the API works again.',
+    },
+    {
+      asserts: [component('etcd', { isWorking: true })],
       text: '**The API server keeps every object in etcd**, so your requests end there.',
     },
-  ],
+],
 };
-
-const isWaiting = (state: DemoState): boolean => podsOf(state).some(({ node }) => !node);
 
 const scheduling: Demo = {
   id: 'scheduler-off',
@@ -161,34 +175,34 @@ const scheduling: Demo = {
   draws: { ...upTo('kube-scheduler', ['pods', 'app']), note: 'pending' },
   monitors: ['app'],
   phases: [
+    ...switching('kube-scheduler', 'scheduler'),
     {
-      when: (state) => isOff(state) && find(state, 'kube-scheduler').status !== 'stopped',
-      text: '**The scheduler is stopping.**',
-    },
-    starting('kube-scheduler', 'scheduler'),
-    {
-      when: (state) => isOff(state) && isWaiting(state),
+      asserts: [isStopped('kube-scheduler'), some('pod', { app: 'shop', isScheduled: false })],
       text: '**The new pod stays `Pending`**, because nothing picks a node for it.',
       isGoal: true,
     },
     {
-      when: isOff,
+      asserts: [isStopped('kube-scheduler')],
       text: '**The shop keeps serving.** A pod that has a node doesn’t need the scheduler.',
     },
     {
-      when: (state) => !isSettled(state),
+      asserts: [podIsDown],
       text: '**The scheduler picks a node.** That node’s kubelet starts the pod.',
     },
-    { when: isUsed, text: '**The scheduler gave the waiting pod a node**, and it’s now running.' },
     {
-      when: () => true,
+      asserts: [...allPodsServe, between(2, Infinity, 'pod', { app: 'shop' })],
+      text: '**The scheduler gave the waiting pod a node**, and it’s now running.',
+    },
+    {
+      asserts: [...allPodsServe, exactly(1, 'pod', { app: 'shop' })],
       text: '**The shop has one pod so far**, and the scheduler chose its node.',
     },
-  ],
+],
 };
 
-const countPods = (state: DemoState): number =>
-  podsOf(state).filter(({ status }) => status !== 'Terminating').length;
+const WANTED = { app: 'shop', isTerminating: false } as const;
+const lacksPod = between(0, 1, 'pod', WANTED);
+const hasBothPods = exactly(2, 'pod', { app: 'shop', isServing: true });
 
 const reconciling: Demo = {
   id: 'controllers-off',
@@ -202,7 +216,7 @@ const reconciling: Demo = {
       label: 'Delete a pod',
       deed: 'deleted a pod',
       press: (state) => [`kubectl delete pod ${podsOf(state)[0]!.name} --wait=false`],
-      isEnabled: (state) => countPods(state) > 0 && isSettled(state),
+      isEnabled: (state) => select(state.scene, 'pod', WANTED).length > 0 && isSettled(state),
     },
   ],
   experiment: [
@@ -213,27 +227,28 @@ const reconciling: Demo = {
   draws: { ...upTo('kube-controller-manager', ['pods', 'app']), note: 'replicas', podPlaces: 2 },
   monitors: ['app'],
   phases: [
-    starting('kube-controller-manager', 'controller manager'),
+    ...switching('kube-controller-manager', 'controller manager'),
     {
-      when: (state) => isOff(state) && countPods(state) < 2,
-      text: (state) =>
-        `**Nothing replaces the pod**, or stops traffic going to it. The Deployment wants 2 and has ${countPods(state)}, but no controller is running to notice.`,
+      asserts: [isStopped('kube-controller-manager'), lacksPod, appMayFail],
+      text: (scene) =>
+        `**Nothing replaces the pod**, or stops traffic going to it. The Deployment wants 2 and has ${select(scene, 'pod', WANTED).length}, but no controller is running to notice.`,
       isGoal: true,
     },
     {
-      when: isOff,
+      asserts: [isStopped('kube-controller-manager')],
       text: '**The shop keeps serving.** Running pods don’t need the controller manager.',
     },
     {
-      when: (state) => countPods(state) < 2 || !isSettled(state),
+      asserts: [component('kube-controller-manager', { role: 'leader' }), anyOf(lacksPod, podIsDown), appMayFail],
       text: '**A controller counts too few pods**, and creates what’s missing.',
     },
     {
-      when: ({ used }) => used.includes('delete'),
+      after: ({ used }) => used.includes('delete'),
+      asserts: [hasBothPods],
       text: '**The Deployment has 2 pods again.** A replacement is a new pod, with a new IP address.',
     },
-    { when: () => true, text: '**The Deployment wants 2 pods, and has 2.**' },
-  ],
+    { asserts: [hasBothPods], text: '**The Deployment wants 2 pods, and has 2.**' },
+],
 };
 
 const outage: Demo = {
@@ -247,13 +262,13 @@ const outage: Demo = {
   monitors: ['api', 'app'],
   phases: [
     {
-      when: isOff,
+      asserts: [apiFails, someHostOff],
       text: '**The shop keeps serving**, but nothing can be deployed, scaled or replaced.',
       isGoal: true,
     },
-    recovering,
-    { when: () => true, text: '**The whole control plane runs on cp-1.**' },
-  ],
+    ...recovering(),
+    { asserts: [allHostsOn], text: '**The whole control plane runs on cp-1.**' },
+],
 };
 
 export const addingComponents: readonly Demo[] = [

@@ -1,24 +1,23 @@
 /* The second half of `/start/`: three control-plane nodes, and where their etcd members run. */
-import type { ComponentState } from '../observers/state/state-shape.ts';
-import type { Demo, DemoState, Phase, Switch } from './demo.ts';
+import { anyOf, exactly, hasQuorum, none, select, some } from '../observers/account/facts.ts';
+import type { Scene } from '../observers/scene-shape.ts';
+import { allHostsOn, apiFails, apiIsUnsettled, apiMayFail, component } from './common-facts.ts';
+import { listsDeadServer, omitsLiveServer, someHostOff, usesEveryServer } from './common-facts.ts';
+import type { Demo, Phase, Switch } from './demo.ts';
 import type { Figure } from './figure.ts';
-import { lacksQuorum } from './quorum-phases.ts';
 import { deployShop } from './shop.ts';
 import { move, offThenOn, powerSwitches } from './switches.ts';
 
 const common = { cluster: 'stacked-3-2', setup: ['kubectl get nodes'], monitors: ['api'] } as const;
 
-const isOff = ({ off }: DemoState): boolean => off.length > 0;
-
-/** Whether the load balancer still counts on an API server that has no power. */
-function usesDeadServer({ backends, cluster }: DemoState): boolean {
-  const dead = cluster!.components.filter(({ status }) => status === 'off');
-  return backends.some(({ host, isUp }) => isUp && dead.some((server) => server.host === host));
-}
-
-function isWhole({ backends }: DemoState): boolean {
-  return backends.every(({ isUp }) => isUp);
-}
+const isWhole = [allHostsOn, usesEveryServer];
+const isFailingOver = [apiIsUnsettled, listsDeadServer];
+const hasFailedOver = [someHostOff, none('backend', { isOn: false, isUp: true })];
+const isStarting = [
+  apiMayFail,
+  allHostsOn,
+  anyOf(omitsLiveServer, component('kube-apiserver', { isWorking: false })),
+];
 
 const balancing: Demo = {
   cluster: common.cluster,
@@ -33,31 +32,33 @@ const balancing: Demo = {
   strip: 'api',
   phases: [
     {
-      when: usesDeadServer,
+      asserts: isFailingOver,
       text: '**Some requests fail** until the load balancer notices that cp-1 is gone.',
       speed: 2,
     },
     {
-      when: isOff,
+      asserts: hasFailedOver,
       text: '**The other two API servers take over.** After three failed health checks, the load balancer stops using cp-1.',
       isGoal: true,
     },
     {
-      when: (state) => !isWhole(state),
+      asserts: [apiMayFail, omitsLiveServer],
       text: '**cp-1 is starting.** It gets no requests until it passes its health checks.',
       speed: 2,
     },
     {
-      when: () => true,
+      asserts: isWhole,
       text: '**All three API servers share the work.** Each dot is a request from `kubectl`.',
     },
-  ],
+],
 };
 
-const findLeader = ({ cluster }: DemoState): ComponentState | undefined =>
-  cluster!.components.find(({ name, role }) => name === 'kube-scheduler' && role === 'leader');
+const LEADER = { name: 'kube-scheduler', role: 'leader' } as const;
+const findLeader = (scene: Scene): string => select(scene, 'component', LEADER)[0]!.host;
 /** The node whose scheduler wins the first election in this playground. */
 const FIRST_LEADER = 'cp-2';
+
+const hasMoved = [some('component', LEADER), none('component', { ...LEADER, host: FIRST_LEADER })];
 
 const election: Demo = {
   cluster: common.cluster,
@@ -69,26 +70,26 @@ const election: Demo = {
   draws: { type: 'lease', traffic: ['lease'] },
   phases: [
     {
-      when: (state) => findLeader(state) === undefined,
+      asserts: [none('component', LEADER)],
       text: '**The Lease is running out**, because its holder has stopped renewing it.',
       speed: 3,
     },
     {
-      when: (state) => !isOff(state) && findLeader(state)!.host !== FIRST_LEADER,
-      text: (state) =>
-        `**${FIRST_LEADER}’s scheduler comes back as a standby.** The one on ${findLeader(state)!.host} keeps the Lease.`,
+      asserts: [...hasMoved, allHostsOn],
+      text: (scene) =>
+        `**${FIRST_LEADER}’s scheduler comes back as a standby.** The one on ${findLeader(scene)} keeps the Lease.`,
     },
     {
-      when: (state) => findLeader(state)!.host !== FIRST_LEADER,
-      text: (state) =>
-        `**The scheduler on ${findLeader(state)!.host} took the Lease** once it had expired, and now leads.`,
+      asserts: hasMoved,
+      text: (scene) =>
+        `**The scheduler on ${findLeader(scene)} took the Lease** once it had expired, and now leads.`,
       isGoal: true,
     },
     {
-      when: () => true,
+      asserts: [some('component', { ...LEADER, host: FIRST_LEADER })],
       text: `**The scheduler on ${FIRST_LEADER} holds the Lease**, and keeps renewing it. The other two are standbys.`,
     },
-  ],
+],
 };
 
 const [first, second] = powerSwitches('cp-1', 'cp-2') as [Switch, Switch];
@@ -112,12 +113,14 @@ const compared = {
 const AT_REST = '**Everything works.** Each dot is a request from `kubectl`.';
 const untilWhole: Phase[] = [
   {
-    when: (state) => !isWhole(state),
+    asserts: [apiMayFail, allHostsOn, omitsLiveServer],
     text: '**cp-1 and cp-2 are starting.** They get no requests until they pass their health checks.',
     speed: 2,
   },
-  { when: () => true, text: AT_REST },
+  { asserts: isWhole, text: AT_REST },
 ];
+const hasLostQuorum = [apiFails, hasQuorum(false), someHostOff];
+const hasSurvived = [...hasFailedOver, exactly(3, 'component', { name: 'etcd', isWorking: true })];
 
 const stacked: Demo = {
   ...compared,
@@ -125,7 +128,7 @@ const stacked: Demo = {
   goal: 'Stacked etcd: lose cp-1 and cp-2',
   phases: [
     {
-      when: lacksQuorum,
+      asserts: hasLostQuorum,
       text: '**The API is down.** Two of the three etcd members were on those nodes, so etcd has lost its quorum.',
       isGoal: true,
     },
@@ -139,12 +142,12 @@ const external: Demo = {
   cluster: 'external-3-3-2',
   phases: [
     {
-      when: usesDeadServer,
+      asserts: isFailingOver,
       text: '**Some requests fail** until the load balancer notices that two API servers are gone.',
       speed: 2,
     },
     {
-      when: isOff,
+      asserts: hasSurvived,
       text: '**The API still works.** etcd has all three members, and one API server is enough.',
       isGoal: true,
     },
@@ -153,6 +156,11 @@ const external: Demo = {
 };
 
 export const addingReplicas: readonly Demo[] = [balancing, election, stacked, external];
+
+const STARTING = {
+  text: '**cp-1 and cp-2 are starting.** The stacked API returns once etcd has a quorum and the health checks pass.',
+  speed: 2,
+};
 
 export const bothTopologies: Figure = {
   id: 'stacked-or-external',
@@ -163,20 +171,17 @@ export const bothTopologies: Figure = {
   ],
   phases: [
     {
-      when: (inStacked, inExternal) => lacksQuorum(inStacked) && usesDeadServer(inExternal),
+      asserts: [hasLostQuorum, [...isFailingOver, hasQuorum(true)]],
       text: '**Stacked etcd has lost its quorum.** External etcd hasn’t, but some requests fail until the load balancer notices.',
       speed: 2,
     },
     {
-      when: lacksQuorum,
+      asserts: [hasLostQuorum, hasSurvived],
       text: '**Only the external cluster’s API survives**, because its etcd members weren’t on those nodes.',
       isGoal: true,
     },
-    {
-      when: (...states) => !states.every(isWhole),
-      text: '**cp-1 and cp-2 are starting.** The stacked API returns once etcd has a quorum and the health checks pass.',
-      speed: 2,
-    },
-    { when: () => true, text: AT_REST },
+    { ...STARTING, asserts: [isStarting, [apiMayFail, allHostsOn]] },
+    { ...STARTING, asserts: [[apiMayFail, allHostsOn], isStarting] },
+    { asserts: [isWhole, isWhole], text: AT_REST },
   ],
 };

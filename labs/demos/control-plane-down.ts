@@ -1,6 +1,9 @@
-import type { Demo, DemoState, Phase } from './demo.ts';
+import { exactly, none, some } from '../observers/account/facts.ts';
+import { allHostsOn, apiFails, appIsUnsettled, appMayErr, hasStaleRule } from './common-facts.ts';
+import { isUsed, nodeIsReady } from './common-facts.ts';
+import type { Demo, Phase } from './demo.ts';
 import { recovering } from './quorum-phases.ts';
-import { deployShop, hasStaleRules, podsOf } from './shop.ts';
+import { deployShop, podsOf } from './shop.ts';
 import { move, offThenOn, powerSwitches } from './switches.ts';
 
 const common = {
@@ -14,10 +17,11 @@ const common = {
 } as const;
 const withoutControlPlane = [...deployShop(2), { kind: 'power-off', machine: 'cp-1' }] as const;
 
-const isDown = ({ off }: DemoState): boolean => off.includes('cp-1');
-const hasLostWorker = ({ off }: DemoState): boolean => off.includes('worker-2');
+const isDown = [apiFails, some('host', { name: 'cp-1', isOn: false })];
+const hasLostWorker = some('host', { name: 'worker-2', isOn: false });
+const bothPodsRun = exactly(2, 'pod', { app: 'shop', isRunning: true });
 const healthy: Phase = {
-  when: () => true,
+  asserts: [allHostsOn, bothPodsRun],
   text: '**The control plane and both pods are up.** Each dot is a request.',
 };
 
@@ -31,13 +35,13 @@ export const controlPlaneDown: readonly Demo[] = [
     experiment: offThenOn('cp-1'),
     phases: [
       {
-        when: isDown,
+        asserts: [...isDown, bothPodsRun],
         text: '**Both pods keep serving**, although `kubectl` has no API server to talk to.',
         isGoal: true,
       },
-      recovering,
+      ...recovering(),
       healthy,
-    ],
+],
   },
   {
     ...common,
@@ -60,17 +64,18 @@ export const controlPlaneDown: readonly Demo[] = [
     },
     phases: [
       {
-        when: hasStaleRules,
+        asserts: [...isDown, appMayErr, hasStaleRule],
         text: '**The container has crashed**, and the control plane knows nothing about it.',
         speed: 0.4,
       },
       {
-        when: ({ used }) => used.length > 0,
+        after: isUsed,
+        asserts: [...isDown, bothPodsRun],
         text: '**The kubelet on worker-2 restarted the container** by itself.',
         isGoal: true,
       },
-      { when: () => true, text: '**The control plane is off**, and both pods are serving.' },
-    ],
+      { asserts: [...isDown, bothPodsRun], text: '**The control plane is off**, and both pods are serving.' },
+],
   },
   {
     ...common,
@@ -81,26 +86,26 @@ export const controlPlaneDown: readonly Demo[] = [
     experiment: [move('worker-2', 'Switch off worker-2'), move('cp-1', 'Switch on cp-1')],
     phases: [
       {
-        when: (state) => isDown(state) && hasLostWorker(state) && hasStaleRules(state),
+        asserts: [...isDown, hasLostWorker, appIsUnsettled],
         text: '**About half of the requests go to the dead pod.** They keep failing until cp-1 is back.',
         isGoal: true,
       },
       {
-        when: (state) => isDown(state) && !hasLostWorker(state) && hasStaleRules(state),
+        asserts: [...isDown, appMayErr, some('pod', { app: 'shop', node: 'worker-2', isOnDeadNode: false, isRunning: false })],
         text: '**worker-2 has rebooted**, but its kubelet needs the API server to learn what to run.',
       },
-      { when: isDown, text: '**The control plane is off**, and the shop is serving.' },
-      recovering,
+      { asserts: isDown, text: '**The control plane is off**, and the shop is serving.' },
+      ...recovering().map((phase) => ({ ...phase, asserts: [...phase.asserts, appMayErr] })),
       {
-        when: (state) => hasStaleRules(state) || state.health.app !== 'OK',
+        asserts: [appIsUnsettled],
         text: '**The control plane is up**, and needs up to a minute to catch up with worker-2.',
         speed: 10,
       },
       {
-        when: hasLostWorker,
+        asserts: [hasLostWorker, nodeIsReady('worker-2', false), none('rule', { service: 'shop', podNode: 'worker-2' })],
         text: '**The control plane noticed the dead node**, and took its pod out of rotation.',
       },
       healthy,
-    ],
+],
   },
 ];

@@ -1,5 +1,7 @@
-import type { Action, Button, Demo, DemoState, Phase, Switch } from './demo.ts';
-import { deployShop, EMPTY_CLUSTER, podsOf } from './shop.ts';
+import { anyOf, between, exactly, holdAll, none, some } from '../observers/account/facts.ts';
+import { appMayErr, isUnused, nodeIsReady } from './common-facts.ts';
+import type { Action, Button, Demo, Phase, Switch } from './demo.ts';
+import { deployShop, EMPTY_CLUSTER } from './shop.ts';
 import { move, powerSwitches } from './switches.ts';
 
 const NODE = 'worker-2';
@@ -18,41 +20,43 @@ const common = {
 } as const;
 const power = powerSwitches(NODE)[0]!;
 
-const nodeOf = ({ cluster }: DemoState) => cluster!.nodes.find(({ name }) => name === NODE)!;
-const isOff = ({ off }: DemoState): boolean => off.includes(NODE);
-const isTainted = (state: DemoState): boolean => nodeOf(state).taints.includes(TAINT);
-const isEvicted = (state: DemoState): boolean =>
-  podsOf(state, NODE).some(({ status }) => status === 'Terminating');
-const countServing = (state: DemoState): number =>
-  podsOf(state, 'worker-1').filter(({ isReady }) => isReady).length;
+const APPS = ['shop', 'db'];
+const isOn = some('host', { name: NODE, isOn: true });
+const isOff = some('host', { name: NODE, isOn: false });
+const isTainted = some('node', { name: NODE, isOutOfService: true });
+const isUntainted = none('node', { isOutOfService: true });
+const isEvicted = some('pod', { app: APPS, node: NODE, isTerminating: true });
+const keepsPod = some('pod', { app: APPS, node: NODE, isTerminating: false });
+const SERVING = { app: APPS, node: 'worker-1', isServing: true };
 
 /** The phases that don't depend on what kind of workload it is. `speed` is the toleration's. */
 function untilEviction(tolerationSeconds: number, speed: number): Phase[] {
   return [
     {
-      when: (state) => !isOff(state) && (!nodeOf(state).isReady || isEvicted(state)),
+      asserts: [isOn, appMayErr, anyOf(nodeIsReady(NODE, false), isEvicted)],
       text: '**worker-2 is booting.**',
       speed: 6,
     },
     {
-      when: ({ used }) => used.length === 0,
+      after: isUnused,
+      asserts: [none('node', { isReady: false })],
       text: '**Each kubelet sends a heartbeat every 10 seconds.**',
     },
     {
-      when: (state) => !isOff(state) && podsOf(state, NODE).length > 0,
+      asserts: [isOn, appMayErr, keepsPod],
       text: '**worker-2 returned in time**, so its pod starts again there, and nothing is replaced.',
     },
     {
-      when: (state) => !isOff(state) || (podsOf(state, NODE).length === 0 && !isTainted(state)),
+      asserts: [none('pod', { app: APPS, node: NODE }), anyOf(isOn, isUntainted)],
       text: '**worker-2 has no pods now**, because pods don’t move back.',
     },
     {
-      when: (state) => nodeOf(state).isReady,
+      asserts: [isOff, appMayErr, nodeIsReady(NODE, true)],
       text: '**Its heartbeats have stopped**, but the API still lists worker-2 as Ready.',
       speed: 8,
     },
     {
-      when: (state) => podsOf(state, NODE).length > 0 && !isEvicted(state),
+      asserts: [isOff, appMayErr, nodeIsReady(NODE, false), keepsPod],
       text: `**worker-2 is NotReady.** Kubernetes waits ${tolerationSeconds} seconds in case it returns.`,
       milestone: 'Node is NotReady',
       speed,
@@ -62,13 +66,13 @@ function untilEviction(tolerationSeconds: number, speed: number): Phase[] {
 
 const replacement: Phase[] = [
   {
-    when: (state) => countServing(state) < 2,
+    asserts: [isEvicted, between(0, 1, 'pod', SERVING)],
     text: '**The pod was evicted**, so its Deployment is starting a new one.',
     milestone: 'Pod is evicted',
     speed: 1.5,
   },
   {
-    when: () => true,
+    asserts: [isEvicted, exactly(2, 'pod', SERVING)],
     text: '**A new pod is serving on worker-1.** The evicted one stays `Terminating` until its node returns.',
     milestone: 'New pod is ready',
     isGoal: true,
@@ -107,7 +111,7 @@ const untaintingPower: Switch = {
   ...power,
   on: (state) => [
     ...power.on(state),
-    ...(isTainted(state) ? [`kubectl taint node ${NODE} ${TAINT}-`] : []),
+    ...(holdAll(state.scene, [isTainted]) ? [`kubectl taint node ${NODE} ${TAINT}-`] : []),
   ],
 };
 
@@ -115,7 +119,7 @@ const taint: Button = {
   id: 'taint',
   label: 'Mark the node out of service',
   press: () => [`kubectl taint node ${NODE} ${TAINT}`],
-  isEnabled: (state) => isOff(state) && isEvicted(state) && !isTainted(state),
+  isEnabled: ({ scene }) => holdAll(scene, [isOff, isEvicted, isUntainted]),
 };
 
 export const deadNode: readonly Demo[] = [
@@ -157,17 +161,17 @@ export const deadNode: readonly Demo[] = [
     phases: [
       ...untilEviction(300, 60),
       {
-        when: (state) => isEvicted(state) && !isTainted(state),
+        asserts: [isEvicted, isUntainted],
         text: '**db-0 is stuck.** It was evicted, but nothing confirms that it has stopped, so it won’t be replaced.',
         milestone: 'Pod is evicted',
       },
       {
-        when: (state) => countServing(state) === 0,
+        asserts: [isTainted, none('pod', SERVING)],
         text: '**You’ve declared worker-2 dead**, so Kubernetes can delete the old pod.',
         speed: 5,
       },
       {
-        when: () => true,
+        asserts: [isTainted, some('pod', SERVING)],
         text: '**A new db-0 is running on worker-1**, but only because you stepped in.',
         milestone: 'New pod is ready',
         isGoal: true,

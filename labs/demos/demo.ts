@@ -1,6 +1,7 @@
 /* What a demo declares. The overview is in index.ts. */
-import type { BackendState, MonitorName } from '../observers/clients/client-shape.ts';
-import type { ClusterState } from '../observers/state/state-shape.ts';
+import type { Fact } from '../observers/account/facts.ts';
+import type { MonitorName } from '../observers/clients/client-shape.ts';
+import type { Scene } from '../observers/scene-shape.ts';
 import type { Fault } from '../topology/fault.ts';
 import type { DemoView } from './view.ts';
 
@@ -26,7 +27,7 @@ export interface Demo {
   readonly monitors?: readonly MonitorName[];
   /** Only where time is the point: the monitor whose results are drawn as a strip. */
   readonly strip?: 'api' | 'app';
-  /** The first one that applies describes the cluster. The last must always apply. */
+  /** The first one that's true describes the cluster. If none is, the general sentence does. */
   readonly phases: readonly Phase[];
 }
 
@@ -65,12 +66,13 @@ export interface Button {
 
 export type Actions = (state: DemoState) => readonly Action[];
 
-export type Health = 'OK' | 'Degraded' | 'Down';
-
 export interface Phase {
-  readonly when: (state: DemoState) => boolean;
+  /** What the reader has done. It can't see the cluster, so it's no substitute for a fact. */
+  readonly after?: (moves: Moves) => boolean;
+  /** All that the text says about the cluster. A monitor that isn't mentioned has to work. */
+  readonly asserts: readonly Fact[];
   /** With its point between `**`, and `code` in backticks. It follows a view's last step. */
-  readonly text: string | ((state: DemoState) => string);
+  readonly text: string | ((scene: Scene) => string);
   /** Set while the cluster waits for a timer: how much faster than real time to play. */
   readonly speed?: number;
   /** Names the start of this phase in a list of times. */
@@ -78,18 +80,17 @@ export interface Phase {
   readonly isGoal?: true;
 }
 
-export interface DemoState {
-  /** Missing if the hosts run only etcd. */
-  readonly cluster: ClusterState | undefined;
-  /** The host of the etcd leader with the highest term. */
-  readonly etcdLeader: string | undefined;
-  /** The API servers, as the load balancer sees them. */
-  readonly backends: readonly BackendState[];
+export interface Moves {
   /** The ids of the switches that are off. */
   readonly off: readonly string[];
   /** The ids of the controls that were used, oldest first. */
   readonly used: readonly string[];
+  /** Whether a command of the latest control failed. */
+  readonly hasFailed: boolean;
   /** Since the latest control was used. */
   readonly seconds: number;
-  readonly health: Readonly<Partial<Record<MonitorName, Health>>>;
+}
+
+export interface DemoState extends Moves {
+  readonly scene: Scene;
 }

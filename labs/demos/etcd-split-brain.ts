@@ -1,3 +1,5 @@
+import { hasQuorum } from '../observers/account/facts.ts';
+import { isUnused, isUsed } from './common-facts.ts';
 import type { Action, Button, Demo, DemoState } from './demo.ts';
 import { move } from './switches.ts';
 
@@ -9,8 +11,16 @@ const common = {
   draws: { type: 'inside', query: { view: 'etcd' } },
 } as const;
 
-const followers = ({ etcdLeader }: DemoState): string[] =>
-  MEMBERS.filter((host) => host !== etcdLeader);
+/** The host of the leader with the highest term. */
+export function findEtcdLeader({ scene }: DemoState): string | undefined {
+  const leaders = scene.machines.flatMap(({ name, units }) =>
+    units.flatMap(({ etcd }) => (etcd?.role === 'leader' ? { name, ...etcd } : [])),
+  );
+  return leaders.sort((a, b) => b.term - a.term)[0]?.name;
+}
+
+const followers = (state: DemoState): string[] =>
+  MEMBERS.filter((host) => host !== findEtcdLeader(state));
 const put = (host: string | undefined, color: string): Action =>
   `ETCDCTL_ENDPOINTS=${host}:2379 etcdctl put color ${color}`;
 
@@ -23,7 +33,7 @@ const inTurn = (turn: number, button: Button): Button => ({
 const write: Button = {
   id: 'write',
   label: 'Write a value',
-  press: ({ etcdLeader }) => [put(etcdLeader, 'blue'), 1],
+  press: (state) => [put(findEtcdLeader(state), 'blue'), 1],
 };
 
 export const etcdSplitBrain: readonly Demo[] = [
@@ -35,8 +45,8 @@ export const etcdSplitBrain: readonly Demo[] = [
     controls: [write],
     experiment: [move(write.id, write.label)],
     phases: [
-      { when: ({ used }) => used.length > 0, text: '', isGoal: true },
-      { when: () => true, text: 'Each row is one member’s log. You haven’t written anything yet.' },
+      { after: isUsed, asserts: [hasQuorum(true)], text: '', isGoal: true },
+      { after: isUnused, asserts: [hasQuorum(true)], text: 'Each row is one member’s log. You haven’t written anything yet.' },
     ],
   },
   {
@@ -48,13 +58,13 @@ export const etcdSplitBrain: readonly Demo[] = [
       inTurn(1, {
         id: 'leader',
         label: 'Switch off the leader',
-        press: ({ etcdLeader }) => [{ kind: 'power-off', machine: etcdLeader! }, 4],
+        press: (state) => [{ kind: 'power-off', machine: findEtcdLeader(state)! }, 4],
       }),
     ],
     experiment: [move('leader', 'Switch off the leader')],
     phases: [
-      { when: ({ used }) => used.length > 0, text: '', isGoal: true },
-      { when: () => true, text: 'The leader sends a heartbeat to each follower every 100 ms.' },
+      { after: isUsed, asserts: [hasQuorum(true)], text: '', isGoal: true },
+      { after: isUnused, asserts: [hasQuorum(true)], text: 'The leader sends a heartbeat to each follower every 100 ms.' },
     ],
   },
   {
@@ -67,15 +77,15 @@ export const etcdSplitBrain: readonly Demo[] = [
         id: 'red',
         label: 'Cut off the leader, and write `color=red`',
         press: (state) => [
-          ...followers(state).map((to): Action => ({ kind: 'cut', from: state.etcdLeader!, to })),
-          put(state.etcdLeader, 'red'),
+          ...followers(state).map((to): Action => ({ kind: 'cut', from: findEtcdLeader(state)!, to })),
+          put(findEtcdLeader(state), 'red'),
           1,
         ],
       }),
       inTurn(2, {
         id: 'green',
         label: 'Write `color=green`',
-        press: ({ etcdLeader }) => [put(etcdLeader, 'green'), 1],
+        press: (state) => [put(findEtcdLeader(state), 'green'), 1],
       }),
       inTurn(3, {
         id: 'restore',
@@ -92,10 +102,10 @@ export const etcdSplitBrain: readonly Demo[] = [
       move('restore', 'Reconnect'),
     ],
     phases: [
-      { when: ({ used }) => used.length === 3, text: '', isGoal: true },
-      { when: ({ used }) => used.length === 2, text: 'The old leader still has `red` in its log.' },
-      { when: ({ used }) => used.length === 1, text: 'The client never got an OK for `red`.' },
-      { when: () => true, text: 'All three members have the same log.' },
+      { after: ({ used }) => used.length === 3, asserts: [hasQuorum(true)], text: '', isGoal: true },
+      { after: ({ used }) => used.length === 2, asserts: [hasQuorum(true)], text: 'The old leader still has `red` in its log.' },
+      { after: ({ used }) => used.length === 1, asserts: [hasQuorum(true)], text: 'The client never got an OK for `red`.' },
+      { after: isUnused, asserts: [hasQuorum(true)], text: 'All three members have the same log.' },
     ],
   },
 ];

@@ -1,7 +1,9 @@
 /* The front page's cluster: lose the control plane, and the shop carries on. */
-import type { Button, Demo, DemoState, Phase } from './demo.ts';
-import { countMembers, lacksQuorum } from './quorum-phases.ts';
-import { deployShop, hasStaleRules, podsOf } from './shop.ts';
+import { anyOf, exactly, hasQuorum, none, some } from '../observers/account/facts.ts';
+import { allHostsOn, apiFails, apiIsUnsettled, appFails, appIsUnsettled } from './common-facts.ts';
+import { appMayErr, appSeesErrors, component, isUnused, omitsLiveServer } from './common-facts.ts';
+import type { Button, Demo, DemoState, Moves, Phase } from './demo.ts';
+import { deployShop, podsOf } from './shop.ts';
 import { move, powerSwitches } from './switches.ts';
 
 const CONTROL_PLANE = ['cp-1', 'cp-2', 'cp-3'];
@@ -22,79 +24,98 @@ function deleteButton(node: string, place: number): Button {
   };
 }
 
-const listOff = ({ off }: DemoState, hosts: readonly string[]): string[] =>
-  hosts.filter((host) => off.includes(host));
-const hasJustDeleted = ({ used }: DemoState): boolean => used.at(-1)?.includes('/pod-') === true;
-const countServing = (state: DemoState): number =>
-  podsOf(state).filter(({ isReady, isRunning }) => isReady && isRunning).length;
-const isChanging = (state: DemoState): boolean =>
-  podsOf(state).some(({ isReady, node = '' }) => !isReady && !state.off.includes(node));
+const isDeletion = ({ used }: Moves): boolean => used.at(-1)?.includes('/pod-') === true;
+const hasDeleted = (moves: Moves): boolean => isDeletion(moves) && !moves.hasFailed;
+const wasRefused = (moves: Moves): boolean => isDeletion(moves) && moves.hasFailed;
 
-/** Whether the load balancer hasn't caught up with the nodes that have power. */
-function isBalancing({ backends, off }: DemoState, isUp: boolean): boolean {
-  return backends.some((backend) => backend.isUp === isUp && off.includes(backend.host) === isUp);
-}
+const nodeIsStarting = component('etcd', { status: ['stopped', 'starting', 'crashing'] });
+const allWorkersOn = none('host', { role: 'worker', isOn: false });
+const oneWorkerOn = exactly(1, 'host', { role: 'worker', isOn: true });
+const bothPodsServe = exactly(REPLICAS, 'pod', { app: 'shop', isServing: true });
+const podIsStarting = some('pod', {
+  app: 'shop',
+  isServing: false,
+  isTerminating: false,
+  isOnDeadNode: false,
+});
+const podIsStranded = some('pod', { app: 'shop', isOnDeadNode: true, isTerminating: false });
+const STARTING_AGAIN = {
+  text: '**The control plane is starting again**, so `kubectl` doesn’t work yet. The shop still serves.',
+  speed: 5,
+};
 
 const withoutControlPlane: Phase[] = [
   {
-    when: (state) => lacksQuorum(state) && hasJustDeleted(state),
+    after: wasRefused,
+    asserts: [apiFails, hasQuorum(false)],
     text: '**You can’t delete a pod now.** Every change needs two of the three control-plane nodes.',
   },
   {
-    when: (state) => lacksQuorum(state) && (hasStaleRules(state) || countServing(state) === 0),
-    text: '**Now your users see errors.** Only the control plane can stop traffic to a lost pod, or replace it.',
+    after: wasRefused,
+    asserts: [apiIsUnsettled],
+    text: '**Your request to delete the pod failed.** Try again in a few seconds.',
+    speed: 3,
   },
   {
-    when: lacksQuorum,
+    asserts: [apiFails, hasQuorum(false), appSeesErrors, some('pod', { app: 'shop', isRunning: false })],
+    text: '**`kubectl` fails, and now your users see errors.** Only the control plane can stop traffic to a lost pod, or replace it.',
+  },
+  { ...STARTING_AGAIN, asserts: [apiFails, anyOf(nodeIsStarting, hasQuorum(true)), anyOf(nodeIsStarting, omitsLiveServer)] },
+  {
+    asserts: [apiFails, hasQuorum(false)],
     text: '**You can’t change anything, but the shop still serves.** Your users’ requests never pass through the control plane.',
     isGoal: true,
   },
   {
-    when: (state) => isBalancing(state, true),
+    asserts: [apiIsUnsettled],
     text: '**Some of your requests fail for a few seconds.** Your users don’t notice.',
     speed: 3,
   },
   {
-    when: (state) => isBalancing(state, false),
-    text: '**The control plane is starting again.** It still has all its data.',
+    asserts: [omitsLiveServer, bothPodsServe],
+    text: '**Everything works**, while the rest of the control plane starts up.',
     speed: 5,
   },
 ];
 
 const withoutWorker: Phase[] = [
   {
-    when: (state) => listOff(state, WORKERS).length === WORKERS.length,
+    asserts: [appFails, none('host', { role: 'worker', isOn: true })],
     text: '**The shop is down.** The control plane works, but it has no worker left to run pods on.',
   },
   {
-    when: (state) => listOff(state, WORKERS).length > 0 && hasStaleRules(state),
+    asserts: [appFails, oneWorkerOn, exactly(REPLICAS, 'pod', { app: 'shop', isOnDeadNode: true, isTerminating: false })],
+    text: '**The shop is down**, because both of its pods were on the dead worker. The control plane waits a few minutes to replace them.',
+    speed: 40,
+  },
+  {
+    asserts: [appIsUnsettled, some('node', { role: 'worker', isOn: false, isReady: true })],
     text: '**Some of your users see errors.** The control plane needs about a minute to notice the dead worker.',
     speed: 10,
   },
   {
-    when: (state) =>
-      podsOf(state).some(
-        ({ node = '', status }) => state.off.includes(node) && status !== 'Terminating',
-      ),
+    asserts: [podIsStranded],
     text: '**Traffic now avoids the dead worker.** Kubernetes waits five minutes before it replaces that pod.',
     speed: 40,
   },
   {
-    when: (state) => hasJustDeleted(state) && isChanging(state),
+    after: hasDeleted,
+    asserts: [appMayErr, podIsStarting],
     text: '**A pod is missing.** The control plane counts too few, and starts a replacement.',
     speed: 0.3,
   },
   {
-    when: (state) => isChanging(state) || countServing(state) < REPLICAS,
+    asserts: [appMayErr, podIsStarting],
     text: '**A pod is starting.** It gets traffic once it’s ready.',
     speed: 4,
   },
   {
-    when: hasJustDeleted,
+    after: hasDeleted,
+    asserts: [bothPodsServe],
     text: '**The pod was replaced.** You asked for two, so the control plane keeps two running.',
   },
   {
-    when: (state) => listOff(state, WORKERS).length > 0,
+    asserts: [oneWorkerOn, bothPodsServe],
     text: '**The other worker runs the whole shop.** The control plane put the replacement there.',
   },
 ];
@@ -119,16 +140,17 @@ export const frontPage: Demo = {
     ...withoutControlPlane,
     ...withoutWorker,
     {
-      when: (state) => countMembers(state).up < CONTROL_PLANE.length,
+      asserts: [exactly(1, 'host', { role: 'control-plane', isOn: false }), allWorkersOn, bothPodsServe],
       text: '**Everything still works.** The control plane needs only two of its three nodes.',
     },
     {
-      when: ({ used }) => used.length > 0,
-      text: '**Everything works again.** Now try a worker’s switch, or delete one of the shop’s pods.',
-    },
-    {
-      when: () => true,
+      after: isUnused,
+      asserts: [allHostsOn, bothPodsServe],
       text: '**The control plane decides, and the workers run the shop.** Each dot is a request.',
     },
-  ],
+    {
+      asserts: [allHostsOn, bothPodsServe],
+      text: '**Everything works again.** Now try a worker’s switch, or delete one of the shop’s pods.',
+    },
+],
 };

@@ -3,7 +3,8 @@
  * components, and one that makes them highly available. The components' pages share another.
  *
  * A demo declares a playground, a few controls, an experiment and what to draw (demo.ts). It
- * scripts no outcome: its phases only recognize and describe what the simulated cluster is doing.
+ * scripts no outcome: each of its phases lists the facts that it asserts, and is shown only while
+ * they hold (phases.ts).
  * labs/host/demo/ runs and records demos, src/demos/ plays them, and tests/demos/ checks each
  * page's claims.
  */

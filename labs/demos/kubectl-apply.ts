@@ -1,11 +1,14 @@
-import type { Button, Demo, DemoState } from './demo.ts';
+import { exactly, none } from '../observers/account/facts.ts';
+import { component, isUsed } from './common-facts.ts';
+import type { Button, Demo } from './demo.ts';
 import { EMPTY_CLUSTER, podsOf, shopManifest } from './shop.ts';
 import { move } from './switches.ts';
 
 const cluster = 'stacked-1-2';
 const scheduler = { machine: 'cp-1', unit: 'kube-scheduler' };
 
-const isRunning = (state: DemoState): boolean => podsOf(state).some(({ isReady }) => isReady);
+const isRunning = exactly(1, 'pod', { app: 'shop', isServing: true });
+const hasNoScheduler = component('kube-scheduler', { status: 'stopped' });
 
 const apply: Button = {
   id: 'apply',
@@ -26,8 +29,8 @@ export const kubectlApply: readonly Demo[] = [
     experiment: [run],
     draws: { type: 'trace' },
     phases: [
-      { when: isRunning, text: '', isGoal: true },
-      { when: () => true, text: 'The cluster has no pods yet. `shop.yaml` asks for one.' },
+      { asserts: [isRunning], text: '', isGoal: true },
+      { asserts: [none('pod', { app: 'shop' })], text: 'The cluster has no pods yet. `shop.yaml` asks for one.' },
     ],
   },
   {
@@ -47,9 +50,9 @@ export const kubectlApply: readonly Demo[] = [
     experiment: [run, move('scheduler', 'Start the scheduler')],
     draws: { type: 'trace' },
     phases: [
-      { when: isRunning, text: 'You didn’t have to apply it again.', isGoal: true },
-      { when: ({ used }) => used.length > 0, text: '`kubectl` has already reported success.' },
-      { when: () => true, text: 'The scheduler is stopped. Will `kubectl apply` fail?' },
+      { asserts: [isRunning], text: 'You didn’t have to apply it again.', isGoal: true },
+      { after: (moves) => isUsed(moves) && !moves.hasFailed, asserts: [], text: '`kubectl` has already reported success.' },
+      { asserts: [hasNoScheduler], text: 'The scheduler is stopped. Will `kubectl apply` fail?' },
     ],
   },
   {
@@ -67,8 +70,8 @@ export const kubectlApply: readonly Demo[] = [
     experiment: [move('delete', 'Delete the pod')],
     draws: { type: 'trace' },
     phases: [
-      { when: (state) => state.used.length > 0 && isRunning(state), text: '', isGoal: true },
-      { when: () => true, text: 'The Deployment wants one pod, and has one.' },
+      { after: isUsed, asserts: [isRunning], text: '', isGoal: true },
+      { asserts: [isRunning], text: 'The Deployment wants one pod, and has one.' },
     ],
   },
 ];

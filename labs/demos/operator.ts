@@ -1,7 +1,9 @@
 /* The opening of the article on operators. It runs the lesson's own finished operator. */
 import { exerciseFiles } from '../lessons/write-operator/exercise.ts';
-import type { Action, Demo, DemoState } from './demo.ts';
-import { EMPTY_CLUSTER, podsOf } from './shop.ts';
+import { anyOf, between, exactly, holdAll, none, some } from '../observers/account/facts.ts';
+import { isUnused, isUsed } from './common-facts.ts';
+import type { Action, Demo, Moves } from './demo.ts';
+import { EMPTY_CLUSTER } from './shop.ts';
 import { move } from './switches.ts';
 
 const REPLICAS = 2;
@@ -11,11 +13,11 @@ function save(name: string, source = name): Action {
   return { path: `/root/${name}`, text: exerciseFiles[source]! };
 }
 
-function isSettled(state: DemoState): boolean {
-  const pods = podsOf(state);
-  const isServing = pods.every(({ isReady, status }) => isReady && status === 'Running');
-  return pods.length === REPLICAS && isServing;
-}
+const hasDeleted = ({ used }: Moves): boolean => used.includes('delete');
+const SERVING = { namespace: 'default', isServing: true };
+const WAITING = { namespace: 'default', isServing: false };
+const isSettled = [exactly(REPLICAS, 'pod', SERVING), none('pod', WAITING)];
+const isUnsettled = [anyOf(between(0, REPLICAS - 1, 'pod', SERVING), some('pod', WAITING))];
 
 export const operator: Demo = {
   id: 'operator',
@@ -35,35 +37,35 @@ export const operator: Demo = {
       id: 'create',
       label: 'Create a Website',
       press: () => ['kubectl create -f website.yaml'],
-      isEnabled: ({ used }) => used.length === 0,
+      isEnabled: isUnused,
     },
     {
       id: 'delete',
       label: 'Delete its Deployment',
       press: () => ['kubectl delete deployment hello --wait=false'],
-      isEnabled: isSettled,
+      isEnabled: ({ scene }) => holdAll(scene, isSettled),
     },
   ],
   experiment: [move('create', 'Create a Website'), move('delete', 'Delete its Deployment')],
   draws: { type: 'operator', components: ['kube-apiserver'], traffic: ['pods'], podPlaces: 2 },
   phases: [
     {
-      when: (state) => state.used.includes('delete') && !isSettled(state),
+      after: hasDeleted, asserts: isUnsettled,
       text: '**The operator finds the Deployment missing**, and creates it again.',
     },
     {
-      when: ({ used }) => used.includes('delete'),
+      after: hasDeleted, asserts: isSettled,
       text: '**The operator put the Deployment back**, because the Website still asks for 2 pods.',
     },
     {
-      when: (state) => state.used.length > 0 && !isSettled(state),
+      after: isUsed, asserts: isUnsettled,
       text: '**The operator sees the new Website**, and creates a Deployment for it.',
     },
     {
-      when: ({ used }) => used.length > 0,
+      after: isUsed, asserts: isSettled,
       text: '**The operator turned your Website into a Deployment**, and Kubernetes started its 2 pods.',
       isGoal: true,
     },
-    { when: () => true, text: '**The operator is watching for Websites.** There are none yet.' },
+    { after: isUnused, asserts: [none('pod', { namespace: 'default' })], text: '**The operator is watching for Websites.** There are none yet.' },
   ],
 };

@@ -1,52 +1,44 @@
 /* The phases of a control plane whose hosts or zones are switched off and on. */
-import type { ComponentState } from '../observers/state/state-shape.ts';
-import type { DemoState, Phase } from './demo.ts';
+import { anyOf, hasQuorum, none, select, some } from '../observers/account/facts.ts';
+import { quorumOf } from '../observers/account/quorum.ts';
+import type { Scene } from '../observers/scene-shape.ts';
+import { allHostsOn, apiFails, apiIsUnsettled, apiMayFail } from './common-facts.ts';
+import { component, isUsed, omitsLiveServer, someHostOff } from './common-facts.ts';
+import type { Moves, Phase } from './demo.ts';
 
-/** Longer than an election, and than the load balancer needs to notice a dead API server. */
-const FAILOVER_S = 12;
-
-const named = ({ cluster }: DemoState, name: ComponentState['name']): ComponentState[] =>
-  cluster!.components.filter((one) => one.name === name);
-const hasPower = ({ status }: ComponentState): boolean => status !== 'off';
-
-export function countMembers(state: DemoState): { all: number; up: number; needed: number } {
-  const members = named(state, 'etcd');
-  const { length: all } = members;
-  return { all, up: members.filter(hasPower).length, needed: Math.floor(all / 2) + 1 };
+export function describeMembers(scene: Scene): string {
+  const { available, hasQuorum: isHeld, members, needed } = quorumOf(scene);
+  const quorum = isHeld ? 'which is a quorum' : `but a quorum needs ${needed}`;
+  return `${available} of ${members} etcd members ${available === 1 ? 'is' : 'are'} up, ${quorum}.`;
 }
 
-export function lacksQuorum(state: DemoState): boolean {
-  const { needed, up } = countMembers(state);
-  return up < needed;
-}
+/** On a host with power, these are the statuses of a component that's on its way up. */
+const COMING_UP = ['stopped', 'starting', 'crashing'] as const;
+const etcdIsStarting = component('etcd', { status: COMING_UP });
+const hasSwitchedOn = ({ off, used }: Moves): boolean =>
+  used.length > 0 && !off.includes(used.at(-1)!);
 
-export function describeMembers(state: DemoState): string {
-  const { all, needed, up } = countMembers(state);
-  const quorum = up < needed ? `but a quorum needs ${needed}` : `which is a quorum`;
-  return `${up} of ${all} etcd members ${up === 1 ? 'is' : 'are'} up, ${quorum}.`;
-}
+const RECOVERING = { after: hasSwitchedOn, speed: 4 };
 
 /** From switching something on until the API works and every member and API server is back. */
-export const recovering: Phase = {
-  when: (state) => {
-    const wasSwitchedOn = state.used.length > 0 && !state.off.includes(state.used.at(-1)!);
-    const isStarting = [...named(state, 'etcd'), ...named(state, 'kube-apiserver')]
-      .filter(hasPower)
-      .some(({ problem, status }) => status !== 'running' || problem !== undefined);
-    const isUnused = named(state, 'kube-apiserver')
-      .filter(hasPower)
-      .some(({ host }) => state.backends.some((server) => server.host === host && !server.isUp));
-    return wasSwitchedOn && (isStarting || isUnused || state.health.api !== 'OK');
-  },
-  text: '**The control plane is recovering** by itself.',
-  speed: 4,
-};
+export function recovering(text = '**The control plane is recovering** by itself.'): Phase[] {
+  const serverIsStarting = anyOf(
+    component('kube-apiserver', { status: [...COMING_UP, 'running'], isWorking: false }),
+    omitsLiveServer,
+    apiFails,
+    apiIsUnsettled,
+  );
+  return [
+    { ...RECOVERING, text, asserts: [apiMayFail, etcdIsStarting] },
+    { ...RECOVERING, text, asserts: [apiMayFail, hasQuorum(true), serverIsStarting] },
+  ];
+}
 
 interface Goals {
   /** Whether it's the goal to have lost quorum like this. */
-  readonly lost?: (state: DemoState) => boolean;
+  readonly lost?: (moves: Moves) => boolean;
   /** Whether it's the goal to have survived like this. */
-  readonly survived?: (state: DemoState) => boolean;
+  readonly survived?: (moves: Moves) => boolean;
   /** Phases that follow the failover. */
   readonly aftermath?: readonly Phase[];
   /** Whether the figure's dots are writes. */
@@ -54,56 +46,63 @@ interface Goals {
 }
 
 export function quorumPhases({ aftermath = [], isWriting, lost, survived }: Goals): Phase[] {
-  const withGoal = (phase: Phase, isGoal: Goals['lost']): Phase[] =>
-    isGoal
-      ? [{ ...phase, when: (state) => phase.when(state) && isGoal(state), isGoal: true }, phase]
-      : [phase];
+  const withGoal = (phase: Phase, after: Goals['lost']): Phase[] =>
+    after ? [{ ...phase, after, isGoal: true }, phase] : [phase];
   const outage: Phase = {
-    when: lacksQuorum,
-    text: (state) => `**The API is down.** ${describeMembers(state)}`,
-  };
-  const survival: Phase = {
-    when: ({ off }) => off.length > 0,
-    text: (state) => {
-      const { needed, up } = countMembers(state);
-      const margin = up === needed ? ' It can’t lose another.' : '';
-      const servers = named(state, 'kube-apiserver');
-      const { length: serving } = servers.filter(hasPower);
-      // With external etcd, a control-plane node takes only an API server with it.
-      if (up === countMembers(state).all) {
-        return `**The API works with ${serving} of ${servers.length} API servers**, because etcd has lost nothing.`;
-      }
-      return `**The API works.** ${describeMembers(state)}${margin}`;
-    },
+    asserts: [apiFails, hasQuorum(false)],
+    text: (scene) => `**The API is down.** ${describeMembers(scene)}`,
   };
   return [
+    ...recovering(),
     ...withGoal(outage, lost),
     {
-      when: (state) => !named(state, 'kube-apiserver').some(hasPower),
+      asserts: [apiFails, hasQuorum(true), none('host', { role: 'control-plane', isOn: true })],
       text: '**The API is down.** etcd has its quorum and all the data, but no API server is left to serve it.',
     },
-    recovering,
     {
-      when: ({ health, off, seconds }) =>
-        off.length > 0 && (seconds < FAILOVER_S || health.api !== 'OK'),
-      text: (state) => `**Some requests may fail** during the failover. ${describeMembers(state)}`,
+      asserts: [apiIsUnsettled, hasQuorum(true), someHostOff],
+      text: (scene) => `**Some requests may fail** during the failover. ${describeMembers(scene)}`,
       speed: 3,
     },
     ...aftermath,
-    ...withGoal(survival, survived),
-    {
-      when: () => true,
-      text: (state) => {
-        const { all, needed } = countMembers(state);
-        if (isWriting && state.used.length > 0)
-          return '**Writes succeed again.** The members elect a new leader whenever they lose theirs.';
-        if (isWriting)
-          return `**A write succeeds once ${needed} of the ${all} members have it.** The leader sends it to the others.`;
-        return `**All ${all} etcd members are up.** A quorum needs ${needed}.`.replace(
-          'All 2',
-          'Both',
-        );
-      },
-    },
+    ...withGoal({ asserts: [hasQuorum(true), someHostOff], text: describeSurvival }, survived),
+    ...(isWriting ? WRITING : [AT_REST]),
   ];
 }
+
+function describeSurvival(scene: Scene): string {
+  const { available, members, needed } = quorumOf(scene);
+  // With external etcd, a control-plane node takes only an API server with it.
+  if (available === members) {
+    const all = select(scene, 'component', { name: 'kube-apiserver' });
+    const serving = all.filter(({ isWorking }) => isWorking);
+    return `**The API works with ${serving.length} of ${all.length} API servers**, because etcd has lost nothing.`;
+  }
+  const margin = available === needed ? ' It can’t lose another.' : '';
+  return `**The API works.** ${describeMembers(scene)}${margin}`;
+}
+
+const isWhole = [allHostsOn, none('component', { name: 'etcd', isWorking: false })];
+
+const AT_REST: Phase = {
+  asserts: isWhole,
+  text: (scene) => {
+    const { members, needed } = quorumOf(scene);
+    return `**${members === 2 ? 'Both' : `All ${members}`} etcd members are up.** A quorum needs ${needed}.`;
+  },
+};
+
+const WRITING: Phase[] = [
+  {
+    after: isUsed,
+    asserts: [...isWhole, some('component', { name: 'etcd', role: 'leader' })],
+    text: '**Writes succeed again.** The members elect a new leader whenever they lose theirs.',
+  },
+  {
+    asserts: isWhole,
+    text: (scene) => {
+      const { members, needed } = quorumOf(scene);
+      return `**A write succeeds once ${needed} of the ${members} members have it.** The leader sends it to the others.`;
+    },
+  },
+];

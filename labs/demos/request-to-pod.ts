@@ -1,5 +1,8 @@
+import { exactly, none, some } from '../observers/account/facts.ts';
+import { appIsUnsettled, appSeesErrors, component, hasStaleRule } from './common-facts.ts';
+import { isOff, isOn, isUnused, isUsed } from './common-facts.ts';
 import type { Demo, DemoState, Switch } from './demo.ts';
-import { deployShop, hasStaleRules, podsOf, SHOP_PORT } from './shop.ts';
+import { deployShop, podsOf, SHOP_PORT } from './shop.ts';
 import { move } from './switches.ts';
 
 const cluster = 'stacked-1-2';
@@ -14,9 +17,11 @@ const request = `curl worker-1:${SHOP_PORT}`;
 const proxy = { kind: 'kill', machine: 'worker-1', unit: 'kube-proxy' } as const;
 
 const remotePod = (state: DemoState) => podsOf(state, 'worker-2').at(-1);
-const isRouted = (state: DemoState): boolean =>
-  state.cluster!.services.some(({ rules }) => rules['worker-1']?.includes(remotePod(state)!.ip!));
-const isOff = ({ off }: DemoState): boolean => off.length > 0;
+const REMOTE_RULE = { service: 'shop', node: 'worker-1', podNode: 'worker-2' };
+const isUnrouted = [none('rule', REMOTE_RULE), some('pod', { app: 'shop', isReady: false })];
+const hasBothRules = exactly(2, 'rule', { service: 'shop', node: 'worker-1', isLive: true });
+const isFrozen = component('kube-proxy', { host: 'worker-1', status: 'frozen' });
+const isWorking = component('kube-proxy', { host: 'worker-1', isWorking: true });
 
 const health: Switch = {
   id: 'health',
@@ -37,18 +42,18 @@ export const requestToPod: readonly Demo[] = [
     monitors: ['app'],
     phases: [
       {
-        when: (state) => isOff(state) && isRouted(state),
+        after: isOff, asserts: [appIsUnsettled, some('rule', REMOTE_RULE)],
         text: '**The pod returns errors**, but gets traffic until its probe has failed three times.',
         speed: 2,
       },
       {
-        when: isOff,
+        after: isOff, asserts: isUnrouted,
         text: '**The pod isn’t ready**, so kube-proxy on each node has removed it from the rules.',
         isGoal: true,
       },
-      { when: (state) => !isRouted(state), text: '**The pod is waiting for its next probe.**' },
+      { after: isOn, asserts: isUnrouted, text: '**The pod is waiting for its next probe.**' },
       {
-        when: () => true,
+        asserts: [hasBothRules],
         text: '**Both pods are ready**, so kube-proxy has written a rule for each.',
       },
     ],
@@ -81,20 +86,20 @@ export const requestToPod: readonly Demo[] = [
     monitors: ['app'],
     phases: [
       {
-        when: (state) => isOff(state) && hasStaleRules(state),
-        text: '**Some requests go to a deleted pod**, because nothing updates worker-1’s rules.',
+        asserts: [isFrozen, hasStaleRule, appSeesErrors],
+        text: '**Requests go to a deleted pod**, because nothing updates worker-1’s rules.',
         isGoal: true,
       },
       {
-        when: isOff,
+        asserts: [isFrozen],
         text: '**Requests still work.** kube-proxy is frozen, but its rules are still in the kernel.',
       },
       {
-        when: ({ used }) => used.includes('replace'),
+        after: ({ used }) => used.includes('replace'), asserts: [isWorking, hasBothRules],
         text: '**kube-proxy has caught up.** It replaced the stale rule with one for the new pod.',
       },
       {
-        when: () => true,
+        asserts: [isWorking],
         text: '**kube-proxy keeps worker-1’s rules up to date**, and the kernel follows them.',
       },
     ],
@@ -110,8 +115,8 @@ export const requestToPod: readonly Demo[] = [
     ),
     draws: { type: 'inside', query: { view: 'rules' } },
     phases: [
-      { when: ({ used }) => used.length > 0, text: '', isGoal: true },
-      { when: () => true, text: 'This is the path that the previous request took.' },
+      { after: isUsed, asserts: [], text: '', isGoal: true },
+      { after: isUnused, asserts: [], text: 'This is the path that the previous request took.' },
     ],
   },
 ];

@@ -42,19 +42,8 @@ export function deployShop(replicas: number, more?: string): Action[] {
 }
 
 /** The pods outside kube-system, oldest first. */
-export function podsOf({ cluster }: DemoState, node?: string): PodState[] {
-  return cluster!.pods
+export function podsOf({ scene }: DemoState, node?: string): PodState[] {
+  return scene.cluster!.pods
     .filter((pod) => pod.namespace === 'default' && (node === undefined || pod.node === node))
     .sort((a, b) => a.createdUs - b.createdUs);
-}
-
-/** Whether the rules on a node that is up still send traffic to a pod that isn't running. */
-export function hasStaleRules(state: DemoState): boolean {
-  const { components, services } = state.cluster!;
-  const running = podsOf(state).flatMap(({ ip, isRunning }) => (isRunning ? [ip] : []));
-  const entry = components.find(
-    ({ host, name, status }) => name === 'kubelet' && host.startsWith('worker') && status !== 'off',
-  );
-  const targets = services.find(({ name }) => name === 'shop')?.rules[entry?.host ?? ''] ?? [];
-  return targets.some((target) => !running.includes(target));
 }

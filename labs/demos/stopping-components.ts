@@ -1,6 +1,8 @@
 /* The demos of the components' reference pages. The other pages reuse those of `/start/`. */
-import type { ComponentName } from '../observers/state/state-shape.ts';
-import type { Demo, DemoState } from './demo.ts';
+import { anyOf, exactly, none, requests, some } from '../observers/account/facts.ts';
+import { apiFails, apiMayFail, appMayErr, appMayFail, component } from './common-facts.ts';
+import { isOff, isOn, isUsed, nodeIsReady } from './common-facts.ts';
+import type { Demo } from './demo.ts';
 import { recovering } from './quorum-phases.ts';
 import { deployShop, podsOf } from './shop.ts';
 import { componentSwitch, move, stopThenStart } from './switches.ts';
@@ -8,17 +10,10 @@ import { componentSwitch, move, stopThenStart } from './switches.ts';
 const cluster = 'stacked-1-2';
 const NODE = 'worker-2';
 
-const isOff = ({ off }: DemoState): boolean => off.length > 0;
-const isUsed = ({ used }: DemoState): boolean => used.length > 0;
-const isRunning = ({ cluster }: DemoState, name: ComponentName, host: string): boolean =>
-  cluster!.components.some(
-    (one) => one.name === name && one.host === host && one.status === 'running',
-  );
-const isReady = ({ cluster }: DemoState, node: string): boolean =>
-  cluster!.nodes.some(({ isReady, name }) => name === node && isReady);
-const areReady = (state: DemoState): boolean =>
-  state.cluster!.nodes.every(({ isReady }) => isReady) &&
-  podsOf(state).every(({ isReady }) => isReady);
+const areReady = [none('node', { isReady: false }), none('pod', { app: 'shop', isReady: false })];
+const isCatchingUp = anyOf(some('node', { isReady: false }), some('pod', { app: 'shop', isReady: false }));
+const containerRuns = some('pod', { app: 'shop', node: NODE, isRunning: true });
+const containerIsDown = some('pod', { app: 'shop', node: NODE, isRunning: false });
 
 const apiServer: Demo = {
   id: 'apiserver-off',
@@ -35,24 +30,27 @@ const apiServer: Demo = {
   monitors: ['api', 'app'],
   phases: [
     {
-      when: (state) =>
-        isOff(state) && (state.health.api !== 'Down' || isRunning(state, 'kube-apiserver', 'cp-1')),
+      after: isOff,
+      asserts: [apiMayFail, none('component', { name: 'kube-apiserver', status: 'stopped' })],
       text: '**The API server is shutting down.**',
       speed: 8,
     },
     {
-      when: isOff,
+      after: isOff,
+      asserts: [apiFails, component('etcd', { isWorking: true })],
       text: '**`kubectl` fails, but the shop keeps serving.** etcd still has every object, but nothing can reach them.',
       isGoal: true,
     },
-    { ...recovering, text: '**The API server is starting.**' },
-    { when: isUsed, text: '**The API server is back.** It had no state of its own to lose.' },
+    ...recovering('**The API server is starting.**'),
+    { after: isUsed, asserts: [], text: '**The API server is back.** It had no state of its own to lose.' },
     {
-      when: () => true,
+      asserts: [],
       text: '**Everything reaches etcd’s data through the API server**, but your users don’t need it.',
     },
-  ],
+],
 };
+
+const kubeletIsStopped = component('kubelet', { host: NODE, status: 'stopped' });
 
 const kubelet: Demo = {
   id: 'kubelet-off',
@@ -70,30 +68,32 @@ const kubelet: Demo = {
   monitors: ['app'],
   phases: [
     {
-      when: (state) => isOff(state) && isReady(state, NODE),
+      asserts: [kubeletIsStopped, nodeIsReady(NODE, true)],
       text: '**Its heartbeats have stopped**, but the API still lists worker-2 as Ready.',
       speed: 8,
     },
     {
-      when: isOff,
+      asserts: [kubeletIsStopped, nodeIsReady(NODE, false), containerRuns],
       text: '**worker-2 is NotReady**, so the Service stops using its pod. The container is still running.',
       isGoal: true,
     },
     {
-      when: (state) => !areReady(state),
+      after: isOn,
+      asserts: [isCatchingUp],
       text: '**The kubelet is starting**, and will report what it finds running.',
       speed: 3,
     },
     {
-      when: isUsed,
+      after: (moves) => isUsed(moves) && isOn(moves),
+      asserts: [...areReady, containerRuns],
       text: '**The kubelet found its container still running**, and didn’t restart it.',
     },
-    { when: () => true, text: '**Each kubelet sends a heartbeat every 10 seconds.**' },
-  ],
+    { after: isOn, asserts: areReady, text: '**Each kubelet sends a heartbeat every 10 seconds.**' },
+],
 };
 
-const isContainerUp = (state: DemoState): boolean =>
-  podsOf(state, NODE).some(({ isRunning }) => isRunning);
+const runtimeIsStopped = component('containerd', { host: NODE, status: 'stopped' });
+const runtimeRuns = component('containerd', { host: NODE, status: 'running' });
 
 const runtime: Demo = {
   id: 'runtime-off',
@@ -106,7 +106,7 @@ const runtime: Demo = {
       id: 'crash',
       label: 'Crash the container on worker-2',
       press: () => [{ kind: 'kill', machine: NODE, unit: 'nginx', signal: 'SIGKILL' }],
-      isEnabled: isContainerUp,
+      isEnabled: (state) => podsOf(state, NODE).some(({ isRunning }) => isRunning),
     },
   ],
   experiment: [
@@ -118,35 +118,35 @@ const runtime: Demo = {
   monitors: ['app'],
   phases: [
     {
-      when: (state) => isOff(state) && !isContainerUp(state),
+      asserts: [runtimeIsStopped, containerIsDown, appMayErr],
       text: '**The container stays down.** The kubelet can’t restart it without a runtime.',
       isGoal: true,
     },
     {
-      when: (state) => isOff(state) && isReady(state, NODE),
+      asserts: [runtimeIsStopped, containerRuns, nodeIsReady(NODE, true)],
       text: '**The container runs on** under its shim, although containerd has stopped.',
       speed: 8,
     },
     {
-      when: isOff,
+      asserts: [runtimeIsStopped, containerRuns, nodeIsReady(NODE, false)],
       text: '**The container still runs**, although the kubelet has reported worker-2 as NotReady.',
     },
     {
-      when: (state) => !isContainerUp(state),
-      text: '**containerd is back**, so the kubelet can have it start a new container.',
+      asserts: [runtimeRuns, containerIsDown, appMayErr],
+      text: '**containerd is running**, so the kubelet can have it start a new container.',
       speed: 3,
     },
     {
-      when: (state) => !areReady(state),
+      asserts: [runtimeRuns, containerRuns, isCatchingUp],
       text: '**The container is running**, and the kubelet is about to report that.',
       speed: 3,
     },
-    { when: () => true, text: '**containerd is up**, and the container is running.' },
-  ],
+    { asserts: [runtimeRuns, containerRuns], text: '**containerd is up**, and the container is running.' },
+],
 };
 
-const isAnyWorkerReady = (state: DemoState): boolean =>
-  isReady(state, 'worker-1') || isReady(state, NODE);
+const balancerIsStopped = [apiFails, component('haproxy', { status: 'stopped' })];
+const areCutOff = [...balancerIsStopped, none('node', { role: 'worker', isReady: true })];
 
 /** The shop fails afterwards only if kube-proxy reconnects first, as it does after this long. */
 const OUTAGE_S = 65;
@@ -165,22 +165,23 @@ const loadBalancer: Demo = {
   monitors: ['api', 'app'],
   phases: [
     {
-      when: (state) => isOff(state) && isAnyWorkerReady(state),
+      asserts: [...balancerIsStopped, exactly(3, 'component', { name: 'kube-apiserver', isWorking: true }), some('node', { role: 'worker', isReady: true })],
       text: '**All three API servers are healthy**, but `kubectl` and the workers can’t reach them.',
       speed: 8,
     },
-    { when: (state) => isOff(state) && state.seconds < OUTAGE_S, text: CUT_OFF, speed: 8 },
-    { when: isOff, text: CUT_OFF, isGoal: true },
+    { after: ({ seconds }) => seconds < OUTAGE_S, asserts: areCutOff, text: CUT_OFF, speed: 8 },
+    { asserts: areCutOff, text: CUT_OFF, isGoal: true },
     {
-      when: (state) => !areReady(state) || state.health.api !== 'OK' || state.health.app !== 'OK',
+      after: isOn,
+      asserts: [apiMayFail, appMayFail, anyOf(isCatchingUp, requests('app', 'unsettled', 'fails'))],
       text: '**Clients are reconnecting.** The shop can fail until kube-proxy hears that its pods are ready.',
       speed: 4,
     },
     {
-      when: () => true,
+      asserts: areReady,
       text: '**`kubectl` and the workers reach the API servers through HAProxy.**',
     },
-  ],
+],
 };
 
 const scaleDns = (replicas: number): string =>
@@ -203,25 +204,27 @@ const dns: Demo = {
   monitors: ['name', 'ip'],
   phases: [
     {
-      when: (state) => isOff(state) && state.health.name !== 'Down',
+      after: isOff,
+      asserts: [requests('dns', 'works', 'unsettled')],
       text: '**The CoreDNS pods are shutting down.**',
       speed: 4,
     },
     {
-      when: isOff,
+      after: isOff,
+      asserts: [requests('dns', 'fails')],
       text: '**The client can’t look up `shop`.** The shop is healthy, and its IP address still works.',
       isGoal: true,
     },
     {
-      when: ({ health }) => health.name !== 'OK',
+      asserts: [requests('dns', 'unsettled', 'fails')],
       text: '**New CoreDNS pods are starting.** Lookups work again once one is ready.',
       speed: 4,
     },
     {
-      when: () => true,
+      asserts: [],
       text: '**A pod calls the `shop` Service in two ways.** Only a call by name needs CoreDNS.',
     },
-  ],
+],
 };
 
 export const stoppingComponents: readonly Demo[] = [apiServer, kubelet, runtime, dns, loadBalancer];

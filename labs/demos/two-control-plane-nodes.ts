@@ -1,3 +1,5 @@
+import { exactly, hasQuorum } from '../observers/account/facts.ts';
+import { apiFails, isOff } from './common-facts.ts';
 import type { Demo } from './demo.ts';
 import { quorumPhases } from './quorum-phases.ts';
 import { deployShop } from './shop.ts';
@@ -35,7 +37,8 @@ export const twoControlPlaneNodes: readonly Demo[] = [
     ],
     phases: [
       {
-        when: ({ off }) => off.length > 0,
+        after: isOff,
+ asserts: [apiFails, hasQuorum(false), exactly(2, 'component', { name: 'etcd', status: 'running' })],
         text: '**The API is down.** Both members are running, but neither can reach the other, so both reject requests.',
         isGoal: true,
       },

@@ -1,6 +1,8 @@
+import { hasQuorum, some } from '../observers/account/facts.ts';
+import { apiFails, apiIsUnsettled, appSeesErrors, hasStaleRule } from './common-facts.ts';
 import type { Demo, Phase } from './demo.ts';
-import { describeMembers, lacksQuorum, quorumPhases } from './quorum-phases.ts';
-import { deployShop, hasStaleRules } from './shop.ts';
+import { describeMembers, quorumPhases } from './quorum-phases.ts';
+import { deployShop } from './shop.ts';
 import { offThenOn, zoneSwitches } from './switches.ts';
 
 const common = {
@@ -8,15 +10,22 @@ const common = {
   monitors: ['api', 'app'],
 } as const;
 
+const hasLostPod = [appSeesErrors, hasStaleRule, some('pod', { app: 'shop', isOnDeadNode: true })];
+
 const stranded: Phase = {
-  when: (state) => lacksQuorum(state) && hasStaleRules(state),
-  text: (state) =>
-    `**The API is down**, so nothing stops traffic going to the lost pods. ${describeMembers(state)}`,
+  asserts: [apiFails, hasQuorum(false), ...hasLostPod],
+  text: (scene) =>
+    `**The API is down**, so nothing stops traffic going to the lost pods. ${describeMembers(scene)}`,
 };
 
 const aftermath: Phase[] = [
   {
-    when: (state) => hasStaleRules(state) || state.health.app !== 'OK',
+    asserts: [apiIsUnsettled, hasQuorum(true), ...hasLostPod],
+    text: (scene) => `**Some requests may fail** during the failover. ${describeMembers(scene)}`,
+    speed: 3,
+  },
+  {
+    asserts: hasLostPod,
     text: '**The API works.** Requests to a lost pod fail until the control plane notices its node.',
     speed: 10,
   },

@@ -5,23 +5,25 @@
  */
 import { SECOND, type HostTask } from '../../cluster/kernel/index.ts';
 import type { Action, Control, Demo, DemoState, Phase } from '../../demos/demo.ts';
+import { choosePhase, formatPhase, TARGETS } from '../../demos/phases.ts';
 import { hasSteps } from '../../demos/view.ts';
 import { findPlayground } from '../../lessons/playground/lesson.ts';
-import { readBackends } from '../../observers/clients/backends.ts';
+import { verdictFor, type Verdict } from '../../observers/account/verdict.ts';
 import type { ClientRequest } from '../../observers/clients/client-shape.ts';
 import { ComponentCalls } from '../../observers/clients/index.ts';
+import { observeScenes, type SceneReader } from '../../observers/history/whole-scene.ts';
 import type { StateReader } from '../../observers/state/index.ts';
 import { Tracer } from '../../observers/trace/index.ts';
 import { runWithImports } from '../modules/index.ts';
 import type { Parts } from '../parts.ts';
 import type { DemoLog } from '../protocol/demo.ts';
 import type { DemoRecord, DemoUse, PanelFrame } from '../protocol/figure.ts';
-import type { Mark } from '../protocol/history.ts';
+import type { HealthLevel, LevelChange, Mark } from '../protocol/history.ts';
 import type { CommandTrace } from '../protocol/protocol.ts';
 import { Controls } from '../server/controls.ts';
 import { Session } from '../session.ts';
 import { scriptTask } from '../steps/play-script.ts';
-import { Monitor, type MonitorReport } from './monitors.ts';
+import { findEntry, Monitor, type MonitorReport } from './monitors.ts';
 
 /** Phases are judged at this interval, so their times don't depend on the speed of the host. */
 export const TICK_US = SECOND / 4;
@@ -34,6 +36,8 @@ const WARM_UP_S = 11;
 /** Beyond this many, the oldest are dropped. */
 export const MARKS_MAX = 200;
 
+const LEVELS: Readonly<Record<Verdict, HealthLevel>> = { works: 'up', unsettled: 'partial', fails: 'down' };
+
 /** What a run says about itself, whatever its view. */
 export interface DemoStatus {
   readonly text: string;
@@ -42,6 +46,10 @@ export interface DemoStatus {
   /** The ids of the buttons that can't be used now. */
   readonly disabled: readonly string[];
   readonly monitors: readonly MonitorReport[];
+  /** What happens to each client's requests, as of the text. */
+  readonly verdicts: PanelFrame['verdicts'];
+  /** The levels of the demo's strip. */
+  readonly levels: readonly LevelChange[];
   readonly marks: readonly Mark[];
   readonly milestones: NonNullable<PanelFrame['milestones']>;
   readonly trace: Pick<CommandTrace, 'changes' | 'hops'>;
@@ -60,6 +68,7 @@ export class DemoRun {
   /** When the setup was done. */
   readyUs = 0;
   readonly #readState: StateReader | undefined;
+  readonly #readScene: SceneReader;
   #monitors: readonly Monitor[] = [];
   #marks: readonly Mark[] = [];
   #tracer: Tracer | undefined;
@@ -67,7 +76,11 @@ export class DemoRun {
   #switchedUs = 0;
   #firstStep = 0;
   #activeUs = 0;
+  #hasFailed = false;
   #phase: Phase | undefined;
+  #text = '';
+  #verdicts: DemoStatus['verdicts'] = {};
+  #levels: readonly LevelChange[] = [];
   #isGoalMet = false;
   readonly #milestones = new Map<string, number>();
 
@@ -75,6 +88,7 @@ export class DemoRun {
     this.demo = demo;
     this.session = session;
     this.#readState = readState;
+    this.#readScene = observeScenes(session.cluster, readState);
     this.#off = demo.controls.filter((one) => 'startsOff' in one).map(({ id }) => id);
   }
 
@@ -120,33 +134,28 @@ export class DemoRun {
 
   get state(): DemoState {
     const { session } = this;
-    const reports = this.#monitors.map(({ report }) => [report.name, report.health]);
     return {
-      cluster: this.#readState?.(),
-      // It takes a whole scene, which few demos need.
-      get etcdLeader() {
-        return findEtcdLeader(session);
-      },
-      backends: readBackends(session.cluster.kernel),
+      scene: this.#readScene(this.#readState && findEntry(session.cluster).name),
       off: this.#off,
       used: this.uses.map(({ id }) => id),
+      hasFailed: this.#hasFailed,
       seconds: (session.nowUs - this.#usedUs) / SECOND,
-      health: Object.fromEntries(reports),
     };
   }
 
   get status(): DemoStatus {
     const { state } = this;
     const { controls, phases } = this.demo;
-    const { text } = this.#phase!;
     const { changes, hops = [] } = this.#tracer?.read() ?? {};
     const isDisabled = (control: Control): boolean =>
       'press' in control && control.isEnabled?.(state) === false;
     return {
-      text: typeof text === 'string' ? text : text(state),
+      text: this.#text,
       isGoalMet: this.#isGoalMet,
       disabled: controls.filter(isDisabled).map(({ id }) => id),
       monitors: this.#monitors.map(({ report }) => report),
+      verdicts: this.#verdicts,
+      levels: this.#levels,
       marks: this.#marks,
       milestones: phases
         .flatMap(({ milestone }) => milestone ?? [])
@@ -197,7 +206,10 @@ export class DemoRun {
     this.#firstStep = Math.max(0, (this.#tracer?.read().hops.length ?? 0) - 1);
     this.#mark(markUse(control, wasOff, this.session.nowUs));
     const actions = 'press' in control ? control.press : wasOff ? control.on : control.off;
+    const earlier = this.session.commands.at(-1);
     yield* this.#perform(actions(state), this.demo.draws.type === 'trace');
+    const latest = this.session.commands.at(-1);
+    this.#hasFailed = latest !== earlier && latest!.code !== 0;
     this.#judge();
   }
 
@@ -222,8 +234,7 @@ export class DemoRun {
     const onRequest = (request: ClientRequest): void => {
       if (draws.traffic.includes(request.kind)) this.onRequest?.(request);
     };
-    const options = { onRequest, usedUs: () => this.#usedUs };
-    this.#monitors = monitors.map((name) => new Monitor(cluster, name, options));
+    this.#monitors = monitors.map((name) => new Monitor(cluster, name, onRequest));
     if (draws.traffic.some((kind) => !monitors.some((name) => name === kind)))
       this.calls = new ComponentCalls(cluster.kernel, onRequest);
   }
@@ -268,10 +279,12 @@ export class DemoRun {
 
   #judge(): void {
     const { state } = this;
-    const phase = this.demo.phases.find(({ when }) => when(state))!;
+    const phase = choosePhase(this.demo, state);
     const isWaiting = phase.speed !== undefined && state.seconds * SECOND < WAIT_MAX_US;
     if (isWaiting) this.wake();
     this.#phase = phase;
+    this.#text = formatPhase(phase, state.scene);
+    this.#noteVerdicts(state);
     this.#isGoalMet ||= phase.isGoal === true;
 
     const label = phase.milestone;
@@ -280,15 +293,19 @@ export class DemoRun {
     this.#milestones.set(label, Math.floor((atUs - this.#switchedUs) / SECOND));
     this.#mark({ atUs, kind: 'event', label, text: label });
   }
-}
 
-function findEtcdLeader(session: Session): string | undefined {
-  const leaders = session
-    .takeScene()
-    .machines.flatMap(({ name, pods, units }) =>
-      [...units, ...pods].flatMap(({ etcd }) => (etcd?.role === 'leader' ? { name, ...etcd } : [])),
+  #noteVerdicts({ scene }: DemoState): void {
+    const { monitors = [], strip } = this.demo;
+    // A write is drawn as yours, under the same label as a read.
+    const labelled = monitors.filter((name) => name !== 'write');
+    this.#verdicts = Object.fromEntries(
+      labelled.map((name) => [name, verdictFor(scene, TARGETS[name]) ?? 'fails']),
     );
-  return leaders.sort((a, b) => b.term - a.term)[0]?.name;
+    const level = strip && LEVELS[this.#verdicts[strip]!];
+    if (!level || level === this.#levels.at(-1)?.level) return;
+    const atUs = this.#levels.length > 0 ? scene.atUs : 0;
+    this.#levels = [...this.#levels.slice(1 - MARKS_MAX), { atUs, level }];
+  }
 }
 
 /** A control's id is its short name: `cp-2 off`. */

@@ -5,24 +5,18 @@ import { NullStream, SECOND } from '../../cluster/kernel/index.ts';
 import type { Process, Program, Task } from '../../cluster/kernel/index.ts';
 import { lookUpHost } from '../../cluster/net/dns/index.ts';
 import { getHttp } from '../../cluster/net/http/get.ts';
-import type { Health, MonitorName } from '../../demos/demo.ts';
+import type { MonitorName } from '../../demos/demo.ts';
 import { SHOP_PORT } from '../../demos/shop.ts';
 import type { ClientRequest } from '../../observers/clients/client-shape.ts';
 import { followClient } from '../../observers/clients/index.ts';
 import { proxyRulesOn } from '../../observers/state/services.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import { machinesOf, type MachineSpec } from '../../topology/spec.ts';
-import { LevelLog } from '../probe/level-log.ts';
 import { repeatRequest, shortenError, type Send } from '../probe/repeat-request.ts';
-import type { LevelChange } from '../protocol/history.ts';
 import { SAMPLES_KEPT, type Sample } from '../protocol/incident.ts';
 
 /** Short, so that a request that hangs is charted before the next one. */
 const TIMEOUT_US = 0.9 * SECOND;
-/** More than a round of the largest demo's API servers. */
-const QUICKLY = { up: 6, down: 4 };
-/** If half of the app's pods are dead, this many requests rarely all have the same result. */
-const SLOWLY = { up: 10, down: 15 };
 
 /** A write's dots take about this long to go round. */
 const WRITE_PERIOD_US = 3_666_667;
@@ -39,32 +33,19 @@ const SENDERS: Readonly<Record<MonitorName, (cluster: Cluster) => Send>> = {
 
 export interface MonitorReport {
   readonly name: MonitorName;
-  readonly health: Health;
   readonly samples: readonly Sample[];
-  readonly changes: readonly LevelChange[];
-}
-
-interface MonitorOptions {
-  /** Returns when the reader last used a control. */
-  readonly usedUs: () => number;
-  readonly onRequest: (request: ClientRequest) => void;
 }
 
 export class Monitor {
   readonly #name: MonitorName;
-  readonly #levels: LevelLog;
   #samples: readonly Sample[] = [];
 
-  constructor(cluster: Cluster, name: MonitorName, { onRequest, usedUs }: MonitorOptions) {
+  constructor(cluster: Cluster, name: MonitorName, onRequest: (request: ClientRequest) => void) {
     this.#name = name;
-    this.#levels = new LevelLog(name === 'app' ? SLOWLY : QUICKLY);
     const periodUs = name === 'write' ? WRITE_PERIOD_US : SECOND;
     const program = repeatRequest(periodUs, SENDERS[name](cluster), (atUs, error, sentUs) => {
       const result = error === undefined ? {} : { error };
       this.#samples = [...this.#samples.slice(1 - SAMPLES_KEPT), { atUs, ...result }];
-      // The first request after an action stands for the time since, which nothing else measured.
-      const fromUs = sentUs - usedUs() < SECOND ? Math.min(sentUs, usedUs()) : sentUs;
-      this.#levels.add(fromUs, error !== undefined);
       onRequest({ kind: name, sentUs, ...tap.finish(), ...result });
     });
     const namespace = name === 'write' ? NAMESPACES.write : NAMESPACES.api;
@@ -73,8 +54,7 @@ export class Monitor {
   }
 
   get report(): MonitorReport {
-    const { changes } = this.#levels;
-    return { name: this.#name, health: healthOf(changes), samples: this.#samples, changes };
+    return { name: this.#name, samples: this.#samples };
   }
 }
 
@@ -84,11 +64,6 @@ function spawnClient(cluster: Cluster, name: MonitorName, program: Program): Pro
   if (name !== 'name' && name !== 'ip') return cluster.machine('workstation').spawn(options);
   const { host, isolation } = findClientContainer(cluster);
   return host.spawn({ ...options, isolation: isolation! });
-}
-
-export function healthOf(changes: readonly LevelChange[]): Health {
-  const level = changes.at(-1)?.level;
-  return level === 'down' ? 'Down' : level === 'partial' ? 'Degraded' : 'OK';
 }
 
 /** Sends what `kubectl get` or `kubectl annotate` does. The answer has to come from etcd. */

@@ -8,8 +8,6 @@ import type { FigureRequest, PanelFrame } from '../protocol/figure.ts';
 import { createPatch } from '../protocol/scene-patch.ts';
 import { DotSampler } from './dot-sampler.ts';
 import { DemoRun, TICK_US } from './index.ts';
-import { judgeShop } from './judge-shop.ts';
-import { healthOf, type MonitorReport } from './monitors.ts';
 import { keyOf, playMove, STEADY_TICKS, type Moment } from './play-move.ts';
 import { takeSteps } from './take-steps.ts';
 
@@ -68,12 +66,7 @@ function takeStepped(run: DemoRun, move: Move | undefined): Take {
 }
 
 function takeMove(figure: Figure, runs: readonly DemoRun[], move: Move | undefined): Take {
-  const played = playMove(figure, runs, move);
-  const reports = runs.map(({ status }) => status.monitors);
-  const moments = played.map(({ frame, ...moment }) => {
-    const panels = frame.panels.map((panel, at) => withHindsight(panel, reports[at]!));
-    return { ...moment, frame: { ...frame, panels } };
-  });
+  const moments = playMove(figure, runs, move);
   const action = waitForCrosses(makeReadable(moments.slice(0, 1 - STEADY_TICKS)));
   const loop = moments.slice(action.length, action.length + LOOP_US / TICK_US);
   const clip = { ...cutClip(action), loop: listRequests(loop), loopMs: LOOP_US / MILLISECOND };
@@ -100,23 +93,29 @@ function makeReadable(moments: readonly Moment[]): Moment[] {
   });
 }
 
-/** A dot is slower than its request, and "kubectl works" would contradict the last one's cross. */
+/**
+ * A dot is slower than its request, and "kubectl works" would contradict the last one's cross. So
+ * the clock waits for it.
+ */
 function waitForCrosses(moments: readonly Moment[]): Moment[] {
-  const timesMs = listTimes(moments);
-  const failures = listRequests(moments).filter(({ error }) => error !== undefined);
-  const lastText = moments.at(-1)!.frame.text;
-  return moments.map(({ frame, ...moment }, at) => {
-    const isInFlight = ({ atMs, kind }: FigureRequest): boolean =>
-      (kind === 'api' || kind === 'write') &&
-      atMs <= timesMs[at]! &&
-      timesMs[at]! < atMs + CROSS_MS;
-    const failing = frame.text === lastText ? [] : failures.filter(isInFlight);
-    const panels = frame.panels.map((panel, index): PanelFrame => {
-      const isEarly = panel.health.api === 'OK' && failing.some((one) => one.panel === index);
-      return isEarly ? { ...panel, health: { ...panel.health, api: 'Degraded' } } : panel;
-    });
-    return { ...moment, frame: { ...frame, panels } };
-  });
+  const held = [...moments];
+  for (let at = 1; at < held.length; at++) {
+    const before = held[at - 1]!;
+    const hasRecovered = ({ kind, panel }: FigureRequest): boolean =>
+      isWorking(held[at]!.frame.panels[panel]!, kind) && !isWorking(before.frame.panels[panel]!, kind);
+    const isNews = keyOf(before.frame) !== keyOf(held[at]!.frame);
+    const crosses = isNews ? listRequests(held.slice(0, at)).filter(({ error }) => error !== undefined) : [];
+    const last = crosses.findLast(hasRecovered);
+    const waitMs = last ? last.atMs + CROSS_MS - listTimes(held)[at]! : 0;
+    if (waitMs > 0) held[at - 1] = { ...before, durationMs: before.durationMs + waitMs };
+  }
+  return held;
+}
+
+function isWorking({ verdicts }: PanelFrame, kind: FigureRequest['kind']): boolean {
+  return Object.entries(verdicts).some(
+    ([name, verdict]) => name === (kind === 'write' ? 'api' : kind) && verdict === 'works',
+  );
 }
 
 /** Keeps only the frames that differ from the one before, and only their differences. */
@@ -142,25 +141,6 @@ function cutClip(moments: readonly Moment[]): Pick<Clip, 'durationMs' | 'frames'
 function showsTime({ hosts, lease, strip }: PanelFrame): boolean {
   const isWaiting = hosts.some(({ silentSinceUs }) => silentSinceUs !== undefined);
   return isWaiting || strip !== undefined || lease?.expiryUs !== undefined;
-}
-
-/**
- * A monitor needs several results to judge a moment, and a request takes time to fail. A recording
- * knows those results already, so its label for a client doesn't have to lag behind the diagram.
- */
-function withHindsight(panel: PanelFrame, reports: readonly MonitorReport[]): PanelFrame {
-  const changesOf = (client: string): MonitorReport['changes'] =>
-    reports.find(({ name }) => name === client)!.changes.filter(({ atUs }) => atUs <= panel.atUs);
-  const verdicts = Object.keys(panel.health).map((name) => {
-    const health = healthOf(changesOf(name));
-    return [name, name === 'app' ? judgeShop(panel, health) : health];
-  });
-  const { strip } = panel;
-  return {
-    ...panel,
-    health: Object.fromEntries(verdicts),
-    ...(strip && { strip: { ...strip, changes: changesOf(strip.monitor) } }),
-  };
 }
 
 /** When each moment is played, and lastly when they end. */

@@ -1,16 +1,18 @@
 /* What a figure with a clock shows at this moment. */
-import { SECOND } from '../../cluster/kernel/index.ts';
+import { parseTimestamp } from '../../cluster/api/index.ts';
+import { EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
 import type { Action, Demo, DemoState } from '../../demos/demo.ts';
 import type { Figure } from '../../demos/figure.ts';
+import { isTrueOf } from '../../demos/phases.ts';
 import { podsOf } from '../../demos/shop.ts';
 import type { TrafficLayout, TrafficView } from '../../demos/view.ts';
 import type { Website } from '../../lessons/write-operator/websites.ts';
-import { objectsAt } from '../../observers/objects.ts';
+import { readBackends } from '../../observers/clients/backends.ts';
+import { objectAt, objectsAt } from '../../observers/objects.ts';
 import type { ComponentName, ComponentState, PodState } from '../../observers/state/state-shape.ts';
 import type { FigureFrame, FigureHost, FigurePod, PanelFrame } from '../protocol/figure.ts';
 import type { FigureOperator } from '../protocol/figure.ts';
 import type { DemoRun } from './index.ts';
-import { judgeShop } from './judge-shop.ts';
 import { findEntry } from './monitors.ts';
 
 /** A kubelet sends one every 10 seconds, with a little jitter. */
@@ -44,9 +46,11 @@ const WITHOUT_PODS: readonly TrafficLayout[] = ['balancer', 'members', 'lease'];
 
 export function takeFrame({ phases }: Figure, runs: readonly DemoRun[]): FigureFrame {
   const [first] = runs as [DemoRun];
-  const panels = runs.map(takePanel);
   const states = runs.map(({ state }) => state);
-  const shared = phases?.find(({ when }) => when(...states));
+  const panels = runs.map((run, at) => takePanel(run, states[at]!));
+  const shared = phases?.find(({ asserts }) =>
+    runs.every(({ demo }, at) => isTrueOf(demo, states[at]!.scene, asserts[at]!)),
+  );
   const { isGoal, speed = 1 } = shared ?? first.phase;
   return {
     text: shared?.text ?? panels[0]!.text,
@@ -57,22 +61,18 @@ export function takeFrame({ phases }: Figure, runs: readonly DemoRun[]): FigureF
   };
 }
 
-function takePanel(run: DemoRun): PanelFrame {
-  const { demo, session, state } = run;
+function takePanel(run: DemoRun, state: DemoState): PanelFrame {
+  const { demo, session } = run;
   const view = demo.draws as TrafficView;
-  const { marks, milestones, monitors, text } = run.status;
-  const { components, etcd } = state.cluster!;
+  const { levels, marks, milestones, text, verdicts } = run.status;
+  const { components, etcd } = state.scene.cluster!;
   const drawn = view.components ?? COMPONENTS[view.type];
-  const strip = monitors.find(({ name }) => name === demo.strip);
   const app = WITHOUT_PODS.includes(view.type) ? {} : takeApp(run, state);
-  const verdicts = monitors
-    .filter(({ name }) => name !== 'write')
-    .map(({ health, name }) => [name, name === 'app' ? judgeShop(app, health) : health]);
   const deed = findDeed(demo, state);
   return {
     atUs: session.nowUs,
     text,
-    hosts: listHosts(run, view),
+    hosts: listHosts(run, state, view),
     components: components
       .filter(({ name }) => drawn.includes(name))
       .map((one) => markStopping(demo, state, one))
@@ -80,17 +80,17 @@ function takePanel(run: DemoRun): PanelFrame {
         one.name === 'etcd' && !view.traffic.includes('write') ? withoutRole(one) : one,
       ),
     etcd,
-    backends: drawn.includes('haproxy') ? state.backends : [],
-    health: Object.fromEntries(verdicts),
+    backends: drawn.includes('haproxy') ? readBackends(session.cluster.kernel) : [],
+    verdicts,
     ...app,
     ...(deed !== undefined && { deed }),
-    ...(view.type === 'lease' && { lease: takeLease(run) }),
+    ...(view.type === 'lease' && { lease: takeLease(run, state) }),
     ...(view.type === 'dns' && { dnsPods: countDnsPods(state) }),
     ...(view.type === 'operator' && { operator: takeOperator(run, state) }),
     ...(milestones.length > 0 && { milestones }),
     // It starts a second early, so that the first frame has something to draw.
-    ...(strip && {
-      strip: { monitor: demo.strip!, fromUs: run.readyUs - SECOND, marks, changes: strip.changes },
+    ...(demo.strip && {
+      strip: { monitor: demo.strip, fromUs: run.readyUs - SECOND, marks, changes: levels },
     }),
   };
 }
@@ -120,7 +120,7 @@ function withoutRole({ role: _role, ...member }: ComponentState): ComponentState
   return member;
 }
 
-function listHosts({ calls, session, state }: DemoRun, view: TrafficView): FigureHost[] {
+function listHosts({ calls, session }: DemoRun, state: DemoState, view: TrafficView): FigureHost[] {
   const { cluster, nowUs } = session;
   const machines = cluster.topology.machines.filter(({ name }) => name !== 'workstation');
   return machines.map(({ name, role, zone }) => {
@@ -130,7 +130,7 @@ function listHosts({ calls, session, state }: DemoRun, view: TrafficView): Figur
     if (role !== 'worker' || !showsReadiness) return host;
 
     const lastUs = calls?.heartbeatsUs.get(name) ?? nowUs;
-    const isReady = state.cluster!.nodes.some((node) => node.name === name && node.isReady);
+    const isReady = state.scene.cluster!.nodes.some((node) => node.name === name && node.isReady);
     return {
       ...host,
       ...(!isReady && { isNotReady: true }),
@@ -141,7 +141,7 @@ function listHosts({ calls, session, state }: DemoRun, view: TrafficView): Figur
 
 function takeApp(run: DemoRun, state: DemoState): Partial<PanelFrame> {
   const { cluster } = run.session;
-  const { services, workloads } = state.cluster!;
+  const { services, workloads } = state.scene.cluster!;
   const entry = findEntry(cluster).name;
   const rules = services.find(({ name }) => name === 'shop')?.rules[entry] ?? [];
   const pods = podsOf(state).map((pod) => describePod(pod, run.readyUs));
@@ -171,15 +171,20 @@ function describePod(pod: PodState, readyUs: number): FigurePod {
   };
 }
 
-function takeLease({ calls, state }: DemoRun): NonNullable<PanelFrame['lease']> {
-  const expiriesUs = state
-    .cluster!.components.filter(({ name }) => name === 'kube-scheduler')
-    .flatMap(({ leaseExpiryUs }) => leaseExpiryUs ?? []);
-  const expiry = expiriesUs.length > 0 && { expiryUs: Math.min(...expiriesUs) };
-  return { holder: calls!.leaseHolder!, ...expiry };
+/** Each standby times the Lease from when it saw the last renewal, so their countdowns differ. */
+function takeLease({ calls, session }: DemoRun, { scene }: DemoState): NonNullable<PanelFrame['lease']> {
+  const holder = calls!.leaseHolder!;
+  const isLed = scene.cluster!.components.some(
+    ({ name, role }) => name === 'kube-scheduler' && role === 'leader',
+  );
+  if (isLed) return { holder };
+  const { spec } = objectAt(session.cluster, '/registry/leases/kube-system/kube-scheduler')!;
+  const { leaseDurationSeconds, renewTime } = spec as { leaseDurationSeconds: number; renewTime: string };
+  const expirySeconds = parseTimestamp(renewTime)! + leaseDurationSeconds - EPOCH_SECONDS;
+  return { holder, expiryUs: Math.round(expirySeconds * SECOND) };
 }
 
-function takeOperator({ session }: DemoRun, { cluster }: DemoState): FigureOperator {
+function takeOperator({ session }: DemoRun, { scene: { cluster } }: DemoState): FigureOperator {
   const { name, status } = cluster!.programs![0]!;
   const [site] = objectsAt(
     session.cluster,
@@ -198,7 +203,7 @@ function takeOperator({ session }: DemoRun, { cluster }: DemoState): FigureOpera
   };
 }
 
-function countDnsPods({ cluster }: DemoState): number {
+function countDnsPods({ scene: { cluster } }: DemoState): number {
   const { endpoints } = cluster!.services.find(({ name }) => name === 'kube-dns')!;
   return endpoints.filter(({ isReady }) => isReady).length;
 }

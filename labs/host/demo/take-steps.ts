@@ -12,7 +12,7 @@ export function takeSteps(run: DemoRun): FigureFrame[] {
   const story = takeStory(run);
   const shown = story
     ? { story }
-    : { trace: { ...trace, scene: { ...session.takeScene(), cluster: state.cluster! } } };
+    : { trace: { ...trace, scene: { ...session.takeScene(), cluster: state.scene.cluster! } } };
   const steps = story?.frames ?? trace.hops;
   const last = Math.max(0, steps.length - 1);
   const first = uses.length === 0 ? last : firstStep;
@@ -34,7 +34,7 @@ export function takeSteps(run: DemoRun): FigureFrame[] {
 export function takeStory({ demo, session, state }: DemoRun): Story | undefined {
   const view = demo.draws as StepView;
   if (view.type !== 'inside') return undefined;
-  const story = tellStory(session.cluster.kernel, state.cluster, view.query);
+  const story = tellStory(session.cluster.kernel, state.scene.cluster, view.query);
   const { keySteps = /./ } = demo;
   const { frames } = story;
   const key = frames.filter((frame) => frame === frames.at(-1) || keySteps.test(frame.text));

@@ -1,13 +1,14 @@
 /* What a figure shows, and its experiment as `npm run scenes` records it. */
-import type { Demo, Health, MonitorName, Move } from '../../demos/demo.ts';
+import type { Demo, MonitorName, Move } from '../../demos/demo.ts';
 import type { DemoView, StepView, TrafficLayout, TrafficView } from '../../demos/view.ts';
+import type { Verdict } from '../../observers/account/verdict.ts';
 import type { BackendState, ClientRequest, Path } from '../../observers/clients/client-shape.ts';
 import type { ComponentState, EtcdState, PodState } from '../../observers/state/state-shape.ts';
 import type { ProgramState } from '../../observers/state/state-shape.ts';
 import type { LevelChange, Mark } from './history.ts';
 import type { CommandTrace, MachineSnapshot, Recording, Scene, Story } from './protocol.ts';
 
-export type { BackendState, DemoView, Health, Move, Path, StepView, TrafficLayout, TrafficView };
+export type { BackendState, DemoView, Move, Path, StepView, TrafficLayout, TrafficView, Verdict };
 
 export interface FigureRecording extends Pick<Demo, 'draws' | 'experiment' | 'goal'> {
   readonly panels: readonly {
@@ -87,7 +88,7 @@ export interface PanelFrame {
   readonly etcd: EtcdState;
   readonly backends: readonly BackendState[];
   /** How each client's requests go at this time. */
-  readonly health: Readonly<Partial<Record<MonitorName, Health>>>;
+  readonly verdicts: Readonly<Partial<Record<MonitorName, Verdict>>>;
   /** The app's, oldest first. One that only a stale rule remembers has the status `Deleted`. */
   readonly pods?: readonly FigurePod[];
   /** The pod IPs in the rules of the node that users' requests enter through. */

@@ -62,12 +62,12 @@ export function drawDns(panel: Panel): TrafficDrawing {
 }
 
 function drawCall({ frame }: Panel, id: 'ip' | 'name', area: Rect): Box {
-  const health = frame.health[id]!;
+  const verdict = frame.verdicts[id]!;
   return drawTiled(area, {
     id,
     icon: 'program',
     name: [id === 'ip' ? 'Call by IP' : 'Call by name'],
-    status: [{ OK: 'works', Degraded: 'some errors', Down: 'fails' }[health]],
-    tone: health === 'OK' ? 'normal' : 'degraded',
+    status: [{ works: 'works', unsettled: 'some errors', fails: 'fails' }[verdict]],
+    tone: verdict === 'works' ? 'normal' : 'degraded',
   });
 }

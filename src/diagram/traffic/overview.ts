@@ -3,7 +3,7 @@ import type { FigureHost } from '../../../labs/host/protocol/figure.ts';
 import { bottom, centerX, centerY, isNarrow, rect, right } from '../shapes/geometry.ts';
 import { splitColumns, type Point, type Rect } from '../shapes/geometry.ts';
 import type { Box } from '../shapes/shapes.ts';
-import { fitText } from '../shapes/text.ts';
+import { fitText, type TextVariants } from '../shapes/text.ts';
 import { CLIENT_SIZE, drawClient, iconAt, iconInColumn, LABEL_WIDTH } from './parts/clients.ts';
 import { CAPTION_HEIGHT, CARD_HEIGHT, CARD_PADDING } from './parts/hosts.ts';
 import { describeComponent, drawHost, drawQuorum, slotIn } from './parts/hosts.ts';
@@ -60,12 +60,14 @@ function drawPlane(panel: Panel, area: Rect): Box {
 
 /** A node is as healthy as its etcd member. */
 function drawNode(panel: Panel, host: FigureHost, card: Rect): Part {
-  const { available, members } = panel.frame.etcd;
-  const { status, tone } = describeComponent(panel, findComponent(panel, host.name, 'etcd'));
-  const words = {
-    off: { name: ['powered off', 'off'] },
-    fault: { name: ['No quorum'], status: [`${available} of ${members} is left`] },
-  }[tone as string] ?? { name: status ?? ['working'] };
+  const { available, hasQuorum, members } = panel.frame.etcd;
+  const member = findComponent(panel, host.name, 'etcd');
+  const isStarting = host.isOn && member.status !== 'running';
+  const { status, tone } = describeComponent(panel, isStarting ? { ...member, status: 'starting' } : member);
+  let words: { name: TextVariants; status?: TextVariants } = { name: status ?? ['working'] };
+  if (!host.isOn) words = { name: ['powered off', 'off'] };
+  else if (!isStarting && !hasQuorum)
+    words = { name: ['No quorum'], status: [`${available} of ${members} is left`] };
   const box = drawTiled(slotIn(card), { id: `${host.name}/state`, icon: 'host', tone, ...words });
   const label = host.isOn ? `${host.name}: ${box.label}` : '';
   return combine(drawHost(panel, host, card), { boxes: [{ ...box, label }] });

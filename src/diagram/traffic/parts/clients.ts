@@ -1,5 +1,4 @@
 /* The people who send requests, and the load balancer that yours go through. */
-import type { Health } from '../../../../labs/host/protocol/figure.ts';
 import { bottom, centerX, centerY, rect, right } from '../../shapes/geometry.ts';
 import type { Point, Rect } from '../../shapes/geometry.ts';
 import type { Box } from '../../shapes/shapes.ts';
@@ -18,13 +17,13 @@ const CLIENTS = {
     name: 'You',
     monitor: 'api',
     icon: 'kubectl',
-    says: { OK: 'kubectl works', Degraded: 'some errors', Down: 'kubectl fails' },
+    says: { works: 'kubectl works', unsettled: 'some errors', fails: 'kubectl fails' },
   },
   users: {
     name: 'Your users',
     monitor: 'app',
     icon: 'users',
-    says: { OK: 'all served', Degraded: 'some errors', Down: 'all fail' },
+    says: { works: 'all served', unsettled: 'some errors', fails: 'all fail' },
   },
 } as const;
 
@@ -45,7 +44,7 @@ export function drawClient(
   side: 'below' | 'left' | 'right',
 ): Part {
   const { monitor, name, says } = CLIENTS[id];
-  const health: Health | undefined = frame.health[monitor];
+  const verdict = frame.verdicts[monitor];
   const { anchor, x, y } = (
     {
       below: { anchor: 'middle', x: centerX(icon) - LABEL_WIDTH / 2, y: bottom(icon) },
@@ -54,11 +53,11 @@ export function drawClient(
     } as const
   )[side];
   const words = rect(x, y, LABEL_WIDTH, CLIENT_SIZE);
-  const status = health ? says[health] : (frame.deed ?? 'with kubectl');
-  const tone = health && (health === 'OK' ? 'good' : 'degraded');
+  const status = verdict ? says[verdict] : (frame.deed ?? 'with kubectl');
+  const tone = verdict && (verdict === 'works' ? 'good' : 'degraded');
   const texts = stackLines(words, [
     { wording: [name], style: 'title', anchor },
-    { wording: [status], style: health ? 'name' : 'detail', tone, anchor },
+    { wording: [status], style: verdict ? 'name' : 'detail', tone, anchor },
   ]);
 
   const left = Math.min(icon.x, x);
