@@ -60,6 +60,7 @@ export interface ControllerManagerView {
   /** The identity of the last leader that this instance observed. */
   readonly leader: string;
   readonly leaseExpiryUs: number | undefined;
+  readonly leaseRenewTime: string | undefined;
   /** When the client certificate that it loaded expires, in Unix seconds. */
   readonly certificateExpiry: number | undefined;
 }
@@ -141,6 +142,7 @@ function* run(
     isLeader: role.isLeader,
     leader: role.candidate?.leader ?? '',
     leaseExpiryUs: role.candidate?.leaseExpiryUs,
+    leaseRenewTime: role.candidate?.leaseRenewTime,
     certificateExpiry: role.certificateExpiry,
   });
   yield* sleep(process.random.int(BOOT_MIN_US, BOOT_MAX_US));

@@ -32,6 +32,7 @@ export interface SchedulerView {
   /** The identity of the last leader that this instance observed. */
   readonly leader: string;
   readonly leaseExpiryUs: number | undefined;
+  readonly leaseRenewTime: string | undefined;
   /** When the client certificate that it loaded expires, in Unix seconds. */
   readonly certificateExpiry: number | undefined;
 }
@@ -84,6 +85,7 @@ function* run(process: Process, options: SchedulerOptions, log: Klog): Task<numb
       isLeader: role.isLeader,
       leader: role.candidate?.leader ?? '',
       leaseExpiryUs: role.candidate?.leaseExpiryUs,
+      leaseRenewTime: role.candidate?.leaseRenewTime,
       certificateExpiry: role.certificateExpiry,
     };
   };

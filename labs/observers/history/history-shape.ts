@@ -1,30 +1,20 @@
+import type { EventFact } from '../account/event-shape.ts';
 import type { Health } from '../health/health-shape.ts';
 import type { RANK } from './events/change.ts';
 
 export type EventRanks = typeof RANK;
 
-/** Something that changed between two scenes. */
+/** Something that changed between two scenes. Its subject, text and label are made from its fact. */
 export interface ClusterEvent {
-  /** What changed. A later event with the same subject replaces this one. */
+  readonly fact: EventFact;
+  /** Names it in a question to _Why?_. */
   readonly subject: string;
-  /** A sentence about it. */
+  /** A sentence about it, which is only ever shown. */
   readonly text: string;
   /** Set for a turning point, which is marked on the strips: `worker-1 NotReady`. */
   readonly label?: string;
   /** Higher is more important. */
   readonly rank: number;
-  readonly pod?: PodChange;
-}
-
-/** The first of `count` pods that changed in the same way. */
-export interface PodChange {
-  readonly change: 'created' | 'assigned' | 'restarted' | 'deleted';
-  readonly count: number;
-  readonly namespace: string;
-  readonly name: string;
-  /** Its workload's name. */
-  readonly owner?: string;
-  readonly replicaSet?: string;
 }
 
 /** A moment at which the health changed, or something happened. */

@@ -92,6 +92,7 @@ export class RecentActions implements Tap {
   #handleAnswer(command: Command, call: Call): void {
     const { name, namespace, subresource } = call.resource!;
     const { action, delayed, evicted } = command;
+    if (succeeded(call) && isDryRun(call)) return;
     if (subresource === 'eviction' && isWrite(call) && (succeeded(call) || call.status === '429')) {
       (succeeded(call) ? evicted : delayed).add(`${namespace}/${name}`);
       const held = [...delayed].filter((pod) => !evicted.has(pod)).length;
@@ -110,6 +111,13 @@ export class RecentActions implements Tap {
     this.#actions = [...others, action].slice(-ACTIONS_MAX);
     command.action = action;
   }
+}
+
+/** A deletion has its options in its body. */
+function isDryRun({ body, method, path }: Call): boolean {
+  if (/[?&]dryRun=/.test(path)) return true;
+  if (method !== 'DELETE') return false;
+  return (typeof body === 'string' ? body : JSON.stringify(body ?? {})).includes('"dryRun"');
 }
 
 function actionOf(call: Call): ActionState {

@@ -14,7 +14,7 @@ import { KUBELET_CONF } from '../../topology/empty-host.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
 import type { EtcdObserver } from './etcd.ts';
 import type { ObservedHost } from './hosts.ts';
-import type { ComponentName, ComponentState } from './state-shape.ts';
+import type { ComponentName, ComponentProblem, ComponentState } from './state-shape.ts';
 
 type Status = ComponentState['status'];
 type Details = Pick<ComponentState, 'role' | 'problem'>;
@@ -42,6 +42,7 @@ const BOOT_US = 30 * SECOND;
 const TEARDOWN_US = SECOND / 10;
 /** Higher exit codes mean that a signal or a power loss ended the process. */
 const OWN_EXIT_CODE_MAX = 128;
+const LEASES = '/registry/leases/kube-system/';
 
 export function componentStates(
   hosts: readonly ObservedHost[],
@@ -69,16 +70,26 @@ export function componentStates(
     states.some((one) => one.name === name && one.role === 'leader');
   return states.map((state) =>
     state.role === 'standby' && !state.problem && !isLed(state.name)
-      ? withLeaseExpiry(state, hosts)
+      ? withLeaseExpiry(state, hosts, etcd)
       : state,
   );
 }
 
-function withLeaseExpiry(state: ComponentState, hosts: readonly ObservedHost[]): ComponentState {
-  const host = hosts.find(({ name }) => name === state.host)!;
-  const view = host.process(state.name)?.readView() as View | undefined;
-  const leaseExpiryUs = view && 'leaseExpiryUs' in view ? view.leaseExpiryUs : undefined;
-  return leaseExpiryUs === undefined ? state : { ...state, leaseExpiryUs };
+function withLeaseExpiry(
+  state: ComponentState,
+  hosts: readonly ObservedHost[],
+  { source }: EtcdObserver,
+): ComponentState {
+  const process = hosts.find(({ name }) => name === state.host)!.process(state.name);
+  const view = process?.readView() as View | undefined;
+  if (!view || !('leaseExpiryUs' in view) || view.leaseExpiryUs === undefined) return state;
+  const { leaseExpiryUs, leaseRenewTime } = view;
+  const stored = source?.under(LEASES).find(({ key }) => key === LEASES + state.name)?.value;
+  if (!stored || !leaseRenewTime || stored.includes(leaseRenewTime))
+    return { ...state, leaseExpiryUs };
+  // Its timer restarts when it reads the last renewal, so a countdown to this expiry would go up.
+  // One that has missed a whole Lease is unable to read it.
+  return leaseExpiryUs > process!.nowUs ? { ...state, isLeaseUnread: true } : state;
 }
 
 function versionOf(host: ObservedHost, name: ComponentName): string | undefined {
@@ -184,7 +195,7 @@ function isBooting({ machine }: ObservedHost): boolean {
 }
 
 /** Why the kubelet can't create a component's container, if it has tried and failed. */
-function startFailure(host: ObservedHost, name: ComponentName): string | undefined {
+function startFailure(host: ObservedHost, name: ComponentName): ComponentProblem | undefined {
   const view = host.process('kubelet')?.readView() as KubeletView | undefined;
   const reason = view?.pods.find((pod) => pod.name.startsWith(`${name}-`))?.waitingReason ?? '';
   if (/Image/.test(reason)) return 'no image';

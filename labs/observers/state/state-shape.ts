@@ -88,6 +88,12 @@ export type ComponentName =
   | 'haproxy'
   | 'keepalived';
 
+/** Why a component can't start, or can't do its job. 'stopping' is a demo's switch that's off. */
+export type ComponentProblem =
+  | ('shutting down' | 'stopping' | 'no image' | 'config error' | 'cert expired')
+  | ('no leader' | 'NOSPACE' | 'other cluster' | 'removed' | 'wiped')
+  | ('not ready' | 'no backends' | 'no runtime' | 'no CNI config' | 'no CNI yet');
+
 /** A component on one host. It's listed if the host runs it, or if the host's role calls for it. */
 export interface ComponentState {
   readonly host: string;
@@ -99,10 +105,11 @@ export interface ComponentState {
   readonly status: 'running' | 'starting' | 'crashing' | 'stopped' | 'frozen' | 'off' | 'absent';
   /** For keepalived and its HAProxy, 'leader' means that the host holds the virtual IP. */
   readonly role?: 'leader' | 'follower' | 'learner' | 'standby';
-  /** Why it can't do its job or can't start, in at most 16 characters: `no leader`. */
-  readonly problem?: string;
+  readonly problem?: ComponentProblem;
   /** When a standby may take over. Set only while no replica is leading. */
   readonly leaseExpiryUs?: number;
+  /** Set in place of that until it has read the last renewal, from which it will time the Lease. */
+  readonly isLeaseUnread?: true;
   /** The Kubernetes version that it runs. Set only while components or kubeadm differ. */
   readonly version?: string;
 }

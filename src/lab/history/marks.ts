@@ -93,8 +93,8 @@ function addEvents(
 }
 
 /** A quick restart falls between two samples, so the app's strip may have no gap for it. */
-function isAppRestart({ pod }: HistoryEntry['events'][number]): boolean {
-  return pod?.change === 'restarted' && pod.namespace === 'default';
+function isAppRestart({ fact }: HistoryEntry['events'][number]): boolean {
+  return fact?.kind === 'pod' && fact.change === 'restarted' && fact.namespace === 'default';
 }
 
 /**

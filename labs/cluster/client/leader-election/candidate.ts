@@ -51,6 +51,10 @@ export class Candidate {
     return this.leader === '' ? undefined : this.#elector.expiryUs;
   }
 
+  get leaseRenewTime(): string | undefined {
+    return this.#elector.renewTime;
+  }
+
   /** Waits until this candidate is the leader. */
   *acquire(): Task<void> {
     yield* this.#elector.acquire();

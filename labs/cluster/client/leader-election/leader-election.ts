@@ -99,6 +99,11 @@ export class LeaderElector {
     return this.#observed?.spec?.holderIdentity ?? '';
   }
 
+  /** The last observed renewal, as the Lease has it. */
+  get renewTime(): string | undefined {
+    return this.#observed?.spec?.renewTime;
+  }
+
   /** When this candidate will consider the Lease expired, unless it sees a renewal first. */
   get expiryUs(): number {
     const seconds = this.#observed?.spec?.leaseDurationSeconds;

@@ -55,11 +55,3 @@ export function nameKey({
 }): string {
   return `${namespace}/${name}`;
 }
-
-/** `shop` in the default namespace, `kube-system/coredns` in any other. */
-export function qualifiedName(object: {
-  readonly namespace: string;
-  readonly name: string;
-}): string {
-  return object.namespace === 'default' ? object.name : nameKey(object);
-}

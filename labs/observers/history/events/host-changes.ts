@@ -1,9 +1,11 @@
-import { formatList } from '../../inside/wording.ts';
+import { isSame } from '../../../cluster/api/index.ts';
+import { componentsOf, lacksApi, linksBetween } from '../../account/components.ts';
+import type { ComponentChange, EventFact, FactOf } from '../../account/event-shape.ts';
 import type { MachineSnapshot, Scene } from '../../scene-shape.ts';
 import type { ComponentState } from '../../state/state-shape.ts';
 import type { ClusterEvent } from '../history-shape.ts';
 import { componentKey, nameKey, pairWithPrevious, RANK, without } from './change.ts';
-import { componentsOf, isCutOff, linksBetween } from './scene-facts.ts';
+import { toEvent } from './event.ts';
 
 const LEASE_HOLDERS = new Set(['kube-scheduler', 'kube-controller-manager']);
 
@@ -14,9 +16,7 @@ export function* hostChanges(before: Scene, after: Scene): Generator<ClusterEven
     const names = hosts
       .filter(([old, now]) => old.isOn !== isOn && now.isOn === isOn)
       .map(([{ name }]) => name);
-    if (names.length === 0) continue;
-    const list = formatList(names, Infinity);
-    yield cause(`power/${list}`, `${list} powered ${isOn ? 'on' : 'off'}.`);
+    if (names.length > 0) yield cause({ kind: 'power', hosts: names, isOn });
   }
   yield* linkChanges(before, after);
   yield* orphanStops(before, after);
@@ -24,8 +24,7 @@ export function* hostChanges(before: Scene, after: Scene): Generator<ClusterEven
     for (const [old, now] of hosts) yield* setupChanges(old, now);
   const components = pairWithPrevious(componentsOf(before), componentsOf(after), componentKey);
   for (const [old, now] of hosts)
-    if (now.isEmpty && !old.isEmpty)
-      yield cause(`reset/${now.name}`, `${now.name} was reset and is empty again.`);
+    if (now.isEmpty && !old.isEmpty) yield cause({ kind: 'reset', host: now.name });
   for (const [old, now] of components) {
     if (now.status === 'absent') continue;
     // A change of power already explains what happens to the host's processes.
@@ -38,92 +37,71 @@ export function* hostChanges(before: Scene, after: Scene): Generator<ClusterEven
     const isSymptom = after.cluster?.etcd.hasQuorum === false && LEASE_HOLDERS.has(now.name);
     if (!isSymptom || change.rank === RANK.cause) yield change;
   }
-  const expiry = describeExpiry(after);
-  if (expiry !== undefined && expiry !== describeExpiry(before))
-    yield { subject: 'certificates', rank: RANK.outage, text: expiry };
-  const isRenewed = components.some(
-    ([old, now]) => isExpiredServer(old) && now.status === 'running',
-  );
-  if (expiry === undefined && isRenewed) {
-    const text = 'Every running API server has a valid certificate again.';
-    yield { subject: 'certificates', rank: RANK.outage, text };
-  }
+  const expired = findExpired(after);
+  const isNews = expired[0]
+    ? !isSame(expired, findExpired(before))
+    : components.some(([old, now]) => isExpiredServer(old) && now.status === 'running');
+  if (isNews) yield toEvent(RANK.outage, { kind: 'certificates', expired });
   for (const [old, now] of hosts) if (old.isOn && now.isOn) yield* configurationChanges(old, now);
 }
 
 /** Pods that had outlived their API objects after a restore. */
 function* orphanStops({ cluster }: Scene, after: Scene): Generator<ClusterEvent> {
   if (!cluster?.operations?.some(({ kind }) => kind.endsWith('restore'))) return;
-  for (const { isOrphan, name, namespace, node } of without(
-    cluster.pods,
-    after.cluster!.pods,
-    nameKey,
-  )) {
-    if (!isOrphan || namespace === 'kube-system') continue;
-    if (after.machines.some((one) => one.name === node && one.isOn))
-      yield detail(`orphan-stop/${node}`, `The kubelet on ${node} stopped ${name}.`);
+  for (const pod of without(cluster.pods, after.cluster!.pods, nameKey)) {
+    if (!pod.isOrphan || pod.namespace === 'kube-system') continue;
+    if (after.machines.some((one) => one.name === pod.node && one.isOn))
+      yield toEvent(RANK.detail, { kind: 'orphan-stopped', host: pod.node!, pod: pod.name });
   }
 }
 
 function* setupChanges(old: MachineSnapshot, now: MachineSnapshot): Generator<ClusterEvent> {
-  const { isEmpty, name, units } = now;
+  const { isEmpty, name: host, units } = now;
   if (isEmpty && without(units, old.units, nameKey).some((one) => one.name === 'kubelet'))
-    yield detail(`installed/${name}`, `The kubelet was installed on ${name}.`);
+    yield toEvent(RANK.detail, { kind: 'kubelet-installed', host });
   const [before, after] = [old, now].map(
-    (host) => host.units.find(({ balancer }) => balancer)?.balancer?.servers,
+    (one) => one.units.find(({ balancer }) => balancer)?.balancer?.servers,
   );
-  if (!before?.length && after?.[0])
-    yield detail(
-      `backends/${name}`,
-      `The load balancer lists ${formatList(after.map((one) => one.name))}.`,
-    );
-}
-
-function detail(subject: string, text: string): ClusterEvent {
-  return { subject, rank: RANK.detail, text };
+  if (!before?.length && after?.[0]) {
+    const backends = after.map(({ name }) => name);
+    yield toEvent(RANK.detail, { kind: 'backend-list', host, backends });
+  }
 }
 
 function isExpiredServer({ name, problem }: ComponentState): boolean {
   return name === 'kube-apiserver' && problem === 'cert expired';
 }
 
-/** Names the API servers whose certificate has expired, if there are any. */
-function describeExpiry(scene: Scene): string | undefined {
-  const expired = componentsOf(scene).filter(isExpiredServer);
-  if (expired.length === 0) return undefined;
-  const list = formatList(expired.map(({ host }) => host));
-  return `The API server certificate has expired on ${list}.`;
+function findExpired(scene: Scene): string[] {
+  return componentsOf(scene)
+    .filter(isExpiredServer)
+    .map(({ host }) => host);
 }
 
-function cause(subject: string, text: string): ClusterEvent {
-  return { subject, rank: RANK.cause, text };
+function cause(fact: EventFact): ClusterEvent {
+  return toEvent(RANK.cause, fact);
 }
 
 function statusChange(old: ComponentState, now: ComponentState, scene: Scene): ClusterEvent {
-  const subject = componentKey(now);
-  const toEvent = (rank: number, what: string): ClusterEvent => ({
-    subject,
-    rank,
-    text: `${subject} ${what}.`,
-  });
-  const exitRank = old.status === 'starting' ? RANK.detail : RANK.reaction;
+  const { host, name, problem } = now;
+  const changed = (rank: number, change: ComponentChange): ClusterEvent =>
+    toEvent(rank, { kind: 'component', host, name, change });
   const startRank = old.status === 'stopped' ? RANK.cause : RANK.detail;
   switch (now.status) {
     case 'frozen':
-      return toEvent(RANK.cause, 'is frozen: the process exists but doesn’t respond');
+      return changed(RANK.cause, 'frozen');
     case 'running':
-      if (old.status === 'frozen') return toEvent(RANK.cause, 'resumed');
-      if (LEASE_HOLDERS.has(now.name) && now.role !== 'leader' && isCutOff(scene.cluster, now))
-        return toEvent(startRank, 'is running, but can’t use the API');
-      return toEvent(startRank, 'is running');
+      if (old.status === 'frozen') return changed(RANK.cause, 'resumed');
+      return changed(startRank, lacksApi(scene.cluster, now) ? 'cut-off' : 'running');
     case 'starting':
-      return toEvent(startRank, 'is starting');
-    case 'crashing':
-      if (now.problem) return toEvent(RANK.reaction, `can’t start: ${now.problem}`);
-      return toEvent(exitRank, 'exited and is waiting to be restarted');
+      return changed(startRank, 'starting');
+    case 'crashing': {
+      const change = 'cannot-start';
+      if (problem) return toEvent(RANK.reaction, { kind: 'component', host, name, change, problem });
+      return changed(old.status === 'starting' ? RANK.detail : RANK.reaction, 'exited');
+    }
     default:
-      if (now.problem === 'shutting down') return toEvent(RANK.cause, 'began shutting down');
-      return toEvent(RANK.cause, 'stopped');
+      return changed(RANK.cause, problem === 'shutting down' ? 'shutting-down' : 'stopped');
   }
 }
 
@@ -137,32 +115,19 @@ function* configurationChanges(
     // useful.
     if (was.hasManifest === hasManifest || was.state !== state) continue;
     if (old.isEmpty || now.isEmpty || now.isJoining) continue;
-    yield cause(
-      componentKey({ host, name }),
-      `The ${name} manifest on ${host} was ${hasManifest ? 'restored' : 'removed'}.`,
-    );
+    yield cause({ kind: 'manifest', host, name, isPresent: hasManifest });
   }
-  if (describeDisk(old.disk) !== describeDisk(disk))
-    yield cause(`disk/${host}`, `The disk on ${host} is ${describeDisk(disk)}.`);
-  for (const port of without(closedPorts, old.closedPorts ?? [], String)) {
-    yield cause(`port/${host}/${port}`, `A firewall rule on ${host} now blocks port ${port}.`);
-  }
-  for (const port of without(old.closedPorts ?? [], closedPorts, String)) {
-    yield cause(`port/${host}/${port}`, `Port ${port} on ${host} is no longer blocked.`);
-  }
+  // A full disk's speed is no news.
+  if (!isSame(old.disk, disk) && !(old.disk?.isFull && disk?.isFull))
+    yield cause({ kind: 'disk', host, ...(disk && { fault: disk }) });
+  for (const port of without(closedPorts, old.closedPorts ?? [], String))
+    yield cause({ kind: 'port', host, port, isBlocked: true });
+  for (const port of without(old.closedPorts ?? [], closedPorts, String))
+    yield cause({ kind: 'port', host, port, isBlocked: false });
   // Only a running kubelet reports on the CNI configuration.
   const hasKubelet = now.units.some(({ name, state }) => name === 'kubelet' && state === 'active');
-  if (hasKubelet && old.hasLostPodNetwork !== now.hasLostPodNetwork) {
-    yield cause(
-      `cni/${host}`,
-      `The pod network on ${host} is ${now.hasLostPodNetwork ? 'not ready' : 'ready again'}.`,
-    );
-  }
-}
-
-function describeDisk(disk: MachineSnapshot['disk']): string {
-  if (!disk) return 'healthy again';
-  return disk.isFull ? 'full' : `slow: each fsync takes ${disk.syncMs} ms`;
+  if (hasKubelet && old.hasLostPodNetwork !== now.hasLostPodNetwork)
+    yield cause({ kind: 'pod-network', host, isReady: !now.hasLostPodNetwork });
 }
 
 function* linkChanges(before: Scene, after: Scene): Generator<ClusterEvent> {
@@ -171,15 +136,15 @@ function* linkChanges(before: Scene, after: Scene): Generator<ClusterEvent> {
   );
   for (const pair of pairs) {
     const [a = '', b = ''] = pair.split('/');
-    const text = describeLink(after, a, b);
-    if (text !== describeLink(before, a, b)) yield cause(`link/${pair}`, text);
+    const link = readLink(after, a, b);
+    if (!isSame(link, readLink(before, a, b))) yield cause(link);
   }
 }
 
-function describeLink(scene: Scene, a: string, b: string): string {
+/** A partition hides any other fault. */
+function readLink(scene: Scene, a: string, b: string): FactOf<'link'> {
   const links = linksBetween(scene, a, b);
   const [cut, reverse] = links.filter(({ state }) => state === 'cut');
-  if (cut && !reverse) return `Packets from ${cut.from} to ${cut.to} are being dropped.`;
-  const faults = [...new Set(links.map(({ state }) => state))].join(' and ');
-  return `The network between ${a} and ${b} is ${cut ? 'partitioned' : faults || 'restored'}.`;
+  const faults = cut ? [cut.state] : [...new Set(links.map(({ state }) => state))];
+  return { kind: 'link', hosts: [a, b], faults, ...(cut && !reverse && { blockedFrom: cut.from }) };
 }

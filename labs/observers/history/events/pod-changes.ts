@@ -1,9 +1,11 @@
-import { countOf } from '../../inside/wording.ts';
+import { isCutOff } from '../../account/components.ts';
+import type { PodChange } from '../../account/event-shape.ts';
+import { EXACT_SECONDS_MAX } from '../../account/event-wording.ts';
 import type { ClusterState, PodState } from '../../state/state-shape.ts';
-import type { ClusterEvent, PodChange } from '../history-shape.ts';
-import { nameKey, pairWithPrevious, qualifiedName, RANK, without } from './change.ts';
+import type { ClusterEvent } from '../history-shape.ts';
+import { nameKey, pairWithPrevious, RANK, without } from './change.ts';
 import { isAwaitingRestart, type CrashLoops } from './crash-loops.ts';
-import { isCutOff } from './scene-facts.ts';
+import { toEvent } from './event.ts';
 
 const FAILURE = /Err|BackOff|OOMKilled|Evicted|Failed|Invalid/;
 /** The kubelet alternates between these for as long as it retries. */
@@ -16,7 +18,7 @@ function applicationPods({ pods }: ClusterState): PodState[] {
   );
 }
 
-/** Pods that changed in the same way share one sentence. */
+/** Pods that changed in the same way share one event. */
 export function* podChanges(
   earlier: ClusterState,
   later: ClusterState,
@@ -31,7 +33,7 @@ export function* podChanges(
   >();
   const add = (pod: PodState, update: PodUpdate | undefined): void => {
     if (!update) return;
-    const key = `${pod.namespace} ${update[1]}`;
+    const key = `${pod.namespace} ${JSON.stringify(update[1])}`;
     const group = groups.get(key) ?? { first: pod, update, count: 0 };
     group.count++;
     groups.set(key, group);
@@ -42,37 +44,22 @@ export function* podChanges(
     known.delete(key);
   }
   for (const pod of known.values())
-    if (pod.status !== 'Terminating') add(pod, [RANK.reaction, 'was deleted', 'deleted']);
+    if (pod.status !== 'Terminating') add(pod, [RANK.reaction, { change: 'deleted' }]);
   const evicted = [...groups.values()].filter(({ first }) => first.isEvicted);
+  const evictedPods = evicted.reduce((sum, { count }) => sum + count, 0);
   for (const { first, update, count } of groups.values()) {
-    const [rank, text, change] = update;
+    const [rank, change] = update;
     const { name, namespace, owner, replicaSet } = first;
-    const pod = change && {
-      change,
-      count,
+    yield toEvent(rank, {
+      kind: 'pod',
       namespace,
       name,
+      count,
+      ...change,
       ...(owner && { owner: owner.name }),
       ...(replicaSet && { replicaSet }),
-    };
-    const where = first.namespace === 'default' ? '' : ` in ${first.namespace}`;
-    const pluralText = text
-      .replace(/^was/, 'were')
-      .replace(/^is/, 'are')
-      .replace(/replace it$/, 'replace them')
-      .replace(' its ', ' their ');
-    const sentence =
-      count === 1 ? `Pod ${qualifiedName(first)} ${text}.` : `${count} pods${where} ${pluralText}.`;
-    const label =
-      first === evicted[0]?.first &&
-      `${count === 1 && evicted.length === 1 ? 'pod' : 'pods'} evicted`;
-    yield {
-      subject: `pod/${nameKey(first)}`,
-      rank,
-      text: sentence,
-      ...(label && { label }),
-      ...(pod && { pod }),
-    };
+      ...(first === evicted[0]?.first && { evictedPods }),
+    });
   }
 }
 
@@ -88,12 +75,8 @@ export function* mirrorPodChanges(
   for (const [old, now] of pairWithPrevious(before.pods, after.pods, nameKey)) {
     if (now.owner?.kind !== 'Node' || !now.isRunning || !request.includes(now.name)) continue;
     if (!isListed(old) || (isListed(now) && now.createdUs === old.createdUs)) continue;
-    yield {
-      subject: `mirror/${nameKey(now)}`,
-      rank: RANK.cause,
-      text: `Mirror pod ${now.name} was deleted, but its container kept running.`,
-      label: 'mirror pod deleted',
-    };
+    const { name, namespace } = now;
+    yield toEvent(RANK.cause, { kind: 'mirror-pod-deleted', namespace, name });
   }
 }
 
@@ -108,9 +91,8 @@ export function* containerChanges(
   const stopped = without(lingering(before), lingering(after), nameKey);
   for (const { host, name, status } of after.components) {
     if (name !== 'kubelet' || status !== 'running') continue;
-    const text = `The kubelet on ${host} stopped the evicted pods.`;
     if (stopped.some(({ isEvicted, node }) => isEvicted && node === host))
-      yield { subject: `stopped/${host}`, rank, text };
+      yield toEvent(rank, { kind: 'evicted-stopped', host });
   }
   for (const [old, now] of pairWithPrevious(before.pods, applicationPods(after), nameKey)) {
     if (old.isRunning || !now.isRunning || !old.isReady || !now.node) continue;
@@ -118,12 +100,12 @@ export function* containerChanges(
       ({ name, status }) => name === 'kube-apiserver' && status === 'running',
     );
     if (hasApi && !isCutOff(after, { host: now.node, name: 'kubelet' })) continue;
-    const text = `The kubelet on ${now.node} restarted ${qualifiedName(now)}’s container anyway.`;
-    yield { subject: `unreported/${nameKey(now)}`, rank, text };
+    const { name, namespace, node: host } = now;
+    yield toEvent(rank, { kind: 'unreported-restart', host, namespace, name });
   }
 }
 
-type PodUpdate = readonly [rank: number, predicate: string, change?: PodChange['change']];
+type PodUpdate = readonly [rank: number, change: PodChange];
 
 function podUpdate(
   old: PodState | undefined,
@@ -132,44 +114,37 @@ function podUpdate(
   loops: CrashLoops,
 ): PodUpdate | undefined {
   const { status, node, rejections, evictionUs } = pod;
-  const fate = !pod.owner && !pod.isFinished ? ', with no controller to replace it' : '';
+  const isBare = !pod.owner && !pod.isFinished;
+  const place = node ? { node } : undefined;
   if (status === 'Terminating') {
     if (old?.status === status) return undefined;
     return pod.isEvicted
-      ? [RANK.reaction, `was evicted from ${node}${fate}`]
-      : [RANK.reaction, 'was deleted', 'deleted'];
+      ? [RANK.reaction, { change: 'evicted', ...place, isBare }]
+      : [RANK.reaction, { change: 'deleted' }];
   }
   const failure = failureOf(old, pod, loops);
   if (failure) return [RANK.workload, failure];
   if (rejections && !old?.rejections) {
-    return [
-      RANK.workload,
-      `can’t be scheduled: ${[...new Set(Object.values(rejections))].join('; ')}`,
-    ];
+    const reasons = [...new Set(Object.values(rejections))];
+    return [RANK.workload, { change: 'unschedulable', reasons }];
   }
   // A new pod can land on a recovered node just before that loses its taint.
   if (old && evictionUs !== undefined && old.evictionUs === undefined && evictionUs > atUs) {
-    const seconds = Math.ceil((evictionUs - atUs) / 1_000_000);
-    const wait =
-      seconds < 90 ? countOf(seconds, 'second') : `about ${Math.round(seconds / 60)} minutes`;
-    return [RANK.workload, `on ${node} will be evicted in ${wait}${fate}`];
+    const exact = Math.ceil((evictionUs - atUs) / 1_000_000);
+    const seconds = exact < EXACT_SECONDS_MAX ? exact : Math.round(exact / 60) * 60;
+    return [RANK.workload, { change: 'eviction-due', ...place, isBare, seconds }];
   }
-  if (!old || pod.createdUs > old.createdUs)
-    return [
-      RANK.workload,
-      node ? `was created and assigned to ${node}` : 'was created, with no node yet',
-      'created',
-    ];
-  if (node !== old.node && node) return [RANK.workload, `was assigned to ${node}`, 'assigned'];
-  if (loops.changeOf(pod) === 'ended' && pod.isReady) return [RANK.workload, 'stopped crashing'];
+  if (!old || pod.createdUs > old.createdUs) return [RANK.workload, { change: 'created', ...place }];
+  if (node !== old.node && node) return [RANK.workload, { change: 'assigned', node }];
+  if (loops.changeOf(pod) === 'ended' && pod.isReady)
+    return [RANK.workload, { change: 'recovered' }];
   if (loops.has(pod)) return undefined;
-  if (pod.restarts > old.restarts)
-    return [RANK.workload, `had a container restarted on ${node}`, 'restarted'];
+  if (pod.restarts > old.restarts) return [RANK.workload, { change: 'restarted', ...place }];
   if (status === 'Completed' && pod.isFinished && !old.isFinished)
-    return [RANK.detail, 'completed'];
+    return [RANK.detail, { change: 'completed' }];
   // A pod with an owner is skipped, because readiness is reported for its workload as a whole.
   if (pod.owner || pod.isReady === old.isReady) return undefined;
-  return [RANK.detail, pod.isReady ? `became ready on ${node}` : 'was marked not ready'];
+  return [RANK.detail, pod.isReady ? { change: 'ready', ...place } : { change: 'unready' }];
 }
 
 /** A failure that the kubelet keeps retrying is reported once, when it begins. */
@@ -177,18 +152,16 @@ function failureOf(
   old: PodState | undefined,
   pod: PodState,
   loops: CrashLoops,
-): string | undefined {
+): PodChange | undefined {
   const { status } = pod;
   const isOutOfMemory = status.endsWith('OOMKilled');
-  if (loops.changeOf(pod) === 'began') {
-    const container = status.startsWith('Init:') ? 'an init container' : 'a container';
-    const symptom = isOutOfMemory ? 'running out of memory' : 'exiting';
-    return `is in a crash loop: ${container} keeps ${symptom}`;
-  }
+  if (loops.changeOf(pod) === 'began')
+    return { change: 'crash-loop', isInit: status.startsWith('Init:'), isOutOfMemory };
   if (status === old?.status) return undefined;
   if (PULL_FAILURE.test(status))
-    return PULL_FAILURE.test(old?.status ?? '') ? undefined : `can’t pull its image: ${status}`;
+    return PULL_FAILURE.test(old?.status ?? '') ? undefined : { change: 'pull-failed', status };
   // Skip the exit itself: the restart that follows a first exit is reported instead.
   if (isAwaitingRestart(pod) && (loops.has(pod) || !isOutOfMemory)) return undefined;
-  return FAILURE.test(status) ? `went into ${status}` : undefined;
+  if (isOutOfMemory) return { change: 'out-of-memory', status };
+  return FAILURE.test(status) ? { change: 'failed', status } : undefined;
 }

@@ -1,8 +1,9 @@
-import { countOf } from '../../inside/wording.ts';
+import { isCutOff, type Condition } from '../../account/components.ts';
+import type { RuleDrift, ServiceChange } from '../../account/event-shape.ts';
 import type { ClusterState, ServiceState } from '../../state/state-shape.ts';
 import type { ClusterEvent } from '../history-shape.ts';
-import { nameKey, pairWithPrevious, qualifiedName, RANK, without } from './change.ts';
-import { isCutOff } from './scene-facts.ts';
+import { nameKey, pairWithPrevious, RANK, without } from './change.ts';
+import { toEvent } from './event.ts';
 
 /** Changes to Services, their endpoints and each node's rules for them. */
 export function* serviceChanges(
@@ -10,21 +11,12 @@ export function* serviceChanges(
   after: ClusterState,
   loopingIps: ReadonlySet<string | undefined>,
 ): Generator<ClusterEvent> {
-  const toEvent = (service: ServiceState, rank: number, what: string): ClusterEvent => ({
-    subject: `service/${nameKey(service)}`,
-    rank,
-    text: `Service ${qualifiedName(service)} ${what}.`,
-  });
   for (const service of without(after.services, before.services, nameKey)) {
     const { clusterIP } = service;
-    yield toEvent(
-      service,
-      RANK.cause,
-      `was created${clusterIP ? ` with ClusterIP ${clusterIP}` : ''}`,
-    );
+    yield changed(RANK.cause, service, { change: 'created', ...(clusterIP && { clusterIP }) });
   }
   for (const service of without(before.services, after.services, nameKey))
-    yield toEvent(service, RANK.cause, 'is gone from the API');
+    yield changed(RANK.cause, service, { change: 'gone' });
   yield* ruleChanges(before, after);
   for (const pair of pairWithPrevious(before.services, after.services, nameKey)) {
     const [old = [], ready = []] = pair.map(readyIps);
@@ -32,12 +24,17 @@ export function* serviceChanges(
     // Ignore crash-looping pods, whose endpoints are ready for a moment after each restart.
     const steady = (ips: string[]): string => ips.filter((ip) => !loopingIps.has(ip)).join();
     if (steady(old) === steady(ready) || nameKey(service) === 'default/kubernetes') continue;
-    if (ready.length === 0) yield toEvent(service, RANK.reaction, 'has no ready endpoints');
-    else {
-      const rank = old.length === 0 ? RANK.workload : RANK.detail;
-      yield toEvent(service, rank, `has ${countOf(ready.length, 'ready endpoint')}`);
-    }
+    const rank = old.length === 0 ? RANK.workload : RANK.detail;
+    yield changed(ready[0] ? rank : RANK.reaction, service, {
+      change: 'endpoints',
+      ready: ready.length,
+    });
   }
+}
+
+function changed(rank: number, service: ServiceState, change: ServiceChange): ClusterEvent {
+  const { name, namespace } = service;
+  return toEvent(rank, { kind: 'service', namespace, name, ...change });
 }
 
 function readyIps({ endpoints }: ServiceState): string[] {
@@ -60,30 +57,28 @@ function* ruleChanges(before: ClusterState, after: ClusterState): Generator<Clus
       const old = known.get(nameKey(service));
       const oldProblem = oldObstacle && old && ruleProblem(old, node);
       const problem = ruleProblem(service, node);
-      const toEvent = (what: string): ClusterEvent => ({
-        subject: `rules/${node}/${nameKey(service)}`,
-        rank: RANK.reaction,
-        text: `The rules for Service ${qualifiedName(service)} on ${node} are ${what}.`,
-      });
+      const { name, namespace } = service;
+      const fact = { kind: 'rules', host: node, namespace, name } as const;
       if (obstacle && problem && problem !== oldProblem)
-        yield toEvent(`${problem}: kube-proxy ${obstacle}`);
-      else if (oldProblem && !problem) yield toEvent('up to date again');
+        yield toEvent(RANK.reaction, { ...fact, drift: { rules: problem, proxy: obstacle } });
+      else if (oldProblem && !problem) yield toEvent(RANK.reaction, fact);
     }
   }
 }
 
-function ruleProblem({ expectedRules, rules }: ServiceState, node: string): string | undefined {
+function ruleProblem(
+  { expectedRules, rules }: ServiceState,
+  node: string,
+): RuleDrift['rules'] | undefined {
   return expectedRules[node] && (rules[node] ? 'stale' : 'missing');
 }
 
 /** Why a node's kube-proxy can't update its rules. A host without power has no rules to update. */
-function proxyObstacle(cluster: ClusterState, node: string): string | undefined {
+function proxyObstacle(cluster: ClusterState, node: string): Condition | undefined {
   const status = cluster.components.find(
     ({ host, name }) => host === node && name === 'kube-proxy',
   )?.status;
   if (!status || status === 'off' || status === 'starting') return undefined;
-  if (status !== 'running') return `is ${status}`;
-  return isCutOff(cluster, { host: node, name: 'kube-proxy' })
-    ? 'can’t reach the API server'
-    : undefined;
+  if (status !== 'running') return status;
+  return isCutOff(cluster, { host: node, name: 'kube-proxy' }) ? 'no API' : undefined;
 }

@@ -1,16 +1,11 @@
-import { countOf } from '../../inside/wording.ts';
+import type { NamedWorkload, SpecChange } from '../../account/event-shape.ts';
 import type { ClusterState, PodState, WorkloadState } from '../../state/state-shape.ts';
 import type { ClusterEvent } from '../history-shape.ts';
-import { nameKey, pairWithPrevious, qualifiedName, RANK, without } from './change.ts';
+import { nameKey, pairWithPrevious, RANK, without } from './change.ts';
 import type { CrashLoops } from './crash-loops.ts';
+import { toEvent } from './event.ts';
 import { containerChanges, mirrorPodChanges, podChanges } from './pod-changes.ts';
 import { serviceChanges } from './service-changes.ts';
-
-const problems: Readonly<Record<string, string>> = {
-  ProgressDeadlineExceeded: 'has a stuck rollout',
-  FailedCreate: 'can’t create pods',
-  FailedDelete: 'can’t delete pods',
-};
 
 /** What two scenes alone can't tell. */
 export interface WorkloadMemory {
@@ -54,15 +49,14 @@ export function* workloadChanges(
       .reduce((sum, [was, pod]) => sum + Number(pod.isReady) - Number(was.isReady), 0);
     if (old.ready === ready || old.ready + flaps === ready) continue;
     if (!desired || kind.endsWith('Job') || name === 'kube-proxy') continue;
-    const text = `${kind} ${qualifiedName(now)} has ${ready} of ${countOf(desired, 'pod')} ready.`;
     const isReplaced = ready === desired && evicted.delete(workloadKey(now));
-    yield {
-      subject: `ready/${workloadKey(now)}`,
-      rank: ready === desired ? RANK.workload : RANK.detail,
-      text,
-      // Under the app's strip, CoreDNS's replacements would be taken for the app's.
-      ...(isReplaced && now.namespace !== 'kube-system' && { label: 'replacements running' }),
-    };
+    yield toEvent(ready === desired ? RANK.workload : RANK.detail, {
+      kind: 'ready',
+      ...nameOf(now),
+      ready,
+      desired,
+      ...(isReplaced && { isReplaced }),
+    });
   }
   yield* serviceChanges(before, after, new Set(looping.map(({ ip }) => ip)));
 }
@@ -75,48 +69,43 @@ function workloadKey(workload: WorkloadState): string {
   return `${workload.kind}/${nameKey(workload)}`;
 }
 
+function nameOf({ kind: type, name, namespace }: WorkloadState): NamedWorkload {
+  return { type, namespace, name };
+}
+
 function* outcomeChanges(
   old: WorkloadState | undefined,
   now: WorkloadState,
 ): Generator<ClusterEvent> {
-  const { job, kind, problem } = now;
-  const toEvent = (what: string): ClusterEvent => ({
-    subject: `outcome/${workloadKey(now)}`,
-    rank: RANK.reaction,
-    text: `${kind} ${qualifiedName(now)} ${what}.`,
-  });
+  const { job, problem } = now;
   if (problem && problem !== old?.problem)
-    yield toEvent(`${problems[problem] ?? 'failed'}: ${problem}`);
-  if (job?.isComplete && !old?.job?.isComplete)
-    yield toEvent(`completed: ${countOf(job.succeeded, 'pod')} succeeded`);
+    yield toEvent(RANK.reaction, { kind: 'workload-problem', ...nameOf(now), problem });
+  if (job?.isComplete && !old?.job?.isComplete) {
+    const { succeeded } = job;
+    yield toEvent(RANK.reaction, { kind: 'job-completed', ...nameOf(now), succeeded });
+  }
 }
 
 function* specChanges(
   before: readonly WorkloadState[],
   after: readonly WorkloadState[],
 ): Generator<ClusterEvent> {
-  const toEvent = (workload: WorkloadState, what: string): ClusterEvent => ({
-    subject: workloadKey(workload),
-    rank: RANK.cause,
-    text: `${workload.kind} ${qualifiedName(workload)} ${what}.`,
-  });
+  const changed = (workload: WorkloadState, change: SpecChange): ClusterEvent =>
+    toEvent(RANK.cause, { kind: 'workload', ...nameOf(workload), ...change });
   // Skip ReplicaSets, which are briefly listed as workloads after their Deployment is deleted.
   const isTopLevel = ({ kind }: WorkloadState): boolean => kind !== 'ReplicaSet';
   for (const workload of without(after, before, workloadKey).filter(isTopLevel))
-    yield toEvent(workload, 'was created');
+    yield changed(workload, { change: 'created' });
   for (const workload of without(before, after, workloadKey).filter(isTopLevel))
-    yield toEvent(workload, 'is gone from the API');
+    yield changed(workload, { change: 'gone' });
   for (const [old, now] of pairWithPrevious(before, after, workloadKey)) {
     if (now.kind === 'DaemonSet') continue;
     const [added] = without(now.replicaSets, old.replicaSets, nameKey);
     if (old.desired !== now.desired)
-      yield toEvent(
-        now,
-        `was scaled from ${old.desired} to ${countOf(now.desired ?? 0, 'replica')}`,
-      );
+      yield changed(now, { change: 'scaled', from: old.desired ?? 0, to: now.desired ?? 0 });
     else if (added && old.replicaSets.length > 0)
-      yield toEvent(now, `is rolling out ReplicaSet ${added.name}`);
+      yield changed(now, { change: 'rolling-out', replicaSet: added.name });
     else if (old.replicaSets.slice(1).some(({ name }) => name === now.replicaSets[0]?.name))
-      yield toEvent(now, `is rolling back to ReplicaSet ${now.replicaSets[0]!.name}`);
+      yield changed(now, { change: 'rolling-back', replicaSet: now.replicaSets[0]!.name });
   }
 }

@@ -101,5 +101,10 @@ export function eventsBetween(
 ): TimedEvent[] {
   return entries
     .filter(({ atUs }) => atUs > sinceUs && atUs <= untilUs)
-    .flatMap(({ atUs, events }) => events.map((event) => ({ ...event, atUs })));
+    .flatMap(({ atUs, events }) => events.map((event) => ({ ...event, atUs })))
+    .map((event) =>
+      event.fact?.kind === 'pod' && /created|assigned|restarted|deleted/.test(event.fact.change)
+        ? { ...event, pod: event.fact }
+        : event,
+    );
 }

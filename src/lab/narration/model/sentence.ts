@@ -26,6 +26,7 @@ export interface Sentence {
 
 export interface TimedEvent extends ClusterEvent {
   readonly atUs: number;
+  readonly pod?: Extract<ClusterEvent['fact'], { readonly kind: 'pod' }>;
 }
 
 /** Everything that a sentence depends on. */
