@@ -1,6 +1,7 @@
 /* What a demo declares. The overview is in index.ts. */
 import type { Fact } from '../observers/account/facts.ts';
 import type { MonitorName } from '../observers/clients/client-shape.ts';
+import type { RaftEvent } from '../observers/inside/inside-shape.ts';
 import type { Scene } from '../observers/scene-shape.ts';
 import type { Fault } from '../topology/fault.ts';
 import type { DemoView } from './view.ts';
@@ -21,8 +22,8 @@ export interface Demo {
   /** What the button does, in order. */
   readonly experiment: readonly Move[];
   readonly draws: DemoView;
-  /** Of an Inside view's steps, only those that match are shown, and the last. */
-  readonly keySteps?: RegExp;
+  /** Of the steps of etcd's Inside view, only these are shown, and the last. */
+  readonly keySteps?: readonly RaftEvent[];
   /** The clients that keep sending requests. Only a demo with a clock can have any. */
   readonly monitors?: readonly MonitorName[];
   /** Only where time is the point: the monitor whose results are drawn as a strip. */

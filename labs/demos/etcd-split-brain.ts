@@ -40,7 +40,7 @@ export const etcdSplitBrain: readonly Demo[] = [
   {
     ...common,
     id: 'raft-write',
-    keySteps: /reaches|appends|1 of 3 confirmed|is a majority|already committed/,
+    keySteps: ['proposal', 'append', 'confirm', 'commit'],
     goal: 'Write a value, and follow it',
     controls: [write],
     experiment: [move(write.id, write.label)],
@@ -52,7 +52,7 @@ export const etcdSplitBrain: readonly Demo[] = [
   {
     ...common,
     id: 'raft-election',
-    keySteps: /loses power|hears from no leader|votes for itself|makes a majority/,
+    keySteps: ['fault', 'timeout', 'campaign', 'elected'],
     goal: 'Switch off the leader, and see who takes over',
     controls: [
       inTurn(1, {
@@ -70,7 +70,7 @@ export const etcdSplitBrain: readonly Demo[] = [
   {
     ...common,
     id: 'raft-partition',
-    keySteps: /Your write reaches|appends it as|makes a majority|steps down|follows it/,
+    keySteps: ['proposal', 'append', 'elected', 'step-down', 'follow'],
     goal: 'Try to cause a split brain',
     controls: [
       inTurn(1, {

@@ -21,12 +21,12 @@ test('leader and quorum match etcdctl, and clients follow the virtual IP', async
   applyFault(cluster, { kind: 'power-off', machine: 'lb-1' });
   applyFault(cluster, { kind: 'power-off', machine: 'cp-1' });
   expect(canWrite()).toBe(true);
-  expect(read().etcd).toEqual({ members: 3, available: 2, hasQuorum: true });
+  expect(read().etcd).toEqual({ members: 3, available: 2, needed: 2, hasQuorum: true });
   expect(connections('ok')).toContain('workstation/kubectl > lb-2/haproxy');
 
   applyFault(cluster, { kind: 'cut', from: 'cp-2', to: 'cp-3' });
   expect(canWrite()).toBe(false);
-  expect(read().etcd).toEqual({ members: 3, available: 1, hasQuorum: false });
+  expect(read().etcd).toEqual({ members: 3, available: 1, needed: 2, hasQuorum: false });
   expect(component('cp-3', 'etcd').problem).toBe('no leader');
   expect(connections('blocked')).toContain('cp-2/etcd > cp-3/etcd');
 
@@ -36,7 +36,7 @@ test('leader and quorum match etcdctl, and clients follow the virtual IP', async
     'cp-3',
   );
   expect(component('cp-1', 'etcd').problem).toBe('removed');
-  expect(read().etcd).toEqual({ members: 2, available: 2, hasQuorum: true });
+  expect(read().etcd).toEqual({ members: 2, available: 2, needed: 2, hasQuorum: true });
 
   const closePeerPort = 'iptables -A INPUT -p tcp --dport 2380 -j DROP';
   sh(`${closePeerPort}; sleep 10`, 'cp-2');

@@ -1,7 +1,7 @@
 /* The frames of a view that tells the latest action one step at a time. */
 import type { StepView } from '../../demos/view.ts';
 import { tellStory } from '../../observers/inside/index.ts';
-import type { Story } from '../../observers/inside/inside-shape.ts';
+import type { Frame, Story } from '../../observers/inside/inside-shape.ts';
 import type { FigureFrame } from '../protocol/figure.ts';
 import type { DemoRun } from './index.ts';
 
@@ -35,8 +35,9 @@ export function takeStory({ demo, session, state }: DemoRun): Story | undefined 
   const view = demo.draws as StepView;
   if (view.type !== 'inside') return undefined;
   const story = tellStory(session.cluster.kernel, state.scene.cluster, view.query);
-  const { keySteps = /./ } = demo;
-  const { frames } = story;
-  const key = frames.filter((frame) => frame === frames.at(-1) || keySteps.test(frame.text));
-  return { ...story, frames: key };
+  const { keySteps } = demo;
+  if (!keySteps) return story;
+  const isKey = (frame: Frame): boolean =>
+    frame === story.frames.at(-1) || keySteps.some((event) => event === frame.event);
+  return { ...story, frames: story.frames.filter(isKey) };
 }

@@ -18,7 +18,13 @@ export type Action = { readonly atUs: number } & (
   { readonly command: string; readonly host: string } | { readonly fault: Fault }
 );
 
+/** What a member does, or what happens to it, in one frame of etcd's story. */
+export type RaftEvent =
+  | 'fault' | 'proposal' | 'append' | 'receive' | 'store' | 'overwrite' | 'confirm' | 'commit' | 'apply'
+  | 'timeout' | 'campaign' | 'vote' | 'elected' | 'step-down' | 'deposed' | 'follow';
+
 export interface Frame {
+  readonly event?: RaftEvent;
   /** Missing if the frame shows the present. */
   readonly atUs?: number;
   /** One sentence, with `code` in backticks. The last frame's sums up the story. */

@@ -7,6 +7,7 @@ import { takeStory } from '../../../labs/host/demo/take-steps.ts';
 import type { EtcdStory } from '../../../labs/observers/inside/inside-shape.ts';
 import { claimsOf, expectAboutHalf, expectSameInPlayground, open } from './play.ts';
 import { podsIn, shell, solve, stepsOf, use, watch } from './play.ts';
+import { findEtcdLeader } from '../../../labs/demos/etcd-split-brain.ts';
 
 describe('How does etcd agree on a write?', () => {
   const says = claimsOf('etcd-split-brain');
@@ -42,7 +43,7 @@ describe('How does etcd agree on a write?', () => {
 
   test('a leader that is cut off commits nothing', async () => {
     const run = await open('raft-partition');
-    const old = run.state.etcdLeader;
+    const old = findEtcdLeader(run.state);
     expect(run.status.disabled).toEqual(['green', 'restore']);
     use(run, 'red');
     says('The old leader did append red to its log');
@@ -52,7 +53,7 @@ describe('How does etcd agree on a write?', () => {
     expect(run.session.commands.at(-1)!.code).toBe(1);
     says('The other two members elected a leader and carried on');
     playControls(run, 'green', 'restore');
-    expect(run.state.etcdLeader).not.toBe(old);
+    expect(findEtcdLeader(run.state)).not.toBe(old);
     says('replaced its entry with theirs');
     expect(stepsOf(run).at(-1)).toMatch(/color=red.*overwrote it/);
     expect(run.status.isGoalMet).toBe(true);
@@ -216,7 +217,7 @@ describe('How does a request reach my pod?', () => {
     expect(watch(run, 15).app).toBeGreaterThan(0);
     says('Only ready pods get new connections');
     expect(watch(run, 20).app).toBe(0);
-    const { rules } = run.state.cluster!.services.find(({ name }) => name === 'shop')!;
+    const { rules } = run.state.scene.cluster!.services.find(({ name }) => name === 'shop')!;
     const { ip } = podsIn(run).find(({ node }) => node === 'worker-1')!;
     expect(rules).toMatchObject({ 'worker-1': [ip], 'worker-2': [ip] });
     expect(run.status.isGoalMet).toBe(true);
@@ -233,7 +234,7 @@ describe('How does a request reach my pod?', () => {
     expectAboutHalf(watch(run, 60).app);
     expect(run.status.isGoalMet).toBe(true);
     says('worker-1 sends no traffic to new pods');
-    const { rules } = run.state.cluster!.services.find(({ name }) => name === 'shop')!;
+    const { rules } = run.state.scene.cluster!.services.find(({ name }) => name === 'shop')!;
     expect(podsIn(run).filter(({ ip }) => !rules['worker-1']!.includes(ip!))).toHaveLength(1);
     says('only connections that start on worker-1 or enter through it');
     const other =

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { playControls } from '../../../labs/host/demo/figure.ts';
 import { claimsOf, expectAboutHalf, expectSameInPlayground, open } from './play.ts';
 import { podsIn, shell, solve, use, watch } from './play.ts';
+import { findEtcdLeader } from '../../../labs/demos/etcd-split-brain.ts';
 
 describe('What happens when the control plane goes down?', () => {
   const says = claimsOf('control-plane-down');
@@ -21,7 +22,7 @@ describe('What happens when the control plane goes down?', () => {
     says('kubectl, including logs and exec');
     expect(shell(run, `kubectl logs ${podsIn(run)[0]!.name}`).code).toBe(1);
     says('often leaves them on the first control-plane node, as in this cluster');
-    const dns = run.state.cluster!.pods.filter(({ owner }) => owner?.name === 'coredns');
+    const dns = run.state.scene.cluster!.pods.filter(({ owner }) => owner?.name === 'coredns');
     expect(dns.map(({ node }) => node)).toEqual(['cp-1', 'cp-1']);
     const lookup = 'ssh worker-1 nslookup shop.default.svc.cluster.local 10.96.0.10';
     expect(shell(run, lookup).output).toContain('no servers could be reached');
@@ -61,10 +62,10 @@ describe('Why does losing one of two control-plane nodes stop the cluster?', () 
   test('either node takes the API with it, and the app keeps serving', async () => {
     const run = await open('two-nodes');
     watch(run, 0.5);
-    solve(run);
-    const { marks, monitors } = run.status;
+    use(run, 'cp-2');
     // The outage starts at the switch, not when the next request times out.
-    expect(monitors[0]!.changes[1]).toEqual({ atUs: marks[0]!.atUs, level: 'down' });
+    expect(run.status).toMatchObject({ verdicts: { api: 'fails' }, isGoalMet: true });
+    watch(run, 15);
     says('An app that runs on them keeps serving');
     expect(watch(run, 10)).toEqual({ api: 1, app: 0 });
     says('Bring the failed node back, and the cluster recovers by itself');
@@ -136,7 +137,7 @@ describe('Stacked or external etcd?', () => {
     expect(watch(run, 10).api).toBe(0);
     playControls(run, 'cp-2');
     says("The last API server is running, but it's useless without a quorum");
-    expect(run.state.cluster!.components).toContainEqual(
+    expect(run.state.scene.cluster!.components).toContainEqual(
       expect.objectContaining({ host: 'cp-3', name: 'kube-apiserver', status: 'running' }),
     );
     expect(watch(run, 10).api).toBe(1);
@@ -169,7 +170,7 @@ describe('Stacked or external etcd?', () => {
     const run = await open('five-stacked');
     says('Five members have a quorum of three');
     says(`| Five stacked | ${countHosts(run)} | Any two hosts |`);
-    const leader = run.state.etcdLeader!;
+    const leader = findEtcdLeader(run.state)!;
     playControls(run, leader, leader === 'cp-5' ? 'cp-4' : 'cp-5');
     expect(run.status.isGoalMet).toBe(true);
     expect(watch(run, 10).api).toBe(0);

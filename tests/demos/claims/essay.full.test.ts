@@ -9,7 +9,7 @@ import { shell, solve, use, watch } from './play.ts';
 const says = claimsOfPage('start');
 
 const leadersOf = (run: DemoRun, component: ComponentName): string[] =>
-  run.state
+  run.state.scene
     .cluster!.components.filter(({ name, role }) => name === component && role === 'leader')
     .map(({ host }) => host);
 
@@ -41,7 +41,7 @@ test('without etcd the API fails and the shop serves, and no object is lost', as
   const names = podsIn(run).map(({ name }) => name);
   solve(run);
   says("When etcd stops, kubectl fails, but the shop doesn't");
-  expect(run.state.cluster!.components).toContainEqual(
+  expect(run.state.scene.cluster!.components).toContainEqual(
     expect.objectContaining({ name: 'etcd', status: 'stopped' }),
   );
   expect(watch(run, 60)).toEqual({ api: 1, app: 0 });
@@ -128,9 +128,9 @@ test('the same two nodes take the API down only with stacked etcd', async () => 
   expect(external.demo.controls).toEqual(stacked.demo.controls);
   for (const run of [stacked, external]) solve(run);
   says('The stacked cluster loses two of its three members');
-  expect(stacked.state.cluster!.etcd).toEqual({ members: 3, available: 1, hasQuorum: false });
+  expect(stacked.state.scene.cluster!.etcd).toEqual({ members: 3, available: 1, needed: 2, hasQuorum: false });
   expect(watch(stacked, 20).api).toBe(1);
   says('still has all three members, so its last API server keeps working');
-  expect(external.state.cluster!.etcd).toEqual({ members: 3, available: 3, hasQuorum: true });
+  expect(external.state.scene.cluster!.etcd).toEqual({ members: 3, available: 3, needed: 2, hasQuorum: true });
   expect(watch(external, 20).api).toBe(0);
 });

@@ -83,14 +83,14 @@ export function stepsOf(run: DemoRun): string[] {
 }
 
 export function podsIn(run: DemoRun): PodState[] {
-  return run.state.cluster!.pods.filter(({ namespace }) => namespace === 'default');
+  return run.state.scene.cluster!.pods.filter(({ namespace }) => namespace === 'default');
 }
 
 /** Replays the run as *Open with a terminal* does, and expects the same hosts, leaders and pods. */
 export async function expectSameInPlayground(run: DemoRun): Promise<void> {
   const { endUs, record, seed } = run.record;
   const session = await openSession({ lesson: run.session.lesson, seed });
-  const readState = run.state.cluster && observeCluster(session.cluster);
+  const readState = run.state.scene.cluster && observeCluster(session.cluster);
   const report = await playRecord(session, { record, endUs, isOfOtherBuild: true });
   expect(report).toEqual({ replacements: [] });
   const outline = (state: ClusterState | undefined) => ({
@@ -100,7 +100,7 @@ export async function expectSameInPlayground(run: DemoRun): Promise<void> {
       .filter(({ namespace }) => namespace === 'default')
       .map(({ ip, name, node, status }) => [name, node, ip, status]),
   });
-  expect(outline(readState?.())).toEqual(outline(run.state.cluster));
+  expect(outline(readState?.())).toEqual(outline(run.state.scene.cluster));
   const power = (one: typeof session) => one.takeScene().machines.map(({ isOn }) => isOn);
   expect(power(session)).toEqual(power(run.session));
 }

@@ -1,7 +1,7 @@
 import { machinesOf, type MachineRole, type TopologySpec } from '../../../labs/topology/spec.ts';
 import { EXPOSE_SHOP, type Action } from './health-lab.ts';
 
-interface Breakage {
+export interface Breakage {
   readonly cause: Action;
   readonly repair?: Action;
 }
@@ -22,19 +22,19 @@ export function hostsOf(topology: TopologySpec, seed: number) {
   };
 }
 
-const off = (machine: string): Breakage => ({
+export const off = (machine: string): Breakage => ({
   cause: { kind: 'power-off', machine },
   repair: { kind: 'power-on', machine },
 });
-const stop = (machine: string, unit: string): Breakage => ({
+export const stop = (machine: string, unit: string): Breakage => ({
   cause: { kind: 'stop', machine, unit },
   repair: { kind: 'start', machine, unit },
 });
-const freeze = (machine: string, unit: string): Breakage => ({
+export const freeze = (machine: string, unit: string): Breakage => ({
   cause: { kind: 'kill', machine, unit, signal: 'SIGSTOP' },
   repair: { kind: 'kill', machine, unit, signal: 'SIGCONT' },
 });
-const isolate = ([from = '', ...others]: readonly string[]): Breakage[] =>
+export const isolate = ([from = '', ...others]: readonly string[]): Breakage[] =>
   others.map((to) => ({ cause: { kind: 'cut', from, to }, repair: { kind: 'mend', from, to } }));
 const drop = (host: string, port: number): Breakage => ({
   cause: { host, line: `iptables -A INPUT -p tcp --dport ${port} -j DROP` },

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { formatReason } from '../../../labs/observers/account/wording.ts';
 import { EtcdMembers } from '../../../labs/observers/health/etcd.ts';
 import type { Health } from '../../../labs/observers/health/health-shape.ts';
 import { ADMIN_KUBECONFIG } from '../../../labs/observers/state/configured-servers.ts';
@@ -31,11 +32,11 @@ test('changes no trace, and gives the same result however often it is called', a
   expect(often.hash).toBe(never.hash);
   expect(often).toEqual(rarely);
   expect(often.results.at(-1)).toMatchObject({
-    api: { level: 'down', reason: 'etcd has 1 of 3 members, and needs 2', subject: 'cp-3/etcd' },
+    api: { level: 'down', obstacle: { kind: 'no-quorum', available: 1, members: 3, needed: 2 }, subject: 'cp-3/etcd' },
     app: {
       name: 'shop',
       level: 'partial',
-      reason: 'requests still go to worker-1, which is powered off',
+      obstacle: { kind: 'dead-node', host: 'worker-1' },
     },
   });
 });
@@ -47,8 +48,8 @@ test('follows an app from its first start, which is no outage', async () => {
     lab.act({ host: 'workstation', line });
     const seen = Array.from({ length: 64 }, () => {
       lab.run(1 / 8);
-      const { level, name, reason } = health().app ?? {};
-      return [name, level, reason].join(' ').trim();
+      const { app } = health();
+      return [app?.name, app?.level, formatReason(app)].join(' ').trim();
     });
     return [...new Set(seen)];
   };
@@ -100,7 +101,7 @@ test('an app that can’t start or loses its Service is down, and stays on the s
   during('kubectl create deployment blog --image=nginx; kubectl expose deployment cart --port=80');
   during('kubectl expose deployment blog --port=80');
   expect(during('kubectl delete service cart').at(-1)).toBe('cart down');
-  expect(health().app?.reason).toBe('it no longer has a Service');
+  expect(formatReason(health().app)).toBe('it no longer has a Service');
   expect(during('kubectl expose deployment cart --port=80 --name=front')).not.toContain(
     'cart running',
   );
@@ -122,7 +123,7 @@ test.each(sampled(['stacked-3-2', 'etcd-3', 'external-3-3-2'], { ci: 1 }))(
       lab.run(1 / 32);
       return health().api!;
     });
-    expect(seen[0]).toMatchObject({ isElecting: true, reason: 'etcd is electing a leader' });
+    expect(seen[0]).toMatchObject({ isElecting: true, obstacle: { kind: 'election' } });
     expect(seen.filter(({ isElecting, level }) => level === 'down' && !isElecting)).toEqual([]);
     expect(seen.at(-1)).not.toHaveProperty('isElecting');
   },
@@ -135,7 +136,7 @@ test('names what fails on the way to the API, for as long as it does', async () 
   const kubeconfig = files.read(ADMIN_KUBECONFIG)!;
   const reasonWith = (text: string) => {
     files.write(ADMIN_KUBECONFIG, text);
-    return health().api?.reason;
+    return formatReason(health().api);
   };
   for (const text of ['', '{', 'contexts: 3'])
     expect(reasonWith(text)).toMatch(/missing or invalid/);
@@ -169,7 +170,7 @@ test('names what fails on the way to the API, for as long as it does', async () 
   expect(lab.sh('kubectl run one --image=nginx 2>&1').join()).toContain('failed calling webhook');
   expect(health().api).toEqual({
     level: 'partial',
-    reason: 'an admission webhook isn’t answering',
+    obstacle: { kind: 'webhook' },
   });
 
   lab.act(off('cp-1'), off('cp-2'));
@@ -179,7 +180,7 @@ test('names what fails on the way to the API, for as long as it does', async () 
     seen.add(health());
     lab.run(1);
   }
-  expect([...seen].map(({ api }) => api?.reason)).toEqual(['etcd has 1 of 3 members, and needs 2']);
+  expect([...seen].map(({ api }) => formatReason(api))).toEqual(['etcd has 1 of 3 members, and needs 2']);
 });
 
 test('sees a firewall stall an etcd lab’s writes before Raft does', async () => {
@@ -189,7 +190,7 @@ test('sees a firewall stall an etcd lab’s writes before Raft does', async () =
   const line = 'iptables -A INPUT -p tcp --dport 2380 -j DROP';
   lab.act(...['etcd-1', 'etcd-2', 'etcd-3'].map((host) => ({ host, line })));
   lab.run(0.25);
-  expect(health().api?.reason).toBe('etcd’s members can’t reach each other to form a quorum');
+  expect(formatReason(health().api)).toBe('etcd’s members can’t reach each other to form a quorum');
 });
 
 test('an election that never ends becomes an outage', async () => {
@@ -203,7 +204,7 @@ test('an election that never ends becomes an outage', async () => {
   });
   lab.act(slow('etcd-1', 'etcd-2'), slow('etcd-1', 'etcd-3'), slow('etcd-2', 'etcd-3'));
   lab.run(20);
-  expect(health().api).toMatchObject({ level: 'down', reason: 'etcd is electing a leader' });
+  expect(health().api).toMatchObject({ level: 'down', obstacle: { kind: 'election' } });
   expect(health().api).not.toHaveProperty('isElecting');
 });
 

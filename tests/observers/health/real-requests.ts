@@ -56,17 +56,21 @@ export function apiClient(cluster: Cluster): Client {
             timeoutUs: TIMEOUT_US,
           })
         : client.request('GET', '/api/v1/namespaces/default', { timeoutUs: TIMEOUT_US });
+      client.close();
       return !(answer instanceof RestError) && answer.status < 300;
     });
   };
 }
 
-/** Takes turns among the workers on which kube-proxy has started since they were powered on. */
-export function shopClient(cluster: Cluster): Client {
+/**
+ * Takes turns among the workers on which kube-proxy has started since they were powered on, unless
+ * `findEntry` names one.
+ */
+export function shopClient(cluster: Cluster, findEntry?: () => string): Client {
   const workers = machinesOf(cluster.topology, 'worker').map(({ name }) => cluster.machine(name));
   return (n) => {
     const live = workers.filter(({ netns }) => netns.filter.translations.size > 0);
-    const { name } = live[n % live.length] ?? workers[0]!;
+    const name = findEntry?.() ?? (live[n % live.length] ?? workers[0]!).name;
     return send(cluster, false, function* (process) {
       const answer = yield* getHttp(process, `http://${name}:${SHOP_PORT}/`, TIMEOUT_US);
       return typeof answer !== 'string' && answer.status === 200;

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { MILLISECOND } from '../../../labs/cluster/kernel/index.ts';
 import { figures } from '../../../labs/demos/index.ts';
 import { TICK_US } from '../../../labs/host/demo/index.ts';
-import type { FigureFrame, Health } from '../../../labs/host/protocol/figure.ts';
+import type { FigureFrame, Verdict } from '../../../labs/host/protocol/figure.ts';
 import { timeOf } from '../../../src/demos/draw/layouts.ts';
 import { chooseStillRequests, findGoalClip, listStills } from '../../../src/demos/play/playback.ts';
 import { Playback, type Launch } from '../../../src/demos/play/playback.ts';
@@ -129,7 +129,7 @@ describe.each(figures)('the figure $id', ({ id }) => {
 
   test('says that a client works or fails only while every request does', async () => {
     const verdicts = await listVerdicts(id);
-    expect(verdicts.filter((one) => /OK failed|Down answered/.test(one))).toEqual([]);
+    expect(verdicts.filter((one) => /works failed|fails answered/.test(one))).toEqual([]);
   });
 });
 
@@ -140,8 +140,8 @@ async function listVerdicts(id: string): Promise<string[]> {
     return [...clip.requests, ...loop].map(({ atMs, error, kind, panel }) => {
       const frameAt = (ms: number): FigureFrame =>
         stills[clip.frames.findLastIndex((one) => one.atMs <= ms)]!.frame;
-      const healthAt = (ms: number): Health | undefined =>
-        new Map(Object.entries(frameAt(ms).panels[panel]!.health)).get(kind);
+      const healthAt = (ms: number): Verdict | undefined =>
+        new Map(Object.entries(frameAt(ms).panels[panel]!.verdicts)).get(kind);
       // A pod can fail or recover between two ticks, and then the label changes at the second.
       const tickMs = kind === 'api' ? 0 : TICK_US / MILLISECOND / frameAt(atMs).speed;
       const health = healthAt(atMs) === healthAt(atMs + tickMs) ? healthAt(atMs) : 'changing';
@@ -153,13 +153,13 @@ async function listVerdicts(id: string): Promise<string[]> {
 test.each(['load-balancer', 'stacked-or-external', 'front-page'])(
   '%s has a failover, and ends where it began',
   async (id) => {
-    expect(await listVerdicts(id)).toContainEqual(expect.stringContaining('api Degraded failed'));
+    expect(await listVerdicts(id)).toContainEqual(expect.stringContaining('api unsettled failed'));
     const { clips, isCyclic } = await demoFigure(id);
     const [first, last] = [clips[0]!, clips.at(-1)!].map((clip) => {
       const { panels, text } = listStills(clip).at(-1)!.frame;
       return {
         text,
-        panels: panels.map(({ backends, etcd, health }) => ({ backends, etcd, health })),
+        panels: panels.map(({ backends, etcd, verdicts }) => ({ backends, etcd, verdicts })),
       };
     });
     expect(last!.panels).toEqual(first!.panels);
@@ -193,7 +193,7 @@ test('during the last move, the button skips to the result before it starts agai
 
 test('etcd is marked as soon as kubectl fails because of it', async () => {
   const frames = listStills((await demoFigure('etcd-off')).clips[1]!).map(({ frame }) => frame);
-  const failing = frames.flatMap(({ panels }) => panels).filter((one) => one.health.api !== 'OK');
+  const failing = frames.flatMap(({ panels }) => panels).filter((one) => one.verdicts.api !== 'works');
   const states = failing.map(({ components }) => {
     const { problem, status } = components.find(({ name }) => name === 'etcd')!;
     return status === 'running' ? problem : status;

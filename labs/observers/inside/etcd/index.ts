@@ -70,14 +70,16 @@ function tellEpisode(
     const { atUs, members, proposal } = frame;
     const withFault = applyFaults(before, members);
     const fault = narrateFault(before, withFault);
-    if (fault) add(withFault, { text: fault });
+    if (fault) add(withFault, { event: 'fault', text: fault });
     const isOwn = proposal !== undefined && proposal === write;
-    const text = isOwn ? narrateProposal(frame) : narrate(layout, withFault, frame);
-    if (text) add(members, { atUs, text }, frame);
+    const step = isOwn
+      ? ({ event: 'proposal', text: narrateProposal(frame) } as const)
+      : narrate(layout, withFault, frame);
+    if (step) add(members, { atUs, ...step }, frame);
     before = members;
   }
   const fault = narrateFault(before, now);
-  if (fault) add(applyFaults(before, now), { text: fault });
+  if (fault) add(applyFaults(before, now), { event: 'fault', text: fault });
   const entry = layout.followed.find(({ data }) => data === write);
   const hasWrite = write !== undefined || isRefused(log, action, now);
   const moment = drawMoment(layout, now, moments.at(-1));

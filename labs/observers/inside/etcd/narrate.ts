@@ -1,10 +1,15 @@
 /* Says in one sentence what a member did between two snapshots. */
 import type { Entry, Message } from '../../../cluster/etcd/raft/index.ts';
-import type { RaftMoment } from '../inside-shape.ts';
+import type { RaftEvent, RaftMoment } from '../inside-shape.ts';
 import type { MemberSnapshot, RaftFrame } from '../recording/raft-recorder.ts';
 import { code, formatNames } from '../wording.ts';
 import * as logs from './logs.ts';
 import type { Layout } from './moment.ts';
+
+interface Step {
+  readonly event: RaftEvent;
+  readonly text: string;
+}
 
 interface Change {
   readonly layout: Layout;
@@ -21,13 +26,22 @@ export function narrate(
   layout: Layout,
   before: logs.Members,
   frame: RaftFrame,
-): string | undefined {
+): Step | undefined {
   const is = frame.members.find(({ host }) => host === frame.host);
   const was = before.find(({ host }) => host === frame.host);
   if (!is || !was) return undefined;
   const from = code(senderOf(frame) ?? 'a member');
   const change = { layout, frame, was, is, who: code(is.host), from };
-  return narrateRole(change) ?? narrateVote(change) ?? narrateLog(change) ?? narrateLeader(change);
+  return (
+    narrateRole(change) ??
+    toStep('vote', narrateVote(change)) ??
+    narrateLog(change) ??
+    toStep('follow', narrateLeader(change))
+  );
+}
+
+function toStep(event: RaftEvent, text: string | undefined): Step | undefined {
+  return text === undefined ? undefined : { event, text };
 }
 
 /** A member that stopped or started, or a partition that began or ended. */
@@ -92,26 +106,26 @@ function labelOf(message: Message): string {
   return LABELS[message.type] ?? 'heartbeat';
 }
 
-function narrateRole({ frame: { received }, from, is, was, who }: Change): string | undefined {
+function narrateRole({ frame: { received }, from, is, was, who }: Change): Step | undefined {
   const { role, term } = is;
   if (role === was.role && (role !== 'candidate' || term === was.term)) return undefined;
   if (role === 'pre-candidate')
-    return `${who} hears from no leader before its election timeout, so it asks for pre-votes.`;
+    return { event: 'timeout', text: `${who} hears from no leader before its election timeout, so it asks for pre-votes.` };
   if (role === 'candidate') {
     const why =
       received?.type === 'MsgTimeoutNow'
         ? `${from} hands over its leadership`
         : `With ${from}, a majority would vote for ${who}`;
-    return `${why}, so ${who} starts term ${term}, votes for itself and asks for votes.`;
+    return { event: 'campaign', text: `${why}, so ${who} starts term ${term}, votes for itself and asks for votes.` };
   }
   if (role === 'leader') {
     const how = received ? `${from}’s vote makes a majority` : 'Its own vote is a majority';
-    return `${how}, so ${who} leads term ${term}, and appends an empty entry to start it.`;
+    return { event: 'elected', text: `${how}, so ${who} leads term ${term}, and appends an empty entry to start it.` };
   }
   if (was.role !== 'leader') return undefined;
   return received
-    ? `${who} learns of term ${term} from ${from}, so it’s no longer the leader.`
-    : `${who} hasn’t heard from a majority for an election timeout, so it steps down.`;
+    ? { event: 'deposed', text: `${who} learns of term ${term} from ${from}, so it’s no longer the leader.` }
+    : { event: 'step-down', text: `${who} hasn’t heard from a majority for an election timeout, so it steps down.` };
 }
 
 function narrateVote({ frame, from, is, who }: Change): string | undefined {
@@ -134,7 +148,7 @@ function narrateVote({ frame, from, is, who }: Change): string | undefined {
   return `${from} refuses${why}.`;
 }
 
-function narrateLog(change: Change): string | undefined {
+function narrateLog(change: Change): Step | undefined {
   const { from, is, layout, was, who } = change;
   const lost = layout.indexes.find((index) => {
     const term = logs.termAt(was, index);
@@ -142,16 +156,16 @@ function narrateLog(change: Change): string | undefined {
   });
   if (lost !== undefined) {
     const entry = `entry ${lost} from term ${logs.termAt(was, lost)}`;
-    return `${who}’s ${entry} conflicts with the log of the leader, ${from}, so it’s overwritten.`;
+    return { event: 'overwrite', text: `${who}’s ${entry} conflicts with the log of the leader, ${from}, so it’s overwritten.` };
   }
   const shown = layout.followed.filter(({ index }) => layout.indexes.includes(index));
   return shown
     .toReversed()
     .map((entry) => narrateEntry(change, entry))
-    .find((text) => text !== undefined);
+    .find((step) => step !== undefined);
 }
 
-function narrateEntry({ frame, from, is, was, who }: Change, entry: Entry): string | undefined {
+function narrateEntry({ frame, from, is, was, who }: Change, entry: Entry): Step | undefined {
   if (!logs.holds(is, entry)) return undefined;
   const { index } = entry;
   const isLeader = is.role === 'leader';
@@ -159,14 +173,14 @@ function narrateEntry({ frame, from, is, was, who }: Change, entry: Entry): stri
   if (!logs.holds(was, entry)) {
     if (isLeader) {
       const copies = isAlone ? '' : ', sends it to the followers it can reach';
-      return `The leader appends it as entry ${index}${copies} and starts writing it to disk.`;
+      return { event: 'append', text: `The leader appends it as entry ${index}${copies} and starts writing it to disk.` };
     }
     if (frame.received?.type === 'MsgSnap')
-      return `${who} is too far behind for the log, so ${from} sends it a snapshot.`;
+      return { event: 'receive', text: `${who} is too far behind for the log, so ${from} sends it a snapshot.` };
     const count = is.lastIndex - was.lastIndex;
     const what =
       count > 1 ? `${count} entries that it lacks, including ${index},` : `entry ${index}`;
-    return `${who} receives ${what} from ${from}, and starts writing to disk.`;
+    return { event: 'receive', text: `${who} receives ${what} from ${from}, and starts writing to disk.` };
   }
   const countOf = ({ matches }: MemberSnapshot): number =>
     was.voters.filter((id) => matches[id]! >= index).length;
@@ -177,13 +191,13 @@ function narrateEntry({ frame, from, is, was, who }: Change, entry: Entry): stri
       ? `The leader has entry ${index} on disk`
       : `${from} confirms entry ${index}`;
     const tally = `${countOf(is)} of ${was.voters.length}`;
-    if (isNowCommitted) return `${news}: ${tally} is a majority, so the entry is committed.`;
-    if (index <= is.committed) return `${news}, which was already committed without it.`;
-    return `${news}: ${tally} confirmed, which isn’t a majority yet.`;
+    if (isNowCommitted) return { event: 'commit', text: `${news}: ${tally} is a majority, so the entry is committed.` };
+    if (index <= is.committed) return { event: 'confirm', text: `${news}, which was already committed without it.` };
+    return { event: 'confirm', text: `${news}: ${tally} confirmed, which isn’t a majority yet.` };
   }
-  if (isStored) return `${who} has entry ${index} on disk, so it can now confirm it to the leader.`;
+  if (isStored) return { event: 'store', text: `${who} has entry ${index} on disk, so it can now confirm it to the leader.` };
   return isNowCommitted
-    ? `${who} learns that entry ${index} is committed, and applies it.`
+    ? { event: 'apply', text: `${who} learns that entry ${index} is committed, and applies it.` }
     : undefined;
 }
 
