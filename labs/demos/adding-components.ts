@@ -1,7 +1,14 @@
 /* The first half of `/start/`: one cluster, drawn with one more component each time. */
 import { anyOf, between, exactly, none, select, some } from '../observers/account/facts.ts';
 import type { ComponentName } from '../observers/state/state-shape.ts';
-import { allHostsOn, apiFails, apiMayFail, appMayErr, appMayFail, component } from './common-facts.ts';
+import {
+  allHostsOn,
+  apiFails,
+  apiMayFail,
+  appMayErr,
+  appMayFail,
+  component,
+} from './common-facts.ts';
 import { isOff, isOn, isUnused, isUsed, someHostOff } from './common-facts.ts';
 import type { Demo, DemoState, Phase } from './demo.ts';
 import { recovering } from './quorum-phases.ts';
@@ -79,7 +86,7 @@ const restart: Demo = {
       asserts: allPodsServe,
       text: '**Each node’s kubelet keeps its pod running.** Each dot is a request to the shop.',
     },
-],
+  ],
 };
 
 const request: Demo = {
@@ -115,7 +122,7 @@ const request: Demo = {
       asserts: [none('pod', { app: 'shop' })],
       text: '**This cluster has no pods yet.** Each kubelet is watching the API server.',
     },
-],
+  ],
 };
 
 const storage: Demo = {
@@ -150,7 +157,7 @@ const storage: Demo = {
       asserts: [component('etcd', { isWorking: true })],
       text: '**The API server keeps every object in etcd**, so your requests end there.',
     },
-],
+  ],
 };
 
 const scheduling: Demo = {
@@ -197,7 +204,7 @@ const scheduling: Demo = {
       asserts: [...allPodsServe, exactly(1, 'pod', { app: 'shop' })],
       text: '**The shop has one pod so far**, and the scheduler chose its node.',
     },
-],
+  ],
 };
 
 const WANTED = { app: 'shop', isTerminating: false } as const;
@@ -239,7 +246,11 @@ const reconciling: Demo = {
       text: '**The shop keeps serving.** Running pods don’t need the controller manager.',
     },
     {
-      asserts: [component('kube-controller-manager', { role: 'leader' }), anyOf(lacksPod, podIsDown), appMayFail],
+      asserts: [
+        component('kube-controller-manager', { role: 'leader' }),
+        anyOf(lacksPod, podIsDown),
+        appMayFail,
+      ],
       text: '**A controller counts too few pods**, and creates what’s missing.',
     },
     {
@@ -248,7 +259,7 @@ const reconciling: Demo = {
       text: '**The Deployment has 2 pods again.** A replacement is a new pod, with a new IP address.',
     },
     { asserts: [hasBothPods], text: '**The Deployment wants 2 pods, and has 2.**' },
-],
+  ],
 };
 
 const outage: Demo = {
@@ -268,7 +279,7 @@ const outage: Demo = {
     },
     ...recovering(),
     { asserts: [allHostsOn], text: '**The whole control plane runs on cp-1.**' },
-],
+  ],
 };
 
 export const addingComponents: readonly Demo[] = [

@@ -50,7 +50,7 @@ const balancing: Demo = {
       asserts: isWhole,
       text: '**All three API servers share the work.** Each dot is a request from `kubectl`.',
     },
-],
+  ],
 };
 
 const LEADER = { name: 'kube-scheduler', role: 'leader' } as const;
@@ -89,7 +89,7 @@ const election: Demo = {
       asserts: [some('component', { ...LEADER, host: FIRST_LEADER })],
       text: `**The scheduler on ${FIRST_LEADER} holds the Lease**, and keeps renewing it. The other two are standbys.`,
     },
-],
+  ],
 };
 
 const [first, second] = powerSwitches('cp-1', 'cp-2') as [Switch, Switch];

@@ -41,7 +41,7 @@ export const controlPlaneDown: readonly Demo[] = [
       },
       ...recovering(),
       healthy,
-],
+    ],
   },
   {
     ...common,
@@ -74,8 +74,11 @@ export const controlPlaneDown: readonly Demo[] = [
         text: '**The kubelet on worker-2 restarted the container** by itself.',
         isGoal: true,
       },
-      { asserts: [...isDown, bothPodsRun], text: '**The control plane is off**, and both pods are serving.' },
-],
+      {
+        asserts: [...isDown, bothPodsRun],
+        text: '**The control plane is off**, and both pods are serving.',
+      },
+    ],
   },
   {
     ...common,
@@ -91,7 +94,11 @@ export const controlPlaneDown: readonly Demo[] = [
         isGoal: true,
       },
       {
-        asserts: [...isDown, appMayErr, some('pod', { app: 'shop', node: 'worker-2', isOnDeadNode: false, isRunning: false })],
+        asserts: [
+          ...isDown,
+          appMayErr,
+          some('pod', { app: 'shop', node: 'worker-2', isOnDeadNode: false, isRunning: false }),
+        ],
         text: '**worker-2 has rebooted**, but its kubelet needs the API server to learn what to run.',
       },
       { asserts: isDown, text: '**The control plane is off**, and the shop is serving.' },
@@ -102,10 +109,14 @@ export const controlPlaneDown: readonly Demo[] = [
         speed: 10,
       },
       {
-        asserts: [hasLostWorker, nodeIsReady('worker-2', false), none('rule', { service: 'shop', podNode: 'worker-2' })],
+        asserts: [
+          hasLostWorker,
+          nodeIsReady('worker-2', false),
+          none('rule', { service: 'shop', podNode: 'worker-2' }),
+        ],
         text: '**The control plane noticed the dead node**, and took its pod out of rotation.',
       },
       healthy,
-],
+    ],
   },
 ];

@@ -46,7 +46,11 @@ export const etcdSplitBrain: readonly Demo[] = [
     experiment: [move(write.id, write.label)],
     phases: [
       { after: isUsed, asserts: [hasQuorum(true)], text: '', isGoal: true },
-      { after: isUnused, asserts: [hasQuorum(true)], text: 'Each row is one member’s log. You haven’t written anything yet.' },
+      {
+        after: isUnused,
+        asserts: [hasQuorum(true)],
+        text: 'Each row is one member’s log. You haven’t written anything yet.',
+      },
     ],
   },
   {
@@ -64,7 +68,11 @@ export const etcdSplitBrain: readonly Demo[] = [
     experiment: [move('leader', 'Switch off the leader')],
     phases: [
       { after: isUsed, asserts: [hasQuorum(true)], text: '', isGoal: true },
-      { after: isUnused, asserts: [hasQuorum(true)], text: 'The leader sends a heartbeat to each follower every 100 ms.' },
+      {
+        after: isUnused,
+        asserts: [hasQuorum(true)],
+        text: 'The leader sends a heartbeat to each follower every 100 ms.',
+      },
     ],
   },
   {
@@ -77,7 +85,11 @@ export const etcdSplitBrain: readonly Demo[] = [
         id: 'red',
         label: 'Cut off the leader, and write `color=red`',
         press: (state) => [
-          ...followers(state).map((to): Action => ({ kind: 'cut', from: findEtcdLeader(state)!, to })),
+          ...followers(state).map((to): Action => ({
+            kind: 'cut',
+            from: findEtcdLeader(state)!,
+            to,
+          })),
           put(findEtcdLeader(state), 'red'),
           1,
         ],
@@ -102,9 +114,22 @@ export const etcdSplitBrain: readonly Demo[] = [
       move('restore', 'Reconnect'),
     ],
     phases: [
-      { after: ({ used }) => used.length === 3, asserts: [hasQuorum(true)], text: '', isGoal: true },
-      { after: ({ used }) => used.length === 2, asserts: [hasQuorum(true)], text: 'The old leader still has `red` in its log.' },
-      { after: ({ used }) => used.length === 1, asserts: [hasQuorum(true)], text: 'The client never got an OK for `red`.' },
+      {
+        after: ({ used }) => used.length === 3,
+        asserts: [hasQuorum(true)],
+        text: '',
+        isGoal: true,
+      },
+      {
+        after: ({ used }) => used.length === 2,
+        asserts: [hasQuorum(true)],
+        text: 'The old leader still has `red` in its log.',
+      },
+      {
+        after: ({ used }) => used.length === 1,
+        asserts: [hasQuorum(true)],
+        text: 'The client never got an OK for `red`.',
+      },
       { after: isUnused, asserts: [hasQuorum(true)], text: 'All three members have the same log.' },
     ],
   },

@@ -57,10 +57,22 @@ const withoutControlPlane: Phase[] = [
     speed: 3,
   },
   {
-    asserts: [apiFails, hasQuorum(false), appSeesErrors, some('pod', { app: 'shop', isRunning: false })],
+    asserts: [
+      apiFails,
+      hasQuorum(false),
+      appSeesErrors,
+      some('pod', { app: 'shop', isRunning: false }),
+    ],
     text: '**`kubectl` fails, and now your users see errors.** Only the control plane can stop traffic to a lost pod, or replace it.',
   },
-  { ...STARTING_AGAIN, asserts: [apiFails, anyOf(nodeIsStarting, hasQuorum(true)), anyOf(nodeIsStarting, omitsLiveServer)] },
+  {
+    ...STARTING_AGAIN,
+    asserts: [
+      apiFails,
+      anyOf(nodeIsStarting, hasQuorum(true)),
+      anyOf(nodeIsStarting, omitsLiveServer),
+    ],
+  },
   {
     asserts: [apiFails, hasQuorum(false)],
     text: '**You can’t change anything, but the shop still serves.** Your users’ requests never pass through the control plane.',
@@ -84,7 +96,11 @@ const withoutWorker: Phase[] = [
     text: '**The shop is down.** The control plane works, but it has no worker left to run pods on.',
   },
   {
-    asserts: [appFails, oneWorkerOn, exactly(REPLICAS, 'pod', { app: 'shop', isOnDeadNode: true, isTerminating: false })],
+    asserts: [
+      appFails,
+      oneWorkerOn,
+      exactly(REPLICAS, 'pod', { app: 'shop', isOnDeadNode: true, isTerminating: false }),
+    ],
     text: '**The shop is down**, because both of its pods were on the dead worker. The control plane waits a few minutes to replace them.',
     speed: 40,
   },
@@ -140,7 +156,11 @@ export const frontPage: Demo = {
     ...withoutControlPlane,
     ...withoutWorker,
     {
-      asserts: [exactly(1, 'host', { role: 'control-plane', isOn: false }), allWorkersOn, bothPodsServe],
+      asserts: [
+        exactly(1, 'host', { role: 'control-plane', isOn: false }),
+        allWorkersOn,
+        bothPodsServe,
+      ],
       text: '**Everything still works.** The control plane needs only two of its three nodes.',
     },
     {
@@ -152,5 +172,5 @@ export const frontPage: Demo = {
       asserts: [allHostsOn, bothPodsServe],
       text: '**Everything works again.** Now try a worker’s switch, or delete one of the shop’s pods.',
     },
-],
+  ],
 };

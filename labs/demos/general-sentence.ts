@@ -30,7 +30,11 @@ const STATES: Readonly<Record<Target, Readonly<Record<Verdict, string>>>> = {
  * @param targets what the figure's clients send requests to
  * @param isPlain whether the figure draws only hosts, so that no component can be named
  */
-export function describeInGeneral(scene: Scene, targets: readonly Target[], isPlain: boolean): Phase {
+export function describeInGeneral(
+  scene: Scene,
+  targets: readonly Target[],
+  isPlain: boolean,
+): Phase {
   const halves = (targets.length > 0 ? targets : (['api'] as const)).map((target) => {
     const verdict = verdictFor(scene, target) ?? 'fails';
     return { isWell: verdict === 'works', state: STATES[target][verdict], target };

@@ -30,7 +30,10 @@ export const kubectlApply: readonly Demo[] = [
     draws: { type: 'trace' },
     phases: [
       { asserts: [isRunning], text: '', isGoal: true },
-      { asserts: [none('pod', { app: 'shop' })], text: 'The cluster has no pods yet. `shop.yaml` asks for one.' },
+      {
+        asserts: [none('pod', { app: 'shop' })],
+        text: 'The cluster has no pods yet. `shop.yaml` asks for one.',
+      },
     ],
   },
   {
@@ -51,7 +54,11 @@ export const kubectlApply: readonly Demo[] = [
     draws: { type: 'trace' },
     phases: [
       { asserts: [isRunning], text: 'You didn’t have to apply it again.', isGoal: true },
-      { after: (moves) => isUsed(moves) && !moves.hasFailed, asserts: [], text: '`kubectl` has already reported success.' },
+      {
+        after: (moves) => isUsed(moves) && !moves.hasFailed,
+        asserts: [],
+        text: '`kubectl` has already reported success.',
+      },
       { asserts: [hasNoScheduler], text: 'The scheduler is stopped. Will `kubectl apply` fail?' },
     ],
   },

@@ -50,22 +50,30 @@ export const operator: Demo = {
   draws: { type: 'operator', components: ['kube-apiserver'], traffic: ['pods'], podPlaces: 2 },
   phases: [
     {
-      after: hasDeleted, asserts: isUnsettled,
+      after: hasDeleted,
+      asserts: isUnsettled,
       text: '**The operator finds the Deployment missing**, and creates it again.',
     },
     {
-      after: hasDeleted, asserts: isSettled,
+      after: hasDeleted,
+      asserts: isSettled,
       text: '**The operator put the Deployment back**, because the Website still asks for 2 pods.',
     },
     {
-      after: isUsed, asserts: isUnsettled,
+      after: isUsed,
+      asserts: isUnsettled,
       text: '**The operator sees the new Website**, and creates a Deployment for it.',
     },
     {
-      after: isUsed, asserts: isSettled,
+      after: isUsed,
+      asserts: isSettled,
       text: '**The operator turned your Website into a Deployment**, and Kubernetes started its 2 pods.',
       isGoal: true,
     },
-    { after: isUnused, asserts: [none('pod', { namespace: 'default' })], text: '**The operator is watching for Websites.** There are none yet.' },
+    {
+      after: isUnused,
+      asserts: [none('pod', { namespace: 'default' })],
+      text: '**The operator is watching for Websites.** There are none yet.',
+    },
   ],
 };

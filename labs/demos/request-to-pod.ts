@@ -42,12 +42,14 @@ export const requestToPod: readonly Demo[] = [
     monitors: ['app'],
     phases: [
       {
-        after: isOff, asserts: [appIsUnsettled, some('rule', REMOTE_RULE)],
+        after: isOff,
+        asserts: [appIsUnsettled, some('rule', REMOTE_RULE)],
         text: '**The pod returns errors**, but gets traffic until its probe has failed three times.',
         speed: 2,
       },
       {
-        after: isOff, asserts: isUnrouted,
+        after: isOff,
+        asserts: isUnrouted,
         text: '**The pod isn’t ready**, so kube-proxy on each node has removed it from the rules.',
         isGoal: true,
       },
@@ -95,7 +97,8 @@ export const requestToPod: readonly Demo[] = [
         text: '**Requests still work.** kube-proxy is frozen, but its rules are still in the kernel.',
       },
       {
-        after: ({ used }) => used.includes('replace'), asserts: [isWorking, hasBothRules],
+        after: ({ used }) => used.includes('replace'),
+        asserts: [isWorking, hasBothRules],
         text: '**kube-proxy has caught up.** It replaced the stale rule with one for the new pod.',
       },
       {

@@ -43,7 +43,9 @@ export function deployShop(replicas: number, more?: string): Action[] {
 
 /** The pods outside kube-system, oldest first. */
 export function podsOf({ scene }: DemoState, node?: string): PodState[] {
-  return scene.cluster!.pods
-    .filter((pod) => pod.namespace === 'default' && (node === undefined || pod.node === node))
+  return scene
+    .cluster!.pods.filter(
+      (pod) => pod.namespace === 'default' && (node === undefined || pod.node === node),
+    )
     .sort((a, b) => a.createdUs - b.createdUs);
 }

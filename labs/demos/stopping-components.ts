@@ -11,7 +11,10 @@ const cluster = 'stacked-1-2';
 const NODE = 'worker-2';
 
 const areReady = [none('node', { isReady: false }), none('pod', { app: 'shop', isReady: false })];
-const isCatchingUp = anyOf(some('node', { isReady: false }), some('pod', { app: 'shop', isReady: false }));
+const isCatchingUp = anyOf(
+  some('node', { isReady: false }),
+  some('pod', { app: 'shop', isReady: false }),
+);
 const containerRuns = some('pod', { app: 'shop', node: NODE, isRunning: true });
 const containerIsDown = some('pod', { app: 'shop', node: NODE, isRunning: false });
 
@@ -42,12 +45,16 @@ const apiServer: Demo = {
       isGoal: true,
     },
     ...recovering('**The API server is starting.**'),
-    { after: isUsed, asserts: [], text: '**The API server is back.** It had no state of its own to lose.' },
+    {
+      after: isUsed,
+      asserts: [],
+      text: '**The API server is back.** It had no state of its own to lose.',
+    },
     {
       asserts: [],
       text: '**Everything reaches etcd’s data through the API server**, but your users don’t need it.',
     },
-],
+  ],
 };
 
 const kubeletIsStopped = component('kubelet', { host: NODE, status: 'stopped' });
@@ -88,8 +95,12 @@ const kubelet: Demo = {
       asserts: [...areReady, containerRuns],
       text: '**The kubelet found its container still running**, and didn’t restart it.',
     },
-    { after: isOn, asserts: areReady, text: '**Each kubelet sends a heartbeat every 10 seconds.**' },
-],
+    {
+      after: isOn,
+      asserts: areReady,
+      text: '**Each kubelet sends a heartbeat every 10 seconds.**',
+    },
+  ],
 };
 
 const runtimeIsStopped = component('containerd', { host: NODE, status: 'stopped' });
@@ -141,8 +152,11 @@ const runtime: Demo = {
       text: '**The container is running**, and the kubelet is about to report that.',
       speed: 3,
     },
-    { asserts: [runtimeRuns, containerRuns], text: '**containerd is up**, and the container is running.' },
-],
+    {
+      asserts: [runtimeRuns, containerRuns],
+      text: '**containerd is up**, and the container is running.',
+    },
+  ],
 };
 
 const balancerIsStopped = [apiFails, component('haproxy', { status: 'stopped' })];
@@ -165,7 +179,11 @@ const loadBalancer: Demo = {
   monitors: ['api', 'app'],
   phases: [
     {
-      asserts: [...balancerIsStopped, exactly(3, 'component', { name: 'kube-apiserver', isWorking: true }), some('node', { role: 'worker', isReady: true })],
+      asserts: [
+        ...balancerIsStopped,
+        exactly(3, 'component', { name: 'kube-apiserver', isWorking: true }),
+        some('node', { role: 'worker', isReady: true }),
+      ],
       text: '**All three API servers are healthy**, but `kubectl` and the workers can’t reach them.',
       speed: 8,
     },
@@ -181,7 +199,7 @@ const loadBalancer: Demo = {
       asserts: areReady,
       text: '**`kubectl` and the workers reach the API servers through HAProxy.**',
     },
-],
+  ],
 };
 
 const scaleDns = (replicas: number): string =>
@@ -224,7 +242,7 @@ const dns: Demo = {
       asserts: [],
       text: '**A pod calls the `shop` Service in two ways.** Only a call by name needs CoreDNS.',
     },
-],
+  ],
 };
 
 export const stoppingComponents: readonly Demo[] = [apiServer, kubelet, runtime, dns, loadBalancer];

@@ -38,7 +38,11 @@ export const twoControlPlaneNodes: readonly Demo[] = [
     phases: [
       {
         after: isOff,
- asserts: [apiFails, hasQuorum(false), exactly(2, 'component', { name: 'etcd', status: 'running' })],
+        asserts: [
+          apiFails,
+          hasQuorum(false),
+          exactly(2, 'component', { name: 'etcd', status: 'running' }),
+        ],
         text: '**The API is down.** Both members are running, but neither can reach the other, so both reject requests.',
         isGoal: true,
       },

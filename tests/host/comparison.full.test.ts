@@ -15,7 +15,12 @@ function lose(loss: Loss, layout: Layout, checkSeconds = 2, onProgress?: (share:
 test('losing two control-plane nodes breaks stacked etcd, but not external etcd', () => {
   const stacked = lose('two-machines', 'stacked');
   expect(stacked.withoutWrites).toBe(60);
-  expect(stacked.scene.cluster?.etcd).toEqual({ members: 3, available: 1, needed: 2, hasQuorum: false });
+  expect(stacked.scene.cluster?.etcd).toEqual({
+    members: 3,
+    available: 1,
+    needed: 2,
+    hasQuorum: false,
+  });
   const { withoutReads, withoutWrites, scene } = lose('two-machines', 'external');
   expect(scene.cluster?.etcd).toEqual({ members: 3, available: 3, needed: 2, hasQuorum: true });
   const notReady = scene.cluster?.nodes.filter(({ isReady }) => !isReady);

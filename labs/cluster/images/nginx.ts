@@ -12,7 +12,13 @@ import {
   type Signal,
   type Task,
 } from '../kernel/index.ts';
-import { LINUX_RELEASE, machineOf, pidOf, processEnvironmentOf, type Image } from '../machine/index.ts';
+import {
+  LINUX_RELEASE,
+  machineOf,
+  pidOf,
+  processEnvironmentOf,
+  type Image,
+} from '../machine/index.ts';
 import { containerOf } from '../machine/process-environment.ts';
 import { commonProgramNames, machinePrograms } from './machine-programs.ts';
 import { parseOptions, signals } from './nginx-options.ts';

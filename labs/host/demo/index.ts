@@ -36,7 +36,11 @@ const WARM_UP_S = 11;
 /** Beyond this many, the oldest are dropped. */
 export const MARKS_MAX = 200;
 
-const LEVELS: Readonly<Record<Verdict, HealthLevel>> = { works: 'up', unsettled: 'partial', fails: 'down' };
+const LEVELS: Readonly<Record<Verdict, HealthLevel>> = {
+  works: 'up',
+  unsettled: 'partial',
+  fails: 'down',
+};
 
 /** What a run says about itself, whatever its view. */
 export interface DemoStatus {

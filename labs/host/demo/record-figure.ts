@@ -102,9 +102,12 @@ function waitForCrosses(moments: readonly Moment[]): Moment[] {
   for (let at = 1; at < held.length; at++) {
     const before = held[at - 1]!;
     const hasRecovered = ({ kind, panel }: FigureRequest): boolean =>
-      isWorking(held[at]!.frame.panels[panel]!, kind) && !isWorking(before.frame.panels[panel]!, kind);
+      isWorking(held[at]!.frame.panels[panel]!, kind) &&
+      !isWorking(before.frame.panels[panel]!, kind);
     const isNews = keyOf(before.frame) !== keyOf(held[at]!.frame);
-    const crosses = isNews ? listRequests(held.slice(0, at)).filter(({ error }) => error !== undefined) : [];
+    const crosses = isNews
+      ? listRequests(held.slice(0, at)).filter(({ error }) => error !== undefined)
+      : [];
     const last = crosses.findLast(hasRecovered);
     const waitMs = last ? last.atMs + CROSS_MS - listTimes(held)[at]! : 0;
     if (waitMs > 0) held[at - 1] = { ...before, durationMs: before.durationMs + waitMs };

@@ -172,14 +172,20 @@ function describePod(pod: PodState, readyUs: number): FigurePod {
 }
 
 /** Each standby times the Lease from when it saw the last renewal, so their countdowns differ. */
-function takeLease({ calls, session }: DemoRun, { scene }: DemoState): NonNullable<PanelFrame['lease']> {
+function takeLease(
+  { calls, session }: DemoRun,
+  { scene }: DemoState,
+): NonNullable<PanelFrame['lease']> {
   const holder = calls!.leaseHolder!;
   const isLed = scene.cluster!.components.some(
     ({ name, role }) => name === 'kube-scheduler' && role === 'leader',
   );
   if (isLed) return { holder };
   const { spec } = objectAt(session.cluster, '/registry/leases/kube-system/kube-scheduler')!;
-  const { leaseDurationSeconds, renewTime } = spec as { leaseDurationSeconds: number; renewTime: string };
+  const { leaseDurationSeconds, renewTime } = spec as {
+    leaseDurationSeconds: number;
+    renewTime: string;
+  };
   const expirySeconds = parseTimestamp(renewTime)! + leaseDurationSeconds - EPOCH_SECONDS;
   return { holder, expiryUs: Math.round(expirySeconds * SECOND) };
 }

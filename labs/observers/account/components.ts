@@ -46,7 +46,10 @@ const PREDICATES: Readonly<Record<Condition, string>> = {
   'no API': 'can’t reach the API',
 };
 
-export function conditionOf(scene: Pick<Scene, 'cluster' | 'machines'>, one: ComponentState): Condition {
+export function conditionOf(
+  scene: Pick<Scene, 'cluster' | 'machines'>,
+  one: ComponentState,
+): Condition {
   if (one.problem) return one.problem;
   if (one.status !== 'running') return one.status;
   // A follower believes in its leader until its election timeout runs out.

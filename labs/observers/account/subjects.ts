@@ -26,7 +26,10 @@ export interface Subjects {
     /** As the load balancer lists it. */
     readonly isUp: boolean;
   };
-  readonly pod: Pick<PodState, 'isReady' | 'isRunning' | 'name' | 'namespace' | 'node' | 'status'> & {
+  readonly pod: Pick<
+    PodState,
+    'isReady' | 'isRunning' | 'name' | 'namespace' | 'node' | 'status'
+  > & {
     /** Its workload's name, or else its own. */
     readonly app: string;
     readonly isScheduled: boolean;

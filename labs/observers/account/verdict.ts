@@ -3,7 +3,14 @@ import type { Scene } from '../scene-shape.ts';
 import type { Obstacle } from './obstacle-shape.ts';
 import { listSubjects } from './subjects.ts';
 
-const ETCD_OBSTACLES: readonly Obstacle['kind'][] = ['etcd-stopped', 'etcd-frozen', 'etcd-split', 'election', 'no-space', 'no-quorum'];
+const ETCD_OBSTACLES: readonly Obstacle['kind'][] = [
+  'etcd-stopped',
+  'etcd-frozen',
+  'etcd-split',
+  'election',
+  'no-space',
+  'no-quorum',
+];
 
 /** tests/observers/account/ sends real requests, which have to agree with `works` and `fails`. */
 export type Verdict = 'works' | 'fails' | 'unsettled';
@@ -12,7 +19,7 @@ export type Verdict = 'works' | 'fails' | 'unsettled';
  * Why a request could go either way. 'some-paths': it depends on the backend that the request gets.
  * 'poor-path': it depends on luck and on the client's timeout, as on a lossy network.
  */
-export type Transition = 'election' | 'some-paths' | 'poor-path';
+type Transition = 'election' | 'some-paths' | 'poor-path';
 
 /** 'api' is for writes, and is etcd itself in an etcd lab. 'dns' is a pod's lookup of a Service. */
 export type Target = 'api' | 'app' | 'dns';
@@ -36,7 +43,7 @@ export function verdictOf(
   return health.level === 'up' ? 'works' : 'fails';
 }
 
-export function transitionOf({ isElecting, level }: ServiceHealth): Transition | undefined {
+function transitionOf({ isElecting, level }: ServiceHealth): Transition | undefined {
   if (isElecting) return 'election';
   if (level === 'partial') return 'some-paths';
   return level === 'unknown' ? 'poor-path' : undefined;

@@ -12,12 +12,7 @@ import { proxyRulesOn } from '../state/services.ts';
 import { ETCD, type EtcdMembers } from './etcd.ts';
 import { cacheByFiles } from './file-cache.ts';
 import type { ServiceHealth } from './health-shape.ts';
-import {
-  checkFrozen,
-  checkPath,
-  checkPower,
-  findServer,
-} from './network.ts';
+import { checkFrozen, checkPath, checkPower, findServer } from './network.ts';
 import { clientFault, combine, down, UNKNOWN, UP } from './outcome.ts';
 import { checkBackends } from './service.ts';
 
@@ -54,7 +49,11 @@ function followCredentials(server: Process, config: ApiServerConfig): () => Cred
   );
 }
 
-function checkTls(server: Process, view: ApiServerView, client: TlsOptions): ServiceHealth | undefined {
+function checkTls(
+  server: Process,
+  view: ApiServerView,
+  client: TlsOptions,
+): ServiceHealth | undefined {
   const { config, served } = view.dependencies();
   if (!credentials.has(server)) credentials.set(server, followCredentials(server, config));
   // The server reloads its files, but keeps what it has if they're invalid.

@@ -41,8 +41,7 @@ export function followApi(
   const check = (from: NetworkNamespace, client: Client, etcd: EtcdMembers): ServiceHealth => {
     const { address, port } = client;
     const to = from.host.kernel.network.peek(address, from);
-    if (!to && address === virtual?.address)
-      return down({ kind: 'no-virtual-ip' });
+    if (!to && address === virtual?.address) return down({ kind: 'no-virtual-ip' });
     const isBalanced = hosts.some(
       ({ machine, role }) => role === 'balancer' && machine.netns === to,
     );
@@ -87,8 +86,7 @@ export function parseClient(reader: FileReader, path = ADMIN_KUBECONFIG): Client
     const [, host, port = 443] = /^https:\/\/([^:/]+)(?::(\d+))?$/.exec(config.server) ?? [];
     if (host === undefined) return UNKNOWN;
     const address = resolveHostName(reader.files, host);
-    if (address === undefined)
-      return clientFault({ kind: 'unresolved-server' });
+    if (address === undefined) return clientFault({ kind: 'unresolved-server' });
     return {
       ...config,
       address,
@@ -102,7 +100,11 @@ export function parseClient(reader: FileReader, path = ADMIN_KUBECONFIG): Client
 }
 
 /** Without etcd, API servers fail their health checks and crash, but the cause stays the same. */
-function deepen(outcome: ServiceHealth, hosts: readonly ObservedHost[], etcd: EtcdMembers): ServiceHealth {
+function deepen(
+  outcome: ServiceHealth,
+  hosts: readonly ObservedHost[],
+  etcd: EtcdMembers,
+): ServiceHealth {
   if (outcome.level !== 'down') return outcome;
   const nodes = hosts.filter((host) => host.hasRun(API_SERVER));
   if (nodes.some(({ machine }) => machine.isOn)) return etcd.checkQuorum() ?? outcome;

@@ -15,7 +15,9 @@ const SAMPLE_PORT = 80;
 const FIRST_SYNC_SECONDS = 3;
 
 /** Gives no health once a deleted bare pod has stopped. That's the app's end, not an outage. */
-export function followApp(hosts: readonly ObservedHost[]): (app: App, entry?: string) => AppHealth | undefined {
+export function followApp(
+  hosts: readonly ObservedHost[],
+): (app: App, entry?: string) => AppHealth | undefined {
   const { kernel } = hosts[0]!.machine;
   const cachedPods = memoize((app: App, ..._running: unknown[]) => checkPods(app, hosts));
   const cachedStart = memoize(firstRoutedSeconds);
@@ -30,7 +32,8 @@ export function followApp(hosts: readonly ObservedHost[]): (app: App, entry?: st
     const routed = service
       ? checkService(hosts, service.spec.clusterIP!, service.spec.ports![0]!.port, entry)
       : checkSample(app, hosts);
-    const isUnrouted = routed?.obstacle?.kind === 'no-rules' || routed?.obstacle?.kind === 'no-endpoints';
+    const isUnrouted =
+      routed?.obstacle?.kind === 'no-rules' || routed?.obstacle?.kind === 'no-endpoints';
     if (lostService && routed && isUnrouted)
       return { name, isServed: true, ...SERVICE_LOST, level: routed.level };
     const isNew =
@@ -65,7 +68,10 @@ function firstRoutedSeconds(app: App): number {
 }
 
 /** The sample web server has no Service: each of its pods listens on its node's own address. */
-function checkSample({ name, pods }: App, hosts: readonly ObservedHost[]): ServiceHealth | undefined {
+function checkSample(
+  { name, pods }: App,
+  hosts: readonly ObservedHost[],
+): ServiceHealth | undefined {
   const client = hosts.find(({ role }) => role === 'workstation');
   if (name !== 'web' || !pods[0]?.spec.hostNetwork || !client) return undefined;
   const kept = pods.filter(({ metadata }) => !metadata.deletionTimestamp);
@@ -84,8 +90,7 @@ function checkSample({ name, pods }: App, hosts: readonly ObservedHost[]): Servi
 function checkPods({ object, pods }: App, hosts: readonly ObservedHost[]): ServiceHealth {
   const uids = new Set(pods.map(({ metadata }) => metadata.uid));
   if (hosts.some((host) => host.runningPods.some(({ podUid }) => uids.has(podUid)))) return RUNNING;
-  if ((object as Partial<Deployment>).spec?.replicas === 0)
-    return down({ kind: 'scaled-to-zero' });
+  if ((object as Partial<Deployment>).spec?.replicas === 0) return down({ kind: 'scaled-to-zero' });
   if (pods.length === 0) return down({ kind: 'no-pods' });
   const nodes = hosts.filter(({ name }) => pods.some(({ spec }) => spec.nodeName === name));
   if (nodes.length === 0) return down({ kind: 'unscheduled' });

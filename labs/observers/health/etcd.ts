@@ -5,13 +5,7 @@ import { machinesOf } from '../../topology/spec.ts';
 import type { ServiceHealth } from './health-shape.ts';
 import { arePeersLinked } from '../state/peer-links.ts';
 import type { EtcdState } from '../state/state-shape.ts';
-import {
-  checkFrozen,
-  checkPath,
-  findServer,
-  runs,
-  serverDown,
-} from './network.ts';
+import { checkFrozen, checkPath, findServer, runs, serverDown } from './network.ts';
 import { combine, down, UNKNOWN, UP } from './outcome.ts';
 
 export const ETCD = 'etcd';
@@ -82,7 +76,8 @@ export class EtcdMembers {
     const [latest] = this.all
       .filter(({ process, view }) => process.state === 'running' && view.members().length > 0)
       .sort((a, b) => b.view.commitIndex - a.view.commitIndex);
-    if (!latest) return { members: planned, available: 0, needed: majority(planned), hasQuorum: false };
+    if (!latest)
+      return { members: planned, available: 0, needed: majority(planned), hasQuorum: false };
 
     const { count, needed, running } = this.#votersOf(latest);
     const hosts = running.map(({ process }) => process.host);
@@ -99,7 +94,10 @@ export class EtcdMembers {
     if (running.length === 0 && member.process.state === 'stopped')
       return down({ kind: 'etcd-frozen' }, subject);
     if (running.length < needed) {
-      return down({ kind: 'no-quorum', members: count, available: running.length, needed }, subject);
+      return down(
+        { kind: 'no-quorum', members: count, available: running.length, needed },
+        subject,
+      );
     }
     const canWin = (one: Member): boolean =>
       running.filter((other) => canDial(one, other) || canDial(other, one)).length >= needed;

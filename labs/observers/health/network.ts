@@ -37,7 +37,10 @@ export function checkPath(
   }
   const ends = { from: from.host.name, host: to.host.name };
   const isCut = loss === 1 || isPartitioned(from, to);
-  return down(isCut ? { kind: 'partitioned', ...ends } : { kind: 'firewall', port, ...ends }, ends.host);
+  return down(
+    isCut ? { kind: 'partitioned', ...ends } : { kind: 'firewall', port, ...ends },
+    ends.host,
+  );
 }
 
 /** Whether traffic is dropped whatever its port. */
@@ -69,7 +72,10 @@ export function runs({ argv }: Process, server: ServerName): boolean {
   return argv[0]?.endsWith(server) === true;
 }
 
-export function checkFrozen({ netns, state }: Process, server: ServerName): ServiceHealth | undefined {
+export function checkFrozen(
+  { netns, state }: Process,
+  server: ServerName,
+): ServiceHealth | undefined {
   return state === 'stopped' ? serverDown('frozen', server, netns) : undefined;
 }
 

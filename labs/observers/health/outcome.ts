@@ -29,12 +29,12 @@ export function combine(paths: readonly ServiceHealth[]): ServiceHealth {
   return { ...failure, obstacle: { ...obstacle, isEverywhere: true } };
 }
 
-function isOnHost(obstacle: Obstacle | undefined): obstacle is Obstacle & OnHost {
+function isOnHost(obstacle: Obstacle | undefined): obstacle is Extract<Obstacle, OnHost> {
   return obstacle !== undefined && 'host' in obstacle;
 }
 
 /** Whether the paths fail in the same way, and in more than one place. */
-function isEverywhere(first: Obstacle & OnHost, paths: readonly ServiceHealth[]): boolean {
+function isEverywhere(first: Obstacle, paths: readonly ServiceHealth[]): boolean {
   const describe = (obstacle: Obstacle | undefined, omitted: readonly string[]): string =>
     JSON.stringify(obstacle, (key, value: unknown) => (omitted.includes(key) ? undefined : value));
   const isSameWithout = (...omitted: string[]): boolean =>

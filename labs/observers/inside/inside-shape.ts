@@ -20,8 +20,22 @@ export type Action = { readonly atUs: number } & (
 
 /** What a member does, or what happens to it, in one frame of etcd's story. */
 export type RaftEvent =
-  | 'fault' | 'proposal' | 'append' | 'receive' | 'store' | 'overwrite' | 'confirm' | 'commit' | 'apply'
-  | 'timeout' | 'campaign' | 'vote' | 'elected' | 'step-down' | 'deposed' | 'follow';
+  | 'fault'
+  | 'proposal'
+  | 'append'
+  | 'receive'
+  | 'store'
+  | 'overwrite'
+  | 'confirm'
+  | 'commit'
+  | 'apply'
+  | 'timeout'
+  | 'campaign'
+  | 'vote'
+  | 'elected'
+  | 'step-down'
+  | 'deposed'
+  | 'follow';
 
 export interface Frame {
   readonly event?: RaftEvent;

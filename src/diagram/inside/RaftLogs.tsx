@@ -40,8 +40,8 @@ export default function RaftLogs({ moment }: { moment: RaftMoment }) {
     >
       <div role="row">
         <span role="columnheader">
-          <b data-tone={available < quorum ? 'bad' : 'plain'}>
-            {available < quorum
+          <b data-tone={available < needed ? 'bad' : 'plain'}>
+            {available < needed
               ? `No quorum: has ${available}, needs ${needed}`
               : `${available} of ${voters} ${state}, needs\u00A0${needed}`}
           </b>

@@ -63,7 +63,10 @@ function drawNode(panel: Panel, host: FigureHost, card: Rect): Part {
   const { available, hasQuorum, members } = panel.frame.etcd;
   const member = findComponent(panel, host.name, 'etcd');
   const isStarting = host.isOn && member.status !== 'running';
-  const { status, tone } = describeComponent(panel, isStarting ? { ...member, status: 'starting' } : member);
+  const { status, tone } = describeComponent(
+    panel,
+    isStarting ? { ...member, status: 'starting' } : member,
+  );
   let words: { name: TextVariants; status?: TextVariants } = { name: status ?? ['working'] };
   if (!host.isOn) words = { name: ['powered off', 'off'] };
   else if (!isStarting && !hasQuorum)

@@ -128,9 +128,19 @@ test('the same two nodes take the API down only with stacked etcd', async () => 
   expect(external.demo.controls).toEqual(stacked.demo.controls);
   for (const run of [stacked, external]) solve(run);
   says('The stacked cluster loses two of its three members');
-  expect(stacked.state.scene.cluster!.etcd).toEqual({ members: 3, available: 1, needed: 2, hasQuorum: false });
+  expect(stacked.state.scene.cluster!.etcd).toEqual({
+    members: 3,
+    available: 1,
+    needed: 2,
+    hasQuorum: false,
+  });
   expect(watch(stacked, 20).api).toBe(1);
   says('still has all three members, so its last API server keeps working');
-  expect(external.state.scene.cluster!.etcd).toEqual({ members: 3, available: 3, needed: 2, hasQuorum: true });
+  expect(external.state.scene.cluster!.etcd).toEqual({
+    members: 3,
+    available: 3,
+    needed: 2,
+    hasQuorum: true,
+  });
   expect(watch(external, 20).api).toBe(0);
 });

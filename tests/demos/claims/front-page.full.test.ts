@@ -48,7 +48,12 @@ test('the cluster survives losing one control-plane node, and the shop survives 
   playControls(run, ...second!);
   says(run, /can’t change anything/);
   expect(run.status.isGoalMet).toBe(true);
-  expect(run.state.scene.cluster!.etcd).toEqual({ members: 3, available: 1, needed: 2, hasQuorum: false });
+  expect(run.state.scene.cluster!.etcd).toEqual({
+    members: 3,
+    available: 1,
+    needed: 2,
+    hasQuorum: false,
+  });
   expect(watch(run, 20)).toEqual({ api: 1, app: 0 });
 
   const names = namesOf(run);

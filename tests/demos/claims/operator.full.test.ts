@@ -9,7 +9,9 @@ const OWNER = "kubectl get deployment hello -o jsonpath='{.metadata.ownerReferen
 test('the operator keeps a Deployment for a Website, and nothing else does', async () => {
   const run = await open('operator');
   const listPods = (): string[] => podsIn(run).map(({ name }) => name);
-  expect(run.state.scene.cluster!.programs).toMatchObject([{ name: 'operator.ts', status: 'running' }]);
+  expect(run.state.scene.cluster!.programs).toMatchObject([
+    { name: 'operator.ts', status: 'running' },
+  ]);
   solve(run);
   says('For each Website, the operator creates and manages a Deployment');
   const first = listPods();

@@ -7,7 +7,8 @@ import { shell, solve, use, watch } from './play.ts';
 
 const textOf = (run: DemoRun): string => run.status.text.replaceAll('**', '');
 const podOnWorker2 = (run: DemoRun) => podsIn(run).find(({ node }) => node === 'worker-2')!;
-const shopOf = (run: DemoRun) => run.state.scene.cluster!.services.find(({ name }) => name === 'shop')!;
+const shopOf = (run: DemoRun) =>
+  run.state.scene.cluster!.services.find(({ name }) => name === 'shop')!;
 const listNotReady = (run: DemoRun): string[] =>
   run.state.scene.cluster!.nodes.flatMap(({ isReady, name }) => (isReady ? [] : name));
 

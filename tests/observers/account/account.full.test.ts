@@ -12,7 +12,9 @@ import { Tally } from './send-requests.ts';
 
 const firstSeed = freshSeed('account') % 100_000;
 const withSeeds = (names: readonly string[], count: number) =>
-  names.flatMap((name) => Array.from({ length: count }, (_, at) => ({ name, at, seed: firstSeed + at })));
+  names.flatMap((name) =>
+    Array.from({ length: count }, (_, at) => ({ name, at, seed: firstSeed + at })),
+  );
 
 function expectAgreement({ disagreements, verdicts }: Tally): void {
   expect(disagreements).toEqual([]);
@@ -21,7 +23,10 @@ function expectAgreement({ disagreements, verdicts }: Tally): void {
 
 const demoRuns = [
   ...withSeeds(['front-page'], 200),
-  ...withSeeds(demos.filter((demo) => demo !== frontPage).map(({ id }) => id), 12),
+  ...withSeeds(
+    demos.filter((demo) => demo !== frontPage).map(({ id }) => id),
+    12,
+  ),
 ];
 const CI_SEEDS: Readonly<Record<string, number>> = {
   'front-page': 3,
@@ -36,7 +41,11 @@ test.each(sampled(demoRuns, { ci: ({ at, name }) => at < (CI_SEEDS[name] ?? 0), 
   'the demo $name agrees with real requests, seed $seed',
   async ({ name, seed }) => {
     const tally = new Tally();
-    await playDemo(demos.find(({ id }) => id === name)!, seed, tally);
+    await playDemo(
+      demos.find(({ id }) => id === name)!,
+      seed,
+      tally,
+    );
     expectAgreement(tally);
   },
 );
@@ -63,5 +72,7 @@ test('finds a sentence that’s false in one order of switches', async () => {
   const tally = new Tally();
   for (let seed = 0; seed < 10 && tally.disagreements.length === 0; seed++)
     await playDemo(demo, seed, tally);
-  expect(tally.disagreements[0]).toMatch(/api (fails|unsettled), unlike “\*\*Everything still works/);
+  expect(tally.disagreements[0]).toMatch(
+    /api (fails|unsettled), unlike “\*\*Everything still works/,
+  );
 });

@@ -52,7 +52,11 @@ function toSubject(run: DemoRun): Subject {
   const hasUsers = run.demo.monitors?.some((name) => name === 'app' || name === 'ip');
   const api = run.state.scene.cluster ? apiClient(cluster) : etcdClient(cluster);
   const app = hasUsers && shopClient(cluster, () => findEntry(cluster).name);
-  return { cluster, readHealth: () => run.state.scene.health!, clients: { api, ...(app && { app }) } };
+  return {
+    cluster,
+    readHealth: () => run.state.scene.health!,
+    clients: { api, ...(app && { app }) },
+  };
 }
 
 function findFaults(run: DemoRun): string[] {

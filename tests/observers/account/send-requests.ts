@@ -77,6 +77,10 @@ export function checkRequests(subject: Subject, tally: Tally, where: () => strin
   }
 }
 
-function verdictOn(health: Health, target: Sent['target'], { isWrite }: Result): Verdict | undefined {
+function verdictOn(
+  health: Health,
+  target: Sent['target'],
+  { isWrite }: Result,
+): Verdict | undefined {
   return verdictOf(health[target], isWrite ? 'write' : 'read');
 }

@@ -32,7 +32,11 @@ test('changes no trace, and gives the same result however often it is called', a
   expect(often.hash).toBe(never.hash);
   expect(often).toEqual(rarely);
   expect(often.results.at(-1)).toMatchObject({
-    api: { level: 'down', obstacle: { kind: 'no-quorum', available: 1, members: 3, needed: 2 }, subject: 'cp-3/etcd' },
+    api: {
+      level: 'down',
+      obstacle: { kind: 'no-quorum', available: 1, members: 3, needed: 2 },
+      subject: 'cp-3/etcd',
+    },
     app: {
       name: 'shop',
       level: 'partial',
@@ -180,7 +184,9 @@ test('names what fails on the way to the API, for as long as it does', async () 
     seen.add(health());
     lab.run(1);
   }
-  expect([...seen].map(({ api }) => formatReason(api))).toEqual(['etcd has 1 of 3 members, and needs 2']);
+  expect([...seen].map(({ api }) => formatReason(api))).toEqual([
+    'etcd has 1 of 3 members, and needs 2',
+  ]);
 });
 
 test('sees a firewall stall an etcd lab’s writes before Raft does', async () => {

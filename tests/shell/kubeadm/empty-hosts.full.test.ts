@@ -86,7 +86,12 @@ describe('building a stacked cluster', () => {
     expect([...members], 'a learner is shown, and does not count').toEqual([1]);
     lab.run(build.joinWorker('cp-2'));
     lab.wait(30);
-    expect(lab.scene().cluster?.etcd).toEqual({ members: 2, available: 2, needed: 2, hasQuorum: true });
+    expect(lab.scene().cluster?.etcd).toEqual({
+      members: 2,
+      available: 2,
+      needed: 2,
+      hasQuorum: true,
+    });
     expect(labelOf(lab, 'worker-1')).toBe('control plane, Ready');
     expect(labelOf(lab, 'cp-2')).toBe('worker node, Ready');
     expectNoFaultsDrawn(lab);
@@ -127,7 +132,12 @@ test('an etcd host shows its static pod, which waits for the other members', asy
   expectNoFaultsDrawn(lab);
   for (const line of build.startMember('etcd-1')) lab.run(line);
   lab.wait(10);
-  expect(lab.scene().cluster?.etcd).toEqual({ members: 3, available: 1, needed: 2, hasQuorum: false });
+  expect(lab.scene().cluster?.etcd).toEqual({
+    members: 3,
+    available: 1,
+    needed: 2,
+    hasQuorum: false,
+  });
   for (const line of build.startMember('etcd-2')) lab.run(line);
   lab.wait(15);
   expectNoFaultsDrawn(lab);

@@ -193,7 +193,9 @@ test('during the last move, the button skips to the result before it starts agai
 
 test('etcd is marked as soon as kubectl fails because of it', async () => {
   const frames = listStills((await demoFigure('etcd-off')).clips[1]!).map(({ frame }) => frame);
-  const failing = frames.flatMap(({ panels }) => panels).filter((one) => one.verdicts.api !== 'works');
+  const failing = frames
+    .flatMap(({ panels }) => panels)
+    .filter((one) => one.verdicts.api !== 'works');
   const states = failing.map(({ components }) => {
     const { problem, status } = components.find(({ name }) => name === 'etcd')!;
     return status === 'running' ? problem : status;

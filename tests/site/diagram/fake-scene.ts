@@ -57,7 +57,12 @@ export function fakeScene(topology: TopologySpec, health: Health, podsPerNode: n
         to,
         status: isHealthy ? 'ok' : 'blocked',
       })),
-      etcd: { members, available: isHealthy ? members : 1, needed: (members >> 1) + 1, hasQuorum: isHealthy },
+      etcd: {
+        members,
+        available: isHealthy ? members : 1,
+        needed: (members >> 1) + 1,
+        hasQuorum: isHealthy,
+      },
       nodes: nodes.map((node, at) => nodeOf(node.name, at, isHealthy)),
       ...objectsOf(pods, nodes, machines, isHealthy),
     },

@@ -141,7 +141,8 @@ function* nodeChanges(old: NodeState, now: NodeState, scene: Scene): Generator<C
     const isSilent = status === 'off' || status === 'stopped' || status === 'frozen';
     yield reaction({ kind: 'node', host, change: 'not-ready', ...(isSilent && { isSilent }) });
   }
-  if (old.isCordoned !== isCordoned) yield toEvent(RANK.cause, { kind: 'cordon', host, isCordoned });
+  if (old.isCordoned !== isCordoned)
+    yield toEvent(RANK.cause, { kind: 'cordon', host, isCordoned });
   for (const condition of without(now.conditions, old.conditions, String))
     yield reaction({ kind: 'condition', host, condition });
   // Built-in taints only repeat a condition or a cordon.

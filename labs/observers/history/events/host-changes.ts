@@ -97,7 +97,8 @@ function statusChange(old: ComponentState, now: ComponentState, scene: Scene): C
       return changed(startRank, 'starting');
     case 'crashing': {
       const change = 'cannot-start';
-      if (problem) return toEvent(RANK.reaction, { kind: 'component', host, name, change, problem });
+      if (problem)
+        return toEvent(RANK.reaction, { kind: 'component', host, name, change, problem });
       return changed(old.status === 'starting' ? RANK.detail : RANK.reaction, 'exited');
     }
     default:

@@ -134,7 +134,8 @@ function podUpdate(
     const seconds = exact < EXACT_SECONDS_MAX ? exact : Math.round(exact / 60) * 60;
     return [RANK.workload, { change: 'eviction-due', ...place, isBare, seconds }];
   }
-  if (!old || pod.createdUs > old.createdUs) return [RANK.workload, { change: 'created', ...place }];
+  if (!old || pod.createdUs > old.createdUs)
+    return [RANK.workload, { change: 'created', ...place }];
   if (node !== old.node && node) return [RANK.workload, { change: 'assigned', node }];
   if (loops.changeOf(pod) === 'ended' && pod.isReady)
     return [RANK.workload, { change: 'recovered' }];

@@ -54,7 +54,14 @@ export function drawMoment(
   };
   const available = logs.countAvailable(members);
   const needed = logs.quorumOf(members);
-  return { columns, members: rows, voters: voters.length, available, needed, ...(copies && { copies }) };
+  return {
+    columns,
+    members: rows,
+    voters: voters.length,
+    available,
+    needed,
+    ...(copies && { copies }),
+  };
 }
 
 function pastOf({ first }: Layout, member: MemberSnapshot): Pick<MemberRow, 'past'> {

@@ -22,11 +22,7 @@ interface Change {
 }
 
 /** Undefined if nothing happened that the diagram shows. */
-export function narrate(
-  layout: Layout,
-  before: logs.Members,
-  frame: RaftFrame,
-): Step | undefined {
+export function narrate(layout: Layout, before: logs.Members, frame: RaftFrame): Step | undefined {
   const is = frame.members.find(({ host }) => host === frame.host);
   const was = before.find(({ host }) => host === frame.host);
   if (!is || !was) return undefined;
@@ -110,22 +106,37 @@ function narrateRole({ frame: { received }, from, is, was, who }: Change): Step 
   const { role, term } = is;
   if (role === was.role && (role !== 'candidate' || term === was.term)) return undefined;
   if (role === 'pre-candidate')
-    return { event: 'timeout', text: `${who} hears from no leader before its election timeout, so it asks for pre-votes.` };
+    return {
+      event: 'timeout',
+      text: `${who} hears from no leader before its election timeout, so it asks for pre-votes.`,
+    };
   if (role === 'candidate') {
     const why =
       received?.type === 'MsgTimeoutNow'
         ? `${from} hands over its leadership`
         : `With ${from}, a majority would vote for ${who}`;
-    return { event: 'campaign', text: `${why}, so ${who} starts term ${term}, votes for itself and asks for votes.` };
+    return {
+      event: 'campaign',
+      text: `${why}, so ${who} starts term ${term}, votes for itself and asks for votes.`,
+    };
   }
   if (role === 'leader') {
     const how = received ? `${from}’s vote makes a majority` : 'Its own vote is a majority';
-    return { event: 'elected', text: `${how}, so ${who} leads term ${term}, and appends an empty entry to start it.` };
+    return {
+      event: 'elected',
+      text: `${how}, so ${who} leads term ${term}, and appends an empty entry to start it.`,
+    };
   }
   if (was.role !== 'leader') return undefined;
   return received
-    ? { event: 'deposed', text: `${who} learns of term ${term} from ${from}, so it’s no longer the leader.` }
-    : { event: 'step-down', text: `${who} hasn’t heard from a majority for an election timeout, so it steps down.` };
+    ? {
+        event: 'deposed',
+        text: `${who} learns of term ${term} from ${from}, so it’s no longer the leader.`,
+      }
+    : {
+        event: 'step-down',
+        text: `${who} hasn’t heard from a majority for an election timeout, so it steps down.`,
+      };
 }
 
 function narrateVote({ frame, from, is, who }: Change): string | undefined {
@@ -156,7 +167,10 @@ function narrateLog(change: Change): Step | undefined {
   });
   if (lost !== undefined) {
     const entry = `entry ${lost} from term ${logs.termAt(was, lost)}`;
-    return { event: 'overwrite', text: `${who}’s ${entry} conflicts with the log of the leader, ${from}, so it’s overwritten.` };
+    return {
+      event: 'overwrite',
+      text: `${who}’s ${entry} conflicts with the log of the leader, ${from}, so it’s overwritten.`,
+    };
   }
   const shown = layout.followed.filter(({ index }) => layout.indexes.includes(index));
   return shown
@@ -173,14 +187,23 @@ function narrateEntry({ frame, from, is, was, who }: Change, entry: Entry): Step
   if (!logs.holds(was, entry)) {
     if (isLeader) {
       const copies = isAlone ? '' : ', sends it to the followers it can reach';
-      return { event: 'append', text: `The leader appends it as entry ${index}${copies} and starts writing it to disk.` };
+      return {
+        event: 'append',
+        text: `The leader appends it as entry ${index}${copies} and starts writing it to disk.`,
+      };
     }
     if (frame.received?.type === 'MsgSnap')
-      return { event: 'receive', text: `${who} is too far behind for the log, so ${from} sends it a snapshot.` };
+      return {
+        event: 'receive',
+        text: `${who} is too far behind for the log, so ${from} sends it a snapshot.`,
+      };
     const count = is.lastIndex - was.lastIndex;
     const what =
       count > 1 ? `${count} entries that it lacks, including ${index},` : `entry ${index}`;
-    return { event: 'receive', text: `${who} receives ${what} from ${from}, and starts writing to disk.` };
+    return {
+      event: 'receive',
+      text: `${who} receives ${what} from ${from}, and starts writing to disk.`,
+    };
   }
   const countOf = ({ matches }: MemberSnapshot): number =>
     was.voters.filter((id) => matches[id]! >= index).length;
@@ -191,11 +214,20 @@ function narrateEntry({ frame, from, is, was, who }: Change, entry: Entry): Step
       ? `The leader has entry ${index} on disk`
       : `${from} confirms entry ${index}`;
     const tally = `${countOf(is)} of ${was.voters.length}`;
-    if (isNowCommitted) return { event: 'commit', text: `${news}: ${tally} is a majority, so the entry is committed.` };
-    if (index <= is.committed) return { event: 'confirm', text: `${news}, which was already committed without it.` };
+    if (isNowCommitted)
+      return {
+        event: 'commit',
+        text: `${news}: ${tally} is a majority, so the entry is committed.`,
+      };
+    if (index <= is.committed)
+      return { event: 'confirm', text: `${news}, which was already committed without it.` };
     return { event: 'confirm', text: `${news}: ${tally} confirmed, which isn’t a majority yet.` };
   }
-  if (isStored) return { event: 'store', text: `${who} has entry ${index} on disk, so it can now confirm it to the leader.` };
+  if (isStored)
+    return {
+      event: 'store',
+      text: `${who} has entry ${index} on disk, so it can now confirm it to the leader.`,
+    };
   return isNowCommitted
     ? { event: 'apply', text: `${who} learns that entry ${index} is committed, and applies it.` }
     : undefined;

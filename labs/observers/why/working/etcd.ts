@@ -39,7 +39,7 @@ export function whyEtcdWorks(world: World): Inquiry {
   };
 }
 
-export function describeQuorum(world: World, { leader, members, voters }: Quorum): Finding {
+export function describeQuorum(world: World, { leader, members, needed, voters }: Quorum): Finding {
   const missing = world.hostsOf('etcd').filter((host) => !members.includes(host));
   const state = missing.some((host) => hostsRunning(world, 'etcd').includes(host))
     ? 'up and connected'
@@ -47,7 +47,7 @@ export function describeQuorum(world: World, { leader, members, voters }: Quorum
   const all = voters === 2 ? 'Both' : `All ${spell(voters)}`;
   const text =
     members.length < voters
-      ? `A write needs ${spell(quorum.needed)} etcd members, and those on ` +
+      ? `A write needs ${spell(needed)} etcd members, and those on ` +
         `${formatHosts(members)} are ${state}.`
       : `${voters === 1 ? 'etcd’s one member is' : `${all} etcd members are`} up, ` +
         'so writes succeed.';

@@ -59,13 +59,12 @@ function findRestarts(findings: Findings, subject: string | undefined): string |
 }
 
 /** It's an outage even if no rule can explain it. */
-function outage(
-  [question, state]: Wording,
-  health: ServiceHealth,
-  findings: Findings,
-): Inquiry {
+function outage([question, state]: Wording, health: ServiceHealth, findings: Findings): Inquiry {
   const { subject } = health;
-  const detail = formatReason(health)?.replace('isn’t running', (all) => findRestarts(findings, subject) ?? all);
+  const detail = formatReason(health)?.replace(
+    'isn’t running',
+    (all) => findRestarts(findings, subject) ?? all,
+  );
   const text = `${state}${detail ? `: ${detail}` : ''}.`;
   const otherwise = 'If something has just changed, ask again in a few seconds.';
   const inquiry = failure(
